@@ -1,8 +1,8 @@
 // Lint rules. `npm run check:lint` runs them with type information, and any warning fails it.
 // tools/tidy/import-rules.ts defines each directory's allowed imports and access to the clock.
 import { defineConfig } from "oxlint";
-import { importOverrides, takeRuntime } from "./tools/lint-imports.ts";
-import { clockPaths, nodeDirectories, realTestSuffixes } from "./tools/tidy/import-rules.ts";
+import { importOverrides, useRuntimeMessage } from "./tools/lint-imports.ts";
+import { clockPaths, nodeDirectories, ioTestSuffixes } from "./tools/tidy/import-rules.ts";
 
 const clockGlobals = ["Date", "performance", "setTimeout", "setInterval", "setImmediate"];
 const randomGlobals = ["crypto"];
@@ -11,8 +11,8 @@ const ioGlobals = ["process", "fetch", "WebSocket", "Worker"];
 const aliasGlobals = ["globalThis", "global"];
 
 const runtimeProperties = [
-  { object: "Math", property: "random", message: takeRuntime },
-  { object: "AbortSignal", property: "timeout", message: takeRuntime },
+  { object: "Math", property: "random", message: useRuntimeMessage },
+  { object: "AbortSignal", property: "timeout", message: useRuntimeMessage },
   { object: "AbortSignal", property: "any", message: "It leaks. Use `LinkedAbortController`." },
 ];
 /** Packages that support Node 20. `lib` in tsconfig.base.json rejects the rest of ES2024. */
@@ -30,12 +30,12 @@ const newerThanNode20 = [
 type Restriction = ["error", { globals: { name: string; message: string }[] }];
 
 function restrict(...names: string[]): Restriction {
-  return ["error", { globals: names.map((name) => ({ name, message: takeRuntime })) }];
+  return ["error", { globals: names.map((name) => ({ name, message: useRuntimeMessage })) }];
 }
 
 const clockAndRandom = [...clockGlobals, ...randomGlobals, ...aliasGlobals];
-const inside = (path: string): string => (path.endsWith(".ts") ? path : `${path}/**`);
-const realTests = realTestSuffixes.map((suffix) => `**/*${suffix}`);
+const globFor = (path: string): string => (path.endsWith(".ts") ? path : `${path}/**`);
+const realTests = ioTestSuffixes.map((suffix) => `**/*${suffix}`);
 
 export default defineConfig({
   plugins: ["typescript", "oxc", "import", "unicorn", "promise", "node"],
@@ -96,14 +96,14 @@ export default defineConfig({
       },
     },
     {
-      files: nodeDirectories.map(inside),
+      files: nodeDirectories.map(globFor),
       rules: {
         "eslint/no-restricted-globals": restrict(...clockAndRandom),
         "eslint/no-console": "off",
       },
     },
     {
-      files: [...clockPaths.map(inside), ...realTests],
+      files: [...clockPaths.map(globFor), ...realTests],
       rules: {
         "eslint/no-restricted-globals": "off",
         "eslint/no-restricted-properties": "off",

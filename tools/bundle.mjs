@@ -73,8 +73,11 @@ async function bundleStartScript() {
     logLevel: "warning",
   });
   // One non-Latin-1 character doubles that memory. esbuild escapes them, except in regexes.
-  const wide = /^.*[\u0100-\uFFFF].*/m.exec(fs.readFileSync(path.join(outDir, "start.js"), "utf8"));
-  if (wide !== null) throw new Error(`start.js must be ASCII. Use a \\u escape in: ${wide[0]}`);
+  const nonLatin1Line = /^.*[\u0100-\uFFFF].*/m.exec(
+    fs.readFileSync(path.join(outDir, "start.js"), "utf8"),
+  );
+  if (nonLatin1Line !== null)
+    throw new Error(`start.js must be ASCII. Use a \\u escape in: ${nonLatin1Line[0]}`);
   return "start.js";
 }
 
@@ -100,12 +103,13 @@ const sources = fs
   .readdirSync(packagesDir)
   .flatMap((name) => sourceFiles(path.join(packagesDir, name, "src")));
 const fingerprint = fingerprintOf([...sources, ...buildInputs()]);
-const [builtFrom, ...built] = fs.existsSync(stampFile)
+const [lastFingerprint, ...builtFiles] = fs.existsSync(stampFile)
   ? fs.readFileSync(stampFile, "utf8").split("\n")
   : [];
 const isFresh =
-  builtFrom === fingerprint && built.every((name) => fs.existsSync(path.join(outDir, name)));
-const files = isFresh ? built : await bundle(sources);
+  lastFingerprint === fingerprint &&
+  builtFiles.every((name) => fs.existsSync(path.join(outDir, name)));
+const files = isFresh ? builtFiles : await bundle(sources);
 // Always written, because bin/naru compares its mtime with those of the source directories.
 fs.writeFileSync(stampFile, [fingerprint, ...files].join("\n"));
 removeOutdatedFiles([".stamp", ...files], isPacking ? 0 : OUTDATED_FILE_RETENTION_MS);

@@ -22,7 +22,7 @@ async function bundle(manifest, parts) {
   const directory = path.join(root, manifest.directory);
   const outDirectory = path.dirname(path.join(directory, manifest.commonJsEntries[0].file));
   const bundled = new Set(parts.map(({ name }) => name));
-  const needed = [manifest, ...parts].flatMap((part) =>
+  const dependencyNames = [manifest, ...parts].flatMap((part) =>
     Object.keys({ ...part.dependencies, ...part.optionalDependencies, ...part.peerDependencies }),
   );
   const entries = manifest.commonJsEntries.map(({ source, file }) => [
@@ -37,7 +37,7 @@ async function bundle(manifest, parts) {
     ...commonJsOptions(directory),
     entryPoints: { ...Object.fromEntries(entries), ...jobEntries(files) },
     outdir: outDirectory,
-    external: needed.filter((name) => !bundled.has(name)),
+    external: dependencyNames.filter((name) => !bundled.has(name)),
   });
   // Overrides `"type": "module"` of the enclosing package.
   fs.writeFileSync(path.join(outDirectory, "package.json"), `{ "type": "commonjs" }\n`);

@@ -6,12 +6,12 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const directory = fileURLToPath(new URL("../packages/console", import.meta.url));
-const sources = path.join(directory, "page");
+const pageDirectory = path.join(directory, "page");
 
 export function pageSources() {
   return fs
-    .readdirSync(sources, { recursive: true, encoding: "utf8" })
-    .map((name) => path.join(sources, name));
+    .readdirSync(pageDirectory, { recursive: true, encoding: "utf8" })
+    .map((name) => path.join(pageDirectory, name));
 }
 
 function bundlePage() {
@@ -23,7 +23,7 @@ function bundlePage() {
     absWorkingDir: directory,
     metafile: true,
     entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
-      path.join(sources, name),
+      path.join(pageDirectory, name),
     ),
     loader: { ".html": "copy", ".svg": "copy" },
     outdir: "page",

@@ -11,7 +11,7 @@ const root = path.dirname(import.meta.dirname);
 export function extractTypes({ manifest, entry, parts, outputs }) {
   const directory = path.join(root, manifest.directory);
   const compiled = entry.source.replace(/^\.\/src\//, "dist/").replace(/\.ts$/, ".d.ts");
-  const off = { default: { logLevel: "none" } };
+  const noLogging = { default: { logLevel: "none" } };
   const config = ExtractorConfig.prepare({
     configObjectFullPath: undefined,
     packageJsonFullPath: path.join(directory, "package.json"),
@@ -35,7 +35,7 @@ export function extractTypes({ manifest, entry, parts, outputs }) {
       dtsRollup: { enabled: false },
       docModel: { enabled: false },
       tsdocMetadata: { enabled: false },
-      messages: { extractorMessageReporting: off, tsdocMessageReporting: off },
+      messages: { extractorMessageReporting: noLogging, tsdocMessageReporting: noLogging },
       ...outputs,
     },
   });

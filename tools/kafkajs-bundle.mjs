@@ -35,8 +35,8 @@ const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
 );
 
 // Datadog replaces the export of src/index.js. Sentry and New Relic instrument these files.
-const hooks = path.join(directory, "tracer-hooks");
-fs.cpSync(hooks, path.join(directory, "src"), { recursive: true });
+const hooksDir = path.join(directory, "tracer-hooks");
+fs.cpSync(hooksDir, path.join(directory, "src"), { recursive: true });
 fs.appendFileSync(
   path.join(directory, "src/index.js"),
   `\nmodule.exports = require("./nested.js")() ?? module.exports;\n`,
@@ -52,16 +52,19 @@ const lines = [
 fs.writeFileSync(path.join(directory, "index.js"), `${lines.join("\n")}\n`);
 
 // Writes the copy that tracer-hooks/nested.js loads. Tracers read the version from its manifest.
-const nested = path.join(directory, "dist/node_modules/kafkajs");
+const nestedPackageDir = path.join(directory, "dist/node_modules/kafkajs");
 const { name, version, license } = JSON.parse(
   fs.readFileSync(path.join(directory, "package.json")),
 );
 const filter = (file) => path.basename(file) !== "nested.js";
-fs.cpSync(hooks, path.join(nested, "src"), { recursive: true, filter });
-fs.copyFileSync(path.join(directory, "index.js"), path.join(nested, "index.js"));
-fs.writeFileSync(path.join(nested, "package.json"), JSON.stringify({ name, version, license }));
-fs.mkdirSync(path.join(nested, "dist"), { recursive: true });
+fs.cpSync(hooksDir, path.join(nestedPackageDir, "src"), { recursive: true, filter });
+fs.copyFileSync(path.join(directory, "index.js"), path.join(nestedPackageDir, "index.js"));
 fs.writeFileSync(
-  path.join(nested, "dist/bundle.js"),
+  path.join(nestedPackageDir, "package.json"),
+  JSON.stringify({ name, version, license }),
+);
+fs.mkdirSync(path.join(nestedPackageDir, "dist"), { recursive: true });
+fs.writeFileSync(
+  path.join(nestedPackageDir, "dist/bundle.js"),
   `module.exports = require("../../../bundle.js");\n`,
 );

@@ -5,7 +5,7 @@ import {
   isInTestDirectory,
   nodeDirectories,
   packageLayers,
-  realTestSuffixes,
+  ioTestSuffixes,
   testModules,
 } from "./tidy/import-rules.ts";
 
@@ -20,7 +20,7 @@ interface Override {
 }
 
 /** The lint message for direct use of time, randomness or I/O. */
-export const takeRuntime = "Take it from the Runtime that is passed in (packages/runtime).";
+export const useRuntimeMessage = "Take it from the Runtime that is passed in (packages/runtime).";
 
 /** Forbids all Node.js built-in modules except those in `allowed`. */
 function nodeBan(allowed: readonly string[], message: string): Ban {
@@ -31,7 +31,7 @@ function nodeBan(allowed: readonly string[], message: string): Ban {
 }
 
 const bans = {
-  node: nodeBan([], takeRuntime),
+  node: nodeBan([], useRuntimeMessage),
   nodeInTests: nodeBan(
     testModules,
     "A quick test has no files, sockets or clock of its own; a *.cluster.test.ts may.",
@@ -68,11 +68,11 @@ function override(files: string[], patterns: Ban[]): Override {
  * The last matching override replaces the rule's whole list, so each one repeats the layer bans.
  */
 function overridesOf(directory: string, layers: Ban[]): Override[] {
-  const real = realTestSuffixes.map((suffix) => `${directory}/**/*${suffix}`);
+  const ioTestGlobs = ioTestSuffixes.map((suffix) => `${directory}/**/*${suffix}`);
   return [
     override([`${directory}/**`], [...layers, bans.node]),
     override([`${directory}/**/*.{test,fixture}.ts`], [...layers, bans.nodeInTests]),
-    override(real, layers),
+    override(ioTestGlobs, layers),
   ];
 }
 
@@ -102,7 +102,7 @@ export const importOverrides: Override[] = [
   // Tests in a package's `test` directory may import other packages; tidy checks its manifest.
   override(["packages/*/test/**"], [bans.nodeInTests]),
   override(
-    realTestSuffixes.map((suffix) => `packages/*/test/**/*${suffix}`),
+    ioTestSuffixes.map((suffix) => `packages/*/test/**/*${suffix}`),
     [],
   ),
   ...nodeDirectories.map((directory) => override([`${directory}/**`], layersOf(`${directory}/`))),

@@ -3,7 +3,7 @@
 //   npm run pack [-- [--to DIR] PACKAGE ...]      for example: npm run pack -- client
 //   npm install packed/*.tgz                      in the project that uses them
 //
-// Without names it packs every package. DIR defaults to `packed`, and tarballs from an earlier run
+// Without names it packs every package. DIR defaults to `toPack`, and tarballs from an earlier run
 // are removed from it. Prints the path of each tarball.
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -26,16 +26,16 @@ const [naru, ...workspaces] = manifestsOf(
       text: fs.readFileSync(path.join(root, file), "utf8"),
     })),
 );
-const scoped = workspaces.filter(
+const scopedPackages = workspaces.filter(
   ({ name, directory }) => name === directory.replace("packages", "@naru"),
 );
 
 function manifestNamed(name) {
   if (name === "naru" || name === "cli") return naru;
-  const found = scoped.find((each) => each.name === name || each.name === `@naru/${name}`);
+  const found = scopedPackages.find((each) => each.name === name || each.name === `@naru/${name}`);
   if (found !== undefined) return found;
-  const known = scoped.map(({ directory }) => path.basename(directory)).join(", ");
-  console.error(`pack: there is no package '${name}'. Choose from: naru, ${known}.`);
+  const knownNames = scopedPackages.map(({ directory }) => path.basename(directory)).join(", ");
+  console.error(`pack: there is no package '${name}'. Choose from: naru, ${knownNames}.`);
   return process.exit(2);
 }
 
@@ -47,14 +47,16 @@ function npmPack(...selection) {
   runNpm(["pack", "--silent", "--pack-destination", destination, ...selection], root);
 }
 
-const packed = new Set(positionals.length > 0 ? positionals.map(manifestNamed) : [naru, ...scoped]);
+const toPack = new Set(
+  positionals.length > 0 ? positionals.map(manifestNamed) : [naru, ...scopedPackages],
+);
 // The set grows while it is iterated.
-for (const { dependencies } of packed) {
-  for (const each of scoped) if (each.name in dependencies) packed.add(each);
+for (const { dependencies } of toPack) {
+  for (const each of scopedPackages) if (each.name in dependencies) toPack.add(each);
 }
 
 fs.mkdirSync(destination, { recursive: true });
 for (const name of tarballs()) fs.rmSync(path.join(destination, name));
-if (packed.delete(naru)) npmPack();
-if (packed.size > 0) npmPack(...[...packed].flatMap(({ directory }) => ["-w", directory]));
+if (toPack.delete(naru)) npmPack();
+if (toPack.size > 0) npmPack(...[...toPack].flatMap(({ directory }) => ["-w", directory]));
 for (const name of tarballs()) console.log(path.join(destination, name));

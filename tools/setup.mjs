@@ -24,12 +24,12 @@ const lockHash = createHash("sha256")
   .digest("hex");
 
 // The stamp when npm has no Node.js binary for this platform, so the system one is used.
-const ownNodeStamp = `${lockHash} with the machine's own Node`;
+const systemNodeStamp = `${lockHash} with the machine's own Node`;
 
 function isReady() {
   if (!fs.existsSync(stampFile)) return false;
   const stamp = fs.readFileSync(stampFile, "utf8").trim();
-  return stamp === ownNodeStamp || (stamp === lockHash && fs.existsSync(nodeCommand));
+  return stamp === systemNodeStamp || (stamp === lockHash && fs.existsSync(nodeCommand));
 }
 
 /** Runs npm, and exits if it fails. Forwards signals, so that npm does not outlive the setup. */
@@ -42,10 +42,10 @@ async function npm(...toolArgs) {
     env: { ...process.env, NARU_SETUP: "1" },
     shell: isWindows,
   });
-  const pass = (signal) => child.kill(signal);
-  process.on("SIGINT", pass).on("SIGTERM", pass);
+  const forwardSignal = (signal) => child.kill(signal);
+  process.on("SIGINT", forwardSignal).on("SIGTERM", forwardSignal);
   const [code, signal] = await once(child, "close");
-  process.off("SIGINT", pass).off("SIGTERM", pass);
+  process.off("SIGINT", forwardSignal).off("SIGTERM", forwardSignal);
   if (code === 0) return;
   console.error(`setup: 'npm ${toolArgs.join(" ")}' ended with ${code ?? signal}, expected 0.`);
   console.error("Fix what it says above, then run the command again.");
@@ -112,7 +112,7 @@ async function withLock(work) {
 }
 
 function writeStamp() {
-  fs.writeFileSync(stampFile, `${fs.existsSync(nodeCommand) ? lockHash : ownNodeStamp}\n`);
+  fs.writeFileSync(stampFile, `${fs.existsSync(nodeCommand) ? lockHash : systemNodeStamp}\n`);
 }
 
 if (process.argv[2] === "after-install") {

@@ -3,7 +3,7 @@ import { setMaxListeners } from "node:events";
 import * as os from "node:os";
 import { parseArgs } from "node:util";
 import { Report } from "./test-runner/report.ts";
-import { dependsOnSize, findTestFiles, isSlow, kindOf, kinds } from "./test-runner/test-files.ts";
+import { importsTestSize, findTestFiles, isSlow, kindOf, kinds } from "./test-runner/test-files.ts";
 import { runJob } from "./test-runner/test-process.ts";
 
 const USAGE = `Usage: node tools/test.mjs [quick] [cluster] [slow] [options]
@@ -55,7 +55,7 @@ function parseCommandLine() {
 function selectFiles(requested, only) {
   const isRequested = (file) =>
     requested.includes(isSlow(file) ? "slow" : kindOf(file)) ||
-    (requested.includes("slow") && dependsOnSize(file));
+    (requested.includes("slow") && importsTestSize(file));
   if (only === undefined) return DIRECTORIES.flatMap(findTestFiles).filter(isRequested);
 
   const files = only.flatMap((target) => {

@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import { parseArgs } from "node:util";
 import { removeAllDirectories } from "@naru/harness/temp-directories";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks/all.ts";
@@ -27,7 +27,7 @@ ${benchmarks.flatMap(({ name, parts }) => (parts ? `${" ".repeat(19)}For ${name}
 Benchmarks:
 ${benchmarks.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
 
-function commandLine() {
+function parseCommandLine() {
   const { values, positionals: names } = parseArgs({
     allowPositionals: true,
     options: {
@@ -87,14 +87,14 @@ function checkQuickForms(names: readonly string[]): void {
     throw new Error(`${slow.name} has no quick form. Use --rounds 1 instead.`);
 }
 
-async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
-  const { names, only, rounds, quick: isQuick } = line;
+async function measure(cliOptions: ReturnType<typeof parseCommandLine>): Promise<void> {
+  const { names, only, rounds, quick: isQuick } = cliOptions;
   const parts = only.length > 0 ? only : partNames;
   const table: Benchmark = {
     name: "table",
     about: "Speed and memory of the broker and the client, compared with their targets",
     run: (report) =>
-      speedTable(report, { isQuick, rounds, parts, hasKafka: !line["without-kafka"] }),
+      speedTable(report, { isQuick, rounds, parts, hasKafka: !cliOptions["without-kafka"] }),
   };
   const chosen = benchmarks.filter(({ name }) => names.includes(name));
   for (const benchmark of chosen.length > 0 ? chosen : [table]) {
@@ -104,13 +104,14 @@ async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
       isQuick,
       only,
     });
-    if (line.json !== undefined) fs.writeFileSync(line.json, JSON.stringify(report.data));
+    if (cliOptions.json !== undefined)
+      fs.writeFileSync(cliOptions.json, JSON.stringify(report.data));
   }
 }
 
-function readOrExit(): ReturnType<typeof commandLine> {
+function parseOrExit(): ReturnType<typeof parseCommandLine> {
   try {
-    return commandLine();
+    return parseCommandLine();
   } catch (error) {
     console.error(`bench: ${(error as Error).message}\n\n${USAGE}`);
     return process.exit(2);
@@ -118,13 +119,14 @@ function readOrExit(): ReturnType<typeof commandLine> {
 }
 
 process.on("exit", () => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(1));
-const line = readOrExit();
-if (line.help) console.log(USAGE);
-else if (line.save && line.names.length > 0) await saveRun(publishedRun(line.names[0]!)!);
-else if (line.save) await saveResults();
-else await measure(line);
+const cliOptions = parseOrExit();
+if (cliOptions.help) console.log(USAGE);
+else if (cliOptions.save && cliOptions.names.length > 0)
+  await saveRun(publishedRun(cliOptions.names[0]!)!);
+else if (cliOptions.save) await saveResults();
+else await measure(cliOptions);
 process.exit(0);

@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { kafkaTarget } from "@naru/harness/apache-kafka/server";
 import { naruTarget } from "@naru/harness/brokers/naru";
 import type { Target } from "@naru/harness/brokers/target";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { makeDirectories } from "./storage/write-golden-directories.ts";
 import { clients } from "./consumer-groups/members/clients.ts";
@@ -194,7 +194,7 @@ async function runInParallel(
 }
 
 function cleanUp(): void {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 }
 

@@ -104,7 +104,7 @@ import { schemaSerdes } from "./schema-registry/serdes.suite.ts";
 import { clientLogin } from "./security/client-login.suite.ts";
 import { clientTrust } from "./security/client-trust.suite.ts";
 import { secureStart } from "./security/secure-start.suite.ts";
-import { securityAnswers } from "./security/security-answers.suite.ts";
+import { securityResponses } from "./security/security-answers.suite.ts";
 import { securityClients } from "./security/security-clients.suite.ts";
 import { securityDecisions } from "./security/security-decisions.suite.ts";
 import { securityNodes } from "./security/security-nodes.suite.ts";
@@ -221,7 +221,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     clientLogin,
     clientTrust,
     secureStart,
-    securityAnswers,
+    securityResponses,
     securityClients,
     securityDecisions,
     securityNodes,

@@ -2,7 +2,7 @@ import * as path from "node:path";
 import { naruCommand, repository } from "./brokers/naru.ts";
 import {
   describeFailure,
-  type Finished,
+  type ProcessResult,
   RUN_LIMIT_MS,
   RunningProcess,
   type RunOptions,
@@ -26,7 +26,7 @@ export function spawnNode(args: readonly string[], options: RunOptions): Running
 }
 
 /** Runs the `naru` command to completion. */
-export function runCli(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+export function runCli(args: readonly string[], options: RunOptions = {}): Promise<ProcessResult> {
   return spawnCli(args, { limitMs: RUN_LIMIT_MS, ...options }).finish(options.input);
 }
 

@@ -5,7 +5,7 @@ import { PermanentError, until } from "./waiting.ts";
 const START_LIMIT_MS = 50_000;
 
 /** An HTTP server that runs as a child process. */
-export interface Served extends AsyncDisposable {
+export interface HttpProcess extends AsyncDisposable {
   readonly url: string;
   readonly process: RunningProcess;
 }
@@ -18,7 +18,7 @@ export async function serve(
   command: string,
   args: readonly string[],
   readyPath: string,
-): Promise<Served> {
+): Promise<HttpProcess> {
   const address = `127.0.0.1:${await freePort()}`;
   const running = new RunningProcess(command, [...args, address]);
   const url = `http://${address}`;

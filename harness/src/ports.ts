@@ -8,11 +8,11 @@ import * as net from "node:net";
  */
 const FIRST = 10_100;
 const LAST = 19_999;
-const BLOCK_COUNT = 100;
+const BLOCK_SIZE = 100;
 const QUORUM_FIRST = 7_000;
 const QUORUM_END = 8_800;
 
-const ports = ownPorts();
+const ports = reservedPorts();
 
 /** Returns a free loopback port that no concurrent run has allocated. */
 export async function freePort(): Promise<number> {
@@ -51,10 +51,10 @@ async function isFree(port: number): Promise<boolean> {
   return server !== undefined;
 }
 
-async function* ownPorts(): AsyncGenerator<number, never> {
-  for (let block = FIRST; block < LAST; block += BLOCK_COUNT) {
+async function* reservedPorts(): AsyncGenerator<number, never> {
+  for (let block = FIRST; block < LAST; block += BLOCK_SIZE) {
     if ((await listenOn(block)) === undefined) continue;
-    for (let port = block + 1; port < block + BLOCK_COUNT; port += 1) {
+    for (let port = block + 1; port < block + BLOCK_SIZE; port += 1) {
       if (await isFree(port)) yield port;
     }
   }

@@ -8,7 +8,7 @@ export interface Exit {
 }
 
 /** The exit status and output of a finished process. */
-export interface Finished extends Exit {
+export interface ProcessResult extends Exit {
   readonly stdout: string;
   readonly stderr: string;
 }
@@ -29,7 +29,7 @@ export const RUN_LIMIT_MS = 60_000;
 /** Maximum bytes of output that are kept per stream. */
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
-const living = new Set<RunningProcess>();
+const runningProcesses = new Set<RunningProcess>();
 
 /** A running child process. It is killed with SIGKILL when `limitMs` elapses. */
 export class RunningProcess {
@@ -46,8 +46,8 @@ export class RunningProcess {
       stdio: options.signalsAsMessages ? ["pipe", "pipe", "pipe", "ipc"] : "pipe",
     });
     this.#child = child;
-    keep(child, "stdout", this.#out);
-    keep(child, "stderr", this.#err);
+    captureOutput(child, "stdout", this.#out);
+    captureOutput(child, "stderr", this.#err);
     if (options.onLine !== undefined) {
       readLines(child, "stdout", options.onLine);
       readLines(child, "stderr", options.onLine);
@@ -65,7 +65,7 @@ export class RunningProcess {
     });
     child.on("close", (code, signal) => this.#settle({ code, signal }, timer, resolve));
     this.exited = promise;
-    living.add(this);
+    runningProcesses.add(this);
   }
 
   get pid(): number {
@@ -113,7 +113,7 @@ export class RunningProcess {
   }
 
   /** Writes the last input, and waits for the exit. */
-  async finish(input?: string | Uint8Array): Promise<Finished> {
+  async finish(input?: string | Uint8Array): Promise<ProcessResult> {
     if (input !== undefined) this.write(input);
     this.endInput();
     return { ...(await this.exited), stdout: this.stdout, stderr: this.stderr };
@@ -122,12 +122,12 @@ export class RunningProcess {
   #settle(exit: Exit, timer: NodeJS.Timeout | undefined, resolve: (exit: Exit) => void): void {
     this.#exit ??= exit;
     clearTimeout(timer);
-    living.delete(this);
+    runningProcesses.delete(this);
     resolve(this.#exit);
   }
 }
 
-function keep(child: ChildProcess, name: "stdout" | "stderr", chunks: Buffer[]): void {
+function captureOutput(child: ChildProcess, name: "stdout" | "stderr", chunks: Buffer[]): void {
   let bytes = 0;
   child[name]?.on("data", (chunk: Buffer) => {
     bytes += chunk.length;
@@ -153,7 +153,7 @@ export async function run(
   command: string,
   args: readonly string[],
   options: RunOptions = {},
-): Promise<Finished> {
+): Promise<ProcessResult> {
   const running = new RunningProcess(command, args, { limitMs: RUN_LIMIT_MS, ...options });
   return running.finish(options.input);
 }
@@ -173,7 +173,7 @@ export async function output(
 export function describeFailure(
   command: string,
   args: readonly string[],
-  finished: Finished,
+  finished: ProcessResult,
 ): string {
   const exitStatus = finished.signal === null ? `exit code ${finished.code}` : finished.signal;
   return `${command} ${args.join(" ")}: ${exitStatus}, expected 0.\n${lastLines(finished.stdout)}${lastLines(finished.stderr)}`;
@@ -188,8 +188,8 @@ export function lastLines(text: string, count: number = LINES_SHOWN): string {
 }
 
 /** Kills all child processes of this run that are still running. */
-export function endAllProcesses(): void {
-  for (const running of living) running.signal("SIGKILL");
+export function killAllProcesses(): void {
+  for (const running of runningProcesses) running.signal("SIGKILL");
 }
 
 /** Returns whether a command is on the PATH. */

@@ -30,7 +30,7 @@ export class SeededRandom {
   }
 
   /** Returns up to `count` distinct items in random order. */
-  some<Item>(items: readonly Item[], count: number): Item[] {
+  sample<Item>(items: readonly Item[], count: number): Item[] {
     const left = [...items];
     const chosen: Item[] = [];
     while (chosen.length < count && left.length > 0) {

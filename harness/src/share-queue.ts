@@ -46,7 +46,7 @@ export class ShareQueue implements AsyncDisposable {
     return this.consumer({ shareAcknowledgementMode: "explicit", ...options });
   }
 
-  after(ms: number): Promise<void> {
+  sleep(ms: number): Promise<void> {
     return this.kafka.runtime.clock.after(ms);
   }
 
@@ -54,13 +54,13 @@ export class ShareQueue implements AsyncDisposable {
   async until(condition: () => boolean | Promise<boolean>): Promise<void> {
     for (let count = 0; count < 2_400; count += 1) {
       if (await condition()) return;
-      await this.after(50);
+      await this.sleep(50);
     }
     throw new Error(`Timed out waiting for ${condition.toString()}`);
   }
 
   /** Waits until the broker reports that every record is accepted or archived. */
-  drained(): Promise<void> {
+  untilDrained(): Promise<void> {
     return this.until(async () => {
       const offsets = await this.kafka.admin().listShareGroupOffsets(this.name);
       return offsets.length > 0 && offsets.every(({ lag }) => lag === 0);
@@ -84,7 +84,7 @@ export async function take(consumer: ShareConsumer, count: number): Promise<Shar
 }
 
 /** Formats records as `value#deliveryCount`, sorted. */
-export function deliveries(records: Iterable<ShareRecord>): string {
+export function formatDeliveries(records: Iterable<ShareRecord>): string {
   return Array.from(records, (each) => `${String(each.value)}#${each.deliveryCount}`)
     .toSorted()
     .join(" ");

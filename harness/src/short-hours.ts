@@ -3,7 +3,7 @@ import type { Clock, Runtime } from "@naru/runtime";
 const HOUR_MS = 3_600_000;
 
 /** Returns a runtime in which timers of an hour or more fire after `delayMs`. */
-export function withShortHours(runtime: Runtime, delayMs: number): Runtime {
+export function withShortenedTimers(runtime: Runtime, delayMs: number): Runtime {
   const { clock } = runtime;
   const shortened: Clock = {
     nowMs: () => clock.nowMs(),

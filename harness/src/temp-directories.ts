@@ -12,7 +12,7 @@ export function newDirectory(name: string): string {
 }
 
 /** Deletes a directory that `newDirectory` created. */
-export function removeFolder(directory: string): void {
+export function removeDirectory(directory: string): void {
   // A process that was just killed may still write into it.
   fs.rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   created.delete(directory);
@@ -20,5 +20,5 @@ export function removeFolder(directory: string): void {
 
 /** Deletes all remaining temporary directories. */
 export function removeAllDirectories(): void {
-  for (const directory of created) removeFolder(directory);
+  for (const directory of created) removeDirectory(directory);
 }

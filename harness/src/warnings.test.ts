@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { advise } from "@naru/runtime";
 import { nodeLogger } from "@naru/runtime/node";
-import { assertNoWarnings, REPORTS } from "./warnings.ts";
+import { assertNoWarnings, UNCODED_WARNINGS } from "./warnings.ts";
 
 test("a logged warning fails the check unless it is expected", () => {
   let output = "";
@@ -13,8 +13,8 @@ test("a logged warning fails the check unless it is expected", () => {
 
   logger.warn("Retrying.");
   assert.throws(() => assertNoWarnings(output), /Retrying/);
-  assertNoWarnings(output, REPORTS);
+  assertNoWarnings(output, UNCODED_WARNINGS);
 
   advise({ logger }, "NARU_CONFIGURATION", "Ignored.");
-  assert.throws(() => assertNoWarnings(output, REPORTS), /Ignored/);
+  assert.throws(() => assertNoWarnings(output, UNCODED_WARNINGS), /Ignored/);
 });

@@ -7,7 +7,7 @@ const WARNING = /\] WARN |"level":"WARN"|\[NARU_[A-Z_]+\]/;
 const SLOW_MACHINE = /NARU_EVENT_LOOP_BLOCKED|the join has not completed/;
 
 /** Matches reports of outages and failed records, which have no code. */
-export const REPORTS = /^(?!.*\[NARU_)/;
+export const UNCODED_WARNINGS = /^(?!.*\[NARU_)/;
 
 /** Fails if a program's output has a warning that `expected` does not match. */
 export function assertNoWarnings(output: string, expected?: RegExp): void {

@@ -1,6 +1,6 @@
 import { SimulatedCluster } from "./simulated-cluster.ts";
 
-export interface CatchUp {
+export interface CatchUpOptions {
   /** `num.replica.fetchers` */
   readonly fetchers: number;
   readonly partitions: number;
@@ -17,7 +17,7 @@ export async function catchUpMs({
   fetchers,
   partitions,
   partitionBytes,
-}: CatchUp): Promise<number> {
+}: CatchUpOptions): Promise<number> {
   const config = { "num.replica.fetchers": fetchers, "min.insync.replicas": 1 };
   const cluster = new SimulatedCluster(1, {
     config,
@@ -45,7 +45,7 @@ export async function catchUpMs({
     }
     await cluster.start("b2");
     const startMs = sim.clock.monotonicMs();
-    await cluster.inSync(kafka, ["large"]);
+    await cluster.waitUntilInSync(kafka, ["large"]);
     return sim.clock.monotonicMs() - startMs;
   });
 }

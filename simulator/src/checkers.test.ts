@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import {
-  brokenTransactions,
-  fallingWatermarks,
+  atomicityViolations,
+  watermarkRegressions,
   nonmonotonicPolls,
   lostReads,
   orderViolations,
@@ -10,14 +10,14 @@ import {
   groupSkips,
   inconsistentOffsets,
   lostWrites,
-  type Read,
-  type Sent,
+  type ConsumedRecord,
+  type SentRecord,
 } from "./checkers.ts";
 
-const sent = (value: string, offset?: number): Sent => {
+const sent = (value: string, offset?: number): SentRecord => {
   return { producer: "p", partition: 0, value, offset };
 };
-const read = (value: string, offset: number): Read => ({ partition: 0, offset, value });
+const read = (value: string, offset: number): ConsumedRecord => ({ partition: 0, offset, value });
 const log = [read("a", 0), read("b", 1)];
 
 describe("the checkers", () => {
@@ -78,7 +78,7 @@ test("polls that repeat or skip offsets are detected", () => {
 test("a falling high watermark is detected, unless the lower value is from an earlier leader epoch", () => {
   const first = { partition: 0, leaderEpoch: 2, offset: 9 };
   const found = [1, 2, 3].map(
-    (leaderEpoch) => fallingWatermarks([first, { ...first, leaderEpoch, offset: 8 }]).length,
+    (leaderEpoch) => watermarkRegressions([first, { ...first, leaderEpoch, offset: 8 }]).length,
   );
   assert.deepEqual(found, [0, 1, 1]);
 });
@@ -86,10 +86,10 @@ test("a falling high watermark is detected, unless the lower value is from an ea
 test("a transaction must be fully visible or invisible, according to its outcome", () => {
   const outcomes = ["committed", "aborted", "fenced", "unknown"] as const;
   const all = outcomes.map((outcome) => ({ values: ["v0", "v1"], outcome }));
-  assert.equal(anomalies(brokenTransactions(all, [])), "lost transaction");
-  assert.equal(anomalies(brokenTransactions(all, reads(0, 1))), "aborted read,fencing");
+  assert.equal(anomalies(atomicityViolations(all, [])), "lost transaction");
+  assert.equal(anomalies(atomicityViolations(all, reads(0, 1))), "aborted read,fencing");
   assert.equal(
-    anomalies(brokenTransactions(all, reads(0))),
+    anomalies(atomicityViolations(all, reads(0))),
     "lost transaction,aborted read,fencing,torn transaction",
   );
 });

@@ -2,7 +2,7 @@
 // has its own unit tests, so that a run without findings can be trusted.
 
 /** A record that a producer has sent. */
-export interface Sent {
+export interface SentRecord {
   readonly producer: string;
   readonly partition: number;
   readonly value: string;
@@ -11,7 +11,7 @@ export interface Sent {
 }
 
 /** A record as a consumer received it. */
-export interface Read {
+export interface ConsumedRecord {
   readonly partition: number;
   readonly offset: number;
   readonly value: string;
@@ -21,7 +21,7 @@ export interface Read {
 export type Findings = string[];
 
 /** Checks that every acknowledged record is in the log at its acknowledged offset. */
-export function lostWrites(sent: readonly Sent[], log: readonly Read[]): Findings {
+export function lostWrites(sent: readonly SentRecord[], log: readonly ConsumedRecord[]): Findings {
   const found = new Map(log.map((read) => [`${read.partition} ${read.offset}`, read.value]));
   return sent.flatMap(({ partition, offset, value }) => {
     if (offset === undefined) return [];
@@ -33,61 +33,70 @@ export function lostWrites(sent: readonly Sent[], log: readonly Read[]): Finding
 }
 
 /** Checks that an idempotent producer has written no record twice. */
-export function duplicates(log: readonly Read[]): Findings {
-  const seen = new Map<string, Read>();
+export function duplicates(log: readonly ConsumedRecord[]): Findings {
+  const seen = new Map<string, ConsumedRecord>();
   return log.flatMap((read) => {
-    const before = seen.get(read.value);
+    const previous = seen.get(read.value);
     seen.set(read.value, read);
-    if (before === undefined) return [];
-    const locations = `${before.partition}-${before.offset} and ${read.partition}-${read.offset}`;
+    if (previous === undefined) return [];
+    const locations = `${previous.partition}-${previous.offset} and ${read.partition}-${read.offset}`;
     return [`duplicate: '${read.value}' is at ${locations}.`];
   });
 }
 
 /** Checks that each producer's records appear in a partition in send order. */
-export function orderViolations(sent: readonly Sent[], log: readonly Read[]): Findings {
-  const numberOf = new Map(sent.map(({ value }, index) => [value, index]));
+export function orderViolations(
+  sent: readonly SentRecord[],
+  log: readonly ConsumedRecord[],
+): Findings {
+  const sendIndexes = new Map(sent.map(({ value }, index) => [value, index]));
   const producerOf = new Map(sent.map(({ value, producer }) => [value, producer]));
   const last = new Map<string, { readonly value: string; readonly number: number }>();
   return log.flatMap(({ partition, value }) => {
-    const number = numberOf.get(value);
+    const number = sendIndexes.get(value);
     if (number === undefined) return [`unseen write: '${value}' was never sent.`];
     const key = `${producerOf.get(value)} ${partition}`;
-    const before = last.get(key);
+    const previous = last.get(key);
     last.set(key, { value, number });
-    return before === undefined || before.number < number
+    return previous === undefined || previous.number < number
       ? []
-      : [`disorder: '${value}' stands behind '${before.value}', which was sent after it.`];
+      : [`disorder: '${value}' stands behind '${previous.value}', which was sent after it.`];
   });
 }
 
 /** Checks that all reads of an offset returned the same value. */
-export function inconsistentOffsets(reads: readonly Read[]): Findings {
+export function inconsistentOffsets(reads: readonly ConsumedRecord[]): Findings {
   const values = new Map<string, string>();
   return reads.flatMap(({ partition, offset, value }) => {
     const key = `${partition}-${offset}`;
-    const before = values.get(key);
+    const previous = values.get(key);
     values.set(key, value);
-    if (before === undefined || before === value) return [];
-    return [`inconsistent offset: ${key} was '${before}' and is '${value}'.`];
+    if (previous === undefined || previous === value) return [];
+    return [`inconsistent offset: ${key} was '${previous}' and is '${value}'.`];
   });
 }
 
 /** Checks that a group has processed every record in the final log. */
-export function groupSkips(processed: readonly Read[], log: readonly Read[]): Findings {
-  const done = new Set(processed.map(({ value }) => value));
+export function groupSkips(
+  processed: readonly ConsumedRecord[],
+  log: readonly ConsumedRecord[],
+): Findings {
+  const processedValues = new Set(processed.map(({ value }) => value));
   return log.flatMap(({ partition, offset, value }) =>
-    done.has(value)
+    processedValues.has(value)
       ? []
       : [`group skip: no member processed '${value}' at ${partition}-${offset}.`],
   );
 }
 
 /** Checks that every record that was read is still in the log. */
-export function lostReads(reads: readonly Read[], log: readonly Read[]): Findings {
-  const kept = new Set(log.map(({ partition, offset }) => `${partition}-${offset}`));
+export function lostReads(
+  reads: readonly ConsumedRecord[],
+  log: readonly ConsumedRecord[],
+): Findings {
+  const logPositions = new Set(log.map(({ partition, offset }) => `${partition}-${offset}`));
   return reads.flatMap(({ partition, offset, value }) =>
-    kept.has(`${partition}-${offset}`)
+    logPositions.has(`${partition}-${offset}`)
       ? []
       : [`taken back: '${value}' was read at ${partition}-${offset}.`],
   );
@@ -97,7 +106,7 @@ export function lostReads(reads: readonly Read[], log: readonly Read[]): Finding
  * Checks that a consumer without a group read each offset once and in order. The log must have no
  * gaps.
  */
-export function nonmonotonicPolls(polls: readonly Read[]): Findings {
+export function nonmonotonicPolls(polls: readonly ConsumedRecord[]): Findings {
   const next = new Map<number, number>();
   return polls.flatMap(({ partition, offset }) => {
     const expected = next.get(partition) ?? 0;
@@ -119,20 +128,20 @@ export interface Watermark {
  * Checks that end offsets never decrease. A stale leader of an earlier epoch may still report an
  * old one.
  */
-export function fallingWatermarks(watermarks: readonly Watermark[]): Findings {
+export function watermarkRegressions(watermarks: readonly Watermark[]): Findings {
   const last = new Map<number, Watermark>();
-  return watermarks.flatMap((mark) => {
-    const before = last.get(mark.partition) ?? mark;
-    if (mark.leaderEpoch < before.leaderEpoch) return [];
-    last.set(mark.partition, mark);
-    if (mark.offset >= before.offset) return [];
+  return watermarks.flatMap((watermark) => {
+    const previous = last.get(watermark.partition) ?? watermark;
+    if (watermark.leaderEpoch < previous.leaderEpoch) return [];
+    last.set(watermark.partition, watermark);
+    if (watermark.offset >= previous.offset) return [];
     return [
-      `falling watermark: partition ${mark.partition} ended at ${before.offset}, then at ${mark.offset}.`,
+      `falling watermark: partition ${watermark.partition} ended at ${previous.offset}, then at ${watermark.offset}.`,
     ];
   });
 }
 
-export interface Transacted {
+export interface TransactionResult {
   readonly values: readonly string[];
   /** "fenced" means that a newer producer with the same id started before the commit attempt. */
   readonly outcome: "committed" | "aborted" | "fenced" | "unknown";
@@ -142,9 +151,9 @@ export interface Transacted {
  * Checks that a read_committed consumer sees all records of a committed transaction, and none of an
  * aborted one.
  */
-export function brokenTransactions(
-  transactions: readonly Transacted[],
-  reads: readonly Read[],
+export function atomicityViolations(
+  transactions: readonly TransactionResult[],
+  reads: readonly ConsumedRecord[],
 ): Findings {
   const seen = new Set(reads.map(({ value }) => value));
   return transactions.flatMap(({ values, outcome }) => {

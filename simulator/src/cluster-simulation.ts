@@ -2,38 +2,43 @@ import { messageOf, type Logger } from "@naru/runtime";
 import type { Findings } from "./checkers.ts";
 import { simulateHiddenDamage } from "./hidden-damage-simulation.ts";
 import { MembershipWatch } from "./membership-watch.ts";
-import { nemesis, shuffledBrokers } from "./nemesis.ts";
-import { operator } from "./operator.ts";
+import { injectRandomFaults, shuffledBrokers } from "./nemesis.ts";
+import { runReassignments } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
 import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
-import { Commits } from "./workloads/commits.ts";
+import { CommitWorkload } from "./workloads/commits.ts";
 import { FailedSends } from "./workloads/failed-sends.ts";
-import { Jobs } from "./workloads/jobs.ts";
-import { Numbers } from "./workloads/numbers.ts";
-import { Prices } from "./workloads/prices.ts";
-import { Transfers } from "./workloads/transfers.ts";
-import { PARTITIONS, patient, type Stage, type Workload } from "./workloads/workload.ts";
+import { ShareGroupWorkload } from "./workloads/jobs.ts";
+import { NumbersWorkload } from "./workloads/numbers.ts";
+import { CompactionWorkload } from "./workloads/prices.ts";
+import { TransactionWorkload } from "./workloads/transfers.ts";
+import {
+  PARTITIONS,
+  longTimeouts,
+  type WorkloadContext,
+  type Workload,
+} from "./workloads/workload.ts";
 
-const FAULTS_MS = 120_000;
+const FAULT_PHASE_MS = 120_000;
 /**
  * Time that the workloads have to finish after the last fault. Unfinished work counts as missing.
  */
-const CALM_MS = 240_000;
+const RECOVERY_PHASE_MS = 240_000;
 /** A run that takes longer is reported as a hang. */
 const RUN_MS_MAX = 1_800_000;
 /** Longer than the broker session timeout, and than the time to write transaction markers. */
 const SETTLE_MS = 12_000;
-const INTERNAL = ["__consumer_offsets", "__transaction_state"];
+const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state"];
 /** Topics whose replicas are compared on disk. */
-const COMPARED = ["numbers", "copies", "transfers", ...INTERNAL];
-const NEAREST = {
+const COMPARED_TOPICS = ["numbers", "copies", "transfers", ...INTERNAL_TOPICS];
+const FOLLOWER_FETCH_CONFIG = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
 };
 
 /** Forces background writes, because the workloads' records are below the default threshold. */
 const BACKGROUND_WRITES = { "naru.background.write.min.bytes": "0" };
 
-export interface SimulationOptions extends Pick<Stage, "faults"> {
+export interface SimulationOptions extends Pick<WorkloadContext, "faults"> {
   readonly seed: number;
   /** Runs the usual workloads in the seeds that would test undetectable damage. */
   readonly skipsHiddenDamage?: boolean;
@@ -68,12 +73,16 @@ export async function simulateCluster({
   // In every third run, replicas are reassigned and consumers fetch from the broker in their rack.
   const hasMoves = seed % 3 === 1;
   const cluster = new SimulatedCluster(seed, {
-    config: { ...(hasMoves && NEAREST), ...(seed % 5 < 2 && BACKGROUND_WRITES), ...config },
+    config: {
+      ...(hasMoves && FOLLOWER_FETCH_CONFIG),
+      ...(seed % 5 < 2 && BACKGROUND_WRITES),
+      ...config,
+    },
     ...(logger && { logger }),
   });
   const { clock } = cluster.sim;
-  const isHidden = !skipsHiddenDamage && faults === undefined && seed % 30 === 29;
-  const run = isHidden
+  const testsHiddenDamage = !skipsHiddenDamage && faults === undefined && seed % 30 === 29;
+  const run = testsHiddenDamage
     ? simulateHiddenDamage(cluster)
     : runWorkloads(cluster, {
         hasMoves,
@@ -96,27 +105,32 @@ async function runWorkloads(
     hasMoves,
     hasShareGroup,
     hasFailedSends,
-    ...stageOptions
-  }: Pick<Stage, "report" | "faults" | "cancelsMoves"> &
+    ...options
+  }: Pick<WorkloadContext, "report" | "faults" | "cancelsMoves"> &
     Record<"hasMoves" | "hasShareGroup" | "hasFailedSends", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
-  const calm = new AbortController();
-  const over = new AbortController();
-  const settled = new AbortController();
-  const stage = { ...stageOptions, cluster, faultsEnded: calm.signal, over: over.signal };
+  const faultPhase = new AbortController();
+  const deadline = new AbortController();
+  const stopWatching = new AbortController();
+  const context = {
+    ...options,
+    cluster,
+    faultsEnded: faultPhase.signal,
+    deadline: deadline.signal,
+  };
   await cluster.startAll();
-  const numbers = new Numbers(stage);
+  const numbers = new NumbersWorkload(context);
   const workloads: Workload[] = [
     numbers,
-    new Transfers(stage),
-    new Commits(stage),
-    new Prices(stage),
-    ...(hasShareGroup ? [new Jobs(stage)] : []),
-    ...(hasFailedSends && stage.faults === undefined ? [new FailedSends(stage)] : []),
+    new TransactionWorkload(context),
+    new CommitWorkload(context),
+    new CompactionWorkload(context),
+    ...(hasShareGroup ? [new ShareGroupWorkload(context)] : []),
+    ...(hasFailedSends && context.faults === undefined ? [new FailedSends(context)] : []),
   ];
   const topics = workloads.flatMap((workload) => workload.topics);
-  const kafka = cluster.kafka("judge", patient);
+  const kafka = cluster.kafka("judge", longTimeouts);
   for (const topic of topics) {
     await kafka
       .admin()
@@ -124,34 +138,36 @@ async function runWorkloads(
   }
   for (const workload of workloads) await workload.prepare?.(kafka);
   const membership = new MembershipWatch(cluster);
-  void membership.watch(settled.signal);
+  void membership.watch(stopWatching.signal);
   const injectFaults = async (): Promise<void> => {
-    await nemesis(stage, {
-      forMs: FAULTS_MS,
+    await injectRandomFaults(context, {
+      durationMs: FAULT_PHASE_MS,
       acknowledgement: () => numbers.acknowledgement,
       membership,
     });
-    calm.abort();
-    clock.schedule(CALM_MS, () => over.abort());
+    faultPhase.abort();
+    clock.schedule(RECOVERY_PHASE_MS, () => deadline.abort());
   };
-  const internal = hasShareGroup ? [...INTERNAL, "__share_group_state"] : INTERNAL;
+  const internal = hasShareGroup ? [...INTERNAL_TOPICS, "__share_group_state"] : INTERNAL_TOPICS;
   const moves = hasMoves
-    ? [operator(stage, [...topics, ...internal.map((name) => ({ name }))])]
+    ? [runReassignments(context, [...topics, ...internal.map((name) => ({ name }))])]
     : [];
   await Promise.all([injectFaults(), ...moves, ...workloads.map((workload) => workload.run())]);
   await cluster.startAll();
-  await cluster.inSync(kafka, [...new Set([...topics.map(({ name }) => name), ...COMPARED])]);
+  await cluster.waitUntilInSync(kafka, [
+    ...new Set([...topics.map(({ name }) => name), ...COMPARED_TOPICS]),
+  ]);
 
   const busyLoops = await cluster.requestRates.busyLoops(SETTLE_MS);
   if (busyLoops.length > 0) return [...membership.findings, ...busyLoops];
 
   await silenceController(cluster, membership);
-  settled.abort();
+  stopWatching.abort();
   const { findings } = membership;
   for (const workload of workloads) findings.push(...(await workload.check(kafka)));
   await kafka.close();
-  findings.push(...(await differingReplicas(cluster, COMPARED)));
-  return findings.length > 0 ? findings : lastReads(stage, numbers);
+  findings.push(...(await differingReplicas(cluster, COMPARED_TOPICS)));
+  return findings.length > 0 ? findings : verifyEachLeader(context, numbers);
 }
 
 /** Checks that silent connections to the controller fence no broker of a healthy cluster. */
@@ -165,7 +181,10 @@ function silenceController({ sim }: SimulatedCluster, membership: MembershipWatc
  * Verifies the log with each broker as the only leader in turn. In between, all machines lose power
  * one by one. The first two to fail must then recover without the last leader.
  */
-async function lastReads({ cluster, report }: Stage, numbers: Numbers): Promise<Findings> {
+async function verifyEachLeader(
+  { cluster, report }: WorkloadContext,
+  numbers: NumbersWorkload,
+): Promise<Findings> {
   const { clock, random } = cluster.sim;
   const [first, second, last] = shuffledBrokers(random);
   const findings: Findings = [];
@@ -175,8 +194,10 @@ async function lastReads({ cluster, report }: Stage, numbers: Numbers): Promise<
     const read = numbers
       .checkLog(kafka)
       .catch((error: unknown) => [`unavailable: ${messageOf(error)}`]);
-    const late = clock.after(CALM_MS).then(() => [`unavailable: ${name} does not serve.`]);
-    findings.push(...(await Promise.race([read, late])));
+    const timedOut = clock
+      .after(RECOVERY_PHASE_MS)
+      .then(() => [`unavailable: ${name} does not serve.`]);
+    findings.push(...(await Promise.race([read, timedOut])));
   };
   const losePower = async (name: string): Promise<void> => {
     cluster.losePower(name);

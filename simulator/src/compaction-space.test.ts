@@ -1,7 +1,7 @@
 // The volumes have 10 MB, so the default reserve is 1 MB. Topics have the default segment.bytes.
 import assert from "node:assert/strict";
 import { countCleanerWrites } from "./cleaner-writes.ts";
-import { leaveFree } from "./disk-damage.ts";
+import { setFreeSpace } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { differingReplicas } from "./replica-logs.ts";
 import { BROKERS } from "./simulated-cluster.ts";
@@ -40,7 +40,7 @@ function bytesOf({ cluster }: OrdersRig, topic = "orders"): number {
 }
 
 async function fill(rig: OrdersRig, freeBytes: number): Promise<void> {
-  for (const name of BROKERS) leaveFree(rig.cluster.disk(name), freeBytes);
+  for (const name of BROKERS) setFreeSpace(rig.cluster.disk(name), freeBytes);
   await rig.wait(4_000);
 }
 
@@ -89,7 +89,7 @@ ordersTest(
     const compare = () => differingReplicas(rig.cluster, ["__consumer_offsets"]);
     for (let offset = 0; offset < 30; offset += 1) await commit(offset);
 
-    leaveFree(rig.cluster.disk("b1"), MB);
+    setFreeSpace(rig.cluster.disk("b1"), MB);
     await rig.wait();
     assert.deepEqual(await compare(), []);
 

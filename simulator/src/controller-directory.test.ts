@@ -42,7 +42,7 @@ for (const [name, config] of Object.entries({ log: {}, snapshot: snapshots })) {
       await (await startController(options)).close();
       await assert.rejects(startController(options), /expected an empty directory/);
       await cluster.startAll();
-      await cluster.inSync(kafka, ["orders"]);
+      await cluster.waitUntilInSync(kafka, ["orders"]);
       cluster.kill("b2");
       await kafka.producer().send({ topic: "orders", value: "book" });
       assert.deepEqual(
@@ -105,7 +105,7 @@ test(
         if (name.endsWith(".checkpoint")) await disk.unlink(`${COPY}/${name}`);
       cluster.replaceDisk("b2");
       await cluster.startAll();
-      await cluster.inSync(kafka, ["orders"]);
+      await cluster.waitUntilInSync(kafka, ["orders"]);
       assert.equal(disk.list("/data").filter(({ name }) => name.endsWith("-stray")).length, 1);
       await cluster.stop("b3");
       assert.equal((await kafka.admin().describeTopic("orders")).partitions[0]?.leader, 2);

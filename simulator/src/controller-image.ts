@@ -24,7 +24,7 @@ export class ControllerImage {
       if (batch.controlTypes !== undefined) continue;
       const records = batch.values.map((value) => decodeMetadataRecord(value));
       const end = { lastOffset: batch.nextOffset - 1, epoch: batch.epoch };
-      const delta = this.#replay.batch(records, end);
+      const delta = this.#replay.replayBatch(records, end);
       if (delta !== undefined) onDelta?.(delta);
     }
   }

@@ -33,7 +33,7 @@ test("groups and transactions continue when their coordinators crash", slow, asy
         cluster.losePower(id);
         await sim.clock.after(3_000);
         await cluster.start(id);
-        await cluster.inSync(kafka, ["numbers"]);
+        await cluster.waitUntilInSync(kafka, ["numbers"]);
       }
     })();
     let copied = 0;

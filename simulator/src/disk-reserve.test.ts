@@ -1,7 +1,7 @@
 // The volumes have 20 MB, so the default reserve is 2 MB.
 import assert from "node:assert/strict";
 import type { Admin } from "@naru/client";
-import { leaveFree } from "./disk-damage.ts";
+import { setFreeSpace } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { BROKERS } from "./simulated-cluster.ts";
 
@@ -11,7 +11,7 @@ const BULK = "x".repeat(100_000);
 
 /** Fills volumes with a foreign file, up to a fraction of the reserve. */
 async function fill(rig: OrdersRig, names: readonly string[], fraction: number): Promise<void> {
-  for (const name of names) leaveFree(rig.cluster.disk(name), fraction * RESERVE_BYTES);
+  for (const name of names) setFreeSpace(rig.cluster.disk(name), fraction * RESERVE_BYTES);
   await rig.wait(2_000);
 }
 

@@ -2,7 +2,7 @@ import { batchesIn } from "@naru/protocol";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import { decodeHeader, readEntries } from "../../packages/broker/src/log/journal/journal-format.ts";
 import { parseMarkerName } from "../../packages/broker/src/log/journal/journal-marker.ts";
-import type { Read } from "./checkers.ts";
+import type { ConsumedRecord } from "./checkers.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 
 const POLL_MS = 200;
@@ -20,39 +20,39 @@ export class ElectableReplicas {
   readonly #cluster: SimulatedCluster;
   readonly #topic: string;
   /** The last acknowledged or consumed record of each partition. */
-  readonly #promised = new Map<number, Read>();
+  readonly #lastDurable = new Map<number, ConsumedRecord>();
 
   constructor(cluster: SimulatedCluster, topic: string) {
     this.#cluster = cluster;
     this.#topic = topic;
   }
 
-  promised(record: Read): void {
-    const last = this.#promised.get(record.partition);
+  expectDurable(record: ConsumedRecord): void {
+    const last = this.#lastDurable.get(record.partition);
     if (last === undefined || last.offset < record.offset)
-      this.#promised.set(record.partition, record);
+      this.#lastDurable.set(record.partition, record);
   }
 
   /** Polls the disks, and rejects at the first violation. */
-  async watch(until: AbortSignal): Promise<void> {
-    while (!until.aborted) {
+  async watch(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
       await this.#cluster.sim.clock.after(POLL_MS);
       const { topics } = this.#cluster.image;
-      for (const record of this.#promised.values()) {
+      for (const record of this.#lastDurable.values()) {
         const { isr, elr } = topics.byName(this.#topic)!.partitions.get(record.partition)!;
-        const lacking = [...isr, ...elr].find(
-          (id) => !this.#cluster.hidesDamage(`b${id}`) && !this.#has(id, record),
+        const unsafeBrokerId = [...isr, ...elr].find(
+          (id) => !this.#cluster.hasUnreportedDamage(`b${id}`) && !this.#hasSynced(id, record),
         );
-        if (lacking === undefined) continue;
+        if (unsafeBrokerId === undefined) continue;
         throw new Error(
-          `unsafe replica: broker ${lacking} may be elected (ISR ${isr.join()}, ELR ${elr.join()}) and ` +
+          `unsafe replica: broker ${unsafeBrokerId} may be elected (ISR ${isr.join()}, ELR ${elr.join()}) and ` +
             `has not synced '${record.value}' at ${record.partition}-${record.offset}.`,
         );
       }
     }
   }
 
-  #has(brokerId: number, record: Read): boolean {
+  #hasSynced(brokerId: number, record: ConsumedRecord): boolean {
     const disk = this.#cluster.disk(`b${brokerId}`);
     const directory = `/data/${this.#topic}-${record.partition}`;
     return (
@@ -62,7 +62,7 @@ export class ElectableReplicas {
   }
 }
 
-function containsRecord(files: readonly Uint8Array[], { offset, value }: Read): boolean {
+function containsRecord(files: readonly Uint8Array[], { offset, value }: ConsumedRecord): boolean {
   for (const bytes of files.toReversed()) {
     for (const batch of batchesIn(bytes)) {
       if (batch.baseOffset <= offset && offset < batch.nextOffset)

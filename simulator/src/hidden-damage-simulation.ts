@@ -2,7 +2,7 @@ import type { Findings } from "./checkers.ts";
 import { copyDirectory, restoreDirectory, savedRecords } from "./disk-damage.ts";
 import { shuffledBrokers } from "./nemesis.ts";
 import { BROKERS, type SimulatedCluster } from "./simulated-cluster.ts";
-import { PARTITIONS, patient, readAll } from "./workloads/workload.ts";
+import { PARTITIONS, longTimeouts, readAll } from "./workloads/workload.ts";
 
 const TOPIC = "orders";
 const SETTLE_MS = 12_000;
@@ -16,7 +16,7 @@ export async function simulateHiddenDamage(cluster: SimulatedCluster): Promise<F
   const { clock, random } = cluster.sim;
   const [victim, ...others] = shuffledBrokers(random);
   await cluster.startAll();
-  const kafka = cluster.kafka("writer", patient);
+  const kafka = cluster.kafka("writer", longTimeouts);
   await kafka.admin().createTopic({
     name: TOPIC,
     numPartitions: PARTITIONS.length,
@@ -43,7 +43,7 @@ export async function simulateHiddenDamage(cluster: SimulatedCluster): Promise<F
   await restoreDirectory(cluster.disk(victim), copy);
   await cluster.start(victim);
   await cluster.startAll();
-  await cluster.inSync(kafka, [TOPIC]);
+  await cluster.waitUntilInSync(kafka, [TOPIC]);
   const log = new Set((await readAll(kafka, TOPIC)).map(({ value }) => value));
   const saved = BROKERS.map((name) => savedRecords(cluster.disk(name))).join();
   return acknowledged

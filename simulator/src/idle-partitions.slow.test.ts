@@ -53,7 +53,7 @@ test("a fetch does the same work with 2,000 partitions as with 20", async (t) =>
   for (const name of [
     "read",
     "addWaiter",
-    "followerFetched",
+    "onFollowerFetch",
     "meetsFlushPolicy",
     "isFollowerInSync",
   ] as const) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { Kafka, type Producer } from "@naru/client";
-import { withShortHours } from "@naru/harness/short-hours";
+import { withShortenedTimers } from "@naru/harness/short-hours";
 import { withMaxVersions, type Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { KafkaTemplate } from "@naru/listener";
@@ -33,7 +33,7 @@ async function start(sim: SimulatedRuntime, version: number) {
   const warnings: string[] = [];
   const kafka = new Kafka({
     bootstrapServers: `${BROKER}:9092`,
-    runtime: withShortHours(sim.node("app"), INTERVAL_MS),
+    runtime: withShortenedTimers(sim.node("app"), INTERVAL_MS),
     logger: { ...silentLogger, warn: (line) => warnings.push(line) },
   });
   const producer = kafka.producer(options);

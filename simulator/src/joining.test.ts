@@ -135,7 +135,7 @@ clusterTest("a broker that restarts on another port is reached at the new one", 
   await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
   cluster.kill("b1");
   await join(cluster, "b1", { port: 19_092 });
-  await cluster.inSync(kafka, ["t"]);
+  await cluster.waitUntilInSync(kafka, ["t"]);
   await kafka.admin().electLeaders("preferred");
   await kafka.producer().send({ topic: "t", value: "on all" });
   const { partitions } = await kafka.admin().describeTopic("t");

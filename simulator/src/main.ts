@@ -53,7 +53,7 @@ if (values["long-intervals"] && !values.endurance)
   throw new Error("--long-intervals requires --endurance.");
 
 const isSingleSeed = values.seed !== undefined;
-const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
+const firstSeed = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
 const isBounded = values.seconds !== undefined || values.hours !== undefined;
 const countMax = isSingleSeed ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
 const hoursMax = Number(values.hours ?? Infinity);
@@ -80,22 +80,22 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
 
 // A single seed has no watchdog, because it may be paused in a debugger. An endurance seed takes
 // longer than the watchdog allows.
-const begin = isSingleSeed || values.endurance ? () => {} : startWatchdog();
+const resetWatchdog = isSingleSeed || values.endurance ? () => {} : startWatchdog();
 
 let command = "";
 process.on("uncaughtExceptionMonitor", () => log(`${command}\n  uncaught exception`));
 
-let [count, failed, hours] = [0, 0, 0];
+let [count, failedCount, hours] = [0, 0, 0];
 const printSummary = (): void =>
   log(
-    `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,
+    `${count} seeds from ${firstSeed}, ${hours.toFixed(1)} cluster-hours, ${failedCount} with broken promises.`,
   );
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
-  const seed = first + count;
+  const seed = firstSeed + count;
   const flags = Object.entries(values).flatMap(([name, value]) => (value === true ? [name] : []));
   command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
-  begin(command);
+  resetWatchdog(command);
   const { findings, simulatedMs } = await simulate({
     seed,
     skipsHiddenDamage: values["no-hidden-damage"],
@@ -104,8 +104,8 @@ for (; count < countMax && hours < hoursMax && performance.now() < endMs; count 
   });
   hours += simulatedMs / 3_600_000;
   if (findings.length === 0) continue;
-  failed += 1;
+  failedCount += 1;
   log([command, ...findings.slice(0, 5)].join("\n  "));
 }
 printSummary();
-process.exit(failed === 0 && count > 0 ? 0 : 1);
+process.exit(failedCount === 0 && count > 0 ? 0 : 1);

@@ -21,27 +21,27 @@ export class MembershipWatch {
   readonly #cluster: SimulatedCluster;
   readonly #image = new ControllerImage();
   /** For each replica that has left the ISR, the time of the last poll that found it in the ISR. */
-  readonly #inSyncMs = new Map<string, number>();
-  #polledMs = 0;
+  readonly #lastInSyncMs = new Map<string, number>();
+  #lastPollMs = 0;
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
   }
 
-  async watch(until: AbortSignal): Promise<void> {
+  async watch(signal: AbortSignal): Promise<void> {
     const { clock } = this.#cluster.sim;
-    while (!until.aborted) {
+    while (!signal.aborted) {
       this.#image.read(this.#cluster.disk(CONTROLLER), (delta) => {
         this.#checkFencing(delta);
         this.#checkIsr(delta);
       });
-      this.#polledMs = clock.monotonicMs();
+      this.#lastPollMs = clock.monotonicMs();
       await clock.after(POLL_MS);
     }
   }
 
   #checkFencing({ brokers, previous, image }: MetadataDelta): void {
-    if (this.#polledMs < this.mayFenceUntilMs) return;
+    if (this.#lastPollMs < this.mayFenceUntilMs) return;
     for (const id of brokers) {
       if (previous.brokers.get(id)?.fenced === false && image.brokers.get(id)?.fenced === true)
         this.#report(`needless fencing: broker ${id} could reach the controller`);
@@ -53,18 +53,18 @@ export class MembershipWatch {
       if (before === undefined) continue;
       const nameOf = (id: number): string => `${topic.name}-${partition} on broker ${id}`;
       for (const id of before.isr) {
-        if (!after.isr.includes(id)) this.#inSyncMs.set(nameOf(id), this.#polledMs);
+        if (!after.isr.includes(id)) this.#lastInSyncMs.set(nameOf(id), this.#lastPollMs);
       }
       // An election can add the new leader.
       for (const id of after.isr.filter((each) => ![...before.isr, after.leader].includes(each))) {
         const fetchedMs = this.#cluster.lastFetchMs({ leaderId: before.leader, followerId: id });
-        if (fetchedMs < (this.#inSyncMs.get(nameOf(id)) ?? 0))
+        if (fetchedMs < (this.#lastInSyncMs.get(nameOf(id)) ?? 0))
           this.#report(`rejoin without a fetch: ${nameOf(id)}`);
       }
     }
   }
 
   #report(finding: string): void {
-    this.findings.push(`${finding}, at ${Math.round(this.#polledMs)} ms.`);
+    this.findings.push(`${finding}, at ${Math.round(this.#lastPollMs)} ms.`);
   }
 }

@@ -1,15 +1,15 @@
 import type { Admin, NewTopic, TopicPartition } from "@naru/client";
 import { messageOf, type Random } from "@naru/runtime";
 import { shuffledBrokers } from "./nemesis.ts";
-import { PARTITIONS, patient, type Stage } from "./workloads/workload.ts";
+import { PARTITIONS, longTimeouts, type WorkloadContext } from "./workloads/workload.ts";
 
 const PAUSE_MS_MAX = 8_000;
 /**
  * A short timeout, so that the operator moves on to another action while the cluster is unhealthy.
  */
-const SOON = { timeoutMs: 5_000 };
+const SHORT_TIMEOUT = { timeoutMs: 5_000 };
 /** Throttle rates in bytes per second. At the lower rates, a reassignment spans several faults. */
-const RATES = [1_000, 10_000, 1_000_000];
+const THROTTLE_RATES = [1_000, 10_000, 1_000_000];
 const NO_THROTTLE = 1_000_000_000;
 
 interface OperatorContext {
@@ -29,26 +29,27 @@ const actions: Readonly<Record<string, (context: OperatorContext) => Promise<unk
   drain: async (context) => {
     const [drained] = shuffledIds(context);
     await reassign(context, () => shuffledIds(context).filter((id) => id !== drained));
-    await context.admin.electLeaders("preferred", undefined, SOON);
+    await context.admin.electLeaders("preferred", undefined, SHORT_TIMEOUT);
   },
   cancel: async (context) => {
-    const partitions = await context.admin.listPartitionReassignments(undefined, SOON);
+    const partitions = await context.admin.listPartitionReassignments(undefined, SHORT_TIMEOUT);
     await reassign({ ...context, partitions }, () => null);
   },
-  throttle: (context) => throttle(context, RATES[context.random.integer(RATES.length)]!),
+  throttle: (context) =>
+    throttle(context, THROTTLE_RATES[context.random.integer(THROTTLE_RATES.length)]!),
 };
 
 /**
  * Reassigns replicas and drains brokers until the faults end. Then restores all three replicas of
  * every partition.
  */
-export async function operator(
-  { cluster, faultsEnded, report, cancelsMoves }: Stage,
+export async function runReassignments(
+  { cluster, faultsEnded, report, cancelsMoves }: WorkloadContext,
   topics: readonly NewTopic[],
 ): Promise<void> {
   const { clock } = cluster.sim;
   const random = cluster.sim.random.fork("operator");
-  await using kafka = cluster.kafka("operator", patient);
+  await using kafka = cluster.kafka("operator", longTimeouts);
   const partitions = topics.flatMap(({ name: topic, numPartitions }) =>
     PARTITIONS.slice(0, numPartitions).map((partition) => ({ topic, partition })),
   );
@@ -57,13 +58,13 @@ export async function operator(
     ([name]) => name !== "cancel" || cancelsMoves === true,
   );
   while (!faultsEnded.aborted) {
-    const [name, act] = choices[random.integer(choices.length)]!;
-    const outcome = await act(context).then(() => "done", messageOf);
+    const [name, action] = choices[random.integer(choices.length)]!;
+    const outcome = await action(context).then(() => "done", messageOf);
     report(`operator: ${name}, ${outcome}`);
     await clock.after(random.integer(PAUSE_MS_MAX));
   }
   // A request that timed out may still take effect, so the result is checked after a delay.
-  for (let isPreferredLeader = false; !isPreferredLeader;) {
+  for (let isFullyReplicated = false; !isFullyReplicated;) {
     try {
       await throttle(context, NO_THROTTLE);
       await reassign(context, () => shuffledIds(context));
@@ -71,7 +72,7 @@ export async function operator(
       const described = (
         await context.admin.describeTopics(topics.map(({ name }) => name))
       ).flatMap((topic) => topic.partitions);
-      isPreferredLeader = described.every(({ isr }) => isr.length === 3);
+      isFullyReplicated = described.every(({ isr }) => isr.length === 3);
     } catch (error) {
       report(`operator: ${messageOf(error)}`);
       await clock.after(PAUSE_MS_MAX);
@@ -85,23 +86,23 @@ function reassign(
 ): Promise<void> {
   return admin.alterPartitionReassignments(
     partitions.map((each) => ({ ...each, targetReplicas: targetOf() })),
-    SOON,
+    SHORT_TIMEOUT,
   );
 }
 
 function throttle({ admin, partitions }: OperatorContext, rate: number): Promise<void> {
-  const both = (key: string, value: string): Record<string, string> => ({
+  const throttleConfigs = (key: string, value: string): Record<string, string> => ({
     [`leader.replication.throttled.${key}`]: value,
     [`follower.replication.throttled.${key}`]: value,
   });
   const names = new Set(partitions.map(({ topic }) => topic));
   const topics = Array.from(
     names,
-    (name) => ({ type: "topic", name, set: both("replicas", "*") }) as const,
+    (name) => ({ type: "topic", name, set: throttleConfigs("replicas", "*") }) as const,
   );
   return admin.incrementalAlterConfigs(
-    [{ type: "broker", name: "", set: both("rate", String(rate)) }, ...topics],
-    SOON,
+    [{ type: "broker", name: "", set: throttleConfigs("rate", String(rate)) }, ...topics],
+    SHORT_TIMEOUT,
   );
 }
 

@@ -85,7 +85,7 @@ export class OrdersRig {
   /** Makes a broker the leader, once all replicas are in sync. */
   async lead(id: number): Promise<void> {
     const targetReplicas = [id, ...[1, 2, 3].filter((each) => each !== id)];
-    await this.cluster.inSync(this.kafka, ["orders"]);
+    await this.cluster.waitUntilInSync(this.kafka, ["orders"]);
     await this.kafka.admin().alterPartitionReassignments([{ ...ORDERS, targetReplicas }]);
     if (this.leader !== id) await this.kafka.admin().electLeaders("preferred", [ORDERS]);
     await this.wait(1_000);

@@ -65,7 +65,7 @@ describe("the simulator detects an injected bug", () => {
 
   test("a follower counts unsynced records as replicated", async (context) => {
     plant(context, [Partition.prototype, "meetsFlushPolicy"], ({ log }, meetsFlushPolicy) => {
-      if (!meetsFlushPolicy) log.syncSoon(() => {});
+      if (!meetsFlushPolicy) log.requestSync(() => {});
       return true;
     });
     await assertFound(context, LOSS, /slow disk/);

@@ -1,7 +1,7 @@
 // Each test leaves a cluster without client traffic in some state, and bounds its request rates.
 import assert from "node:assert/strict";
 import { Partition } from "../../packages/broker/src/partition/partition.ts";
-import { leaveFree } from "./disk-damage.ts";
+import { setFreeSpace } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { plant } from "./plant.fixture.ts";
 import { CONTROLLER } from "./simulated-cluster.ts";
@@ -79,7 +79,7 @@ ordersTest(
     await createEvents(rig);
 
     for (const freeBytes of [1_000_000, 0]) {
-      leaveFree(rig.cluster.disk("b2"), freeBytes);
+      setFreeSpace(rig.cluster.disk("b2"), freeBytes);
       await rig.wait(2_000);
       await sendEvents(rig);
       await assertQuiet(rig);

@@ -40,7 +40,7 @@ async function rebuild({ cluster }: OrdersRig, survivors: string[]): Promise<voi
 
 async function assertNothingLost(rig: OrdersRig): Promise<void> {
   await rig.wait();
-  await rig.cluster.inSync(rig.kafka, ["orders"]);
+  await rig.cluster.waitUntilInSync(rig.kafka, ["orders"]);
   await rig.send(1);
   assert.deepEqual(await rig.values(), rig.acknowledged);
   assert.deepEqual(rig.logged(/truncating from offset/), []);

@@ -21,7 +21,7 @@ test("records acknowledged with acks=all survive a broker's power loss", slow, a
     await send(30, 60);
     await cluster.start("b1");
     await send(60, 90);
-    await cluster.inSync(kafka, ["orders"]);
+    await cluster.waitUntilInSync(kafka, ["orders"]);
     const consumer = kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });
     const values = [];
     for await (const record of consumer.records({ until: "end" })) {
@@ -86,7 +86,7 @@ clusterTest(
     const { clock } = cluster.sim;
     await cluster.stop("b1");
     await cluster.start("b1");
-    await cluster.inSync(kafka, ["t"]);
+    await cluster.waitUntilInSync(kafka, ["t"]);
     const healDisk = cluster.disk("b2").slowBy(10_000);
     await kafka
       .producer({ acks: "1", enableIdempotence: false })
@@ -105,7 +105,7 @@ clusterTest("a slow follower gets back in sync under steady load", async (cluste
   await cluster.stop("b3");
   cluster.disk("b3").slowBy(100);
   const producer = kafka.producer();
-  const starting = cluster.start("b3").then(() => cluster.inSync(kafka, ["t"]));
+  const starting = cluster.start("b3").then(() => cluster.waitUntilInSync(kafka, ["t"]));
   const write = async (): Promise<void> => {
     for (let count = 0; count < 500; count += 1) await producer.send({ topic: "t", value: "pen" });
     assert.fail("the follower did not catch up under load");
@@ -127,7 +127,7 @@ clusterTest(
     links.heal();
     await clock.after(1_000);
     await cluster.start("b1");
-    await cluster.inSync(kafka, ["t"]);
+    await cluster.waitUntilInSync(kafka, ["t"]);
     await clock.after(2_000);
     for (const name of ["b3", "b2"]) {
       cluster.kill(name);

@@ -12,7 +12,7 @@ interface Observer {
 
 /** Wraps a node's network to report its incoming requests and its attempts to connect. */
 export function tapRequests(network: Network, observer: Observer): Network {
-  const take = (frame: Buffer): void => {
+  const onFrame = (frame: Buffer): void => {
     const api = apiByKey(frame.readInt16BE(0))!.name;
     const end = CLIENT_ID_POSITION + frame.readInt16BE(CLIENT_ID_POSITION - 2);
     observer.onRequest({ api, clientId: frame.toString("utf8", CLIENT_ID_POSITION, end) });
@@ -27,7 +27,7 @@ export function tapRequests(network: Network, observer: Observer): Network {
     listen: (address, accept) =>
       network.listen(address, (connection) => {
         const receiver = accept(connection);
-        const split = frameSplitter(take);
+        const split = frameSplitter(onFrame);
         return {
           receiveInto: () => receiver.receiveInto(),
           drained: () => receiver.drained(),

@@ -3,9 +3,9 @@
 // Locks are not replicated. A stale leader can therefore still deliver records, although it cannot
 // store acknowledgements. Kafka has the same limitation, and the checks exempt such deliveries.
 import { groupBy } from "@naru/runtime";
-import type { Findings, Read } from "./checkers.ts";
+import type { Findings, ConsumedRecord } from "./checkers.ts";
 
-type RecordLocation = Pick<Read, "partition" | "offset">;
+type RecordLocation = Pick<ConsumedRecord, "partition" | "offset">;
 
 /** One acquisition of a record by a member. */
 export interface Delivery extends RecordLocation {
@@ -48,15 +48,15 @@ export function unfinishedRecords(
   const completed = new Set(completions.map(nameOf));
   const byRecord = groupBy(deliveries, nameOf);
   return log.map(nameOf).flatMap((name) => {
-    const seen = byRecord.get(name) ?? [{ deliveryCount: 0, requestedMs: 0 }];
-    const mayBeArchived = seen.some(
+    const recordDeliveries = byRecord.get(name) ?? [{ deliveryCount: 0, requestedMs: 0 }];
+    const mayBeArchived = recordDeliveries.some(
       ({ deliveryCount, requestedMs }) =>
         deliveryCount + lostFetchTimesMs.filter((ms) => ms >= requestedMs).length >=
         deliveryCountLimit,
     );
     if (completed.has(name) || mayBeArchived) return [];
     return [
-      `unfinished record: ${name} was dropped after ${seen.at(-1)!.deliveryCount} deliveries.`,
+      `unfinished record: ${name} was dropped after ${recordDeliveries.at(-1)!.deliveryCount} deliveries.`,
     ];
   });
 }
@@ -79,11 +79,11 @@ export function redeliveries({ deliveries, completions }: ShareHistory): Finding
 
 /** Checks that within a leader epoch, no member receives a record that another has locked. */
 export function doubleLocks({ deliveries }: ShareHistory): Findings {
-  const byLeaders = deliveries.filter(
+  const withKnownEpoch = deliveries.filter(
     (each) => each.leaderEpoch !== undefined && !each.mayPrecedeEpoch,
   );
   const groups = groupBy(
-    byLeaders,
+    withKnownEpoch,
     (each) => `${nameOf(each)} in leader epoch ${each.leaderEpoch}`,
   );
   return [...groups].flatMap(([name, all]) =>

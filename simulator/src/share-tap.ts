@@ -28,7 +28,7 @@ interface TapOptions {
   leaderEpochs(host: string): ReadonlyMap<number, number>;
 }
 
-interface InFlight {
+interface InFlightRequest {
   readonly isFetch: boolean;
   readonly version: number;
   readonly memberId: string;
@@ -56,7 +56,7 @@ export function tappedNetwork(network: Network, options: TapOptions): Network {
     addressesOf: (name) => network.addressesOf(name),
     connect: async (address, receiver) => {
       const tap = new SessionTap(address.host, options);
-      const sent = frameSplitter((frame) => tap.request(frame));
+      const onSentChunks = frameSplitter((frame) => tap.request(frame));
       const received = frameSplitter((frame) => tap.response(frame));
       const connection = await network.connect(address, {
         receiveInto: () => receiver.receiveInto(),
@@ -72,7 +72,7 @@ export function tappedNetwork(network: Network, options: TapOptions): Network {
       });
       const write = connection.write.bind(connection);
       connection.write = (chunks) => {
-        sent(chunks);
+        onSentChunks(chunks);
         return write(chunks);
       };
       return connection;
@@ -84,7 +84,7 @@ export function tappedNetwork(network: Network, options: TapOptions): Network {
 class SessionTap {
   readonly #host: string;
   readonly #options: TapOptions;
-  readonly #inFlight = new Map<number, InFlight>();
+  readonly #inFlight = new Map<number, InFlightRequest>();
   readonly #locks = new Map<string, Lock>();
 
   constructor(host: string, options: TapOptions) {
@@ -161,7 +161,7 @@ class SessionTap {
   }
 
   #onAcquired(
-    { memberId, requestedMs, leaderEpochs }: InFlight,
+    { memberId, requestedMs, leaderEpochs }: InFlightRequest,
     result: ShareFetchResponse["responses"][number]["partitions"][number],
     lockMs: number,
   ): void {

@@ -69,7 +69,7 @@ ordersTest(
     assert.partialDeepStrictEqual(partitionOf(rig), { partitionEpoch: partitionEpoch + 1 });
     assert.deepEqual(partitionOf(rig).isr, [1]);
     rig.cluster.sim.links.heal();
-    await rig.cluster.inSync(rig.kafka, ["orders"]);
+    await rig.cluster.waitUntilInSync(rig.kafka, ["orders"]);
   },
 );
 

@@ -48,7 +48,7 @@ const BROKER_CONFIG: Config = {
   "producer.id.expiration.ms": 2_000_000_000,
 };
 
-interface WorldOptions {
+interface SimulatedClusterOptions {
   readonly config?: Config;
   readonly logger?: Logger;
   /** By default, the disks are unlimited. */
@@ -72,13 +72,18 @@ export class SimulatedCluster {
   /** The disks on which `failNextSync` has failed a sync. */
   readonly #failedDisks = new WeakSet<SimulatedDisk>();
   /** The broker that was damaged last, and its broker epoch at that time. */
-  #damaged: { readonly id: number; readonly epoch: number } | undefined;
+  #damagedBroker: { readonly id: number; readonly epoch: number } | undefined;
   /** Unexpected node exits, which no injected fault explains. */
   readonly failures: string[] = [];
 
   constructor(
     seed: number,
-    { config = {}, logger = silentLogger, latencies, diskCapacityBytes }: WorldOptions = {},
+    {
+      config = {},
+      logger = silentLogger,
+      latencies,
+      diskCapacityBytes,
+    }: SimulatedClusterOptions = {},
   ) {
     // Even seeds have high latencies, so that more operations are in flight when a fault occurs.
     const isSlow = seed % 2 === 0;
@@ -132,7 +137,7 @@ export class SimulatedCluster {
       if (this.#failedDisks.has(this.disk(name))) return;
       // Startup and clean shutdown must write, so they are expected to fail on a full disk.
       if (isDiskFull(error) && (!hasStarted || this.#stopped.has(running))) return;
-      if (name === `b${this.#damaged?.id}` && isDamageFoundLate(error)) return;
+      if (name === `b${this.#damagedBroker?.id}` && isDamageFoundLate(error)) return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
     }
   }
@@ -178,31 +183,31 @@ export class SimulatedCluster {
   }
 
   /** Must be called before damaging the disk of a stopped broker. */
-  noteDamage(name: string): void {
+  recordDamage(name: string): void {
     const id = Number(name.slice(1));
-    this.#damaged = { id, epoch: this.image.brokers.get(id)?.epoch ?? -1 };
+    this.#damagedBroker = { id, epoch: this.image.brokers.get(id)?.epoch ?? -1 };
   }
 
   /**
    * Returns true from the damage until the broker registers again and reports it to the controller.
    */
-  hidesDamage(name: string): boolean {
-    if (name !== `b${this.#damaged?.id}`) return false;
-    const broker = this.image.brokers.get(this.#damaged!.id)!;
-    return broker.epoch === this.#damaged!.epoch;
+  hasUnreportedDamage(name: string): boolean {
+    if (name !== `b${this.#damagedBroker?.id}`) return false;
+    const broker = this.image.brokers.get(this.#damagedBroker!.id)!;
+    return broker.epoch === this.#damagedBroker!.epoch;
   }
 
   /** Whether the broker that was damaged last is in the ISR of all its partitions again. */
   get isRepaired(): boolean {
-    if (this.#damaged === undefined) return true;
-    const { id } = this.#damaged;
+    if (this.#damagedBroker === undefined) return true;
+    const { id } = this.#damagedBroker;
     const partitions = [...this.image.topics.all()].flatMap((topic) => [
       ...topic.partitions.values(),
     ]);
     const isInSync = partitions.every(
       ({ replicas, isr }) => isr.includes(id) || !replicas.includes(id),
     );
-    return isInSync && !this.hidesDamage(`b${id}`);
+    return isInSync && !this.hasUnreportedDamage(`b${id}`);
   }
 
   /** Shuts a node down cleanly. */
@@ -225,7 +230,7 @@ export class SimulatedCluster {
   }
 
   /** Resolves when every replica of the topics is in sync. */
-  async inSync(kafka: Kafka, topics: readonly string[]): Promise<void> {
+  async waitUntilInSync(kafka: Kafka, topics: readonly string[]): Promise<void> {
     const deadlineMs = this.sim.clock.monotonicMs() + IN_SYNC_MS_MAX;
     for (;;) {
       const described = await kafka.admin().describeTopics(topics);
@@ -294,15 +299,20 @@ export class SimulatedCluster {
   }
 
   #loggerOf(name: string): Logger {
-    const at = (level: LogLevel) => (line: string) =>
+    const logAt = (level: LogLevel) => (line: string) =>
       this.#logger[level](`${Math.round(this.sim.clock.monotonicMs())} ms: ${name}: ${line}`);
-    return { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") };
+    return {
+      error: logAt("error"),
+      warn: logAt("warn"),
+      info: logAt("info"),
+      debug: logAt("debug"),
+    };
   }
 
   /** Returns the current machine with this name. A kill or a power loss replaces the object. */
   machine(name: string): SimulatedNode {
-    const known = this.#machines.get(name);
-    if (known !== undefined) return known;
+    const existing = this.#machines.get(name);
+    if (existing !== undefined) return existing;
     const machine = this.sim.node(name);
     this.#machines.set(name, machine);
     return machine;

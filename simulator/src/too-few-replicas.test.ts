@@ -28,7 +28,7 @@ test("with one of three brokers left, acks=all fails, and acks=1 records stay in
     assert.deepEqual(await read(), ["on three disks", "on two disks"]);
     await cluster.start("b2");
     await cluster.start("b3");
-    await cluster.inSync(kafka, ["t"]);
+    await cluster.waitUntilInSync(kafka, ["t"]);
     assert.equal((await read()).at(-1), "on one disk, and that is enough");
     await kafka.close();
     await cluster.close();

@@ -44,14 +44,14 @@ ordersTest("groups and new topics work while any one disk is full", {}, async (r
   const admin = rig.kafka.admin();
   await admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: 0 }]);
   for (const [index, name] of BROKERS.entries()) {
-    await rig.cluster.inSync(rig.kafka, ["__consumer_offsets"]);
+    await rig.cluster.waitUntilInSync(rig.kafka, ["__consumer_offsets"]);
     const free = fill(rig, name);
     await admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: index }]);
     const replicas = [0, 1, 2].map((step) => ((index + step) % 3) + 1);
     await admin.createTopic({ name, replicasAssignments: [replicas] });
     await rig.kafka.producer().send({ topic: name, value: "pen" });
     free();
-    await rig.cluster.inSync(rig.kafka, [name]);
+    await rig.cluster.waitUntilInSync(rig.kafka, [name]);
   }
 });
 

@@ -22,10 +22,13 @@ function cpuSeconds(): number {
 }
 
 function watch(): void {
-  let seed = { command: "", beganSeconds: cpuSeconds() };
-  parentPort!.on("message", (command: string) => (seed = { command, beganSeconds: cpuSeconds() }));
+  let seed = { command: "", startCpuSeconds: cpuSeconds() };
+  parentPort!.on(
+    "message",
+    (command: string) => (seed = { command, startCpuSeconds: cpuSeconds() }),
+  );
   setInterval(() => {
-    if (cpuSeconds() - seed.beganSeconds < CPU_SECONDS_MAX) return;
+    if (cpuSeconds() - seed.startCpuSeconds < CPU_SECONDS_MAX) return;
     // `console.log` in a worker depends on the main thread, which is stuck.
     writeSync(1, `${seed.command}\n  hang: no end after ${CPU_SECONDS_MAX} s of processor time\n`);
     process.kill(process.pid, "SIGKILL");

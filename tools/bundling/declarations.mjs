@@ -8,7 +8,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { fileURLToPath } from "node:url";
 
-const packages = fileURLToPath(new URL("../../packages", import.meta.url));
+const packagesDir = fileURLToPath(new URL("../../packages", import.meta.url));
 const IMPORT = /(?<=\bfrom |\bimport ?\(?)"(\.{1,2}\/[^"]+\.ts|@naru\/[^"]+)"/g;
 // Private members make a class nominal. Without them, a `Kafka` from `@naru/client` is assignable
 // to one from `naru/client`, as it is interchangeable at run time.
@@ -17,7 +17,7 @@ const UNEXPORTED_TYPE = /^(?=interface |declare (abstract )?class )/gm;
 
 /** Runs the compiler in a package or at the root. Exits if it reports an error. */
 export function compile(directory) {
-  const tsc = path.join(packages, "../node_modules/typescript/bin/tsc");
+  const tsc = path.join(packagesDir, "../node_modules/typescript/bin/tsc");
   const options = { cwd: directory, stdio: ["ignore", 2, 2] };
   const { status } = spawnSync(process.execPath, [tsc, "-b", "tsconfig.build.json"], options);
   if (status !== 0) process.exit(status ?? 1);
@@ -26,8 +26,8 @@ export function compile(directory) {
 /** Writes NAME.d.cts and NAME.d.mts for each entry point, and the files that they import. */
 export function writeDeclarations({ entryPoints, outDir }) {
   const typesDir = path.join(outDir, "types");
-  const copyOf = (source) =>
-    path.join(typesDir, path.relative(packages, source).replace(/[\\/]src(?=[\\/])/, ""));
+  const outputPathOf = (source) =>
+    path.join(typesDir, path.relative(packagesDir, source).replace(/[\\/]src(?=[\\/])/, ""));
   fs.rmSync(typesDir, { recursive: true, force: true });
   // The set grows while it is iterated.
   const sources = new Set(entryPoints.map(({ source }) => source));
@@ -35,14 +35,14 @@ export function writeDeclarations({ entryPoints, outDir }) {
     const text = declarationOf(source).replaceAll(IMPORT, (_, specifier) => {
       const imported = resolve(specifier, source);
       sources.add(imported);
-      return specifierOf(copyOf(imported), path.dirname(copyOf(source)));
+      return specifierOf(outputPathOf(imported), path.dirname(outputPathOf(source)));
     });
-    fs.mkdirSync(path.dirname(copyOf(source)), { recursive: true });
-    fs.writeFileSync(copyOf(source).replace(/\.ts$/, ".d.ts"), text);
+    fs.mkdirSync(path.dirname(outputPathOf(source)), { recursive: true });
+    fs.writeFileSync(outputPathOf(source).replace(/\.ts$/, ".d.ts"), text);
   }
   fs.writeFileSync(path.join(typesDir, "package.json"), `{ "type": "commonjs" }\n`);
   for (const { name, source } of entryPoints) {
-    const text = `export * from ${specifierOf(copyOf(source), outDir)};\n`;
+    const text = `export * from ${specifierOf(outputPathOf(source), outDir)};\n`;
     for (const extension of ["d.cts", "d.mts"]) {
       fs.writeFileSync(path.join(outDir, `${name}.${extension}`), text);
     }
@@ -50,8 +50,8 @@ export function writeDeclarations({ entryPoints, outDir }) {
 }
 
 function declarationOf(source) {
-  const [name, , ...rest] = path.relative(packages, source).split(path.sep);
-  const compiled = path.join(packages, name, "dist", ...rest).replace(/\.ts$/, ".d.ts");
+  const [name, , ...rest] = path.relative(packagesDir, source).split(path.sep);
+  const compiled = path.join(packagesDir, name, "dist", ...rest).replace(/\.ts$/, ".d.ts");
   return fs
     .readFileSync(compiled, "utf8")
     .replaceAll(PRIVATE_MEMBERS, "")
@@ -61,11 +61,11 @@ function declarationOf(source) {
 function resolve(specifier, importer) {
   if (specifier.startsWith(".")) return path.resolve(path.dirname(importer), specifier);
   const [, name, ...subpath] = specifier.split("/");
-  const manifest = fs.readFileSync(path.join(packages, name, "package.json"), "utf8");
+  const manifest = fs.readFileSync(path.join(packagesDir, name, "package.json"), "utf8");
   const { exports } = JSON.parse(manifest);
   const pattern = [".", ...subpath.slice(0, -1), "*"].join("/");
   const target = exports[[".", ...subpath].join("/")] ?? exports[pattern];
-  return path.join(packages, name, target["@naru/source"].replace("*", subpath.at(-1)));
+  return path.join(packagesDir, name, target["@naru/source"].replace("*", subpath.at(-1)));
 }
 
 function specifierOf(file, directory) {

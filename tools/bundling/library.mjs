@@ -32,7 +32,7 @@ const MODULE_URL = `const importMetaUrl = typeof __filename === "string"
   : undefined;`;
 
 /** A plugin that loads Node.js built-ins without `require`, and shims `import.meta.url`. */
-const rebundlable = {
+const builtinShimPlugin = {
   name: "rebundlable",
   renderChunk(code) {
     const body = code.replaceAll(/\brequire\("([^"]+)"\)/g, (call, name) =>
@@ -77,7 +77,7 @@ export async function bundleLibrary({
     ...commonOptions,
     external: (specifier, importer) => isExternal(specifier, importer, manifest),
     input: { ...libraries, ...programs },
-    plugins: [rebundlable],
+    plugins: [builtinShimPlugin],
     output: {
       dir: outDir,
       format: "cjs",

@@ -4,7 +4,7 @@ import type { Option } from "./option-types.ts";
 
 type Table<Definition = ConfigDefinition> = Readonly<Record<string, Definition>>;
 /** The labelled values below a description. Undefined values are omitted. */
-type Facts = Readonly<Record<string, string | undefined>>;
+type Attributes = Readonly<Record<string, string | undefined>>;
 
 const statePrefixes = {
   "has-effect": "",
@@ -15,13 +15,13 @@ const statePrefixes = {
 /** Renders an entry for each key of a configuration file. */
 export function keyEntries<Definition extends ConfigDefinition>(
   table: Table<Definition>,
-  moreFacts: (definition: Definition) => Facts = () => ({}),
+  extraAttributes: (definition: Definition) => Attributes = () => ({}),
 ): string[] {
   return Object.entries(table).map(([key, definition]) =>
     entry(key, statePrefixes[definition.state] + definition.doc, {
       Type: definition.type,
-      ...factsOf(definition),
-      ...moreFacts(definition),
+      ...attributesOf(definition),
+      ...extraAttributes(definition),
     }),
   );
 }
@@ -49,11 +49,11 @@ function optionEntry({ name, type, isRequired, doc }: Option, table: Table): str
   return entry(name, description, {
     Key: key && `\`${key}\``,
     Type: `\`${type}\`${isRequired ? " (required)" : ""}`,
-    ...(definition && factsOf(definition)),
+    ...(definition && attributesOf(definition)),
   });
 }
 
-function factsOf(definition: ConfigDefinition): Facts {
+function attributesOf(definition: ConfigDefinition): Attributes {
   return {
     Default: defaultCell(definition),
     "Valid values": definition.valid && ruleCell(definition.valid).replace(/^of /, "any of "),
@@ -62,8 +62,8 @@ function factsOf(definition: ConfigDefinition): Facts {
   };
 }
 
-function entry(name: string, description: string, facts: Facts): string {
-  const labelled = Object.entries(facts)
+function entry(name: string, description: string, attributes: Attributes): string {
+  const labelled = Object.entries(attributes)
     .filter(([, value]) => value !== undefined)
     .map(([label, value]) => `${label}: ${value}`);
   return [`### \`${name}\``, description, labelled.join(" · ")].join("\n\n");

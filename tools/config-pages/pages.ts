@@ -12,10 +12,10 @@ import { streamsConfigs } from "../../packages/streams/src/options/streams-confi
 import { keyEntries, optionEntries } from "./entries.ts";
 import { optionsOf } from "./option-types.ts";
 
-const STATES =
+const KEY_STATES_NOTE =
   "A key marked *Ignored* does not apply to Naru, which accepts the key and logs that it has no effect. " +
   "A key marked *Unsupported* is rejected unless it has its default value.";
-const FILES =
+const CONFIG_FILE_NOTE =
   "In a [Java configuration file](../guides/from-java.md#your-configuration), use an option's *key*.";
 
 const serdeDefaults = new Set<string>(Object.keys(registry.serdeConfigs).map(camelCase));
@@ -26,7 +26,7 @@ const pages = {
     "# Broker configuration",
     "All broker settings, with Kafka's names, types and defaults. Set them in a properties file (`--config`) or with `--set key=value`.",
     "*Update mode* shows whether a setting can be updated at runtime, per broker or cluster-wide, or requires a restart.",
-    STATES,
+    KEY_STATES_NOTE,
     ...brokerConfigGroups.flatMap(({ title, configs }) => [
       `## ${title}`,
       ...keyEntries(configs, updateMode),
@@ -35,7 +35,7 @@ const pages = {
   topic: [
     "# Topic configuration",
     "Each setting can be set when the topic is created, and changed later. Otherwise, the value of its broker key applies.",
-    STATES,
+    KEY_STATES_NOTE,
     "## Settings",
     ...keyEntries(topicConfigs, brokerKey),
   ],
@@ -43,7 +43,7 @@ const pages = {
     "# Group configuration",
     "Each setting can be set per group, even before the group exists. Otherwise, the value of its broker key applies.",
     "A value must be within the broker's corresponding `group.consumer.min.` and `group.consumer.max.` limits.",
-    STATES,
+    KEY_STATES_NOTE,
     "## Settings",
     ...keyEntries(groupConfigs, brokerKey),
   ],
@@ -51,7 +51,7 @@ const pages = {
     "# Client configuration",
     "The options of `new Kafka({ ... })`, and the keys of the file given to `--command-config`.",
     "[Producers](configs-producer.md) and [consumers](configs-consumer.md) inherit them, and can override those on their own page.",
-    `${FILES} ${STATES}`,
+    `${CONFIG_FILE_NOTE} ${KEY_STATES_NOTE}`,
     "## Options",
     ...optionEntries(optionsOf("KafkaOptions"), connectionConfigs),
     "## TLS and SASL",
@@ -61,14 +61,14 @@ const pages = {
   producer: [
     "# Producer configuration",
     "The options of `kafka.producer({ ... })`. Set defaults for all producers with `new Kafka({ producer: { ... } })`.",
-    `${FILES} ${STATES}`,
+    `${CONFIG_FILE_NOTE} ${KEY_STATES_NOTE}`,
     "## Options",
     ...optionEntries(optionsOf("ProducerOptions"), producerConfigs),
   ],
   consumer: [
     "# Consumer configuration",
     "The options of `kafka.consumer({ ... })`. For an option with a key, `new Kafka({ consumer: { ... } })` sets a default.",
-    `${FILES} ${STATES}`,
+    `${CONFIG_FILE_NOTE} ${KEY_STATES_NOTE}`,
     "## Options",
     ...optionEntries(optionsOf("ConsumerOptions"), consumerConfigs),
     "## Share consumer",
@@ -80,13 +80,13 @@ const pages = {
     "The options of `new KafkaStreams(kafka, builder, { ... })`. Any other option is rejected. See [the guide](../guides/streams.md).",
     "Like Java's key prefixes, the `consumer`, `producer` and `topic` options take " +
       "[consumer](configs-consumer.md), [producer](configs-producer.md) and internal [topic](configs-topic.md) settings.",
-    STATES,
+    KEY_STATES_NOTE,
     "## Options",
     ...optionEntries(optionsOf("StreamsOptions"), streamsConfigs),
   ],
   "schema-registry": [
     "# Schema registry client configuration",
-    `See the [guide](../guides/schema-registry.md) for examples. ${STATES}`,
+    `See the [guide](../guides/schema-registry.md) for examples. ${KEY_STATES_NOTE}`,
     "## Connection",
     "These are options of `SchemaRegistryClient`. In a file, each key may have the prefix `schema.registry.`.",
     "Files also accept `schema.registry.ssl.*` and `request.header.*`. In code, use `ssl` and `headers`.",

@@ -32,7 +32,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
   ],
   streams: [
     "packages/streams/src/instance/{committer,running-task}.ts",
-    "packages/streams/src/state/{task-marks,write-layer,segmented-store}.ts",
+    "packages/streams/src/state/{task-offset-metadata,write-layer,segmented-store}.ts",
     "packages/streams/src/processors/{aggregates,sliding-windows,suppress}.ts",
     "packages/streams/src/processors/{window-join,unmatched-records,table-joins}.ts",
   ],
@@ -48,7 +48,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "packages/broker/src/apis/{delete-records,delete-topics}.ts",
     "packages/broker/src/server/{housekeeping,logs,log-settings}.ts",
     "packages/broker/src/server/{offset-checkpoints,metadata-publisher}.ts",
-    "packages/broker/src/server/data-directory/{stopped-logs,partition-directories,set-aside}.ts",
+    "packages/broker/src/server/data-directory/{stopped-logs,partition-directories,rename-to-stray}.ts",
     "packages/broker/src/server/metadata-log/{metadata-snapshots,metadata-segments}.ts",
     "packages/broker/src/server/remote-controller/metadata-copy.ts",
   ],

@@ -17,7 +17,7 @@ export interface Outcome {
 const LIMIT_FACTOR = 5;
 const LIMIT_MARGIN_MS = 5_000;
 /** Most mutants fail in the first few files, so these run without loading the others. */
-const FIRST_FILES = 3;
+const FIRST_BATCH_SIZE = 3;
 
 /** Runs each mutant against the tests that reach it. */
 export class MutationRun {
@@ -61,8 +61,8 @@ export class MutationRun {
       : this.#tests.filter(({ reached }) => reached.includes(id));
     if (tests.length === 0) return { verdict: "unreached" };
 
-    const files = likeliestFirst(tests, mutant);
-    for (const batch of [files.slice(0, FIRST_FILES), files.slice(FIRST_FILES)]) {
+    const files = prioritizeTestFiles(tests, mutant);
+    for (const batch of [files.slice(0, FIRST_BATCH_SIZE), files.slice(FIRST_BATCH_SIZE)]) {
       if (batch.length === 0) continue;
       const result = await runTests({
         sources: this.#code.sources,
@@ -87,7 +87,7 @@ function limitsOf(tests: readonly TestRun[]): Record<string, number> {
 }
 
 /** Orders test files: the mutated module's own tests, and then the quickest. */
-function likeliestFirst(tests: readonly TestRun[], mutant: Mutant): string[] {
+function prioritizeTestFiles(tests: readonly TestRun[], mutant: Mutant): string[] {
   const ownPrefix = path.resolve(mutant.file.replace(/ts$/, ""));
   return [...Map.groupBy(tests, ({ file }) => file)]
     .map(([file, fileTests]) => ({

@@ -40,7 +40,7 @@ const deleteStatement = {
   },
 };
 
-const logStatements = {
+const logStatementIgnorer = {
   shouldIgnore: (babelPath: BabelPath): string | undefined =>
     babelPath.node.type === "ExpressionStatement" &&
     /^[\w#.]*log(ger)?\.(debug|info|warn|error)\(/.test(babelPath.getSource())
@@ -52,7 +52,7 @@ const options = {
   plugins: null,
   // String literals are messages, or names that the type checker verifies.
   excludedMutations: ["StringLiteral", "CallExpression"],
-  ignorers: [logStatements],
+  ignorers: [logStatementIgnorer],
 };
 
 /** Mutates the given ranges of each file, or the whole file for `true`. */
@@ -60,13 +60,18 @@ async function runStryker(
   files: readonly { name: string; mutate: true | Mutant["location"][] }[],
 ): Promise<InstrumentResult> {
   const modules = installOnDemand(path.join(import.meta.dirname, "stryker"));
-  const code = pathToFileURL(path.join(modules, "@stryker-mutator/instrumenter/dist/src")).href;
-  const { Instrumenter } = await import(`${code}/index.js`);
-  const { allMutators } = await import(`${code}/mutators/mutate.js`);
+  const instrumenterUrl = pathToFileURL(
+    path.join(modules, "@stryker-mutator/instrumenter/dist/src"),
+  ).href;
+  const { Instrumenter } = await import(`${instrumenterUrl}/index.js`);
+  const { allMutators } = await import(`${instrumenterUrl}/mutators/mutate.js`);
   if (!allMutators.includes(deleteStatement)) allMutators.push(deleteStatement);
   const logger = { debug() {}, info() {}, warn: console.error, isDebugEnabled: () => false };
-  const read = files.map((file) => ({ ...file, content: fs.readFileSync(file.name, "utf8") }));
-  const result: InstrumentResult = await new Instrumenter(logger).instrument(read, options);
+  const sourceFiles = files.map((file) => ({
+    ...file,
+    content: fs.readFileSync(file.name, "utf8"),
+  }));
+  const result: InstrumentResult = await new Instrumenter(logger).instrument(sourceFiles, options);
   return { ...result, mutants: result.mutants.filter(({ status }) => status !== "Ignored") };
 }
 
@@ -93,7 +98,7 @@ export async function instrument(mutants: readonly Mutant[]): Promise<Instrument
       mutate: fileMutants.map(({ location }) => location),
     })),
   );
-  const placed = new Map(
+  const switchIdsByKey = new Map(
     result.mutants.map((each) => [hash(each.fileName, ...keyOf(each)), each.id]),
   );
   return {
@@ -101,7 +106,7 @@ export async function instrument(mutants: readonly Mutant[]): Promise<Instrument
       result.files.map(({ name, content }) => [pathToFileURL(name).href, content]),
     ),
     switches: new Map(
-      mutants.map((each) => [each.id, placed.get(hash(each.file, ...keyOf(each)))!]),
+      mutants.map((each) => [each.id, switchIdsByKey.get(hash(each.file, ...keyOf(each)))!]),
     ),
   };
 }

@@ -64,7 +64,7 @@ function trackTests(): void {
   beforeEach((test) => {
     if (running !== undefined) return;
     running = { test: test as TestContext, startedAt: cpuMs() };
-    watchdog.allow(plan.limitsMs?.[test.name] ?? DEFAULT_LIMIT_MS);
+    watchdog.resetDeadline(plan.limitsMs?.[test.name] ?? DEFAULT_LIMIT_MS);
     stryker.mutantCoverage.perTest.current = {};
     stryker.currentTestId = "current";
   });
@@ -74,7 +74,7 @@ function trackTests(): void {
     const reached = Object.keys(stryker.mutantCoverage.perTest.current);
     emit({ type: "ran", file: running.test.filePath!, name: test.name, ms, reached });
     running = undefined;
-    watchdog.allow(DEFAULT_LIMIT_MS);
+    watchdog.resetDeadline(DEFAULT_LIMIT_MS);
     stryker.currentTestId = undefined;
   });
 }

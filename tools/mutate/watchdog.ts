@@ -20,7 +20,7 @@ export class Watchdog {
 
   /** `message` is written to file descriptor 3 before the process is killed. */
   constructor(limitMs: number, message: string) {
-    this.allow(limitMs);
+    this.resetDeadline(limitMs);
     const code = `
       const { deadlineMs, message } = require("node:worker_threads").workerData;
       const samples = [];
@@ -37,7 +37,7 @@ export class Watchdog {
   }
 
   /** Moves the deadline to `limitMs` from now. */
-  allow(limitMs: number): void {
+  resetDeadline(limitMs: number): void {
     Atomics.store(this.#deadlineMs, 0, cpuMs() + limitMs);
   }
 }

@@ -1,4 +1,4 @@
-import { resolved, ts, type Api, type EntryPoint, type TypeScript } from "./entry-points.ts";
+import { resolveAlias, ts, type Api, type EntryPoint, type TypeScript } from "./entry-points.ts";
 
 const printer = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed });
 
@@ -45,7 +45,7 @@ function basesOf({ checker }: Api, symbol: TypeScript.Symbol): TypeScript.Symbol
     if (isMember || ts.isClassElement(node) || ts.isParameter(node)) return;
     if (ts.isHeritageClause(node) && node.token === ts.SyntaxKind.ImplementsKeyword) return;
     const referenced = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    if (referenced !== undefined) found.push(resolved(checker, referenced));
+    if (referenced !== undefined) found.push(resolveAlias(checker, referenced));
     ts.forEachChild(node, visit);
   };
   for (const node of symbol.declarations ?? []) if (!ts.isSourceFile(node)) visit(node);

@@ -74,7 +74,7 @@ export function readApi(root: string, from: "dist" | "src"): Api {
       .getExportsOfModule(module)
       .map((symbol) => ({
         name: symbol.name,
-        symbol: resolved(checker, symbol),
+        symbol: resolveAlias(checker, symbol),
         isValue: values.has(symbol.name) && !isTypeOnly(checker, symbol),
         isDeprecatedHere: (symbol.declarations ?? []).some(
           (node) => ts.isExportSpecifier(node) && ts.getJSDocDeprecatedTag(node) !== undefined,
@@ -86,7 +86,7 @@ export function readApi(root: string, from: "dist" | "src"): Api {
 }
 
 /** Resolves an import or a re-export to the declared symbol. */
-export function resolved(
+export function resolveAlias(
   checker: TypeScript.TypeChecker,
   symbol: TypeScript.Symbol,
 ): TypeScript.Symbol {
@@ -113,9 +113,9 @@ function entryPointsOf(root: string, directory: string, from: "dist" | "src"): E
     if (source?.endsWith(".ts") !== true) return [];
     // The types of @naru/kafkajs are written by hand, and are not in dist.
     const compiled = source.replace("./src/", "./dist/").replace(/\.ts$/, ".d.ts");
-    const chosen = types.startsWith("./dist/") ? { src: source, dist: compiled }[from] : types;
+    const entryFile = types.startsWith("./dist/") ? { src: source, dist: compiled }[from] : types;
     const specifier = name + subpath.slice(1);
-    const file = path.join(root, directory, chosen);
+    const file = path.join(root, directory, entryFile);
     const isFromPattern = subpath.includes("*");
     return (isFromPattern ? matchesOf(path.join(root, directory, source)) : [""]).map((match) => ({
       specifier: specifier.replace("*", match),

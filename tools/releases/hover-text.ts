@@ -7,17 +7,17 @@ import { ts, type Api, type TypeScript } from "./entry-points.ts";
  */
 export function namesWithoutHoverText(api: Api): string[] {
   const { checker } = api;
-  const referenced = new Map<TypeScript.Symbol, string>();
+  const publicNames = new Map<TypeScript.Symbol, string>();
   for (const entry of api.entries.filter(({ isFromPattern }) => !isFromPattern)) {
     for (const { name, symbol } of api.exportsOf(entry)) {
-      referenced.set(symbol, name);
+      publicNames.set(symbol, name);
       if (isDeprecated(checker, symbol)) continue;
       for (const member of methodsOf(checker, symbol))
-        referenced.set(member, `${name}.${member.name}`);
+        publicNames.set(member, `${name}.${member.name}`);
     }
   }
-  return [...referenced]
-    .filter(([symbol]) => isOwn(symbol) && !isDeprecated(checker, symbol))
+  return [...publicNames]
+    .filter(([symbol]) => isDeclaredInRepo(symbol) && !isDeprecated(checker, symbol))
     .filter(([symbol]) => symbol.getDocumentationComment(checker).length === 0)
     .map(([symbol, name]) => `${locationOf(symbol.declarations![0]!)} ${name}`);
 }
@@ -42,7 +42,7 @@ function isDeprecated(checker: TypeScript.TypeChecker, symbol: TypeScript.Symbol
   return symbol.getJsDocTags(checker).some(({ name, text }) => name === "deprecated" && text);
 }
 
-function isOwn({ declarations }: TypeScript.Symbol): boolean {
+function isDeclaredInRepo({ declarations }: TypeScript.Symbol): boolean {
   return declarations?.[0]?.getSourceFile().fileName.includes("/node_modules/") === false;
 }
 

@@ -17,8 +17,8 @@ export function parseSurface(text: string): Surface {
 /** Returns the names in `released` that are in none of `others`. */
 export function missingFrom(released: Surface, ...others: Surface[]): Surface {
   const sections = Array.from(released, ([heading, names]): Section => {
-    const kept = new Set(others.flatMap((other) => other.get(heading) ?? []));
-    return [heading, names.filter((name) => !kept.has(name))];
+    const presentNames = new Set(others.flatMap((other) => other.get(heading) ?? []));
+    return [heading, names.filter((name) => !presentNames.has(name))];
   });
   return new Map(sections.filter(([, names]) => names.length > 0));
 }

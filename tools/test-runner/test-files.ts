@@ -28,7 +28,7 @@ export function findTestFiles(target: string): string[] {
 }
 
 /** Returns whether a file imports the size switch, directly or through relative imports. */
-export function dependsOnSize(file: string): boolean {
+export function importsTestSize(file: string): boolean {
   const reached = new Set([path.resolve(file)]);
   for (const each of reached) {
     for (const specifier of importsOfFile(each)) {

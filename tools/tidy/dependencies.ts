@@ -7,8 +7,8 @@ import {
   nodeDirectories,
   onDemandTools,
   packageLayers,
-  realTestSuffixes,
-  selfContained,
+  ioTestSuffixes,
+  selfContainedPackages,
   dropInPackages,
   testModules,
 } from "./import-rules.ts";
@@ -24,7 +24,9 @@ export function checkDependencies(tree: Tree): Finding[] {
     .filter((file) => !onDemandTools.some((directory) => isInside(file.path, directory)))
     .filter((file) => isSource(file) || file.path.includes("/generated/"))
     .flatMap((file) =>
-      importsOf(file.text).flatMap((found) => undeclaredImports(file, found, manifests)),
+      importsOf(file.text).flatMap((importEntry) =>
+        undeclaredImports(file, importEntry, manifests),
+      ),
     );
   return [
     ...imports,
@@ -38,7 +40,7 @@ export function checkNodeImports(tree: Tree): Finding[] {
   return tree
     .filter((file) => isSource(file) && /^(packages|simulator)\//.test(file.path))
     .filter((file) => !nodeDirectories.some((directory) => isInside(file.path, directory)))
-    .filter((file) => !realTestSuffixes.some((suffix) => file.path.endsWith(suffix)))
+    .filter((file) => !ioTestSuffixes.some((suffix) => file.path.endsWith(suffix)))
     .flatMap((file) =>
       importsOf(file.text)
         .filter(({ specifier }) => isNodeModule(specifier))
@@ -61,10 +63,10 @@ function isNodeModule(specifier: string): boolean {
 
 function undeclaredImports(
   file: TreeFile,
-  found: Import,
+  importEntry: Import,
   manifests: readonly Manifest[],
 ): Finding[] {
-  const { specifier } = found;
+  const { specifier } = importEntry;
   if (/^[.#]/.test(specifier) || isNodeModule(specifier)) return [];
   const manifest = manifestFor(manifests, file.path);
   const name = packageNameOf(specifier);
@@ -73,17 +75,17 @@ function undeclaredImports(
     ...manifest.dependencies,
     ...manifest.peerDependencies,
     ...manifest.optionalDependencies,
-    ...(selfContained.includes(manifest.name) && manifest.devDependencies),
+    ...(selfContainedPackages.includes(manifest.name) && manifest.devDependencies),
   };
   if (name in declared) return [];
-  const isShipped =
+  const isPublished =
     file.path.startsWith("packages/") && file.path.includes("/src/") && !isTest(file.path);
-  const forDevelopment = { ...manifest.devDependencies, ...manifests[0]?.devDependencies };
-  if (!isShipped && name in forDevelopment) return [];
+  const devPackages = { ...manifest.devDependencies, ...manifests[0]?.devDependencies };
+  if (!isPublished && name in devPackages) return [];
   return [
     {
       file: file.path,
-      line: found.line,
+      line: importEntry.line,
       message: `imports ${name}, which the package.json of ${manifest.name} does not name. Add it to dependencies.`,
     },
   ];

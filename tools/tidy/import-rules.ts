@@ -1,12 +1,7 @@
 // The allowed imports between packages and directories. The lint configuration and tidy both read
 // these tables, so each rule is defined once.
 
-const belowBrokerAndClient = [
-  "@naru/runtime",
-  "@naru/protocol",
-  "@naru/config",
-  "@naru/connection",
-];
+const basePackages = ["@naru/runtime", "@naru/protocol", "@naru/config", "@naru/connection"];
 
 /** For each workspace package, the workspace packages that it may import. There are no cycles. */
 export const packageLayers: Readonly<Record<string, readonly string[]>> = {
@@ -14,29 +9,19 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/protocol": ["@naru/runtime"],
   "@naru/config": ["@naru/runtime", "@naru/protocol"],
   "@naru/connection": ["@naru/runtime", "@naru/protocol", "@naru/config"],
-  "@naru/broker": belowBrokerAndClient,
-  "@naru/client": belowBrokerAndClient,
-  "@naru/streams": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/kafkajs": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
-  "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/schema-registry": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/console": [
-    ...belowBrokerAndClient,
-    "@naru/client",
-    "@naru/monitor",
-    "@naru/schema-registry",
-  ],
-  "@naru/testing": [
-    ...belowBrokerAndClient,
-    "@naru/broker",
-    "@naru/client",
-    "@naru/schema-registry",
-  ],
-  "@naru/lab": [...belowBrokerAndClient, "@naru/client", "@naru/monitor"],
+  "@naru/broker": basePackages,
+  "@naru/client": basePackages,
+  "@naru/streams": [...basePackages, "@naru/client"],
+  "@naru/kafkajs": [...basePackages, "@naru/client"],
+  "@naru/listener": [...basePackages, "@naru/client"],
+  "@naru/nestjs": [...basePackages, "@naru/client", "@naru/listener"],
+  "@naru/monitor": [...basePackages, "@naru/client"],
+  "@naru/schema-registry": [...basePackages, "@naru/client"],
+  "@naru/console": [...basePackages, "@naru/client", "@naru/monitor", "@naru/schema-registry"],
+  "@naru/testing": [...basePackages, "@naru/broker", "@naru/client", "@naru/schema-registry"],
+  "@naru/lab": [...basePackages, "@naru/client", "@naru/monitor"],
   naru: [
-    ...belowBrokerAndClient,
+    ...basePackages,
     "@naru/broker",
     "@naru/client",
     "@naru/listener",
@@ -62,13 +47,13 @@ export function isInTestDirectory(file: string): boolean {
 export const dropInPackages: readonly string[] = ["@naru/kafkajs"];
 
 /** Packages that install from one tarball. The packages that they import are bundled into them. */
-export const selfContained: readonly string[] = ["@naru/client", "@naru/kafkajs"];
+export const selfContainedPackages: readonly string[] = ["@naru/client", "@naru/kafkajs"];
 
 /** Directories that install their own dependencies on first use, and are not workspaces. */
 export const onDemandTools: readonly string[] = ["tools/site/generator"];
 
 /** Private directories at the root. They are not published and may import any package. */
-export const freeDirectories: readonly string[] = [
+export const unrestrictedDirectories: readonly string[] = [
   "harness",
   "conformance",
   "simulator",
@@ -147,7 +132,7 @@ export const nodeDirectories: readonly string[] = [
   "packages/kafkajs/types",
   "packages/console",
   "packages/cli",
-  ...freeDirectories,
+  ...unrestrictedDirectories,
 ];
 
 /**
@@ -156,11 +141,11 @@ export const nodeDirectories: readonly string[] = [
  */
 export const clockPaths: readonly string[] = [
   "packages/runtime/src/node/real-time.ts",
-  ...freeDirectories,
+  ...unrestrictedDirectories,
 ];
 
 /** Suffixes of tests that may use real files, sockets and processes, unlike quick tests. */
-export const realTestSuffixes: readonly string[] = [
+export const ioTestSuffixes: readonly string[] = [
   ".golden.test.ts",
   ".golden.fixture.ts",
   ".cluster.test.ts",

@@ -6,13 +6,13 @@ export interface Import {
 }
 
 // The formatter starts each statement on a new line. `[^;"]` spans lines, but not statements.
-const STATEMENT = /^(?:import|export)\b(?:[^;"]*?\bfrom)?\s*"([^"]+)"/gm;
-const DYNAMIC = /\bimport\(\s*"([^"]+)"/g;
-const META = /\bimport\.meta\.resolve\(\s*"([^"]+)"/g;
+const STATIC_IMPORT = /^(?:import|export)\b(?:[^;"]*?\bfrom)?\s*"([^"]+)"/gm;
+const DYNAMIC_IMPORT = /\bimport\(\s*"([^"]+)"/g;
+const META_RESOLVE = /\bimport\.meta\.resolve\(\s*"([^"]+)"/g;
 
 /** Returns the imports of a formatted TypeScript file, including type imports. */
 export function importsOf(text: string): Import[] {
-  return [STATEMENT, DYNAMIC, META].flatMap((pattern) =>
+  return [STATIC_IMPORT, DYNAMIC_IMPORT, META_RESOLVE].flatMap((pattern) =>
     [...text.matchAll(pattern)].map((match) => ({
       specifier: match[1] ?? "",
       line: text.slice(0, match.index).split("\n").length,

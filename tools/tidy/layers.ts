@@ -10,10 +10,10 @@ const brokerSource = "packages/broker/src/";
 export function checkLayers(tree: Tree): Finding[] {
   const sources = tree.filter((file) => /^packages\/.*\.(ts|mjs)$/.test(file.path));
   return sources.flatMap((file) =>
-    importsOf(file.text).flatMap((found) => [
-      ...packageFinding(file, found),
-      ...escapeFinding(file, found),
-      ...directoryFinding(file, found),
+    importsOf(file.text).flatMap((importEntry) => [
+      ...packageFinding(file, importEntry),
+      ...crossPackagePathFinding(file, importEntry),
+      ...directoryFinding(file, importEntry),
     ]),
   );
 }
@@ -22,36 +22,36 @@ export function checkLayers(tree: Tree): Finding[] {
 export function checkToolsImports(tree: Tree): Finding[] {
   const sources = tree.filter((file) => /^tools\/.*\.(ts|mjs)$/.test(file.path));
   return sources.flatMap((file) =>
-    importsOf(file.text).flatMap((found) => {
-      const directory = resolve(file, found).split("/")[0]!;
+    importsOf(file.text).flatMap((importEntry) => {
+      const directory = resolve(file, importEntry).split("/")[0]!;
       if (!toolsDependents.includes(directory)) return [];
 
       const message = `tools may not import ${directory}, which depends on it.`;
-      return [{ file: file.path, line: found.line, message }];
+      return [{ file: file.path, line: importEntry.line, message }];
     }),
   );
 }
 
-function packageFinding(file: TreeFile, found: Import): Finding[] {
+function packageFinding(file: TreeFile, importEntry: Import): Finding[] {
   const from = packageOf(file.path);
-  const to = packageNameOf(found.specifier);
+  const to = packageNameOf(importEntry.specifier);
   if (packageLayers[to] === undefined || from === to || isInTestDirectory(file.path)) return [];
   const allowed = packageLayers[from];
-  if (allowed === undefined) return [missingRow(file, from)];
+  if (allowed === undefined) return [missingRuleFinding(file, from)];
   if (allowed.includes(to)) return [];
   return [
     {
       file: file.path,
-      line: found.line,
-      message: `${from} imports ${to}, but may import only: ${list(allowed)}.`,
+      line: importEntry.line,
+      message: `${from} imports ${to}, but may import only: ${formatAllowed(allowed)}.`,
     },
   ];
 }
 
 /** Reports a relative import into another package, which bypasses its exports and the layers. */
-function escapeFinding(file: TreeFile, found: Import): Finding[] {
-  if (!found.specifier.startsWith(".")) return [];
-  const target = resolve(file, found);
+function crossPackagePathFinding(file: TreeFile, importEntry: Import): Finding[] {
+  if (!importEntry.specifier.startsWith(".")) return [];
+  const target = resolve(file, importEntry);
   const packageRoot = file.path.split("/").slice(0, 2).join("/");
   // The only exception is a test that imports from tools/.
   if (target.startsWith(`${packageRoot}/`) || (isTest(file.path) && target.startsWith("tools/")))
@@ -59,31 +59,31 @@ function escapeFinding(file: TreeFile, found: Import): Finding[] {
   return [
     {
       file: file.path,
-      line: found.line,
+      line: importEntry.line,
       message: `imports ${target} by its path. Import the package by its name instead.`,
     },
   ];
 }
 
-function directoryFinding(file: TreeFile, found: Import): Finding[] {
+function directoryFinding(file: TreeFile, importEntry: Import): Finding[] {
   const from = brokerDirectoryOf(file.path);
-  if (from === undefined || !found.specifier.startsWith(".")) return [];
-  const to = brokerDirectoryOf(resolve(file, found));
+  if (from === undefined || !importEntry.specifier.startsWith(".")) return [];
+  const to = brokerDirectoryOf(resolve(file, importEntry));
   if (to === from) return [];
   const allowed = brokerLayers[from];
-  if (allowed === undefined) return [missingRow(file, `broker/src/${from}`)];
+  if (allowed === undefined) return [missingRuleFinding(file, `broker/src/${from}`)];
   if (to !== undefined && allowed.includes(to)) return [];
   const target = to === undefined ? "the root of broker/src" : `broker/src/${to}`;
   return [
     {
       file: file.path,
-      line: found.line,
-      message: `broker/src/${from} imports ${target}, but may import only: ${list(allowed)}.`,
+      line: importEntry.line,
+      message: `broker/src/${from} imports ${target}, but may import only: ${formatAllowed(allowed)}.`,
     },
   ];
 }
 
-function missingRow(file: TreeFile, name: string): Finding {
+function missingRuleFinding(file: TreeFile, name: string): Finding {
   return {
     file: file.path,
     message: `${name} has no row in tools/tidy/import-rules.ts. Add one that says what it may import.`,
@@ -101,10 +101,10 @@ function brokerDirectoryOf(name: string): string | undefined {
   return parts.length > 1 ? parts[0] : undefined;
 }
 
-function resolve(file: TreeFile, found: Import): string {
-  return path.posix.join(path.posix.dirname(file.path), found.specifier);
+function resolve(file: TreeFile, importEntry: Import): string {
+  return path.posix.join(path.posix.dirname(file.path), importEntry.specifier);
 }
 
-function list(allowed: readonly string[]): string {
+function formatAllowed(allowed: readonly string[]): string {
   return allowed.length === 0 ? "nothing of ours" : allowed.join(", ");
 }

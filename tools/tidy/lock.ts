@@ -21,12 +21,12 @@ export function checkLock(tree: Tree): Finding[] {
   if (file === undefined) return [{ file: lockName, message: "is missing. Run npm install." }];
   const lock: { packages: Record<string, LockEntry> } = JSON.parse(file.text);
   return Object.entries(lock.packages).flatMap(([key, entry]) => [
-    ...addressFinding(key, entry),
+    ...resolvedUrlFinding(key, entry),
     ...missingFindings(lock.packages, key, entry),
   ]);
 }
 
-function addressFinding(key: string, entry: LockEntry): Finding[] {
+function resolvedUrlFinding(key: string, entry: LockEntry): Finding[] {
   if (entry.resolved === undefined || !/^[a-z+]+:\/\//.test(entry.resolved)) return [];
   return [
     {
@@ -41,8 +41,8 @@ function missingFindings(
   key: string,
   entry: LockEntry,
 ): Finding[] {
-  const needed = Object.keys({ ...entry.dependencies, ...entry.optionalDependencies });
-  return needed
+  const dependencyNames = Object.keys({ ...entry.dependencies, ...entry.optionalDependencies });
+  return dependencyNames
     .filter((name) => !isLocked(packages, key, name))
     .map((name) => ({
       file: lockName,

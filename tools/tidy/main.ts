@@ -10,12 +10,12 @@ import { checkOptionalPeers, checkReadmeImports } from "./installing.ts";
 import { checkLayers, checkToolsImports } from "./layers.ts";
 import { checkLinks } from "./links.ts";
 import { checkLock } from "./lock.ts";
-import { formatReport, report } from "./report.ts";
+import { formatReport, computeReport } from "./report.ts";
 import { checkClientSettings, checkSettings, type ClientSettingTables } from "./settings.ts";
-import { checkShipping } from "./shipping.ts";
+import { checkPublishMetadata } from "./shipping.ts";
 import { checkSizes } from "./sizes.ts";
 import { readTree, type Tree } from "./tree.ts";
-import { checkWords } from "./words.ts";
+import { checkBannedPatterns } from "./banned-patterns.ts";
 
 const checks: readonly ((tree: Tree) => Finding[])[] = [
   checkLayers,
@@ -23,27 +23,27 @@ const checks: readonly ((tree: Tree) => Finding[])[] = [
   checkDependencies,
   checkNodeImports,
   checkSizes,
-  checkWords,
+  checkBannedPatterns,
   checkLock,
   checkLinks,
-  checkShipping,
+  checkPublishMetadata,
   checkOptionalPeers,
   checkReadmeImports,
 ];
 
 const { values } = parseArgs({ options: { untested: { type: "boolean", default: false } } });
 const tree = readTree(process.cwd());
-const findings = [...checks.flatMap((check) => check(tree)), ...(await loadedFindings())];
-const measured = report(tree);
+const findings = [...checks.flatMap((check) => check(tree)), ...(await checkTablesAndPages())];
+const metrics = computeReport(tree);
 
 for (const finding of findings) console.error(formatFinding(finding));
-if (values.untested) for (const name of measured.untested) console.log(name);
+if (values.untested) for (const name of metrics.untested) console.log(name);
 console.log(`tidy: ${findings.length === 0 ? "nothing found" : `${findings.length} found`}.`);
-console.log(formatReport(measured));
+console.log(formatReport(metrics));
 process.exitCode = findings.length === 0 ? 0 : 1;
 
 /** Runs the checks that import the configuration tables and page generators. */
-async function loadedFindings(): Promise<Finding[]> {
+async function checkTablesAndPages(): Promise<Finding[]> {
   try {
     const [{ brokerConfigs }, { topicConfigs }, { groupConfigs }, client, pages] =
       await Promise.all([

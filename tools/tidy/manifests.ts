@@ -1,4 +1,4 @@
-import { packageLayers, selfContained } from "./import-rules.ts";
+import { packageLayers, selfContainedPackages } from "./import-rules.ts";
 import type { Tree } from "./tree.ts";
 
 /** The fields of a package.json that the checks use. */
@@ -74,7 +74,7 @@ export function bundledInto(manifest: Manifest, manifests: readonly Manifest[]):
   const visit = (dependent: Manifest): void => {
     const { dependencies, devDependencies } = dependent;
     for (const name of Object.keys(
-      selfContained.includes(dependent.name) ? devDependencies : dependencies,
+      selfContainedPackages.includes(dependent.name) ? devDependencies : dependencies,
     )) {
       // Other development dependencies are only for tests.
       if (packageLayers[dependent.name]?.includes(name) === false) continue;

@@ -16,17 +16,18 @@ export interface Report {
 const commentedDirectories = ["log", "metadata", "controller", "coordinator"];
 
 /** Computes metrics of the non-generated sources. Tests count only towards the file sizes. */
-export function report(tree: Tree): Report {
+export function computeReport(tree: Tree): Report {
   const sources = tree.filter(isSource).filter((file) => !file.path.startsWith("tools/"));
   const sizes = sources
     .map((file) => ({ path: file.path, lines: linesOf(file.text).length }))
     .toSorted((left, right) => left.lines - right.lines);
-  const at = (share: number): number => sizes[Math.floor((sizes.length - 1) * share)]?.lines ?? 0;
+  const percentile = (share: number): number =>
+    sizes[Math.floor((sizes.length - 1) * share)]?.lines ?? 0;
   const longest = sizes.at(-1);
   return {
     fileCount: sizes.length,
-    medianLines: at(0.5),
-    p90Lines: at(0.9),
+    medianLines: percentile(0.5),
+    p90Lines: percentile(0.9),
     longest: longest === undefined ? "none" : `${longest.path} (${longest.lines})`,
     commentShares: Object.fromEntries(
       commentedDirectories.map((directory) => [
@@ -61,18 +62,18 @@ function untestedFiles(tree: Tree): string[] {
 }
 
 /** Formats the report as a few lines of text. */
-export function formatReport(measured: Report): string {
-  const shares = Object.entries(measured.commentShares).filter(([, share]) => share > 0);
+export function formatReport(metrics: Report): string {
+  const shares = Object.entries(metrics.commentShares).filter(([, share]) => share > 0);
   const lines = [
-    `${measured.fileCount} files: median ${measured.medianLines} lines, ` +
-      `90 of 100 below ${measured.p90Lines + 1}, longest ${measured.longest}.`,
+    `${metrics.fileCount} files: median ${metrics.medianLines} lines, ` +
+      `90 of 100 below ${metrics.p90Lines + 1}, longest ${metrics.longest}.`,
   ];
   if (shares.length > 0) {
     lines.push(`Comment lines: ${shares.map(([name, share]) => `${name} ${share}%`).join(", ")}.`);
   }
-  if (measured.untested.length > 0) {
+  if (metrics.untested.length > 0) {
     lines.push(
-      `${measured.untested.length} files have no test beside them (--untested lists them).`,
+      `${metrics.untested.length} files have no test beside them (--untested lists them).`,
     );
   }
   return lines.join("\n");

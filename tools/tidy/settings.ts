@@ -19,7 +19,7 @@ const BROKER = "packages/broker/src";
 const CONFIG = `${BROKER}/config`;
 
 /** The files that define keys. An occurrence here does not count as a read. */
-const definitions = [
+const definitionFiles = [
   `${CONFIG}/broker-configs`,
   `${CONFIG}/broker-configs.ts`,
   `${CONFIG}/topic-configs.ts`,
@@ -37,7 +37,7 @@ const resolvers = [
 ];
 
 /** Keys whose only effect is validation: unsupported values are rejected. */
-const checkedOnly = [
+const validationOnlyKeys = [
   "process.roles",
   "controller.quorum.voters",
   "controller.quorum.bootstrap.servers",
@@ -52,24 +52,26 @@ export function checkSettings(tree: Tree, tables: SettingTables): Finding[] {
   const sources = tree.filter(
     (file) => isSource(file) && !isTest(file.path) && isInside(file.path, BROKER),
   );
-  const isRead = readerOf(
+  const isRead = createReadDetector(
     sources
       .filter(({ path }) => !isInside(path, CONFIG) || resolvers.includes(path))
-      .filter(({ path }) => !definitions.some((directory) => isInside(path, directory))),
+      .filter(({ path }) => !definitionFiles.some((directory) => isInside(path, directory))),
   );
-  const read = Object.entries({ ...tables.topic, ...tables.group }).filter(([key]) => isRead(key));
-  const throughOthers = new Set(read.map(([, { brokerKey }]) => brokerKey));
+  const readEntries = Object.entries({ ...tables.topic, ...tables.group }).filter(([key]) =>
+    isRead(key),
+  );
+  const indirectlyReadKeys = new Set(readEntries.map(([, { brokerKey }]) => brokerKey));
   const broker = Object.entries(tables.broker).flatMap(([key, setting]) =>
-    findings(key, setting, {
+    checkSetting(key, setting, {
       file: `${CONFIG}/broker-configs.ts`,
-      isRead: throughOthers.has(key) || isRead(key),
+      isRead: indirectlyReadKeys.has(key) || isRead(key),
     }),
   );
   const topic = Object.entries(tables.topic).flatMap(([key, setting]) =>
-    findings(key, setting, { file: `${CONFIG}/topic-configs.ts`, isRead: isRead(key) }),
+    checkSetting(key, setting, { file: `${CONFIG}/topic-configs.ts`, isRead: isRead(key) }),
   );
   const group = Object.entries(tables.group).flatMap(([key, setting]) =>
-    findings(key, setting, { file: `${CONFIG}/group-configs.ts`, isRead: isRead(key) }),
+    checkSetting(key, setting, { file: `${CONFIG}/group-configs.ts`, isRead: isRead(key) }),
   );
   return [...broker, ...topic, ...group];
 }
@@ -88,12 +90,12 @@ export function checkClientSettings(tree: Tree, tables: ClientSettingTables): Fi
     (file) => isSource(file) && !isTest(file.path) && !file.path.endsWith("-configs.ts"),
   );
   return clientReaders.flatMap(({ table, directories }) => {
-    const isRead = readerOf(
+    const isRead = createReadDetector(
       sources.filter(({ path }) => directories.some((directory) => isInside(path, directory))),
     );
     const file = `packages/client/src/options/${table}-configs.ts`;
     return Object.entries(tables[table]).flatMap(([key, setting]) =>
-      findings(key, setting, { file, isRead: isRead(key) }),
+      checkSetting(key, setting, { file, isRead: isRead(key) }),
     );
   });
 }
@@ -110,12 +112,12 @@ const clientReaders = [
   { table: "consumer", directories: [`${CLIENT}/consumer`] },
 ] as const;
 
-function findings(
+function checkSetting(
   key: string,
   { state }: Setting,
   { file, isRead }: { readonly file: string; readonly isRead: boolean },
 ): Finding[] {
-  if (state === "has-effect" && !isRead && !checkedOnly.includes(key)) {
+  if (state === "has-effect" && !isRead && !validationOnlyKeys.includes(key)) {
     const message = `${key} is said to have effect, and nothing reads it.`;
     return [{ file, message: `${message} Read it, or say why it does not apply.` }];
   }
@@ -127,12 +129,12 @@ function findings(
   return [];
 }
 
-function readerOf(sources: readonly TreeFile[]): (key: string) => boolean {
+function createReadDetector(sources: readonly TreeFile[]): (key: string) => boolean {
   const texts = sources.map(({ text }) => text.replaceAll(/^\s*(\w+): \w+\.\1,$/gm, ""));
   return (key) => {
     const quoted = `"${key}"`;
     const name = key.replaceAll(/[.-](\w)/g, (_, letter: string) => letter.toUpperCase());
-    const read = new RegExp(String.raw`(?:\.|[{,]\s*)${name}\b(?!:)`);
-    return texts.some((text) => text.includes(quoted) || (key !== name && read.test(text)));
+    const readPattern = new RegExp(String.raw`(?:\.|[{,]\s*)${name}\b(?!:)`);
+    return texts.some((text) => text.includes(quoted) || (key !== name && readPattern.test(text)));
   };
 }

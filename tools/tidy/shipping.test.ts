@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkShipping } from "./shipping.ts";
+import { checkPublishMetadata } from "./shipping.ts";
 import { treeOf } from "./tree.ts";
 
 const complete = {
@@ -18,7 +18,7 @@ test("reports a public package without a prepack script or a README", () => {
     "packages/inner/package.json": JSON.stringify({ private: true }),
   });
   assert.deepEqual(
-    checkShipping(tree).map(({ file, message }) => `${file} ${message.split(".")[0]}`),
+    checkPublishMetadata(tree).map(({ file, message }) => `${file} ${message.split(".")[0]}`),
     [
       "packages/streams/package.json has no 'scripts",
       "packages/streams/package.json has no README",

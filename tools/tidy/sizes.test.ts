@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { report } from "./report.ts";
+import { computeReport } from "./report.ts";
 import { checkSizes } from "./sizes.ts";
 import { treeOf } from "./tree.ts";
 
@@ -45,7 +45,7 @@ test("the report counts sizes, comment lines and files without a test", () => {
     "packages/broker/src/log/b.property.test.ts": "export {};\n",
     "packages/broker/src/log/types.ts": "export interface T {}\n",
   });
-  const measured = report(tree);
+  const measured = computeReport(tree);
   assert.equal(measured.fileCount, 4);
   assert.equal(measured.longest, "packages/broker/src/log/a.ts (4)");
   assert.equal(measured.commentShares["log"], 20);

@@ -9,10 +9,12 @@ const SENTENCE_COLUMNS_MAX = 140;
 
 /** Checks the limits of 500 lines per file and 100 columns per line. */
 export function checkSizes(tree: Tree): Finding[] {
-  return tree.filter(isSource).flatMap((file) => [...fileSize(file), ...lineSizes(file)]);
+  return tree
+    .filter(isSource)
+    .flatMap((file) => [...checkFileLength(file), ...checkLineLengths(file)]);
 }
 
-function fileSize(file: TreeFile): Finding[] {
+function checkFileLength(file: TreeFile): Finding[] {
   const count = linesOf(file.text).length;
   if (count <= FILE_LINES_MAX) return [];
   return [
@@ -23,12 +25,15 @@ function fileSize(file: TreeFile): Finding[] {
   ];
 }
 
-function lineSizes(file: TreeFile): Finding[] {
+function checkLineLengths(file: TreeFile): Finding[] {
   const lines = linesOf(file.text);
-  const long = lines.flatMap((text, index) => (isTooLong(text) ? [index + 1] : []));
-  const first = long[0];
+  const longLineNumbers = lines.flatMap((text, index) => (isTooLong(text) ? [index + 1] : []));
+  const first = longLineNumbers[0];
   if (first === undefined) return [];
-  const rest = long.length === 1 ? "" : `, and so have lines ${long.slice(1).join(", ")}`;
+  const rest =
+    longLineNumbers.length === 1
+      ? ""
+      : `, and so have lines ${longLineNumbers.slice(1).join(", ")}`;
   const columns = Array.from(lines[first - 1] ?? "").length;
   return [
     {
@@ -41,7 +46,7 @@ function lineSizes(file: TreeFile): Finding[] {
 
 function isTooLong(text: string): boolean {
   const columns = Array.from(text).length;
-  const max = holdsSentence(text) ? SENTENCE_COLUMNS_MAX : LINE_COLUMNS_MAX;
+  const max = hasLongMessage(text) ? SENTENCE_COLUMNS_MAX : LINE_COLUMNS_MAX;
   return columns > max && !isUnbreakable(text);
 }
 
@@ -54,7 +59,7 @@ const STRINGS = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\]|\\.)*`/g;
 const SENTENCE_CHARACTERS_MIN = 50;
 
 /** Returns whether a line of code contains a long string literal with several words. */
-function holdsSentence(text: string): boolean {
+function hasLongMessage(text: string): boolean {
   if (/^\s*(\/\/|\*|\/\*)/.test(text)) return false;
   return [...text.matchAll(STRINGS)].some(
     ([string]) => string.length >= SENTENCE_CHARACTERS_MIN && string.split(" ").length > 2,

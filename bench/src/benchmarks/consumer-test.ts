@@ -1,10 +1,10 @@
 import { output } from "@naru/harness/processes";
-import { apacheKafka, present, startAll } from "../brokers/contestants.ts";
-import { compiled } from "../load/compiled.ts";
+import { apacheKafka, availableBrokers, startAll } from "../brokers/available-brokers.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { CONTROL } from "../measure/report.ts";
 import { percentile, Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
-import { interleave } from "../table/setting.ts";
+import { interleave } from "../table/table-config.ts";
 
 const columns = ["first test, ms", "later tests, ms"] as const;
 
@@ -13,13 +13,13 @@ export const consumerTestBenchmark: Benchmark = {
   name: "consumer-test",
   about: "Duration of one test of a KafkaJS consumer, including setup and teardown",
   async run(report, { rounds }) {
-    const program = await compiled("consumer-test");
+    const program = await bundleProgram("consumer-test");
     const argsByName = new Map([
       ["startTestBroker, a new broker for each test", ["20"]],
       [CONTROL, ["20"]],
     ]);
     const settings = { "group.initial.rebalance.delay.ms": "0" };
-    const running = await startAll(await present(report, [apacheKafka]), settings);
+    const running = await startAll(await availableBrokers(report, [apacheKafka]), settings);
     for (const { contestant, broker } of running) {
       argsByName.set(`${contestant.name}, already running`, ["2", broker.bootstrap]);
       argsByName.set("The same, with maxWaitTimeInMs: 20", ["20", broker.bootstrap, "20"]);

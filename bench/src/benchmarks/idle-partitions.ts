@@ -3,19 +3,19 @@ import { silentLogger } from "@naru/runtime";
 import type { Benchmark } from "../benchmark.ts";
 import {
   apacheKafka,
-  naruBefore,
+  naruBaseline,
   naruControl,
   naruOnDisk,
-  present,
+  availableBrokers,
   startAll,
-} from "../brokers/contestants.ts";
+} from "../brokers/available-brokers.ts";
 import { startThreeBrokers } from "../brokers/three-brokers.ts";
 import { idleLoad, type IdleTopic } from "../load/idle-load.ts";
 import { JavaClient } from "../load/java-client.ts";
 import type { Report } from "../measure/report.ts";
 import { Spread } from "../measure/spread.ts";
-import { interleave } from "../table/setting.ts";
-import { remove } from "../table/testbed.ts";
+import { interleave } from "../table/table-config.ts";
+import { removeBroker } from "../table/testbed.ts";
 
 const PARTITION_COUNTS = [3, 200, 2_000];
 const WARM_UP_MS = 8_000;
@@ -35,7 +35,7 @@ export const idlePartitionsBenchmark: Benchmark = {
   async run(report, { rounds }) {
     await using stack = new AsyncDisposableStack();
     const clients = new Map([["Naru", idleLoad]]);
-    if ((await apacheKafka.missing()) === undefined) {
+    if ((await apacheKafka.unavailableReason()) === undefined) {
       const java = stack.use(new JavaClient());
       clients.set("Java", (topic, durationMs) =>
         java.run("idle", topic, topic.partitions, durationMs),
@@ -44,9 +44,9 @@ export const idlePartitionsBenchmark: Benchmark = {
 
     const trials: Trial[] = [];
     for (const { contestant, broker } of await startAll(
-      await present(report, [naruOnDisk, naruControl, apacheKafka]),
+      await availableBrokers(report, [naruOnDisk, naruControl, apacheKafka]),
     )) {
-      stack.adopt(broker, remove);
+      stack.adopt(broker, removeBroker);
       for (const count of PARTITION_COUNTS) {
         const topic = await createTopic(broker.bootstrap, count);
         for (const [client, load] of clients) {
@@ -66,11 +66,11 @@ export const idleClusterBenchmark: Benchmark = {
   async run(report, { rounds }) {
     await using stack = new AsyncDisposableStack();
     const trials: Trial[] = [];
-    for (const contestant of await present(report, [naruOnDisk, ...naruBefore])) {
+    for (const contestant of await availableBrokers(report, [naruOnDisk, ...naruBaseline])) {
       // Each count has its own cluster, because a follower fetches all topics in one session.
       for (const count of [3, 2_000]) {
         const { kafka, processes } = await startThreeBrokers(contestant);
-        for (const broker of processes) stack.adopt(broker, remove);
+        for (const broker of processes) stack.adopt(broker, removeBroker);
         await kafka.close();
 
         const topic = await createTopic(processes[0]!.bootstrap, count);

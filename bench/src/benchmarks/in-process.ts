@@ -27,11 +27,11 @@ export const inProcessBenchmark: Benchmark = {
           await broker.close();
           const closedMs = performance.now();
           const isFirst = round === 0 && count === 0;
-          const heat = isFirst ? "the first" : "later";
+          const phase = isFirst ? "the first" : "later";
           if (round === 0 && !isFirst) continue;
-          spreads.of(kind, heat, "start").add(startedMs - startMs);
-          spreads.of(kind, heat, "first record").add(acknowledgedMs - startMs);
-          spreads.of(kind, heat, "close").add(closedMs - acknowledgedMs);
+          spreads.of(kind, phase, "start").add(startedMs - startMs);
+          spreads.of(kind, phase, "first record").add(acknowledgedMs - startMs);
+          spreads.of(kind, phase, "close").add(closedMs - acknowledgedMs);
         }
         collectGarbage();
         const { rss, heapUsed } = process.memoryUsage();
@@ -41,14 +41,14 @@ export const inProcessBenchmark: Benchmark = {
       }
     }
     const columns = ["start", "first record", "close"];
-    const heats = ["the first", "later"];
+    const phases = ["the first", "later"];
     report.table([
       ["ms", "", ...columns],
       ...kinds.flatMap((kind) =>
-        heats.map((heat) => [
+        phases.map((phase) => [
           kind,
-          heat,
-          ...columns.map((column) => spreads.of(kind, heat, column).toString()),
+          phase,
+          ...columns.map((column) => spreads.of(kind, phase, column).toString()),
         ]),
       ),
     ]);

@@ -5,31 +5,40 @@ import { output } from "@naru/harness/processes";
 import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
-import { interleave } from "../table/setting.ts";
+import { interleave } from "../table/table-config.ts";
 
 const program = path.join(import.meta.dirname, "../load/kafkajs-program.mjs");
 const READ_RECORDS = 1_000_000;
 const LIMIT_MS = 180_000;
 const columns = ["records/s", "records/CPU-s", "peak MB", "p50 ms", "p99 ms"];
 
-/** `fewer` is the record count for Confluent's client, which would take minutes per round. */
+/**
+ * `confluentRecords` is the record count for Confluent's client, which would take minutes per
+ * round.
+ */
 const cases = [
-  { kind: "1", name: "each send awaited", topic: "written", records: 4_000, fewer: 100 },
+  { kind: "1", name: "each send awaited", topic: "written", records: 4_000, confluentRecords: 100 },
   {
     kind: "100",
     name: "100 concurrent sends",
     topic: "written",
     records: 15_000,
-    fewer: 10_000,
+    confluentRecords: 10_000,
   },
   {
     kind: "eachMessage",
     name: "eachMessage",
     topic: "read",
     records: READ_RECORDS,
-    fewer: 200_000,
+    confluentRecords: 200_000,
   },
-  { kind: "eachBatch", name: "eachBatch", topic: "read", records: READ_RECORDS, fewer: 200_000 },
+  {
+    kind: "eachBatch",
+    name: "eachBatch",
+    topic: "read",
+    records: READ_RECORDS,
+    confluentRecords: 200_000,
+  },
 ];
 
 /** Compares KafkaJS-compatible packages with their defaults, each in its own process. */
@@ -65,11 +74,11 @@ export const kafkajsBenchmark: Benchmark = {
         "group.initial.rebalance.delay.ms": "0",
       },
     });
-    await fill(broker.bootstrap);
-    for (const { kind, name: title, topic, records, fewer } of cases) {
+    await fillTopic(broker.bootstrap);
+    for (const { kind, name: title, topic, records, confluentRecords } of cases) {
       const spreads = new Spreads();
       for (const [name, file] of interleave(packages, rounds)) {
-        const count = file === confluent ? fewer : records;
+        const count = file === confluent ? confluentRecords : records;
         const args = [program, file, kind, broker.bootstrap, topic, String(count)];
         const figures: Record<string, number> = JSON.parse(
           await output(process.execPath, args, { limitMs: LIMIT_MS }),
@@ -78,7 +87,7 @@ export const kafkajsBenchmark: Benchmark = {
           spreads.of(name, column).add(figure);
       }
 
-      report.line(`\n${title} (${records} records; confluent: ${fewer})`);
+      report.line(`\n${title} (${records} records; confluent: ${confluentRecords})`);
       reportCase(report, { title, spreads, names: packages.map(([name]) => name) });
     }
   },
@@ -97,7 +106,7 @@ function reportCase(
   report.table(rows);
 }
 
-async function fill(bootstrapServers: string): Promise<void> {
+async function fillTopic(bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   const value = Buffer.alloc(100, "x");
   function* records() {

@@ -5,12 +5,12 @@ import { silentLogger } from "@naru/runtime";
 import { installKafkaTools } from "../brokers/apache-kafka.ts";
 import {
   apacheKafka,
-  naruBefore,
+  naruBaseline,
   naruControl,
   naruInPageCache,
   naruOnDisk,
-  present,
-} from "../brokers/contestants.ts";
+  availableBrokers,
+} from "../brokers/available-brokers.ts";
 import type { Contestant } from "../brokers/measured-broker.ts";
 import { startThreeBrokers, type ThreeBrokers } from "../brokers/three-brokers.ts";
 import { JavaClient } from "../load/java-client.ts";
@@ -24,10 +24,10 @@ import {
 import { untilServing } from "../load/serving.ts";
 import { countCpu } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
-import { short, Spreads } from "../measure/spread.ts";
+import { formatNumber, Spreads } from "../measure/spread.ts";
 import type { Benchmark, BenchmarkOptions } from "../benchmark.ts";
-import { remove } from "../table/testbed.ts";
-import { interleave } from "../table/setting.ts";
+import { removeBroker } from "../table/testbed.ts";
+import { interleave } from "../table/table-config.ts";
 
 const WORKLOAD = `${CALLER_COUNT} callers each await a 1 KB record with a random key, acks=all`;
 const COLUMNS = ["records/s", "p50 ms", "p99 ms", "broker CPU-us", "client CPU-us"] as const;
@@ -37,7 +37,7 @@ const LEGEND =
 
 const NARU_WARM_UP_TRIALS = 8;
 /** A cluster is warm when no recent trial beats the best earlier one by this factor. */
-const RISE = 1.05;
+const STILL_RISING_FACTOR = 1.05;
 const FLAT_TRIALS = 12;
 
 type Cluster = Pick<ThreeBrokers, "processes" | "kafka">;
@@ -107,8 +107,8 @@ async function compare(report: Report, plan: Plan): Promise<void> {
   const java = plan.client === "Java" ? stack.use(new JavaClient()) : undefined;
   // Only the single broker is published, so only it needs a control.
   const control = plan.start === startOneBroker ? [naruControl] : [];
-  const contestants = [naruOnDisk, ...control, ...naruBefore, naruInPageCache, apacheKafka];
-  for (const contestant of await present(report, contestants)) {
+  const contestants = [naruOnDisk, ...control, ...naruBaseline, naruInPageCache, apacheKafka];
+  for (const contestant of await availableBrokers(report, contestants)) {
     const cluster = stack.adopt(await plan.start(contestant), stop);
     const variant = { name: contestant.name, cluster, configs: {}, java };
     const isKafka = contestant === apacheKafka;
@@ -127,7 +127,8 @@ async function compare(report: Report, plan: Plan): Promise<void> {
     const rateOf = (name: string): number => spreads.of(name, "records/s").median;
     for (const { name } of variants) {
       const cells = COLUMNS.map((column) => spreads.of(name, column).toString());
-      const ratio = name === naruOnDisk.name ? "" : short(rateOf(naruOnDisk.name) / rateOf(name));
+      const ratio =
+        name === naruOnDisk.name ? "" : formatNumber(rateOf(naruOnDisk.name) / rateOf(name));
       rows.push([String(partitions), name, ...cells, ratio]);
       report.record(`${partitions} partitions: records/s`, name, spreads.of(name, "records/s"));
     }
@@ -138,7 +139,7 @@ async function compare(report: Report, plan: Plan): Promise<void> {
 
 async function stop({ kafka, processes }: Cluster): Promise<void> {
   await kafka.close();
-  await Promise.all(processes.map(remove));
+  await Promise.all(processes.map(removeBroker));
 }
 
 /** Runs load until the cluster's throughput levels off. Returns false if it was still rising. */
@@ -153,7 +154,7 @@ async function warmUp(
     const { records, seconds } = await load.run(trialMs);
     rates.push(records / seconds);
     const [earlier, recent] = [rates.slice(0, -FLAT_TRIALS), rates.slice(-FLAT_TRIALS)];
-    if (Math.max(...recent) < RISE * Math.max(...earlier)) return true;
+    if (Math.max(...recent) < STILL_RISING_FACTOR * Math.max(...earlier)) return true;
   }
   return false;
 }

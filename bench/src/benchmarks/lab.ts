@@ -6,10 +6,15 @@ import { GB, layeredSettings, SpeedBench, type Agents } from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { output } from "@naru/harness/processes";
 import { installKafkaTools, toolArgs } from "../brokers/apache-kafka.ts";
-import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
+import {
+  apacheKafka,
+  naruInPageCache,
+  availableBrokers,
+  startAll,
+} from "../brokers/available-brokers.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { ClientFigures } from "../load/clients/client-load.ts";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { withTopic } from "../load/topics.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
@@ -36,7 +41,7 @@ export const labBenchmark: Benchmark = {
   about: "The lab's load generator compared with Kafka's perf tools, on 6 partitions",
   async run(report, { rounds }) {
     await installKafkaTools();
-    await present(report, [apacheKafka, naruInPageCache]);
+    await availableBrokers(report, [apacheKafka, naruInPageCache]);
     const settings = {
       "group.initial.rebalance.delay.ms": "0",
       "log.segment.delete.delay.ms": "0",
@@ -48,10 +53,10 @@ export const labBenchmark: Benchmark = {
     fs.writeFileSync(payloadFile, "x".repeat(1_024));
     const trials = trialsOn(broker, agents, {
       payloadFile,
-      clientProgram: await compiled("clients"),
+      clientProgram: await bundleProgram("clients"),
     });
     const spreads = new Spreads();
-    const take = async (trial: Trial): Promise<void> => {
+    const runTrial = async (trial: Trial): Promise<void> => {
       for (const [name, run] of Object.entries(trial)) {
         const { whole, warm } = await run();
         console.error(`${name}: ${Math.round(warm)} records/s`);
@@ -60,7 +65,8 @@ export const labBenchmark: Benchmark = {
       }
     };
     for (let round = 0; round < rounds; round += 1) {
-      for (const trial of trials) await withTopic(broker, { topic, partitions }, () => take(trial));
+      for (const trial of trials)
+        await withTopic(broker, { topic, partitions }, () => runTrial(trial));
     }
     const names = trials.flatMap((trial) => Object.keys(trial)).sort();
     report.table([
@@ -85,15 +91,17 @@ function trialsOn(
   agents: Agents,
   { payloadFile, clientProgram }: Record<"payloadFile" | "clientProgram", string>,
 ): Trial[] {
-  const [drawn, fromFile] = ["--record-size=1024", `--payload-file=${payloadFile}`];
+  const [randomPayload, fromFile] = ["--record-size=1024", `--payload-file=${payloadFile}`];
   return [
-    { "produce 1 KB: Kafka's tool, --record-size": () => produce("Kafka's", broker, drawn) },
+    {
+      "produce 1 KB: Kafka's tool, --record-size": () => produce("Kafka's", broker, randomPayload),
+    },
     {
       "produce 1 KB: Kafka's tool, --payload-file": () => produce("Kafka's", broker, fromFile),
       "consume 1 KB: Kafka's tool": () => consume("Kafka's", broker),
     },
     {
-      "produce 1 KB: the look-alike": () => produce("ours", broker, drawn),
+      "produce 1 KB: the look-alike": () => produce("ours", broker, randomPayload),
       "consume 1 KB: the look-alike": () => consume("ours", broker),
     },
     {
@@ -123,19 +131,23 @@ async function labLoad(broker: MeasuredBroker, agents: Agents, bytes: number): P
   return { warm: (await bench.intake(settings, TRIAL_MS)).bytesPerSecond / bytes };
 }
 
-type Whose = "Kafka's" | "ours";
+type ToolVendor = "Kafka's" | "ours";
 
-async function produce(whose: Whose, broker: MeasuredBroker, payload: string): Promise<Rates> {
+async function produce(
+  vendor: ToolVendor,
+  broker: MeasuredBroker,
+  payload: string,
+): Promise<Rates> {
   const flags = [payload, "--throughput=-1", `--warmup-records=${LARGE_COUNT / 2}`];
-  const text = await perfTool(whose, "Producer", broker, flags);
+  const text = await perfTool(vendor, "Producer", broker, flags);
   const [whole, warm] = text.matchAll(/([\d.]+) records\/sec.*50th/g);
   return { whole: Number(whole?.[1]), warm: Number(warm?.[1]) };
 }
 
 /** Runs a consumer perf tool. The rates exclude the time to join the group. */
-async function consume(whose: Whose, broker: MeasuredBroker): Promise<Rates> {
+async function consume(vendor: ToolVendor, broker: MeasuredBroker): Promise<Rates> {
   const flags = ["--show-detailed-stats", `--reporting-interval=${INTERVAL_MS}`, "--hide-header"];
-  const lines = (await perfTool(whose, "Consumer", broker, flags)).match(/^\d{4}-.*/gm) ?? [];
+  const lines = (await perfTool(vendor, "Consumer", broker, flags)).match(/^\d{4}-.*/gm) ?? [];
   let ms = 0;
   const totals = lines.map((line) => {
     const [count = 0, , , fetchMs = 0] = line.split(", ").slice(4).map(Number);
@@ -151,7 +163,7 @@ async function consume(whose: Whose, broker: MeasuredBroker): Promise<Rates> {
 }
 
 function perfTool(
-  whose: Whose,
+  vendor: ToolVendor,
   side: "Producer" | "Consumer",
   { bootstrap }: MeasuredBroker,
   flags: readonly string[],
@@ -163,7 +175,7 @@ function perfTool(
     ...flags,
   ];
   const script = `../../../bin/kafka-${side.toLowerCase()}-perf-test.sh`;
-  return whose === "ours"
+  return vendor === "ours"
     ? output(path.join(import.meta.dirname, script), args, limits)
     : output("java", toolArgs(`org.apache.kafka.tools.${side}Performance`, args), limits);
 }

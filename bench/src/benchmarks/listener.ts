@@ -1,14 +1,19 @@
 import { Kafka } from "@naru/client";
 import { output } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
-import { checkoutBefore, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
+import {
+  baselineCheckout,
+  naruInPageCache,
+  availableBrokers,
+  startAll,
+} from "../brokers/available-brokers.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import type { ListenerFigures, ListenerKind } from "../load/listeners/listener-load.ts";
 import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
-import { BEFORE } from "../table/figure.ts";
-import { interleave } from "../table/setting.ts";
+import { BASELINE } from "../table/figure.ts";
+import { interleave } from "../table/table-config.ts";
 
 const LIMIT_MS = 180_000;
 const RECORD_COUNT = 1_000_000;
@@ -25,7 +30,9 @@ export const listenerBenchmark: Benchmark = {
   parts: ["calls", "idle"],
   async run(report, { rounds, only }) {
     const settings = { "group.initial.rebalance.delay.ms": "0" };
-    const { broker } = (await startAll(await present(report, [naruInPageCache]), settings))[0]!;
+    const { broker } = (
+      await startAll(await availableBrokers(report, [naruInPageCache]), settings)
+    )[0]!;
 
     if (only.length === 0 || only.includes("calls")) await measureCalls(report, broker, rounds);
     if (only.length === 0 || only.includes("idle")) await measureIdle(report, broker);
@@ -34,10 +41,10 @@ export const listenerBenchmark: Benchmark = {
 };
 
 async function measureCalls(report: Report, broker: MeasuredBroker, rounds: number): Promise<void> {
-  const program = await compiled("listeners");
+  const program = await bundleProgram("listeners");
   const programs = new Map(["naru", CONTROL, "kafkajs"].map((name) => [name, program]));
-  if (checkoutBefore !== undefined)
-    programs.set(BEFORE, await compiled("listeners", [], checkoutBefore));
+  if (baselineCheckout !== undefined)
+    programs.set(BASELINE, await bundleProgram("listeners", [], baselineCheckout));
 
   const topic = "measured";
   await fill(broker, topic);
@@ -72,7 +79,7 @@ async function fill({ bootstrap }: MeasuredBroker, topic: string): Promise<void>
 }
 
 async function measureIdle(report: Report, { bootstrap }: MeasuredBroker): Promise<void> {
-  const program = await compiled("listeners");
+  const program = await bundleProgram("listeners");
   const figures = await runProgram(program, ["idle", bootstrap, "idle", IDLE_LISTENER_COUNT]);
 
   const percent = (100 * figures.cpuSeconds) / figures.seconds;

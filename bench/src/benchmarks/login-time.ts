@@ -28,7 +28,7 @@ export const loginTimeBenchmark: Benchmark = {
       const logins = new Spreads();
       for (let count = 0; count < LOGINS_PER_ROUND; count += 1) {
         const name = names[Math.floor(Math.random() * names.length)]!;
-        const times = await guess(secured.addresses.SASL_PLAINTEXT, name);
+        const times = await timeFailedLogins(secured.addresses.SASL_PLAINTEXT, name);
         for (const [index, step] of steps.entries()) logins.of(name, step).add(times[index]!);
       }
       for (const name of round === 0 ? [] : names)
@@ -42,20 +42,23 @@ export const loginTimeBenchmark: Benchmark = {
 };
 
 /** Authenticates with a wrong password, and returns the duration of each step in microseconds. */
-async function guess(address: string, name: string): Promise<number[]> {
+async function timeFailedLogins(address: string, name: string): Promise<number[]> {
   const times: number[] = [];
-  const timed = async (talk: RawSession, message: string): Promise<string> => {
+  const timeExchange = async (session: RawSession, message: string): Promise<string> => {
     const beganMs = performance.now();
-    const reply = await talk.say(message);
+    const reply = await session.sendSasl(message);
     times.push((performance.now() - beganMs) * 1_000);
     return reply;
   };
   using scram = await RawSession.open(network, address);
   await scram.handshake("SCRAM-SHA-512");
-  const [nonce] = (await timed(scram, `n,,n=${name},r=a`)).split(",");
-  assert.match(await timed(scram, `c=biws,${nonce},p=${btoa("x".repeat(64))}`), /invalid cred/);
+  const [nonce] = (await timeExchange(scram, `n,,n=${name},r=a`)).split(",");
+  assert.match(
+    await timeExchange(scram, `c=biws,${nonce},p=${btoa("x".repeat(64))}`),
+    /invalid cred/,
+  );
   using plain = await RawSession.open(network, address);
   await plain.handshake("PLAIN");
-  assert.match(await timed(plain, `\0${name}\0guess`), /Invalid username/);
+  assert.match(await timeExchange(plain, `\0${name}\0guess`), /Invalid username/);
   return times;
 }

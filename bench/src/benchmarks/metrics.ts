@@ -46,16 +46,16 @@ export const metricsBenchmark: Benchmark = {
 };
 
 async function measureRequests(spreads: Spreads): Promise<void> {
-  await using running = new AsyncDisposableStack();
+  await using stack = new AsyncDisposableStack();
   const brokers = [];
   for (const [name, settings] of Object.entries(variants)) {
     const broker = await naru(name, settings).spawn();
-    running.defer(() => broker.kill());
+    stack.defer(() => broker.kill());
     await until("the broker", WAIT_MS, () =>
       temporaryTopic(broker, { topic: "small", partitions: 1 }),
     );
     await microsecondsPerRequest(broker, WARM_UP_REQUESTS);
-    brokers.push({ name, broker, costs: new Spread(), extra: new Spread() });
+    brokers.push({ name, broker, costs: new Spread(), overheadPercent: new Spread() });
   }
   for (let slice = 0; slice < SLICE_COUNT; slice += 1) {
     const costs: number[] = [];
@@ -65,12 +65,12 @@ async function measureRequests(spreads: Spreads): Promise<void> {
     }
     for (const [at, each] of brokers.entries()) {
       each.costs.add(costs[at]!);
-      each.extra.add((200 * costs[at]!) / (costs[0]! + costs[1]!) - 100);
+      each.overheadPercent.add((200 * costs[at]!) / (costs[0]! + costs[1]!) - 100);
     }
   }
-  for (const { name, costs, extra } of brokers) {
+  for (const { name, costs, overheadPercent } of brokers) {
     spreads.of(name, "us").add(costs.median);
-    spreads.of(name, "%").add(extra.median);
+    spreads.of(name, "%").add(overheadPercent.median);
   }
 }
 
@@ -89,16 +89,16 @@ async function measureScrapes(report: Report): Promise<void> {
     `--data-dir=${newDirectory("metrics")}`,
   ];
   const env = {
-    NODE_OPTIONS: `--import=${import.meta.resolve("../measure/longest-turn.mjs")}`,
+    NODE_OPTIONS: `--import=${import.meta.resolve("../measure/longest-iteration.mjs")}`,
     TURN_TICK_MS: "1",
   };
   const broker = new RunningProcess(naruCommand, ["start", ...flags], { env });
-  using running = new DisposableStack();
-  running.defer(() => broker.signal("SIGKILL"));
+  using stack = new DisposableStack();
+  stack.defer(() => broker.signal("SIGKILL"));
   await untilServing(address, broker);
   for (let at = 0; at < 100; at += 1)
     await temporaryTopic(address, { topic: `orders-${at}`, partitions: 100 });
-  const longestTurn = async (): Promise<{ wallMs: number; cpuMs: number }> => {
+  const takeLongestIteration = async (): Promise<{ wallMs: number; cpuMs: number }> => {
     const next = broker.stdout.split("\n").length - 1;
     broker.signal("SIGUSR2");
     return JSON.parse(await broker.line(next));
@@ -106,12 +106,12 @@ async function measureScrapes(report: Report): Promise<void> {
   const columns = ["longest iteration, CPU-ms", "the same, wall ms", "whole scrape, CPU-ms", "MB"];
   const spreads = columns.map(() => new Spread());
   for (let left = 20; left > 0; left -= 1) {
-    await longestTurn();
+    await takeLongestIteration();
     const cpuSeconds = countCpu(broker.pid);
     const { byteLength } = await (
       await fetch(`http://127.0.0.1:${metricsPort}/metrics`)
     ).arrayBuffer();
-    const { cpuMs, wallMs } = await longestTurn();
+    const { cpuMs, wallMs } = await takeLongestIteration();
     for (const [at, value] of [cpuMs, wallMs, 1_000 * cpuSeconds(), byteLength / 1e6].entries())
       spreads[at]!.add(value);
   }

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { Kafka } from "@naru/client";
 import { createManyTopics } from "@naru/harness/console/sample-data";
-import { serve, type Served } from "@naru/harness/http-process";
+import { serve, type HttpProcess } from "@naru/harness/http-process";
 import { naruCommand, startNaruInMemory } from "@naru/harness/brokers/naru";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { bundle } from "../brokers/naru.ts";
@@ -26,8 +26,8 @@ export const monitorBenchmark: Benchmark = {
     await using broker = await startNaruInMemory();
     await using kafka = new Kafka({ bootstrapServers: broker.bootstrap });
     await createManyTopics(kafka, { count: TOPICS, numPartitions: PARTITIONS });
-    await moveAll(kafka, 0);
-    const probe = `NODE_OPTIONS=--import=${import.meta.resolve("../measure/longest-turn.mjs")}`;
+    await produceAndCommitAll(kafka, 0);
+    const probe = `NODE_OPTIONS=--import=${import.meta.resolve("../measure/longest-iteration.mjs")}`;
     const args = [
       "monitor",
       `--bootstrap-server=${broker.bootstrap}`,
@@ -37,15 +37,15 @@ export const monitorBenchmark: Benchmark = {
     await using monitor = await serve("env", [probe, naruCommand, ...args], "/burrow/admin/ready");
     const figures = new Spreads();
     const names = new Set<string>();
-    const add = (found: Record<string, number>): void => {
-      for (const [name, value] of Object.entries(found)) {
+    const add = (measurements: Record<string, number>): void => {
+      for (const [name, value] of Object.entries(measurements)) {
         names.add(name);
         figures.of(name).add(value);
       }
     };
     for (let round = 0; round <= rounds; round += 1) {
-      const found = await oneInterval(monitor, kafka, round);
-      if (round > 0) add(found);
+      const measurements = await measureInterval(monitor, kafka, round);
+      if (round > 0) add(measurements);
     }
     for (let round = 0; round < rounds; round += 1) add(await scrape(monitor));
     monitor.process.signal("SIGUSR2");
@@ -60,7 +60,7 @@ export const monitorBenchmark: Benchmark = {
 };
 
 /** Produces a record to every partition, and commits offsets for each group's 100 partitions. */
-async function moveAll(kafka: Kafka, offset: number): Promise<void> {
+async function produceAndCommitAll(kafka: Kafka, offset: number): Promise<void> {
   await using producer = kafka.producer({ batchSize: 256, enableIdempotence: false });
   await producer.send(topicPartitions.map((topicPartition) => ({ ...topicPartition, value: "x" })));
   const commits = Array.from({ length: GROUPS }, (_, group) => {
@@ -75,36 +75,39 @@ async function moveAll(kafka: Kafka, offset: number): Promise<void> {
   await Promise.all(commits);
 }
 
-async function oneInterval(
-  { process: running }: Served,
+async function measureInterval(
+  { process: child }: HttpProcess,
   kafka: Kafka,
   round: number,
 ): Promise<Record<string, number>> {
-  const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(running.pid)];
-  await Promise.all([moveAll(kafka, round + 1), setTimeout(INTERVAL_MS)]);
-  running.signal("SIGUSR2");
-  const { wallMs, cpuMs } = JSON.parse(await running.line(round + 1));
+  const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(child.pid)];
+  await Promise.all([produceAndCommitAll(kafka, round + 1), setTimeout(INTERVAL_MS)]);
+  child.signal("SIGUSR2");
+  const { wallMs, cpuMs } = JSON.parse(await child.line(round + 1));
   return {
     "% of a core":
-      (100_000 * (cpuSecondsOf(running.pid) - cpuSeconds)) / (performance.now() - beganMs),
-    MB: memoryOf(running.pid).nowMb,
+      (100_000 * (cpuSecondsOf(child.pid) - cpuSeconds)) / (performance.now() - beganMs),
+    MB: memoryOf(child.pid).nowMb,
     "longest iteration, ms": wallMs,
     "longest iteration, CPU ms": cpuMs,
   };
 }
 
-async function scrape({ url, process: running }: Served): Promise<Record<string, number>> {
-  const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(running.pid)];
+async function scrape({ url, process: child }: HttpProcess): Promise<Record<string, number>> {
+  const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(child.pid)];
   const done = new AbortController();
-  const others = slowestResponseMs(`${url}/v3/kafka/default/consumer/group-7/lag`, done.signal);
+  const slowestOtherMs = slowestResponseMs(
+    `${url}/v3/kafka/default/consumer/group-7/lag`,
+    done.signal,
+  );
   let bytes = 0;
   for await (const chunk of (await fetch(`${url}/metrics`)).body!) bytes += chunk.length;
   done.abort();
   return {
     "/metrics, s": (performance.now() - beganMs) / 1_000,
-    "/metrics, CPU-seconds": cpuSecondsOf(running.pid) - cpuSeconds,
+    "/metrics, CPU-seconds": cpuSecondsOf(child.pid) - cpuSeconds,
     "/metrics, MB": bytes / 2 ** 20,
-    "slowest other request meanwhile, ms": await others,
+    "slowest other request meanwhile, ms": await slowestOtherMs,
   };
 }
 

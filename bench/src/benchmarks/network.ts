@@ -1,8 +1,8 @@
 import { freePort } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
-import { apacheKafka, naruInPageCache, present } from "../brokers/contestants.ts";
+import { apacheKafka, naruInPageCache, availableBrokers } from "../brokers/available-brokers.ts";
 import { clientNames } from "../load/clients/client-load.ts";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { JavaClient } from "../load/java-client.ts";
 import { startLatencyProxy } from "../load/network/latency-proxy.ts";
 import type { NetworkFigures } from "../load/network/network-figures.ts";
@@ -11,8 +11,8 @@ import { temporaryTopic } from "../load/topics.ts";
 import { CONTROL } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
-import { remove } from "../table/testbed.ts";
-import { interleave } from "../table/setting.ts";
+import { removeBroker } from "../table/testbed.ts";
+import { interleave } from "../table/table-config.ts";
 
 const ROUND_TRIPS_MS = [2, 20];
 const SEND_COUNT = 20;
@@ -33,10 +33,10 @@ export const networkBenchmark: Benchmark = {
   about: `Clients with their defaults at 2 and 20 ms round-trip time: ${RECORDS_PER_SEND} records of 1 KB per awaited send, one partition`,
   rounds: 5,
   async run(report, { rounds }) {
-    await present(report, [naruInPageCache]);
+    await availableBrokers(report, [naruInPageCache]);
     const clients = await javaScriptClients();
     await using stack = new AsyncDisposableStack();
-    const javaMissing = await apacheKafka.missing();
+    const javaMissing = await apacheKafka.unavailableReason();
     if (javaMissing === undefined) clients.set("java", javaClient(stack.use(new JavaClient())));
     else report.line(`java SKIPPED: ${javaMissing}`);
     const rows = [["round trip", "", ...COLUMNS]];
@@ -54,7 +54,7 @@ export const networkBenchmark: Benchmark = {
 };
 
 async function javaScriptClients(): Promise<Map<string, RunClient>> {
-  const program = await compiled("network");
+  const program = await bundleProgram("network");
   const run = async (name: string, ...programArgs: string[]): Promise<NetworkFigures> => {
     const args = [program, name, ...programArgs, String(SEND_COUNT), String(RECORDS_PER_SEND)];
     const text = await output(process.execPath, args, { limitMs: LIMIT_MS });
@@ -84,7 +84,10 @@ async function measure(
     "advertised.listeners": `PLAINTEXT://${bootstrap}`,
     "group.initial.rebalance.delay.ms": "0",
   };
-  const broker = stack.adopt(await naruInPageCache.spawn({ port: targetPort, settings }), remove);
+  const broker = stack.adopt(
+    await naruInPageCache.spawn({ port: targetPort, settings }),
+    removeBroker,
+  );
   await untilServing(broker);
 
   let topicCount = 0;

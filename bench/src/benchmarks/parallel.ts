@@ -2,9 +2,9 @@ import { randomInt } from "node:crypto";
 import { Kafka } from "@naru/client";
 import { describeFailure, run } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
-import { naruOnDisk, present, startAll } from "../brokers/contestants.ts";
+import { naruOnDisk, availableBrokers, startAll } from "../brokers/available-brokers.ts";
 import { hasConfluent } from "../load/clients/confluent.ts";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import {
   CONCURRENCIES,
   HANDLER_MS,
@@ -16,7 +16,7 @@ import {
 } from "../load/parallel/parallel-load.ts";
 import { CONTROL } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
-import { interleave } from "../table/setting.ts";
+import { interleave } from "../table/table-config.ts";
 
 const TOPIC = "parallel";
 const VALUE_BYTES = 100;
@@ -30,9 +30,9 @@ export const parallelBenchmark: Benchmark = {
   about: `A handler that waits ${HANDLER_MS} ms: listeners beside KafkaJS and Confluent's client`,
   rounds: 5,
   async run(report, { rounds }) {
-    const program = await compiled("parallel");
+    const program = await bundleProgram("parallel");
     const settings = { "group.initial.rebalance.delay.ms": "0" };
-    const { broker } = (await startAll(await present(report, [naruOnDisk]), settings))[0]!;
+    const { broker } = (await startAll(await availableBrokers(report, [naruOnDisk]), settings))[0]!;
     await fill(broker.bootstrap);
 
     const peers: ParallelKind[] = hasConfluent(report) ? ["kafkajs", "confluent"] : ["kafkajs"];

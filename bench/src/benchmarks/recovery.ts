@@ -1,6 +1,6 @@
 import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
-import { naruOnDisk } from "../brokers/contestants.ts";
+import { naruOnDisk } from "../brokers/available-brokers.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { untilServing } from "../load/serving.ts";
 import { cpuSecondsOf } from "../measure/process-usage.ts";

@@ -1,4 +1,9 @@
-import { apacheKafka, naruInPageCache, naruOnDisk, present } from "../brokers/contestants.ts";
+import {
+  apacheKafka,
+  naruInPageCache,
+  naruOnDisk,
+  availableBrokers,
+} from "../brokers/available-brokers.ts";
 import { startThreeBrokers, type ThreeBrokers } from "../brokers/three-brokers.ts";
 import { producerPerfTest } from "../load/producer-perf-test.ts";
 import { withTopic } from "../load/topics.ts";
@@ -16,26 +21,30 @@ export const replicationBenchmark: Benchmark = {
   about: "Three brokers: produce (1 KB, 6 partitions, 3 replicas, acks=all), memory and failover",
   async run(report, { rounds }) {
     const spreads = new Spreads();
-    const note = ({ name }: ThreeBrokers, figures: Figures): void => {
+    const addFigures = ({ name }: ThreeBrokers, figures: Figures): void => {
       for (const [column, value] of Object.entries(figures)) spreads.of(name, column).add(value);
     };
     const clusters: ThreeBrokers[] = [];
-    for (const contestant of await present(report, [naruOnDisk, naruInPageCache, apacheKafka])) {
+    for (const contestant of await availableBrokers(report, [
+      naruOnDisk,
+      naruInPageCache,
+      apacheKafka,
+    ])) {
       clusters.push(await startThreeBrokers(contestant));
     }
     for (const cluster of clusters)
-      note(cluster, { "idle, MB": sum(cluster, (pid) => memoryOf(pid).nowMb) });
+      addFigures(cluster, { "idle, MB": sum(cluster, (pid) => memoryOf(pid).nowMb) });
     // Round 0 is a warm-up and is discarded. Failover runs last, since a restarted broker is cold.
     for (let round = 0; round <= rounds; round += 1) {
       for (const cluster of round % 2 === 0 ? clusters : clusters.toReversed()) {
         const figures = await produce(cluster);
-        if (round > 0) note(cluster, figures);
+        if (round > 0) addFigures(cluster, figures);
       }
     }
     for (let round = 0; round < rounds; round += 1) {
       for (const cluster of clusters) {
         if (round > 0) await cluster.restartThird();
-        note(cluster, await failOver(cluster, `killed-${round}`));
+        addFigures(cluster, await failOver(cluster, `killed-${round}`));
       }
     }
     report.line(

@@ -2,10 +2,10 @@ import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { describeFailure, output, run } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
-import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
+import { naruInPageCache, availableBrokers, startAll } from "../brokers/available-brokers.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { hasConfluent } from "../load/clients/confluent.ts";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import {
   type ClientName,
   clientNames,
@@ -22,7 +22,7 @@ import {
 import { withTopic } from "../load/topics.ts";
 import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
-import { interleave } from "../table/setting.ts";
+import { interleave } from "../table/table-config.ts";
 
 const LIMIT_MS = 180_000;
 const QUICK_DIVISOR = 10;
@@ -44,8 +44,8 @@ export const serviceBenchmark: Benchmark = {
     if (cases.length === 0) throw new Error(`--only ${only.join()} selects nothing that can run.`);
 
     await output(process.execPath, [path.join(repository, "tools/kafkajs-bundle.mjs")]);
-    const program = await compiled("service");
-    const contestants = await present(report, [naruInPageCache]);
+    const program = await bundleProgram("service");
+    const contestants = await availableBrokers(report, [naruInPageCache]);
     const [running] = await startAll(contestants, { "group.initial.rebalance.delay.ms": "0" });
     const { broker } = running!;
 

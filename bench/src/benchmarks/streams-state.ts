@@ -1,13 +1,13 @@
 import { hash } from "node:crypto";
 import * as timers from "node:timers/promises";
 import { Kafka } from "@naru/client";
-import { compiledProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
+import { compileProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
 import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import type { Benchmark } from "../benchmark.ts";
-import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
-import { compiled } from "../load/compiled.ts";
+import { naruInPageCache, availableBrokers, startAll } from "../brokers/available-brokers.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { cpuSecondsOf, memoryOf, writtenBytesOf } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
@@ -36,8 +36,8 @@ async function compare(report: Report, rounds: number): Promise<void> {
   const missing = await javaStreams.missing();
   if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
   const commands = {
-    naru: [process.execPath, await compiled("streams-state", [mergeWalJob])],
-    java: ["java", ...(await compiledProgram("Stateful", newDirectory("bench-classes")))],
+    naru: [process.execPath, await bundleProgram("streams-state", [mergeWalJob])],
+    java: ["java", ...(await compileProgram("Stateful", newDirectory("bench-classes")))],
   };
   const cases = Object.entries(commands);
 
@@ -58,7 +58,7 @@ async function compare(report: Report, rounds: number): Promise<void> {
 
 /** Runs a program against a new broker, and returns its figures in the order of `columns`. */
 async function measure(report: Report, command: string[]): Promise<number[]> {
-  const { broker } = (await startAll(await present(report, [naruInPageCache])))[0]!;
+  const { broker } = (await startAll(await availableBrokers(report, [naruInPageCache])))[0]!;
   await using _stop = { [Symbol.asyncDispose]: () => broker.stop() };
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrap });
   const names = ["left", "app-rows-changelog"];

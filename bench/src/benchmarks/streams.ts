@@ -3,8 +3,8 @@ import { Kafka, serdes, topic } from "@naru/client";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { RunningProcess } from "@naru/harness/processes";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
-import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
-import { compiled } from "../load/compiled.ts";
+import { naruInPageCache, availableBrokers, startAll } from "../brokers/available-brokers.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
 import { percentile, Spreads } from "../measure/spread.ts";
@@ -30,19 +30,19 @@ export const streamsRestartBenchmark: Benchmark = {
       restarted: [],
       small: ["--max-semi-space-size=4"],
     })) {
-      const counting = bench.startOurs(id, flags);
-      await bench.counted(KEYS_ON_DISK, counting);
-      const cost = `${cpuSecondsOf(counting.pid)} CPU-seconds, peak ${memoryOf(counting.pid).peakMb.toFixed(0)} MB`;
-      counting.endInput();
-      await counting.exited;
-      const [p50, p99, longest] = (JSON.parse(counting.stdout) as number[]).map((ms) =>
+      const application = bench.startWordCount(id, flags);
+      await bench.waitForCounts(KEYS_ON_DISK, application);
+      const cost = `${cpuSecondsOf(application.pid)} CPU-seconds, peak ${memoryOf(application.pid).peakMb.toFixed(0)} MB`;
+      application.endInput();
+      await application.exited;
+      const [p50, p99, longest] = (JSON.parse(application.stdout) as number[]).map((ms) =>
         ms.toFixed(1),
       );
       report.line(
         `  ${["node", ...flags].join(" ")}: p50 ${p50} ms, p99 ${p99} ms, longest ${longest} ms; ${cost}`,
       );
     }
-    let program = bench.startOurs("restarted");
+    let program = bench.startWordCount("restarted");
     const spreads = new Spreads();
     for (let round = 0; round < rounds; round += 1) {
       const latencies: number[] = [];
@@ -51,7 +51,7 @@ export const streamsRestartBenchmark: Benchmark = {
       spreads.of("p50").add(percentile(latencies, 0.5));
       program.signal("SIGKILL");
       await program.exited;
-      program = bench.startOurs("restarted");
+      program = bench.startWordCount("restarted");
       spreads.of("restart").add(await bench.resultMs(`after-kill-${round}`));
       spreads.of("MB").add(memoryOf(program.pid).peakMb);
     }
@@ -91,10 +91,10 @@ class WordCountBench implements AsyncDisposable {
   }
 
   static async start(report: Report): Promise<WordCountBench> {
-    const { broker } = (await startAll(await present(report, [naruInPageCache])))[0]!;
+    const { broker } = (await startAll(await availableBrokers(report, [naruInPageCache])))[0]!;
     const bench = new WordCountBench(
       broker.bootstrap,
-      await compiled("streams", [mergeWalJob]),
+      await bundleProgram("streams", [mergeWalJob]),
       () => broker.stop(),
     );
     await bench.#kafka
@@ -103,7 +103,7 @@ class WordCountBench implements AsyncDisposable {
     return bench;
   }
 
-  startOurs(applicationId: string, flags: readonly string[] = []): RunningProcess {
+  startWordCount(applicationId: string, flags: readonly string[] = []): RunningProcess {
     const options = {
       applicationId,
       bootstrapServers: this.bootstrap,
@@ -123,7 +123,7 @@ class WordCountBench implements AsyncDisposable {
   }
 
   /** Consumes counts until they add up to `total` words. */
-  async counted(total: number, program: RunningProcess): Promise<void> {
+  async waitForCounts(total: number, program: RunningProcess): Promise<void> {
     const counts = new Map<string | null, number>();
     for (let sum = 0; sum < total;) {
       if (!program.isRunning) throw new Error(`word count has ended.\n${program.output}`);

@@ -1,5 +1,5 @@
 import { output } from "@naru/harness/processes";
-import { compiled } from "../load/compiled.ts";
+import { bundleProgram } from "../load/bundle-program.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
 
@@ -7,7 +7,7 @@ export const testClusterBenchmark: Benchmark = {
   name: "test-cluster",
   about: "Time from startCluster() to the first replicated record, and process memory",
   async run(report, { rounds }) {
-    const program = await compiled("test-cluster");
+    const program = await bundleProgram("test-cluster");
     const spreads = new Spreads();
     for (let round = 0; round < rounds; round += 1) {
       const { megabytes, timesMs } = JSON.parse(await output(process.execPath, [program])) as {

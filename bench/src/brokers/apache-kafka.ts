@@ -55,7 +55,7 @@ function tuning(): string[] {
 export const apacheKafka: Contestant = {
   name: "Apache Kafka",
   version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,
-  missing: apacheKafkaMissing,
+  unavailableReason: apacheKafkaMissing,
   async spawn(options) {
     const launch = { clusterId: CLUSTER_ID, heap: SERVER_HEAP, tuning: tuning() };
     const { command, args, ...location } = await prepareKafka({ ...options, ...launch });

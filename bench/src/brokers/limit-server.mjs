@@ -37,7 +37,7 @@ function append() {
   stagedBytes = 0;
 }
 
-function endTurn() {
+function flushAndRespond() {
   append();
   for (const connection of waiting.splice(0)) {
     connection.socket.write(responses.subarray(0, connection.owedCount * RESPONSE_BYTES));
@@ -57,7 +57,7 @@ function produce(connection, frameAt, end) {
     throw new Error("a batch has a wrong CRC.");
   if (stagedBytes + end - at > STAGING_BYTES) append();
   stagedBytes += bytes.copy(staging, stagedBytes, at, end - TAGS_BYTES);
-  if (waiting.length === 0) setImmediate(endTurn);
+  if (waiting.length === 0) setImmediate(flushAndRespond);
   if (connection.owedCount++ === 0) waiting.push(connection);
 }
 
@@ -70,7 +70,7 @@ function fetch(connection) {
   connection.socket.write(response);
 }
 
-function received(connection, count) {
+function onData(connection, count) {
   const { bytes } = connection;
   const filled = connection.filled + count;
   let at = 0;
@@ -93,7 +93,7 @@ net
     const connection = { bytes: Buffer.allocUnsafeSlow(READ_BYTES), filled: 0, owedCount: 0 };
     const onread = {
       buffer: () => connection.bytes.subarray(connection.filled),
-      callback: (count) => received(connection, count),
+      callback: (count) => onData(connection, count),
     };
     connection.socket = new net.Socket({ handle, onread }).on("error", () => {});
     connection.socket.resume();

@@ -5,10 +5,10 @@ import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 
 /** A minimal Node server that supports only the raw loads and has no topics. */
-export const limit: Contestant = {
+export const upperBoundServer: Contestant = {
   name: "the limit",
   version: "the limit: a bare Node server (bench/src/brokers/limit-server.mjs)",
-  missing: async () => undefined,
+  unavailableReason: async () => undefined,
   async spawn({ directory = newDirectory("bench-limit"), port } = {}) {
     const script = path.join(import.meta.dirname, "limit-server.mjs");
     const location = { directory, port: port ?? (await freePort()) };

@@ -25,7 +25,7 @@ export interface Contestant {
   /** Name and version, for the report's header. */
   readonly version: string;
   /** Returns the reason why the broker cannot run on this machine, if there is one. */
-  missing(): Promise<string | undefined>;
+  unavailableReason(): Promise<string | undefined>;
   /** Starts the process without waiting for the broker to be ready. */
   spawn(options?: StartOptions): Promise<MeasuredBroker>;
 }

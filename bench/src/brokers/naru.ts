@@ -18,7 +18,7 @@ export function naru(
     get version() {
       return `${name}: 'bin/naru start' from the bundle, commit ${commit(checkout)}`;
     },
-    missing: async () => undefined,
+    unavailableReason: async () => undefined,
     async spawn(options = {}) {
       bundle(checkout);
       const directory = options.directory ?? newDirectory("bench-naru");

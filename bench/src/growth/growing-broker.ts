@@ -60,7 +60,7 @@ export class GrowingBroker implements AsyncDisposable {
   }
 
   async #spawn(options: StartOptions): Promise<void> {
-    const probe = import.meta.resolve("../measure/longest-turn.mjs");
+    const probe = import.meta.resolve("../measure/longest-iteration.mjs");
     const env = {
       NODE_OPTIONS: `--max-old-space-size=512 --import=${probe}`,
       TURN_FILE: this.#stallFile,

@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { WireConnection } from "@naru/harness/wire/connection";
-import { batchOf, nameOf, readAll, textRecord } from "@naru/harness/wire/topic";
+import { batchOf, errorName, readAll, textRecord } from "@naru/harness/wire/topic";
 import { STEP_LIMIT_MS, type GrowingBroker } from "./growing-broker.ts";
 
 /** A workload on `size` resources of one kind, such as partitions, divided into measured steps. */
@@ -185,7 +185,8 @@ async function send(
 
 function check(results: readonly { errorCode: number }[]): void {
   const failed = results.find(({ errorCode }) => errorCode !== 0);
-  if (failed !== undefined) throw new Error(`A request failed with ${nameOf(failed.errorCode)}.`);
+  if (failed !== undefined)
+    throw new Error(`A request failed with ${errorName(failed.errorCode)}.`);
 }
 
 function batchAt(timestamp: number): Uint8Array {

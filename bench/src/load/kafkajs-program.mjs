@@ -20,39 +20,39 @@ function peakMb() {
   return Number(/VmHWM:\s*(\d+)/.exec(status)[1]) / 1_024;
 }
 
-function begin() {
+function startMeasuring() {
   const [cpu, beganMs] = [process.cpuUsage(), performance.now()];
-  return (more) => {
+  return (extraFigures) => {
     const { user, system } = process.cpuUsage(cpu);
     const figures = {
       "records/s": (count / (performance.now() - beganMs)) * 1e3,
       "records/CPU-s": (count / (user + system)) * 1e6,
       "peak MB": peakMb(),
     };
-    console.log(JSON.stringify({ ...figures, ...more }));
+    console.log(JSON.stringify({ ...figures, ...extraFigures }));
     process.exit(0);
   };
 }
 
-async function produce(atOnce) {
+async function produce(concurrency) {
   const producer = kafka.producer();
   await producer.connect();
   const send = (index) =>
     producer.send({ topic, messages: [{ key: String(10_000_000 + index), value }] });
   const run = async (records) => {
     const latencies = [];
-    for (let sent = 0; sent < records; sent += atOnce) {
+    for (let sent = 0; sent < records; sent += concurrency) {
       const beganMs = performance.now();
-      await Promise.all(Array.from({ length: atOnce }, (_, index) => send(sent + index)));
+      await Promise.all(Array.from({ length: concurrency }, (_, index) => send(sent + index)));
       latencies.push(performance.now() - beganMs);
     }
     return latencies.toSorted((a, b) => a - b);
   };
   await run(count / 2);
-  const end = begin();
+  const reportAndExit = startMeasuring();
   const latencies = await run(count);
-  const at = (share) => latencies[Math.floor(latencies.length * share)];
-  end({ "p50 ms": at(0.5), "p99 ms": at(0.99) });
+  const percentile = (fraction) => latencies[Math.floor(latencies.length * fraction)];
+  reportAndExit({ "p50 ms": percentile(0.5), "p99 ms": percentile(0.99) });
 }
 
 async function consume() {
@@ -60,15 +60,15 @@ async function consume() {
   const consumer = kafka.consumer(configOf({ groupId: `bench-${process.pid}`, ...from }));
   await consumer.connect();
   await consumer.subscribe({ topics: [topic], ...(!isConfluent && from) });
-  const end = begin();
+  const reportAndExit = startMeasuring();
   let bytes = 0;
-  const take = (message) => {
+  const onMessage = (message) => {
     bytes += message.value.length;
-    if (bytes === count * value.length) end();
+    if (bytes === count * value.length) reportAndExit();
   };
   const handlers = {
-    eachMessage: async ({ message }) => take(message),
-    eachBatch: async ({ batch }) => batch.messages.forEach(take),
+    eachMessage: async ({ message }) => onMessage(message),
+    eachBatch: async ({ batch }) => batch.messages.forEach(onMessage),
   };
   await consumer.run({ [kind]: handlers[kind] });
 }

@@ -1,6 +1,6 @@
 import { calls } from "@naru/harness/wire/calls";
 import { type Address, WireConnection } from "@naru/harness/wire/connection";
-import { batchOf, nameOf } from "@naru/harness/wire/topic";
+import { batchOf, errorName } from "@naru/harness/wire/topic";
 
 const LIMIT_MS = 60_000;
 const STEP_MS = 2;
@@ -13,7 +13,7 @@ export async function untilServing(address: Address): Promise<void> {
 
 /** Retries connecting until the broker accepts a connection. */
 export async function untilListening(address: Address): Promise<void> {
-  for (const endMs = performance.now() + LIMIT_MS; ; await after(STEP_MS)) {
+  for (const endMs = performance.now() + LIMIT_MS; ; await sleep(STEP_MS)) {
     try {
       (await WireConnection.open(address)).socket.destroy();
       return;
@@ -26,30 +26,30 @@ export async function untilListening(address: Address): Promise<void> {
 /** Produces one record, creating the topic if necessary, and retries until it is acknowledged. */
 export async function untilAcknowledged(address: Address, topic: string): Promise<void> {
   const endMs = performance.now() + LIMIT_MS;
-  let last = "no connection";
+  let lastError = "no connection";
   while (performance.now() < endMs) {
     try {
       using connection = await WireConnection.open(address);
       for (let attempt = 1; performance.now() < endMs; attempt += 1) {
-        last = await tryToProduce(connection, topic);
-        if (last === "NONE") return;
-        if (last === "closed") break;
+        lastError = await tryToProduce(connection, topic);
+        if (lastError === "NONE") return;
+        if (lastError === "closed") break;
         // The first attempt creates the topic. A delay here would count as broker startup time.
-        if (attempt > 1) await after(STEP_MS);
+        if (attempt > 1) await sleep(STEP_MS);
       }
     } catch {
       // The broker is not listening yet.
     }
-    await after(STEP_MS);
+    await sleep(STEP_MS);
   }
-  throw new Error(`no record was acknowledged within ${LIMIT_MS} ms; last: ${last}`);
+  throw new Error(`no record was acknowledged within ${LIMIT_MS} ms; last: ${lastError}`);
 }
 
 async function tryToProduce(connection: WireConnection, topic: string): Promise<string> {
   const records = batchOf([
     { timestamp: Date.now(), key: null, value: new TextEncoder().encode("first") },
   ]);
-  const response = await connection.ask(calls.produce, 9, {
+  const response = await connection.tryRequest(calls.produce, 9, {
     transactionalId: null,
     acks: 1,
     timeoutMs: CALL_LIMIT_MS,
@@ -57,17 +57,17 @@ async function tryToProduce(connection: WireConnection, topic: string): Promise<
   });
   const error = response?.responses[0]?.partitionResponses[0]?.errorCode;
   if (error === undefined) return "closed";
-  if (nameOf(error) === "UNKNOWN_TOPIC_OR_PARTITION") {
-    await connection.ask(calls.createTopics, 5, {
+  if (errorName(error) === "UNKNOWN_TOPIC_OR_PARTITION") {
+    await connection.tryRequest(calls.createTopics, 5, {
       topics: [
         { name: topic, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] },
       ],
       timeoutMs: CALL_LIMIT_MS,
     });
   }
-  return nameOf(error);
+  return errorName(error);
 }
 
-function after(delayMs: number): Promise<void> {
+function sleep(delayMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, delayMs));
 }

@@ -21,20 +21,23 @@ export async function temporaryTopic(
   using connection = await WireConnection.open(address);
   const configs = { "file.delete.delay.ms": "0", ...options.configs };
   await createTopic(connection, topic, { partitions, configs });
-  const ends = Array.from({ length: partitions }, (_, partitionIndex) => ({
+  const latestOffsetQueries = Array.from({ length: partitions }, (_, partitionIndex) => ({
     partitionIndex,
     timestamp: -1,
   }));
   // Kafka reports partition leaders before they have created their logs.
   await until(`the partitions of ${topic}`, SERVED_LIMIT_MS, async () => {
-    const draft = { replicaId: -1, topics: [{ name: topic, partitions: ends }] };
+    const draft = { replicaId: -1, topics: [{ name: topic, partitions: latestOffsetQueries }] };
     const { topics } = await connection.response(calls.listOffsets, 5, draft);
     return topics[0]!.partitions.every(({ errorCode }) => errorCode === 0) || undefined;
   });
   return {
     async [Symbol.asyncDispose]() {
-      using later = await WireConnection.open(address);
-      await later.response(calls.deleteTopics, 5, { topicNames: [topic], timeoutMs: TIMEOUT_MS });
+      using deleteConnection = await WireConnection.open(address);
+      await deleteConnection.response(calls.deleteTopics, 5, {
+        topicNames: [topic],
+        timeoutMs: TIMEOUT_MS,
+      });
     },
   };
 }

@@ -21,7 +21,7 @@ export class Report {
   constructor(name: string, about: string) {
     this.line(`${name}: values are medians (min-max). bench/README.md describes the method.`);
     this.line(about);
-    this.line(`${machine()}, load before: ${os.loadavg()[0]!.toFixed(1)}`);
+    this.line(`${describeMachine()}, load before: ${os.loadavg()[0]!.toFixed(1)}`);
   }
 
   line(text = ""): void {
@@ -48,7 +48,7 @@ export class Report {
   }
 }
 
-export function machine(): string {
+export function describeMachine(): string {
   const [cpu] = os.cpus();
   const gigabytes = Math.round(os.totalmem() / 2 ** 30);
   const system = `${os.type()} ${os.release().split("-")[0]}, Node.js ${process.versions.node}`;

@@ -26,7 +26,7 @@ export class Spread {
   /** Formats as `median (min-max)`. */
   toString(): string {
     if (this.summary === undefined) return "-";
-    const [median, min, max] = this.summary.map(short);
+    const [median, min, max] = this.summary.map(formatNumber);
     return `${median} (${min}-${max})`;
   }
 }
@@ -36,7 +36,7 @@ function rounded(value: number): number {
 }
 
 /** Formats a number with three significant digits. */
-export function short(value: number): string {
+export function formatNumber(value: number): string {
   if (value === 0) return "0";
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
   return rounded(value).toLocaleString("en", {
@@ -57,8 +57,8 @@ export class Spreads {
   }
 }
 
-/** Returns a percentile of the values. `share` is between 0 and 1. */
-export function percentile(values: readonly number[], share: number): number {
+/** Returns a percentile of the values. `fraction` is between 0 and 1. */
+export function percentile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
+  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? Number.NaN;
 }

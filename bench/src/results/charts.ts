@@ -21,19 +21,19 @@ export const charts: readonly Chart[] = [
     section: broker,
     title: "Naru relative to Apache Kafka with its defaults",
     file: "charts/broker.svg",
-    plot: advantages,
+    plot: plotAdvantages,
   },
   {
     section: keyed,
     title: "Keyed records per second by partition count",
     file: "charts/keyed.svg",
-    plot: rates,
+    plot: plotRates,
   },
   {
     section: clients,
     title: "Records per second by client",
     file: "charts/clients.svg",
-    plot: rates,
+    plot: plotRates,
   },
 ];
 
@@ -51,12 +51,12 @@ export function svgOf(chart: Chart, results: Results): string {
   return `${svg.outerHTML}\n`;
 }
 
-function advantages(section: Section, results: Results): Plot.PlotOptions {
+function plotAdvantages(section: Section, results: Results): Plot.PlotOptions {
   const colors = { better: BLUE, worse: ORANGE, similar: GRAY, "within noise": GRAY };
   const bars = section.rows.map((row) => {
     const { advantage, verdict } = compare(results, section, row);
-    const mark = verdict === "within noise" ? " (noise)" : "";
-    return { label: plain(row.label) + mark, advantage, color: colors[verdict] };
+    const noiseSuffix = verdict === "within noise" ? " (noise)" : "";
+    return { label: stripBackticks(row.label) + noiseSuffix, advantage, color: colors[verdict] };
   });
   return {
     marginLeft: 440,
@@ -79,12 +79,12 @@ function advantages(section: Section, results: Results): Plot.PlotOptions {
 }
 
 /** Draws a group of bars for each of the section's rows that is in records per second. */
-function rates(section: Section, results: Results): Plot.PlotOptions {
+function plotRates(section: Section, results: Results): Plot.PlotOptions {
   const rows = section.rows.filter(({ label }) => label.endsWith(RATE));
   const bars = rows.flatMap((row) =>
     cellsOf(results, section, row).map(({ column, summary: [rate] }) => ({
       group: row.label.replace(RATE, ""),
-      name: plain(column.heading),
+      name: stripBackticks(column.heading),
       color: column.heading.startsWith("Naru") ? BLUE : GRAY,
       rate,
     })),
@@ -94,13 +94,13 @@ function rates(section: Section, results: Results): Plot.PlotOptions {
     marginRight: 160,
     height: 70 + 20 * rows.length * section.columns.length,
     x: { grid: true, tickFormat: "~s", label: "Records/s" },
-    y: { domain: section.columns.map(({ heading }) => plain(heading)), label: null },
+    y: { domain: section.columns.map(({ heading }) => stripBackticks(heading)), label: null },
     fy: { domain: [...new Set(bars.map(({ group }) => group))], label: null },
     marks: [Plot.barX(bars, { x: "rate", y: "name", fy: "group", fill: "color" })],
   };
 }
 
 /** Removes Markdown's code marks. */
-function plain(markdown: string): string {
+function stripBackticks(markdown: string): string {
   return markdown.replaceAll("`", "");
 }

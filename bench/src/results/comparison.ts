@@ -3,7 +3,7 @@ import { type Cell, cellsOf, controlOf, type Results } from "./results.ts";
 import type { Row, Section } from "./sections.ts";
 
 /** Medians that differ by less than this factor count as similar. */
-const SIMILAR = 1.1;
+const SIMILAR_FACTOR = 1.1;
 
 /** How Naru compares with the best peer in a row. */
 export interface Comparison {
@@ -28,7 +28,8 @@ export function compare(results: Results, section: Section, row: Row): Compariso
     .reduce((a, b) => (a.advantage <= b.advantage ? a : b));
 
   const [factor, controlFactor] = [factorOf(advantage), factorOf(naru[0] / control[0])];
-  if (Math.max(factor, controlFactor) < SIMILAR) return { peer, advantage, verdict: "similar" };
+  if (Math.max(factor, controlFactor) < SIMILAR_FACTOR)
+    return { peer, advantage, verdict: "similar" };
   if (factor <= controlFactor || !areApart(naru, peer.summary) || !areApart(control, peer.summary))
     return { peer, advantage, verdict: "within noise" };
   return { peer, advantage, verdict: advantage > 1 ? "better" : "worse" };

@@ -1,4 +1,4 @@
-import { short, type Summary } from "../measure/spread.ts";
+import { formatNumber, type Summary } from "../measure/spread.ts";
 import { type Chart, charts } from "./charts.ts";
 import { compare, factorOf, type Comparison } from "./comparison.ts";
 import { cellsOf, controlOf, type Provenance, type Results } from "./results.ts";
@@ -61,7 +61,7 @@ function provenanceText({ commit, date, machine, peers }: Provenance): string {
 
 function cellText(summary: Summary | undefined): string {
   if (summary === undefined) return "";
-  const [median, min, max] = summary.map(short);
+  const [median, min, max] = summary.map(formatNumber);
   return `${median} (${min}–${max})`;
 }
 

@@ -1,4 +1,4 @@
-import { short } from "../measure/spread.ts";
+import { formatNumber } from "../measure/spread.ts";
 import { compare, type Comparison } from "./comparison.ts";
 import { comparisonText, markdownTable } from "./page.ts";
 import { cellsOf, type Results } from "./results.ts";
@@ -53,7 +53,7 @@ function tableOf(results: Results): string {
   const rows = ROWS.map(([label, section, rowLabel]) => {
     const { medians, comparison } = figuresOf(results, section, rowLabel);
     const { summary, column } = comparison.peer;
-    const peer = `${short(summary[0])} (${column.heading})`;
+    const peer = `${formatNumber(summary[0])} (${column.heading})`;
     return [label, medians[0]!, peer, comparisonText(comparison)];
   });
 
@@ -67,6 +67,6 @@ function figuresOf(
   labelStart: string,
 ): { medians: string[]; comparison: Comparison } {
   const row = section.rows.find(({ label }) => label.startsWith(labelStart))!;
-  const medians = cellsOf(results, section, row).map(({ summary }) => short(summary[0]));
+  const medians = cellsOf(results, section, row).map(({ summary }) => formatNumber(summary[0]));
   return { medians, comparison: compare(results, section, row) };
 }

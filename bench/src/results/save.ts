@@ -9,7 +9,7 @@ import { newDirectory } from "@naru/harness/temp-directories";
 import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import { machineCpuSeconds } from "../measure/process-usage.ts";
-import { CONTROL, type Figures, machine, type ReportData } from "../measure/report.ts";
+import { CONTROL, type Figures, describeMachine, type ReportData } from "../measure/report.ts";
 import { writeResultFiles } from "./files.ts";
 import {
   cellsOf,
@@ -29,7 +29,7 @@ const IDLE_ATTEMPTS = 20;
 
 export async function saveResults(): Promise<void> {
   const runs = [...new Set(sections.map((section) => section.run))];
-  const results = resumedOrNew(provenanceOf(runs));
+  const results = loadOrCreateResults(provenanceOf(runs));
   for (const run of runs) {
     if (run in results.runs) continue;
     results.runs[run] = await measureWhenIdle(results, run);
@@ -71,7 +71,7 @@ function cleanCommit(): string {
   return git("rev-parse", "--short=8", "HEAD");
 }
 
-function resumedOrNew(provenance: Provenance): Results {
+function loadOrCreateResults(provenance: Provenance): Results {
   const interrupted = fs.existsSync(PROGRESS_FILE) ? readResults(PROGRESS_FILE) : undefined;
   return interrupted?.commit === provenance.commit ? interrupted : { ...provenance, runs: {} };
 }
@@ -82,7 +82,7 @@ function provenanceOf(runs: readonly string[]): Provenance {
   const peers = [`Apache Kafka ${kafkaVersion}`, peerClientVersions];
   const columns = sections.flatMap((each) => (runs.includes(each.run) ? each.columns : []));
   if (columns.some(({ contestant }) => contestant === "confluent")) peers.push(confluentVersion());
-  return { commit: cleanCommit(), date, machine: machine(), peers: peers.join(", ") };
+  return { commit: cleanCommit(), date, machine: describeMachine(), peers: peers.join(", ") };
 }
 
 async function untilIdle(): Promise<void> {

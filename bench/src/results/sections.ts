@@ -41,12 +41,12 @@ export interface Row {
   readonly better: "higher" | "lower";
 }
 
-const higher = (label: string, measurement: string): Row => ({
+const higherIsBetter = (label: string, measurement: string): Row => ({
   label,
   measurement,
   better: "higher",
 });
-const lower = (label: string, measurement: string): Row => ({
+const lowerIsBetter = (label: string, measurement: string): Row => ({
   label,
   measurement,
   better: "lower",
@@ -82,8 +82,11 @@ export const parallel: Section = {
     variant("Limit", "limit"),
   ],
   rows: [
-    higher(`Partition order, concurrency ${CONCURRENCIES.partition}, records/s`, "partition order"),
-    higher(`Key order, concurrency ${CONCURRENCIES.key}, records/s`, "key order"),
+    higherIsBetter(
+      `Partition order, concurrency ${CONCURRENCIES.partition}, records/s`,
+      "partition order",
+    ),
+    higherIsBetter(`Key order, concurrency ${CONCURRENCIES.key}, records/s`, "key order"),
   ],
 };
 
@@ -94,12 +97,12 @@ export const startup: Section = {
     "A start lasts from launching the process until a record is acknowledged. Kafka's first start includes `kafka-storage format`.",
   columns: [column("Naru"), column("Apache Kafka", "Kafka")],
   rows: [
-    lower("First start, ms", `${FIRST_RECORD}: new directory`),
-    lower("Restart, ms", `${FIRST_RECORD}: existing directory`),
-    lower("Restart after `kill -9`, ms", `${FIRST_RECORD}: after kill -9`),
-    lower("Restart with 1,000 partitions, ms", `${FIRST_RECORD}: 1,000 partitions`),
-    lower("Idle memory, MB", "idle: MB"),
-    lower("Idle CPU, % of a core", "idle: % of a core"),
+    lowerIsBetter("First start, ms", `${FIRST_RECORD}: new directory`),
+    lowerIsBetter("Restart, ms", `${FIRST_RECORD}: existing directory`),
+    lowerIsBetter("Restart after `kill -9`, ms", `${FIRST_RECORD}: after kill -9`),
+    lowerIsBetter("Restart with 1,000 partitions, ms", `${FIRST_RECORD}: 1,000 partitions`),
+    lowerIsBetter("Idle memory, MB", "idle: MB"),
+    lowerIsBetter("Idle CPU, % of a core", "idle: % of a core"),
   ],
 };
 
@@ -117,8 +120,8 @@ export const consumerTest: Section = {
     column("Kafka with `maxWaitTimeInMs: 20`", "The same, with maxWaitTimeInMs: 20"),
   ],
   rows: [
-    lower("First test in a process, ms", "first test, ms"),
-    lower("Each later test, ms", "later tests, ms"),
+    lowerIsBetter("First test in a process, ms", "first test, ms"),
+    lowerIsBetter("Each later test, ms", "later tests, ms"),
   ],
 };
 
@@ -135,41 +138,44 @@ export const broker: Section = {
     column(KAFKA_SYNCING, "Kafka, flush.messages=1"),
   ],
   rows: [
-    higher(
+    higherIsBetter(
       "Produce 100 B records, `acks=1`, MB/s",
       "produce, raw, batches of 16 KiB with records of 100 B: MB/s",
     ),
-    higher(
+    higherIsBetter(
       "Produce 100 B records, `acks=1`, MB per CPU-second",
       "produce, raw, batches of 16 KiB with records of 100 B: MB/CPU-s",
     ),
-    higher(
+    higherIsBetter(
       "Produce unbatched, `acks=1`, requests per CPU-second",
       "one record per request, raw, 5 in flight: requests/CPU-s",
     ),
-    higher(
+    higherIsBetter(
       "Produce 1 KB records to 6 partitions, `acks=all`, MB/s",
       "acks=all, raw, 1 KB, 6 partitions: MB/s",
     ),
-    higher("Offset commits per second, 20 groups", "offset commits, raw, 20 groups: commits/s"),
-    higher("Fetch recent records, MB per CPU-second", "fetch, just written: MB/CPU-s"),
-    higher(
+    higherIsBetter(
+      "Offset commits per second, 20 groups",
+      "offset commits, raw, 20 groups: commits/s",
+    ),
+    higherIsBetter("Fetch recent records, MB per CPU-second", "fetch, just written: MB/CPU-s"),
+    higherIsBetter(
       "Fetch from the page cache, MB per CPU-second",
       "fetch from the page cache, 1 KB: MB/CPU-s",
     ),
-    lower(
+    lowerIsBetter(
       "Mean latency at 200 records/s, `acks=1`, ms",
       "end to end, 200 records/s, acks=1: average ms",
     ),
-    lower(
+    lowerIsBetter(
       "Mean latency at 200 records/s, `acks=all`, ms",
       "end to end, 200 records/s, acks=all: average ms",
     ),
-    lower(
+    lowerIsBetter(
       "p99 latency at 10,000 records/s, `acks=all`, ms",
       "end to end, 10,000 records/s, acks=all: p99 ms",
     ),
-    lower("Highest memory after a load, MB", "highest memory after a load, MB"),
+    lowerIsBetter("Highest memory after a load, MB", "highest memory after a load, MB"),
   ],
 };
 
@@ -186,7 +192,7 @@ export const keyed: Section = {
     column(KAFKA_SYNCING, "Apache Kafka, flush.messages=1"),
   ],
   rows: [1, 6, 50, 200, 1_000].map((count) =>
-    higher(
+    higherIsBetter(
       `${count.toLocaleString("en")} partition${count === 1 ? "" : "s"}, records/s`,
       `${count} partitions: records/s`,
     ),
@@ -203,7 +209,7 @@ const idlePartitions: Section = {
   columns: [column("Naru"), column("Apache Kafka")],
   rows: ["Naru", "Java"].flatMap((client) =>
     [3, 200, 2_000].map((count) =>
-      lower(
+      lowerIsBetter(
         `${client}'s client, ${count.toLocaleString("en")} partitions, µs`,
         `${client} client, ${count} partitions`,
       ),
@@ -268,7 +274,10 @@ const listener: Section = {
     "An empty asynchronous handler receives a million records of 100 B from 6 partitions. KafkaJS uses `eachMessage`. " +
     "A listener with more concurrency or a caught-up partition [costs more](PROFILING.md#the-listener).",
   columns: [column("Naru's listener", "naru"), column("KafkaJS", "kafkajs")],
-  rows: [higher("Records per CPU-second", "records/CPU-s"), lower("Peak MB", "peak MB")],
+  rows: [
+    higherIsBetter("Records per CPU-second", "records/CPU-s"),
+    lowerIsBetter("Peak MB", "peak MB"),
+  ],
 };
 
 const peerClients = [
@@ -287,13 +296,19 @@ export const clients: Section = {
     "Java is Kafka's perf tools in a warm JVM. Its producer uses no keys and does not await its sends.",
   columns: [column("Naru"), ...peerClients, column("Java")],
   rows: [
-    higher("1 record per send, records/s", "client, produce, 1 record per send: records/s"),
-    higher("100 records per send, records/s", "client, produce, 100 records per send: records/s"),
-    higher("Consume, records/s", "client, consume: records/s"),
-    lower("100 records per send, peak MB", "client, produce, 100 records per send: peak MB"),
-    lower("Consume, peak MB", "client, consume: peak MB"),
-    lower("One awaited send, median ms", "client, each send awaited: p50 ms"),
-    lower("Send to consumer, median ms", "client, end to end at 200 records/s: p50 ms"),
+    higherIsBetter("1 record per send, records/s", "client, produce, 1 record per send: records/s"),
+    higherIsBetter(
+      "100 records per send, records/s",
+      "client, produce, 100 records per send: records/s",
+    ),
+    higherIsBetter("Consume, records/s", "client, consume: records/s"),
+    lowerIsBetter(
+      "100 records per send, peak MB",
+      "client, produce, 100 records per send: peak MB",
+    ),
+    lowerIsBetter("Consume, peak MB", "client, consume: peak MB"),
+    lowerIsBetter("One awaited send, median ms", "client, each send awaited: p50 ms"),
+    lowerIsBetter("Send to consumer, median ms", "client, end to end at 200 records/s: p50 ms"),
   ],
 };
 
@@ -305,9 +320,9 @@ const network: Section = {
     "They await 500 records of 1 KB at a time on one partition, and then consume 10,000 in a new group.",
   columns: [column("Naru", "naru"), ...peerClients, column("Java", "java")],
   rows: [
-    higher("Produce, records/s", "20 ms: produce, records/s"),
-    lower("Time to the first consumed record, ms", "20 ms: first record, ms"),
-    lower("Time to the last consumed record, ms", "20 ms: all 10,000 records, ms"),
+    higherIsBetter("Produce, records/s", "20 ms: produce, records/s"),
+    lowerIsBetter("Time to the first consumed record, ms", "20 ms: first record, ms"),
+    lowerIsBetter("Time to the last consumed record, ms", "20 ms: all 10,000 records, ms"),
   ],
 };
 
@@ -319,12 +334,12 @@ const dropIn: Section = {
     "The records have no headers, and are not parsed.",
   columns: [column("@naru/kafkajs"), column("KafkaJS", "kafkajs")],
   rows: [
-    higher("Each send awaited, records/s", "each send awaited: records/s"),
-    lower("Each send awaited, peak MB", "each send awaited: peak MB"),
-    higher("100 concurrent sends, records/s", "100 concurrent sends: records/s"),
-    lower("100 concurrent sends, peak MB", "100 concurrent sends: peak MB"),
-    higher("`eachMessage`, records/s", "eachMessage: records/s"),
-    lower("`eachMessage`, peak MB", "eachMessage: peak MB"),
+    higherIsBetter("Each send awaited, records/s", "each send awaited: records/s"),
+    lowerIsBetter("Each send awaited, peak MB", "each send awaited: peak MB"),
+    higherIsBetter("100 concurrent sends, records/s", "100 concurrent sends: records/s"),
+    lowerIsBetter("100 concurrent sends, peak MB", "100 concurrent sends: peak MB"),
+    higherIsBetter("`eachMessage`, records/s", "eachMessage: records/s"),
+    lowerIsBetter("`eachMessage`, peak MB", "eachMessage: peak MB"),
   ],
 };
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Figure, KAFKA, LIMIT, OURS } from "./figure.ts";
+import { Figure, KAFKA, UPPER_BOUND, NARU } from "./figure.ts";
 
 function figureOf(values: Record<string, number>): Figure {
   const figure = new Figure();
@@ -10,11 +10,11 @@ function figureOf(values: Record<string, number>): Figure {
 
 test("Figure.highest finds the peak of each named contestant, even under different loads", () => {
   const loads = [
-    figureOf({ [OURS]: 200, [KAFKA]: 500 }),
-    figureOf({ [OURS]: 150, [KAFKA]: 600, [LIMIT]: 90 }),
+    figureOf({ [NARU]: 200, [KAFKA]: 500 }),
+    figureOf({ [NARU]: 150, [KAFKA]: 600, [UPPER_BOUND]: 90 }),
   ];
-  const highest = Figure.highest(loads, [OURS, KAFKA]);
-  assert.equal(highest.ours.median, 200);
+  const highest = Figure.highest(loads, [NARU, KAFKA]);
+  assert.equal(highest.naru.median, 200);
   assert.equal(highest.of(KAFKA).median, 600);
-  assert.deepEqual(highest.contestants, [OURS, KAFKA]);
+  assert.deepEqual(highest.contestants, [NARU, KAFKA]);
 });

@@ -2,12 +2,12 @@ import { CONTROL } from "../measure/report.ts";
 import { Spread } from "../measure/spread.ts";
 
 /** The contestant names that are used as keys in a Figure. */
-export const OURS = "Naru";
-export const OURS_AGAIN = CONTROL;
-export const BEFORE = "Naru before";
+export const NARU = "Naru";
+export const NARU_CONTROL = CONTROL;
+export const BASELINE = "Naru before";
 export const KAFKA = "Kafka";
 export const KAFKA_FLUSHING = "Kafka, flush.messages=1";
-export const LIMIT = "the limit";
+export const UPPER_BOUND = "the limit";
 
 /** One metric, with one value per contestant and round. */
 export class Figure {
@@ -50,7 +50,7 @@ export class Figure {
     return [...this.#values.keys()];
   }
 
-  get ours(): Spread {
-    return this.of(OURS, OURS_AGAIN);
+  get naru(): Spread {
+    return this.of(NARU, NARU_CONTROL);
   }
 }

@@ -1,5 +1,5 @@
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
-import type { Work } from "../load/work.ts";
+import type { LoadResult } from "../load/load-result.ts";
 import { Figure } from "./figure.ts";
 import type { Row } from "./row.ts";
 
@@ -8,7 +8,7 @@ export interface Trial {
   readonly broker: MeasuredBroker;
   readonly topic: string;
   /** Scales the trial's length: 1 for a measured trial, less for a warm-up. */
-  readonly share: number;
+  readonly lengthScale: number;
 }
 
 /** A workload that runs against each contestant, on a separate topic. */
@@ -23,18 +23,18 @@ export interface Load {
   /** Whether trials take long. The quick table runs only one round of such a load. */
   readonly isLong?: boolean;
   /** The length of the warm-up, in trials. Default: 0.5. */
-  readonly warmUpShare?: number;
+  readonly warmUpScale?: number;
   prepare?(trial: Trial): Promise<unknown>;
-  run(trial: Trial): Promise<Work>;
+  run(trial: Trial): Promise<LoadResult>;
 }
 
 /** Duration of one trial of a raw load. */
 export const TRIAL_MS = 500;
-const BOUND_SHARE = 0.9;
+const SATURATED_CORES = 0.9;
 const MB = 2 ** 20;
 
 /** The results of all trials of one load. */
-export class Measured {
+export class LoadMeasurements {
   readonly name: string;
   readonly perSecond = new Figure();
   readonly perCpuSecond = new Figure();
@@ -57,12 +57,12 @@ export class Measured {
 
   /** Returns a table row for one of the figures, without a target. */
   row(unit: string, figure: Figure): Row {
-    const loadCores = this.loadCores.ours.median;
-    const isLoadBound = loadCores > BOUND_SHARE && loadCores > this.brokerCores.ours.median;
+    const loadCores = this.loadCores.naru.median;
+    const isLoadBound = loadCores > SATURATED_CORES && loadCores > this.brokerCores.naru.median;
     return { label: `${this.name}: ${unit}`, figure, isLoadBound };
   }
 
-  add(name: string, work: Work, cpuSeconds: { broker: number; machine: number }): void {
+  add(name: string, work: LoadResult, cpuSeconds: { broker: number; machine: number }): void {
     const { count, seconds, latencyMs } = work;
     const megabytes = work.bytes / MB;
     this.perSecond.add(name, count / seconds);

@@ -41,11 +41,11 @@ export function rawProduce(
         depth,
         count: partitions,
       }),
-    run: ({ broker, topic, share }) =>
+    run: ({ broker, topic, lengthScale }) =>
       rawLoad(broker, produceRequests(topic, options), {
         connections,
         depth,
-        ms: share * TRIAL_MS,
+        ms: lengthScale * TRIAL_MS,
       }),
   };
 }
@@ -65,11 +65,11 @@ export function rawFetch(
     name,
     prepare: ({ broker, topic }) =>
       rawLoad(broker, produceRequests(topic, options), { connections: 1, depth: 20, count }),
-    run: ({ broker, topic, share }) =>
+    run: ({ broker, topic, lengthScale }) =>
       rawLoad(broker, fetchRequests(topic, offsets), {
         connections: 2,
         depth: 1,
-        ms: share * TRIAL_MS,
+        ms: lengthScale * TRIAL_MS,
       }),
   };
 }
@@ -82,11 +82,11 @@ export function rawCommits(name: string, groupCount: number): Load {
       using connection = await WireConnection.open(broker);
       for (const groupId of groupIds) await untilCoordinated(connection, groupId);
     },
-    run: ({ broker, topic, share }) =>
+    run: ({ broker, topic, lengthScale }) =>
       rawLoad(broker, commitRequests(topic, groupIds), {
         connections: 20,
         depth: 1,
-        ms: share * TRIAL_MS,
+        ms: lengthScale * TRIAL_MS,
       }),
   };
 }
@@ -106,8 +106,8 @@ export function toolProduce(
     name,
     partitions: options.partitions,
     isLong: true,
-    async run({ broker, topic, share }) {
-      const records = Math.round(options.records * share ** 2);
+    async run({ broker, topic, lengthScale }) {
+      const records = Math.round(options.records * lengthScale ** 2);
       const beforeSeconds = cpuSecondsOf(tools.pid);
       const load = { ...options, topic, records };
       const { recordsPerSecond } = await producerPerfTest(broker, load, tools.run);

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
-import { type Aim, cellsOf } from "./row.ts";
+import { Figure, KAFKA, NARU, NARU_CONTROL } from "./figure.ts";
+import { type Goal, cellsOf } from "./row.ts";
 
 /** Returns a row's ratio, target, verdict and notes. */
-function judged(values: readonly number[], aim: Aim): string[] {
+function judged(values: readonly number[], goal: Goal): string[] {
   const figure = new Figure();
-  for (const [at, value] of values.entries()) figure.add([OURS, OURS_AGAIN, KAFKA][at]!, value);
-  return cellsOf({ label: "", figure, aim }).slice(3, 7);
+  for (const [at, value] of values.entries()) figure.add([NARU, NARU_CONTROL, KAFKA][at]!, value);
+  return cellsOf({ label: "", figure, goal }).slice(3, 7);
 }
 
 test("a relative target applies to the ratio of Naru to Kafka, and an absolute target to Naru's value", () => {

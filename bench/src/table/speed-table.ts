@@ -1,13 +1,13 @@
 import * as path from "node:path";
 import { apacheKafka } from "../brokers/apache-kafka.ts";
-import { limit } from "../brokers/limit.ts";
+import { upperBoundServer } from "../brokers/limit.ts";
 import { bundle, naru } from "../brokers/naru.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import type { Report } from "../measure/report.ts";
-import { short } from "../measure/spread.ts";
+import { formatNumber } from "../measure/spread.ts";
 import { Testbed } from "./testbed.ts";
-import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
-import type { Measured } from "./load.ts";
+import { BASELINE, Figure, KAFKA, NARU, NARU_CONTROL } from "./figure.ts";
+import type { LoadMeasurements } from "./load.ts";
 import { clientRows } from "./parts/client.ts";
 import { commitRows } from "./parts/commits.ts";
 import { durableRows } from "./parts/durable.ts";
@@ -16,13 +16,13 @@ import { growthRows } from "./parts/growth.ts";
 import { latencyRows } from "./parts/latency.ts";
 import { produceRows, smallRequestRows } from "./parts/produce.ts";
 import { startRows } from "./parts/start.ts";
-import { cellsOf, head, type Row, verdictOf } from "./row.ts";
-import type { Setting } from "./setting.ts";
+import { cellsOf, headerRow, type Row, verdictOf } from "./row.ts";
+import type { TableConfig } from "./table-config.ts";
 import { warmUp } from "./warm-up.ts";
 
 /** The parts that share a set of running brokers. The "start" part runs before them. */
-const loadedParts: Readonly<
-  Record<string, (testbed: Testbed, setting: Setting) => AsyncIterable<Row>>
+const testbedParts: Readonly<
+  Record<string, (testbed: Testbed, setting: TableConfig) => AsyncIterable<Row>>
 > = {
   commits: commitRows,
   produce: produceRows,
@@ -33,7 +33,7 @@ const loadedParts: Readonly<
   client: clientRows,
   growth: growthRows,
 };
-export const partNames = ["start", ...Object.keys(loadedParts)];
+export const partNames = ["start", ...Object.keys(testbedParts)];
 
 const LEGEND = `
 The Naru column combines two identical brokers. The ratio is Naru's value divided by the peer's, or
@@ -51,10 +51,10 @@ export interface TableOptions {
 
 /** Runs every broker and client measurement that has a target, and reports them in one table. */
 export async function speedTable(report: Report, options: TableOptions): Promise<void> {
-  const setting = await settingOf(report, options);
+  const setting = await tableConfigOf(report, options);
   const rows = options.parts.includes("start") ? await startRows(setting) : [];
-  const parts = Object.entries(loadedParts).filter(([name]) => options.parts.includes(name));
-  let loads: readonly Measured[] = [];
+  const parts = Object.entries(testbedParts).filter(([name]) => options.parts.includes(name));
+  let loads: readonly LoadMeasurements[] = [];
   if (parts.length > 0) {
     setting.progress("warming up");
     await using testbed = await Testbed.start(setting);
@@ -64,8 +64,9 @@ export async function speedTable(report: Report, options: TableOptions): Promise
   }
   if (loads.length > 0) rows.push(...worstRows(loads));
   report.line(`${LEGEND}\n`);
-  const width = setting.before === undefined ? head.indexOf("before") : head.length;
-  report.table([head, ...rows.map(cellsOf)].map((cells) => cells.slice(0, width)));
+  const width =
+    setting.baselineCheckout === undefined ? headerRow.indexOf("before") : headerRow.length;
+  report.table([headerRow, ...rows.map(cellsOf)].map((cells) => cells.slice(0, width)));
   recordRows(report, rows);
   const count = (verdict: string): number =>
     rows.filter((row) => verdictOf(row) === verdict).length;
@@ -82,26 +83,29 @@ function recordRows(report: Report, rows: readonly Row[]): void {
   }
 }
 
-async function settingOf(report: Report, options: TableOptions): Promise<Setting> {
+async function tableConfigOf(report: Report, options: TableOptions): Promise<TableConfig> {
   const { isQuick, rounds } = options;
-  const beside = process.env["NARU_BENCH_BESIDE"];
-  const before = beside === undefined ? undefined : path.resolve(beside);
-  const contestants = new Map([OURS, OURS_AGAIN].map((name) => [name, naru(name)]));
-  if (before !== undefined) contestants.set(BEFORE, naru(BEFORE, {}, before));
-  for (const checkout of [undefined, before]) bundle(checkout);
-  const missing = options.hasKafka ? await apacheKafka.missing() : "--without-kafka is set.";
+  const baselinePath = process.env["NARU_BENCH_BESIDE"];
+  const baselineCheckout = baselinePath === undefined ? undefined : path.resolve(baselinePath);
+  const contestants = new Map([NARU, NARU_CONTROL].map((name) => [name, naru(name)]));
+  if (baselineCheckout !== undefined)
+    contestants.set(BASELINE, naru(BASELINE, {}, baselineCheckout));
+  for (const checkout of [undefined, baselineCheckout]) bundle(checkout);
+  const missing = options.hasKafka
+    ? await apacheKafka.unavailableReason()
+    : "--without-kafka is set.";
   if (missing === undefined) contestants.set(KAFKA, apacheKafka);
   else
     report.line(
       `The column of Kafka, and the rows of its tools and Java's client, are MISSING: ${missing}`,
     );
-  for (const [name, { version }] of contestants) if (name !== OURS_AGAIN) report.line(version);
-  report.line(limit.version);
+  for (const [name, { version }] of contestants) if (name !== NARU_CONTROL) report.line(version);
+  report.line(upperBoundServer.version);
   report.line(`clients: ${peerClientVersions}`);
   const startMs = performance.now();
   return {
     contestants,
-    before,
+    baselineCheckout,
     rounds: rounds ?? (isQuick ? 2 : 5),
     longRounds: rounds ?? (isQuick ? 1 : 5),
     sizesOf: (all) => (isQuick ? [all[0]!, all.at(-1)!] : all),
@@ -113,7 +117,7 @@ async function settingOf(report: Report, options: TableOptions): Promise<Setting
 /**
  * Returns rows for the highest memory use and the longest event-loop iteration across all loads.
  */
-function worstRows(loads: readonly Measured[]): Row[] {
+function worstRows(loads: readonly LoadMeasurements[]): Row[] {
   return (
     [
       ["highest memory after a load, MB", "memoryMb", 200],
@@ -121,18 +125,18 @@ function worstRows(loads: readonly Measured[]): Row[] {
     ] as const
   ).map(([label, key, atMost]) => {
     const figures = loads.map((load) => load[key]);
-    const figure = Figure.highest(figures, [OURS, OURS_AGAIN, BEFORE, KAFKA]);
-    return { label, figure, aim: { atMost, isAbsolute: true } };
+    const figure = Figure.highest(figures, [NARU, NARU_CONTROL, BASELINE, KAFKA]);
+    return { label, figure, goal: { atMost, isAbsolute: true } };
   });
 }
 
-function loadTable(loads: readonly Measured[]): string[][] {
+function loadTable(loads: readonly LoadMeasurements[]): string[][] {
   return [
     ["Naru under each load", "its cores", "the load's cores", "MB after", "longest iteration, ms"],
     ...loads.map(({ name, brokerCores, loadCores, memoryMb, longestIterationMs }) => [
       name,
-      ...[brokerCores, loadCores, memoryMb, longestIterationMs].map(({ ours }) =>
-        short(ours.median),
+      ...[brokerCores, loadCores, memoryMb, longestIterationMs].map(({ naru: ours }) =>
+        formatNumber(ours.median),
       ),
     ]),
   ];

@@ -1,18 +1,18 @@
 import { setTimeout as after } from "node:timers/promises";
-import { removeFolder } from "@naru/harness/temp-directories";
+import { removeDirectory } from "@naru/harness/temp-directories";
 import { output, RunningProcess } from "@naru/harness/processes";
-import { limit } from "../brokers/limit.ts";
+import { upperBoundServer } from "../brokers/limit.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { untilListening, untilServing } from "../load/serving.ts";
 import { temporaryTopic } from "../load/topics.ts";
 import { WarmTools } from "../load/warm-tools.ts";
 import { LoopDelay } from "../measure/loop-delay.ts";
 import { countCpu, machineCpuSeconds, memoryOf } from "../measure/process-usage.ts";
-import { KAFKA, KAFKA_FLUSHING, LIMIT, OURS } from "./figure.ts";
-import { type Load, Measured } from "./load.ts";
-import { interleave, type Setting } from "./setting.ts";
+import { KAFKA, KAFKA_FLUSHING, UPPER_BOUND, NARU } from "./figure.ts";
+import { type Load, LoadMeasurements } from "./load.ts";
+import { interleave, type TableConfig } from "./table-config.ts";
 
-const WARM_SHARE = 0.5;
+const WARM_UP_SCALE = 0.5;
 const IDLE_POLL_MS = 30;
 const IDLE_POLLS_MAX = 12;
 const IDLE_CORES = 0.15;
@@ -33,24 +33,28 @@ export class Testbed {
   /** Undefined if Apache Kafka is not part of the run. */
   readonly tools: WarmTools | undefined;
   /** The results of all loads so far. */
-  readonly measured: Measured[] = [];
-  readonly #setting: Setting;
+  readonly measured: LoadMeasurements[] = [];
+  readonly #setting: TableConfig;
   readonly #delays = { broker: new LoopDelay(), idle: new LoopDelay() };
   /** An idle Node process, as a baseline for event-loop delays caused by the machine. */
-  readonly #idle = new RunningProcess(process.execPath, ["--eval", "process.stdin.resume()"], {
-    env: this.#delays.idle.env,
-  });
+  readonly #idleProcess = new RunningProcess(
+    process.execPath,
+    ["--eval", "process.stdin.resume()"],
+    {
+      env: this.#delays.idle.env,
+    },
+  );
   #topicCount = 0;
 
-  private constructor(setting: Setting) {
+  private constructor(setting: TableConfig) {
     this.#setting = setting;
     this.tools = setting.contestants.has(KAFKA) ? new WarmTools() : undefined;
   }
 
-  static async start(setting: Setting): Promise<Testbed> {
+  static async start(setting: TableConfig): Promise<Testbed> {
     const testbed = new Testbed(setting);
     for (const [name, contestant] of setting.contestants) {
-      const env = name === OURS ? testbed.#delays.broker.env : {};
+      const env = name === NARU ? testbed.#delays.broker.env : {};
       testbed.brokers.set(name, await contestant.spawn({ settings, env }));
     }
     for (const broker of testbed.brokers.values()) await untilServing(broker);
@@ -63,23 +67,23 @@ export class Testbed {
   }
 
   /** Runs a load against each broker: one warm-up trial, then one trial per round. */
-  async measure(load: Load): Promise<Measured> {
+  async measure(load: Load): Promise<LoadMeasurements> {
     const { rounds, longRounds, progress } = this.#setting;
     progress(load.name);
-    const measured = new Measured(load.name);
+    const measured = new LoadMeasurements(load.name);
     await using stack = new AsyncDisposableStack();
     const targets = await this.#targets(load, stack);
     for (const target of targets) {
-      await load.prepare?.({ ...target, share: 1 });
+      await load.prepare?.({ ...target, lengthScale: 1 });
       await output("sync", []);
-      await load.run({ ...target, share: load.warmUpShare ?? WARM_SHARE });
+      await load.run({ ...target, lengthScale: load.warmUpScale ?? WARM_UP_SCALE });
     }
     for (const target of interleave(targets, load.isLong === true ? longRounds : rounds)) {
       await this.untilIdle();
       await runTrial(load, target, measured);
     }
     await this.untilIdle();
-    measured.longestIterationMs.add(OURS, await this.#longestIterationMs(load, targets[0]!));
+    measured.longestIterationMs.add(NARU, await this.#longestIterationMs(load, targets[0]!));
     for (const { name, broker } of targets) measured.memoryMb.add(name, memoryOf(broker.pid).nowMb);
     this.measured.push(measured);
     return measured;
@@ -97,9 +101,9 @@ export class Testbed {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#idle.signal("SIGKILL");
+    this.#idleProcess.signal("SIGKILL");
     await this.tools?.close();
-    for (const broker of this.brokers.values()) await remove(broker);
+    for (const broker of this.brokers.values()) await removeBroker(broker);
   }
 
   async #targets(load: Load, stack: AsyncDisposableStack): Promise<Target[]> {
@@ -114,32 +118,32 @@ export class Testbed {
     const kafka = this.brokers.get(KAFKA);
     if (others.includes(KAFKA_FLUSHING) && kafka !== undefined)
       await add(KAFKA_FLUSHING, kafka, { "flush.messages": "1" });
-    if (others.includes(LIMIT)) {
-      const broker = stack.adopt(await limit.spawn(), remove);
+    if (others.includes(UPPER_BOUND)) {
+      const broker = stack.adopt(await upperBoundServer.spawn(), removeBroker);
       await untilListening(broker);
-      targets.push({ name: LIMIT, broker, topic: this.newTopic() });
+      targets.push({ name: UPPER_BOUND, broker, topic: this.newTopic() });
     }
     return targets;
   }
 
   /** Runs a separate trial, because monitoring the event loop uses CPU time. */
   async #longestIterationMs(load: Load, target: Target): Promise<number> {
-    const ends = [
+    const stopWatchers = [
       this.#delays.broker.watch(target.broker.pid),
-      this.#delays.idle.watch(this.#idle.pid),
+      this.#delays.idle.watch(this.#idleProcess.pid),
     ];
-    await load.run({ ...target, share: WARM_SHARE });
-    const [brokerMs, idleMs] = await Promise.all(ends.map((end) => end()));
+    await load.run({ ...target, lengthScale: WARM_UP_SCALE });
+    const [brokerMs, idleMs] = await Promise.all(stopWatchers.map((end) => end()));
     return Math.max(0, brokerMs! - idleMs!);
   }
 }
 
-async function runTrial(load: Load, target: Target, measured: Measured): Promise<void> {
+async function runTrial(load: Load, target: Target, measured: LoadMeasurements): Promise<void> {
   // Unsynced writes from the previous trial would stall the writes and syncs of this one.
   await output("sync", []);
 
   const [brokerSeconds, machineSeconds] = [countCpu(target.broker.pid), machineCpuSeconds()];
-  const work = await load.run({ ...target, share: 1 });
+  const work = await load.run({ ...target, lengthScale: 1 });
   const broker = brokerSeconds();
   if (load.countsMachine === true) await output("sync", []);
 
@@ -147,7 +151,7 @@ async function runTrial(load: Load, target: Target, measured: Measured): Promise
 }
 
 /** Kills a broker and deletes its data directory. */
-export async function remove(broker: MeasuredBroker): Promise<void> {
+export async function removeBroker(broker: MeasuredBroker): Promise<void> {
   await broker.kill();
-  removeFolder(broker.directory);
+  removeDirectory(broker.directory);
 }

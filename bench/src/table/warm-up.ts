@@ -16,10 +16,10 @@ import {
 } from "./loads.ts";
 
 /** Throughput is still rising if a pass beats the best earlier pass by this factor. */
-const RISE = 1.05;
+const STILL_RISING_FACTOR = 1.05;
 const FLAT_PASSES = 3;
 const PASSES_MAX = 30;
-const OUR_PASSES_MAX = 4;
+const NARU_PASSES_MAX = 4;
 
 const rawLoads: readonly Load[] = [
   rawProduce("small", ONE_RECORD),
@@ -37,10 +37,11 @@ export async function warmUp(report: Report, testbed: Testbed, name: string): Pr
   const startMs = performance.now();
   const rates: number[] = [];
   const isFlat = (): boolean =>
-    Math.max(...rates.slice(-FLAT_PASSES)) < RISE * Math.max(...rates.slice(0, -FLAT_PASSES));
+    Math.max(...rates.slice(-FLAT_PASSES)) <
+    STILL_RISING_FACTOR * Math.max(...rates.slice(0, -FLAT_PASSES));
   // Naru is warm after a few seconds, so later increases are noise and would only waste time.
-  const passesMax = name === KAFKA ? PASSES_MAX : OUR_PASSES_MAX;
-  while (rates.length < passesMax && !isFlat()) rates.push(await pass(testbed, broker));
+  const passesMax = name === KAFKA ? PASSES_MAX : NARU_PASSES_MAX;
+  while (rates.length < passesMax && !isFlat()) rates.push(await runPass(testbed, broker));
   const seconds = Math.round((performance.now() - startMs) / 1_000);
   const rise = (Math.max(...rates) / rates[0]!).toFixed(1);
   report.line(`${name} was warmed up for ${seconds} s, and its rate rose ${rise} times.`);
@@ -62,12 +63,12 @@ function toolLoad(tools: WarmTools): Load {
 }
 
 /** Runs each load once, and returns the geometric mean of the requests per CPU-second. */
-async function pass(testbed: Testbed, broker: MeasuredBroker): Promise<number> {
+async function runPass(testbed: Testbed, broker: MeasuredBroker): Promise<number> {
   const loads = testbed.tools === undefined ? rawLoads : [...rawLoads, toolLoad(testbed.tools)];
   await using stack = new AsyncDisposableStack();
   let product = 1;
   for (const load of loads) {
-    const trial = { broker, topic: testbed.newTopic(), share: 1 };
+    const trial = { broker, topic: testbed.newTopic(), lengthScale: 1 };
     stack.use(await temporaryTopic(broker, { topic: trial.topic, partitions: 1 }));
     await load.prepare?.(trial);
     const cpuSeconds = countCpu(broker.pid);

@@ -40,11 +40,11 @@ export const anyQuorum: Suite = {
           format: [],
           settings: { ...shareQueueSettings, "offsets.topic.replication.factor": 1 },
         });
-        await followAdvice(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
+        await applySuggestedFix(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
         await assertServes(nodes, "orders");
         const queue = new ShareQueue();
         await queue.create(nodes.kafka);
-        await queue.round(nodes.kafka);
+        await queue.runRound(nodes.kafka);
       },
     );
     if (!isLong)
@@ -53,7 +53,7 @@ export const anyQuorum: Suite = {
       );
     for (const version of OLDER_VERSIONS) {
       await check(`${version}: a node migrates to its quorum, and a new cluster starts`, () =>
-        runsUnder(version),
+        checkKafkaVersion(version),
       );
     }
     await check("a cluster created with 3.3 can be joined after its upgrade to 4.0", async () => {
@@ -61,36 +61,40 @@ export const anyQuorum: Suite = {
       await using nodes = await MixedNodes.create({ ...TWO_BROKERS, isStatic: true, format });
       await nodes.start(1, "java");
       await write(nodes, "old");
-      await followAdvice(nodes, tools, /metadata\.version=7/);
+      await applySuggestedFix(nodes, tools, /metadata\.version=7/);
       await nodes.end(1, "SIGTERM");
       await assertServes(nodes, "orders");
       assert.deepEqual(await valuesOf(nodes, "old"), ["old"]);
     });
     await check(
       "a broker finds all static voters from one address, and fails over when one is paused",
-      staticVoters,
+      checkStaticVoters,
     );
     await check(
       "a broker that was down while the metadata log was pruned fetches a snapshot",
-      snapshots,
+      checkSnapshots,
     );
-    await check("metadata that a new leader truncates never takes effect", truncatedMetadata);
+    await check("metadata that a new leader truncates never takes effect", checkTruncatedMetadata);
     await check(
       "a Java node that is a voter is rejected until it has left the quorum",
-      formerVoter,
+      checkFormerVoter,
     );
   },
 };
 
 /** Asserts that the broker fails to start, then runs the kafka-features.sh command in its error. */
-async function followAdvice(nodes: MixedNodes, tools: KafkaTools, expected: RegExp): Promise<void> {
-  const refused = nodes.launch(2, "naru");
-  assert.equal((await refused.exited).code, 1);
-  assert.match(refused.stderr, expected);
+async function applySuggestedFix(
+  nodes: MixedNodes,
+  tools: KafkaTools,
+  expected: RegExp,
+): Promise<void> {
+  const rejectedNode = nodes.launch(2, "naru");
+  assert.equal((await rejectedNode.exited).code, 1);
+  assert.match(rejectedNode.stderr, expected);
   await tools.output(
     "kafka-features",
     /kafka-features\.sh (.*)$/m
-      .exec(refused.stderr)![1]!
+      .exec(rejectedNode.stderr)![1]!
       .replace("BROKER", nodes.address(1))
       .split(" "),
   );
@@ -111,25 +115,25 @@ async function write({ admin, kafka }: MixedNodes, topic: string): Promise<void>
   await kafka.producer().send({ topic, value: topic });
 }
 
-async function runsUnder(version: string): Promise<void> {
+async function checkKafkaVersion(version: string): Promise<void> {
   const missing = await apacheKafkaMissing(version);
   if (missing !== undefined) throw new SkipError(missing);
   for (const from of ["--from ./naru-data", "--host localhost"]) {
     await using naru = new CliSession(version);
     const port = await quorumPort();
-    const at = `--bootstrap-server localhost:${port - 1}`;
+    const serverFlag = `--bootstrap-server localhost:${port - 1}`;
     if (from.startsWith("--from")) await interrupt(await naru.start(`start --port ${port - 1}`));
     await naru.start(`quorum start ${from} --port ${port}`);
     await naru.start(`start --controllers localhost:${port} --port ${port - 1}`);
-    await naru.run(`topic create orders --replication-factor 1 ${at}`);
+    await naru.run(`topic create orders --replication-factor 1 ${serverFlag}`);
     await naru.start(
       `start --controllers localhost:${port} --node-id 2 --port ${port + 1} --memory`,
     );
-    await eventually("a move", () => naru.run(`broker drain 1 ${at}`));
+    await eventually("a move", () => naru.run(`broker drain 1 ${serverFlag}`));
   }
 }
 
-async function staticVoters(): Promise<void> {
+async function checkStaticVoters(): Promise<void> {
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, isStatic: true });
   const flags = ["--controllers", nodes.address(100), "--set", "controller.quorum.voters="];
   await assertServes(nodes, "first", flags);
@@ -144,7 +148,7 @@ async function staticVoters(): Promise<void> {
   assert.match(nodes.process(1).stderr, /broker\.session\.timeout\.ms/);
 }
 
-async function snapshots(): Promise<void> {
+async function checkSnapshots(): Promise<void> {
   const settings = {
     "metadata.log.max.record.bytes.between.snapshots": 500,
     "metadata.log.segment.ms": 1_000,
@@ -172,7 +176,7 @@ async function snapshots(): Promise<void> {
  * Appends a topic on a quorum leader whose followers are dead. The broker fetches the uncommitted
  * record, and then the leader is killed.
  */
-async function truncatedMetadata(): Promise<void> {
+async function checkTruncatedMetadata(): Promise<void> {
   const settings = { "controller.quorum.fetch.timeout.ms": 6_000 };
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, settings });
   await assertServes(nodes, "before");
@@ -201,7 +205,7 @@ async function truncatedMetadata(): Promise<void> {
 }
 
 /** Replaces a Java node that is also a controller. */
-async function formerVoter(): Promise<void> {
+async function checkFormerVoter(): Promise<void> {
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1 });
   const listeners = `PLAINTEXT://127.0.0.1:${await freePort()}`;
   const combined = {
@@ -219,9 +223,9 @@ async function formerVoter(): Promise<void> {
   await nodes.end(102, "SIGTERM");
   for (const set of [combined, { "process.roles": "broker", listeners }]) {
     nodes.configure(102, { set });
-    const refused = nodes.launch(102, "naru");
-    assert.notEqual((await refused.exited).code, 0);
-    assert.match(refused.stderr, /naru quorum remove/);
+    const rejectedNode = nodes.launch(102, "naru");
+    assert.notEqual((await rejectedNode.exited).code, 0);
+    assert.match(rejectedNode.stderr, /naru quorum remove/);
   }
   await eventually("its removal", () =>
     output(naruCommand, ["quorum", "remove", "102", "--controllers", nodes.address(100)]),

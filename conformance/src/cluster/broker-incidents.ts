@@ -4,21 +4,21 @@ import {
   eventually,
   valuesOf,
   type MixedNodes,
-  createEverywhere,
+  createTopicAndWait,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
 import { freePort } from "@naru/harness/ports";
-import { equalReplicas } from "./equal-replicas.ts";
+import { untilReplicasEqual } from "./equal-replicas.ts";
 
-export type IncidentContext = Readonly<Record<string, (nodes: MixedNodes) => Promise<void>>>;
+export type Incidents = Readonly<Record<string, (nodes: MixedNodes) => Promise<void>>>;
 
 export const ORDERS = { topic: "orders", partition: 0 };
 
 /** Ordered scenarios that start with brokers 1 to 3, and end with 3 dead and 4 at its address. */
-export const brokerIncidents: IncidentContext = {
+export const brokerIncidents: Incidents = {
   // confluentinc/librdkafka#1223
   "a record that is larger than a follower's fetch size is replicated": async (nodes) => {
-    await createEverywhere(nodes, "large", [
+    await createTopicAndWait(nodes, "large", [
       [3, 1, 2],
       [3, 2, 1],
     ]);
@@ -26,15 +26,15 @@ export const brokerIncidents: IncidentContext = {
     await nodes.kafka
       .producer()
       .send([0, 1].map((partition) => ({ topic: "large", partition, value })));
-    await equalReplicas(nodes, ["large"]);
+    await untilReplicasEqual(nodes, ["large"]);
   },
   // KAFKA-948, tulios/kafkajs#1741
   "a follower that stops leaves the ISR of a partition without traffic": async (nodes) => {
-    await createEverywhere(nodes, "orders", [[3, 1, 2]]);
+    await createTopicAndWait(nodes, "orders", [[3, 1, 2]]);
     await nodes.kafka.producer().send({ ...ORDERS, value: "first" });
     await nodes.admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: 0 }]);
     await nodes.end(2, "SIGTERM");
-    await untilPlaced(nodes, "orders", { replicas: [3, 1, 2], isr: [1, 3] });
+    await untilReplicasMatch(nodes, "orders", { replicas: [3, 1, 2], isr: [1, 3] });
   },
   // confluentinc/librdkafka#2136
   "a group reads and commits while a broker is down": (nodes) => readInGroup(nodes, "first"),
@@ -61,7 +61,7 @@ export const brokerIncidents: IncidentContext = {
     await untilMetadataArrived(nodes);
     assert.equal((await nodes.admin.describeTopic("orders")).partitions[0]?.leader, 3);
     await nodes.kafka.producer().send({ ...ORDERS, value: "second" });
-    await equalReplicas(nodes, ["orders"]);
+    await untilReplicasEqual(nodes, ["orders"]);
   },
   // AutoMQ/automq#718
   "a broker with the id of a running one exits without disturbing it": async (nodes) => {
@@ -85,13 +85,13 @@ export const brokerIncidents: IncidentContext = {
     nodes.configure(4, { port: nodes.endpoint(3).port });
     await nodes.start(4);
     await nodes.kafka.producer().send({ ...ORDERS, value: "third" });
-    await untilPlaced(nodes, "orders", { replicas: [3, 1, 2], isr: [1, 2] });
+    await untilReplicasMatch(nodes, "orders", { replicas: [3, 1, 2], isr: [1, 2] });
     assert.deepEqual(await valuesOf(nodes, "orders"), ["first", "second", "third"]);
   },
 };
 
 /** Waits until partition 0 has the expected replicas and ISR. `isr` must be sorted. */
-export function untilPlaced(
+export function untilReplicasMatch(
   { admin }: MixedNodes,
   topic: string,
   expected: Record<"replicas" | "isr", readonly number[]>,

@@ -34,7 +34,7 @@ export class CliSession implements AsyncDisposable {
   }
 
   /** Runs a command that must exit with code 1, and returns its standard error. */
-  async refused(line: string, env = this.#options.env ?? {}): Promise<string> {
+  async runExpectingFailure(line: string, env = this.#options.env ?? {}): Promise<string> {
     const { code, stdout, stderr } = await run(naruCommand, line.split(" "), {
       ...this.#options,
       env,

@@ -5,7 +5,11 @@ import { seedOfRun } from "@naru/harness/seed";
 import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { WireConnection } from "@naru/harness/wire/connection";
-import { copyUnderKills, makeNumbers, type Restartable } from "../transactions/copy-under-kills.ts";
+import {
+  copyUnderKills,
+  createNumberTopics,
+  type Restartable,
+} from "../transactions/copy-under-kills.ts";
 import { confluentKafka } from "../runner/toolchains.ts";
 import { NetworkProxy } from "./network-proxy.ts";
 import { BROKERS, RestartableCluster } from "./restartable-cluster.ts";
@@ -15,7 +19,7 @@ const records = { some: 100_000, all: 500_000 } as const;
 const kills = { some: 9, all: 90 } as const;
 const LIMIT_MS = { some: 400_000, all: 1_800_000 } as const;
 const FENCE_LIMIT_MS = 60_000;
-const BY_KAFKAJS = "by-kafkajs";
+const KAFKAJS_TOPIC = "by-kafkajs";
 
 const settings = {
   "broker.session.timeout.ms": "3000",
@@ -44,7 +48,7 @@ export const clusterKills: Suite = {
       settings,
       links,
     });
-    await makeNumbers(cluster.bootstrap, records[size], [BY_KAFKAJS]);
+    await createNumberTopics(cluster.bootstrap, records[size], [KAFKAJS_TOPIC]);
     await check(
       "Java, librdkafka, KafkaJS and Naru copy each record exactly once, in order",
       async () => {
@@ -54,10 +58,12 @@ export const clusterKills: Suite = {
           records: records[size],
           killsMax: kills[size],
           transactionTimeoutMs: 10_000,
-          kafkaJsTarget: BY_KAFKAJS,
+          kafkaJsTarget: KAFKAJS_TOPIC,
         });
-        note(`brokers were stopped ${faults.stops} times, and cut off ${faults.cuts} times`);
-        assert.ok(faults.stops > 0 && faults.cuts > 0);
+        note(
+          `brokers were stopped ${faults.suspensions} times, and cut off ${faults.isolations} times`,
+        );
+        assert.ok(faults.suspensions > 0 && faults.isolations > 0);
       },
     );
   },
@@ -70,31 +76,31 @@ export const clusterKills: Suite = {
 class Faults implements Restartable {
   readonly bootstrap: string;
   kills = 0;
-  stops = 0;
-  cuts = 0;
+  suspensions = 0;
+  isolations = 0;
   readonly #cluster: RestartableCluster;
-  readonly #links: NetworkProxy;
+  readonly #proxy: NetworkProxy;
 
   constructor(cluster: RestartableCluster, links: NetworkProxy) {
     this.bootstrap = cluster.bootstrap;
     this.#cluster = cluster;
-    this.#links = links;
+    this.#proxy = links;
   }
 
   async killAndStart(): Promise<void> {
     const nodeId = BROKERS[this.kills % BROKERS.length]!;
     const other = (nodeId % BROKERS.length) + 1;
     if (this.kills % 8 === 0) {
-      this.stops += 1;
+      this.suspensions += 1;
       const { pid } = this.#cluster.broker(other);
       process.kill(pid, "SIGSTOP");
       await this.#untilFenced({ fenced: other, observer: nodeId });
       process.kill(pid, "SIGCONT");
     } else if (this.kills % 8 === 1) {
-      this.cuts += 1;
-      this.#links.cut(other);
+      this.isolations += 1;
+      this.#proxy.isolate(other);
       await this.#untilFenced({ fenced: other, observer: nodeId });
-      this.#links.heal();
+      this.#proxy.heal();
     }
     this.kills += 1;
     await this.#cluster.broker(nodeId).kill();

@@ -10,7 +10,7 @@ import { CliSession, interrupt, kill, pidOf } from "./cli-session.ts";
 import { JavaLoad } from "./java-load.ts";
 import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
 
-const ADMIN = "naru-secure/admin.properties";
+const ADMIN_CONFIG = "naru-secure/admin.properties";
 
 /** Runs the commands of docs/operating/three-machines.md on loopback addresses and other ports. */
 export const combinedNodes: Suite = {
@@ -26,7 +26,10 @@ export const combinedNodes: Suite = {
     await check("without Java and Kafka the error says what to install", async () => {
       await using naru = new CliSession();
       const line = "start --voters 127.0.0.1,127.0.0.2,127.0.0.3 --node-id 1";
-      const error = await naru.refused(line, { KAFKA_HOME: "", JAVA_HOME: naru.directory });
+      const error = await naru.runExpectingFailure(line, {
+        KAFKA_HOME: "",
+        JAVA_HOME: naru.directory,
+      });
       assert.match(error, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
       assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
@@ -52,10 +55,15 @@ async function survivesFailures({ note }: SuiteContext): Promise<void> {
   await interrupt(waiting);
   machines.copyCertificates(3);
   await Promise.all(NODE_IDS.map((id) => machines.start(id)));
-  await using kafka = machines.client(machines.file(3, ADMIN));
+  await using kafka = machines.client(machines.file(3, ADMIN_CONFIG));
   await untilHealthy(kafka);
-  await machines.on(1).run(`topic create orders --partitions 3 --command-config ${ADMIN}`);
-  using load = new JavaLoad(machines.bootstrap, "orders", ["consumer"], machines.file(1, ADMIN));
+  await machines.on(1).run(`topic create orders --partitions 3 --command-config ${ADMIN_CONFIG}`);
+  using load = new JavaLoad(
+    machines.bootstrap,
+    "orders",
+    ["consumer"],
+    machines.file(1, ADMIN_CONFIG),
+  );
   await load.waitForProgress();
   for (const id of NODE_IDS) {
     await kill(machines.nodes.get(id)!);
@@ -81,10 +89,10 @@ async function commitsNothingWithoutMajority(machines: ThreeMachines, kafka: Kaf
   const { leaderId, observers } = await kafka.admin().describeMetadataQuorum();
   assert.deepEqual(observers, []);
   const followers = NODE_IDS.filter((id) => id !== leaderId).map((id) => machines.nodes.get(id)!);
-  for (const node of followers) process.kill(controllerOf(node), "SIGSTOP");
+  for (const node of followers) process.kill(controllerPidOf(node), "SIGSTOP");
   await assert.rejects(kafka.admin().createTopic({ name: "uncommitted" }, { timeoutMs: 5_000 }));
   assert.ok((await kafka.admin().listTopics()).every(({ name }) => name !== "uncommitted"));
-  for (const node of followers) process.kill(controllerOf(node), "SIGKILL");
+  for (const node of followers) process.kill(controllerPidOf(node), "SIGKILL");
   await eventually("the restart of both controllers", async () => {
     for (const { stderr } of followers) assert.match(stderr, /Restarting the controller/);
     const { voters, highWatermark } = await kafka.admin().describeMetadataQuorum();
@@ -128,16 +136,16 @@ async function growsFromOneNode(): Promise<void> {
   fs.writeFileSync(file, text.replaceAll(/(CONTROLLER:\/\/.*?:)\d+/g, `$1${port}`));
   const node = await first.start(singleNodeCommand);
   const values = Array.from({ length: 300 }, (_, index) => String(index).padStart(3, "0"));
-  await first.run(`user create alice --command-config ${ADMIN}`);
-  await fill(machines.client(machines.file(1, ADMIN)), values);
+  await first.run(`user create alice --command-config ${ADMIN_CONFIG}`);
+  await fill(machines.client(machines.file(1, ADMIN_CONFIG)), values);
   await interrupt(node);
 
   await machines.start(1);
   machines.copyCertificates(1);
   await Promise.all([machines.start(2), machines.startFromVariables(3)]);
-  await first.run(`topic alter --all --replication-factor 3 --command-config ${ADMIN}`);
+  await first.run(`topic alter --all --replication-factor 3 --command-config ${ADMIN_CONFIG}`);
 
-  await using kafka = machines.client(machines.file(1, ADMIN));
+  await using kafka = machines.client(machines.file(1, ADMIN_CONFIG));
   const admin = kafka.admin();
   const { partitions } = await admin.describeTopic("orders");
   const preferred = partitions.map(({ replicas }) => replicas[0]!).toSorted((a, b) => a - b);
@@ -149,9 +157,9 @@ async function growsFromOneNode(): Promise<void> {
   for (const { entries } of await admin.describeConfigs(topics))
     assert.equal(entries.get("min.insync.replicas")?.value, "2");
   await interrupt(machines.nodes.get(1)!);
-  assert.match(await first.refused(singleNodeCommand), /Start it with --voters/);
-  assert.match(await machines.on(2).run(`user list --command-config ${ADMIN}`), /alice/);
-  assert.match(await machines.on(2).run(`group list --command-config ${ADMIN}`), /billing/);
+  assert.match(await first.runExpectingFailure(singleNodeCommand), /Start it with --voters/);
+  assert.match(await machines.on(2).run(`user list --command-config ${ADMIN_CONFIG}`), /alice/);
+  assert.match(await machines.on(2).run(`group list --command-config ${ADMIN_CONFIG}`), /billing/);
   await using consumer = kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });
   const read: string[] = [];
   for await (const { value } of consumer.records({ until: "end" })) read.push(String(value));
@@ -195,6 +203,6 @@ async function wipedWithoutMajority(kafkaVersion?: string): Promise<void> {
   assert.equal((await kafka.admin().describeTopic("committed")).partitions.length, 1);
 }
 
-function controllerOf(node: RunningProcess): number {
+function controllerPidOf(node: RunningProcess): number {
   return pidOf(node, "The controller");
 }

@@ -27,8 +27,8 @@ export const combinedVolumes: Suite = {
       await using cluster = await KafkaVolumes.create(NODE_IDS);
       for (const id of NODE_IDS) await cluster.replace(id, "naru");
       assert.match(cluster.machines.nodes.get(1)!.stderr, /upgrade kraft\.version=1/);
-      const written = cluster.machines.file(1, "data/naru-controller.properties");
-      assert.ok(!fs.readFileSync(written, "utf8").includes(PASSWORD));
+      const controllerConfigFile = cluster.machines.file(1, "data/naru-controller.properties");
+      assert.ok(!fs.readFileSync(controllerConfigFile, "utf8").includes(PASSWORD));
       if (isLong) await replacesLostDisk(cluster);
       for (const id of NODE_IDS) await cluster.replace(id, "java");
       await cluster.workload.verify();
@@ -36,7 +36,10 @@ export const combinedVolumes: Suite = {
     if (!isLong)
       return note("--all adds: lost disks in a static quorum, and a single static voter");
     await check("a single static voter grows to three dynamic ones", growsFromStaticVoter);
-    await check("a static quorum is rebuilt from one directory, which Kafka then opens", rebuilds);
+    await check(
+      "a static quorum is rebuilt from one directory, which Kafka then opens",
+      checkQuorumRebuild,
+    );
   },
 };
 
@@ -47,7 +50,10 @@ async function replacesLostDisk(cluster: KafkaVolumes): Promise<void> {
     fs.rmSync(machines.file(id, "data"), { recursive: true });
   };
   await wipe(3);
-  assert.match(await machines.on(3).refused(START), /naru\.allow\.empty\.static\.voter=true/);
+  assert.match(
+    await machines.on(3).runExpectingFailure(START),
+    /naru\.allow\.empty\.static\.voter=true/,
+  );
   await machines.start(3, `${START} --set naru.allow.empty.static.voter=true`);
   cluster.workload.acceptLostDisks([3]);
   await untilHealthy(kafka);
@@ -60,7 +66,7 @@ async function replacesLostDisk(cluster: KafkaVolumes): Promise<void> {
   await untilHealthy(kafka);
 }
 
-async function rebuilds(): Promise<void> {
+async function checkQuorumRebuild(): Promise<void> {
   await using cluster = await KafkaVolumes.create(NODE_IDS);
   const { machines, kafka } = cluster;
   await untilHealthy(kafka);

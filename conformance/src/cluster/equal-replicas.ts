@@ -12,7 +12,10 @@ export function segmentsOf(nodes: MixedNodes, id: number, partition: string): st
 }
 
 /** Waits until all replicas of these topics have the same batches, byte for byte. */
-export async function equalReplicas(nodes: MixedNodes, topics: readonly string[]): Promise<void> {
+export async function untilReplicasEqual(
+  nodes: MixedNodes,
+  topics: readonly string[],
+): Promise<void> {
   await untilInSync(nodes.admin);
   for (const { name, partitions } of await nodes.admin.describeTopics(topics)) {
     for (const { partition, replicas } of partitions) {

@@ -41,11 +41,14 @@ export const fullVolumes: Suite = {
     await using first = await Ext4Volume.mount(cluster.dataDir(1), VOLUME_MIB);
     await using second = await Ext4Volume.mount(cluster.dataDir(2), VOLUME_MIB);
     await using third = await Ext4Volume.mount(cluster.dataDir(3), VOLUME_MIB);
-    await cluster.fill();
+    await cluster.startAndSeed();
     await cluster.createTopic("reconfigured", NODE_IDS, { partitionCount: 1 });
 
     await using kafka = cluster.client();
-    const underLoad = (name: string, body: (scenario: Scenario) => Promise<void>): Promise<void> =>
+    const checkUnderLoad = (
+      name: string,
+      body: (scenario: Scenario) => Promise<void>,
+    ): Promise<void> =>
       check(name, async () => {
         using producer = cluster.workload.startPipelining();
         const scenario = { cluster, volumes: [first, second, third], kafka, producer };
@@ -54,21 +57,24 @@ export const fullVolumes: Suite = {
       });
 
     for (const count of isLong ? [1, 2, 3] : [2, 3]) {
-      await underLoad(
+      await checkUnderLoad(
         `traffic fills ${count} volume(s), and the running cluster frees them`,
         (scenario) => survivesTraffic(scenario, count),
       );
     }
     for (const count of isLong ? [1, 2, 3] : [1]) {
-      await underLoad(`a foreign file fills ${count} volume(s), and is removed`, (scenario) =>
+      await checkUnderLoad(`a foreign file fills ${count} volume(s), and is removed`, (scenario) =>
         survivesForeignFile(scenario, count),
       );
     }
-    await underLoad(
+    await checkUnderLoad(
       "a foreign file fills 3 volumes, and free-space deletes replicated records",
       (scenario) => recoversOffline(scenario, isLong ? "SIGTERM" : "SIGKILL"),
     );
-    await underLoad("a compacted topic accepts more updates than the volumes can hold", compacts);
+    await checkUnderLoad(
+      "a compacted topic accepts more updates than the volumes can hold",
+      checkCompaction,
+    );
     if (!isLong)
       note(
         "--all adds: traffic on one volume, foreign files on two and three, and shutdowns at 0 bytes",
@@ -151,7 +157,7 @@ async function recoversOffline(scenario: Scenario, stop: NodeJS.Signals): Promis
 }
 
 /** The topic has the default segment size, so only the lack of space can start its compaction. */
-async function compacts({ cluster, volumes }: Scenario): Promise<void> {
+async function checkCompaction({ cluster, volumes }: Scenario): Promise<void> {
   await cluster.createTopic("state", NODE_IDS, {
     partitionCount: 1,
     configs: { "cleanup.policy": "compact" },
@@ -177,7 +183,7 @@ async function fillUntilControllersExit(
   count: number,
 ): Promise<void> {
   const nodes = NODE_IDS.slice(0, count).map((id) => machines.nodes.get(id)!);
-  const starts = nodes.map(({ stderr }) => stderr.length);
+  const stderrOffsets = nodes.map(({ stderr }) => stderr.length);
   let attempt = 0;
 
   await eventually("controllers that wait for space", async () => {
@@ -193,7 +199,9 @@ async function fillUntilControllersExit(
       .catch(() => {});
     await sending;
 
-    const waiting = nodes.filter(({ stderr }, index) => stderr.includes(WAITING, starts[index]));
+    const waiting = nodes.filter(({ stderr }, index) =>
+      stderr.includes(WAITING, stderrOffsets[index]),
+    );
     assert.ok(waiting.length >= Math.min(count, 2));
   });
 }

@@ -23,14 +23,16 @@ export const intoTheQuorum: Suite = {
     const { check, isLong, note } = context;
     await check("quorum start reports that both Java and Kafka are missing", async () => {
       await using naru = new CliSession();
-      const stdout = await naru.refused("quorum start", {
+      const stdout = await naru.runExpectingFailure("quorum start", {
         KAFKA_HOME: "",
         JAVA_HOME: naru.directory,
       });
       assert.match(stdout, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
       assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
-    await check("a single node becomes a cluster, and loses nothing", () => fromOneNode(context));
+    await check("a single node becomes a cluster, and loses nothing", () =>
+      migrateSingleNode(context),
+    );
     await check("the quorum enforces the ACLs and defaults of the migrated node", keepsSettings);
     if (!isLong)
       return note("--all adds: kill -9 at every step, brokers that run on, three machines");
@@ -39,58 +41,64 @@ export const intoTheQuorum: Suite = {
       killedAtEachStep,
     );
     await check("brokers keep running while their controller migrates", () =>
-      fromOwnController(context),
+      migrateNaruController(context),
     );
     await check("three machines form a quorum, and replace a controller", onThreeMachines);
   },
 };
 
-async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
+async function migrateSingleNode({ note, isLong }: SuiteContext): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
   const bootstrapServers = [port - 1, port + 1, port + 3].map((each) => `localhost:${each}`).join();
-  const at = `--bootstrap-server ${bootstrapServers}`;
+  const serverFlag = `--bootstrap-server ${bootstrapServers}`;
   const singleNodeCommand = `start --port ${port - 1} --set group.initial.rebalance.delay.ms=0`;
   const controllers = `--controllers localhost:${port}`;
-  const move = `quorum start --from ./naru-data --port ${port}`;
+  const migrateCommand = `quorum start --from ./naru-data --port ${port}`;
   const node = await naru.start(singleNodeCommand);
-  await naru.run(`topic create orders --partitions 3 ${at}`);
+  await naru.run(`topic create orders --partitions 3 ${serverFlag}`);
   using load = new JavaLoad(bootstrapServers, "orders", ["classic"]);
   await load.waitForProgress();
-  assert.match(await naru.refused(move), /\.lock: locked by/);
+  assert.match(await naru.runExpectingFailure(migrateCommand), /\.lock: locked by/);
   await interrupt(node);
   assert.match(
-    await naru.refused(`${singleNodeCommand} ${controllers}`),
+    await naru.runExpectingFailure(`${singleNodeCommand} ${controllers}`),
     /naru quorum start --from/,
   );
-  const quorum = await naru.start(move);
+  const quorum = await naru.start(migrateCommand);
   assert.ok(fs.existsSync(path.join(naru.directory, "naru-quorum", METADATA)));
-  assert.match(await naru.refused(singleNodeCommand), /naru start --controllers/);
+  assert.match(await naru.runExpectingFailure(singleNodeCommand), /naru start --controllers/);
   const first = await naru.start(`${singleNodeCommand} ${controllers}`);
   await load.waitForProgress();
   note(`longest gap of the move into the quorum: ${load.takeLongestGapMs()} ms`);
-  assert.match(await naru.refused(`topic create early ${at}`), /replication factor of 3/);
+  assert.match(
+    await naru.runExpectingFailure(`topic create early ${serverFlag}`),
+    /replication factor of 3/,
+  );
   for (const id of [2, 3]) {
     await naru.start(
       `start ${controllers} --node-id ${id} --port ${port + 2 * id - 3} --data-dir ./broker-${id}`,
     );
   }
   await eventually("three brokers", async () =>
-    assert.equal((await naru.run(`broker list ${at}`)).match(/running/g)?.length, 3),
+    assert.equal((await naru.run(`broker list ${serverFlag}`)).match(/running/g)?.length, 3),
   );
-  await naru.run(`topic alter --all --replication-factor 3 ${at}`);
+  await naru.run(`topic alter --all --replication-factor 3 ${serverFlag}`);
   await load.waitForProgress();
   note(`longest gap while replicas were copied: ${load.takeLongestGapMs()} ms`);
   const { leaderId, voters } = await naru.quorum(`localhost:${port + 200}`);
   assert.deepEqual(voters, [100, 101, 102]);
   process.kill(pidOf(quorum, `controller-${leaderId}`), "SIGKILL");
-  await naru.run(`topic create later ${at}`);
-  await hasSafeSettings(bootstrapServers);
+  await naru.run(`topic create later ${serverFlag}`);
+  await assertSafeSettings(bootstrapServers);
   await (isLong ? kill(first) : interrupt(first));
   note(
     `${await load.finish()} records; longest gap after the end of broker 1: ${load.takeLongestGapMs()} ms`,
   );
-  assert.match(await naru.refused(singleNodeCommand), /naru start --controllers localhost:\d+/);
+  assert.match(
+    await naru.runExpectingFailure(singleNodeCommand),
+    /naru start --controllers localhost:\d+/,
+  );
   // The broker's only bootstrap controller may be the one that was killed.
   await naru.start(`${singleNodeCommand} ${controllers}`);
 }
@@ -98,7 +106,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
 async function keepsSettings(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
-  const [singleNodeCommand, at] = [
+  const [singleNodeCommand, serverFlag] = [
     `start --port ${port - 1}`,
     `--bootstrap-server localhost:${port - 1}`,
   ];
@@ -106,24 +114,35 @@ async function keepsSettings(): Promise<void> {
     `${singleNodeCommand} --set num.partitions=4 --set allow.everyone.if.no.acl.found=true ` +
       "--set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   );
-  await naru.run(`topic create orders ${at}`);
-  await naru.run(`acl allow ANONYMOUS --consume orders --group reports ${at}`);
+  await naru.run(`topic create orders ${serverFlag}`);
+  await naru.run(`acl allow ANONYMOUS --consume orders --group reports ${serverFlag}`);
   await interrupt(node);
-  const move = `quorum start --from ./naru-data --host localhost --port ${port}`;
-  assert.match(await naru.refused(`${move} --set authorizer.class.name=`), /--allow-no-authorizer/);
-  const quorum = await naru.start(move);
+  const migrateCommand = `quorum start --from ./naru-data --host localhost --port ${port}`;
+  assert.match(
+    await naru.runExpectingFailure(`${migrateCommand} --set authorizer.class.name=`),
+    /--allow-no-authorizer/,
+  );
+  const quorum = await naru.start(migrateCommand);
   await naru.start(`${singleNodeCommand} --controllers localhost:${port}`);
-  assert.match(await naru.refused(`topic alter orders --config retention.ms=1 ${at}`), /authoriz/i);
-  await naru.run(`topic create later --replication-factor 1 ${at}`);
+  assert.match(
+    await naru.runExpectingFailure(`topic alter orders --config retention.ms=1 ${serverFlag}`),
+    /authoriz/i,
+  );
+  await naru.run(`topic create later --replication-factor 1 ${serverFlag}`);
   assert.ok(fs.existsSync(path.join(naru.directory, "naru-data/later-3")));
   const join = `quorum start --join localhost:${port} --port ${port + 100} --data-dir ./second`;
-  assert.match(await naru.refused(join), /has an authorizer, but this controller has none/);
+  assert.match(
+    await naru.runExpectingFailure(join),
+    /has an authorizer, but this controller has none/,
+  );
   await interrupt(quorum);
-  const open = naru.launch(`${move} --set authorizer.class.name=`);
-  await eventually("the warning", () => assert.match(open.stderr, /Warning: .* contains ACLs/));
+  const quorumWithoutAuthorizer = naru.launch(`${migrateCommand} --set authorizer.class.name=`);
+  await eventually("the warning", () =>
+    assert.match(quorumWithoutAuthorizer.stderr, /Warning: .* contains ACLs/),
+  );
 }
 
-async function hasSafeSettings(bootstrapServers: string): Promise<void> {
+async function assertSafeSettings(bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   const { features } = await kafka.admin().describeFeatures();
   assert.equal(features.find(({ name }) => name.startsWith("eligible."))?.finalizedLevel, 1);
@@ -135,53 +154,53 @@ async function hasSafeSettings(bootstrapServers: string): Promise<void> {
 async function killedAtEachStep(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
-  const [singleNodeCommand, at] = [
+  const [singleNodeCommand, serverFlag] = [
     `start --port ${port - 1}`,
     `--bootstrap-server localhost:${port - 1}`,
   ];
-  const move = `quorum start --from ./naru-data --port ${port}`;
-  const has = (name: string): boolean => fs.existsSync(path.join(naru.directory, name));
-  const plan = (): string =>
+  const migrateCommand = `quorum start --from ./naru-data --port ${port}`;
+  const fileExists = (name: string): boolean => fs.existsSync(path.join(naru.directory, name));
+  const readPlan = (): string =>
     fs.readFileSync(path.join(naru.directory, "naru-quorum/quorum.json"), "utf8");
   const steps = [
-    () => has("naru-quorum/quorum.json"),
-    () => has(`naru-quorum/${METADATA}`),
-    () => has("naru-quorum/controller-100"),
-    () => has("naru-quorum/controller-100.log"),
-    () => plan().includes("retired"),
-    () => !has(`naru-data/${METADATA}`),
-    () => has("naru-quorum/controller-102.log"),
-    () => plan().split('"voter"').length > 2,
-    () => plan().split('"voter"').length > 3,
+    () => fileExists("naru-quorum/quorum.json"),
+    () => fileExists(`naru-quorum/${METADATA}`),
+    () => fileExists("naru-quorum/controller-100"),
+    () => fileExists("naru-quorum/controller-100.log"),
+    () => readPlan().includes("retired"),
+    () => !fileExists(`naru-data/${METADATA}`),
+    () => fileExists("naru-quorum/controller-102.log"),
+    () => readPlan().split('"voter"').length > 2,
+    () => readPlan().split('"voter"').length > 3,
   ];
   const topics: string[] = [];
   for (const isReached of steps) {
-    if (topics.length === 0 || has(`naru-data/${METADATA}`)) {
+    if (topics.length === 0 || fileExists(`naru-data/${METADATA}`)) {
       const node = await naru.start(singleNodeCommand);
       topics.push(`topic-${topics.length}`);
-      await naru.run(`topic create ${topics.at(-1)} ${at}`);
+      await naru.run(`topic create ${topics.at(-1)} ${serverFlag}`);
       await kill(node);
-    } else assert.match(await naru.refused(singleNodeCommand), /--controllers/);
-    const child = naru.launch(move);
+    } else assert.match(await naru.runExpectingFailure(singleNodeCommand), /--controllers/);
+    const child = naru.launch(migrateCommand);
     while (!isReached()) {
       assert.ok(child.isRunning, child.output);
       await new Promise((resolve) => setTimeout(resolve, 1));
     }
     await kill(child);
   }
-  const quorum = await naru.start(move);
+  const quorum = await naru.start(migrateCommand);
   assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
   await naru.start(`${singleNodeCommand} --controllers localhost:${port}`);
-  assert.deepEqual((await naru.run(`topic list ${at}`)).match(/topic-\d/g), topics);
+  assert.deepEqual((await naru.run(`topic list ${serverFlag}`)).match(/topic-\d/g), topics);
   await interrupt(quorum);
 }
 
-async function fromOwnController({ note }: SuiteContext): Promise<void> {
+async function migrateNaruController({ note }: SuiteContext): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
   const bootstrap = `localhost:${port - 1}`;
-  const three = `start --brokers 3 --data-dir ./cluster --port ${port - 1}`;
-  const cluster = await naru.start(three);
+  const clusterCommand = `start --brokers 3 --data-dir ./cluster --port ${port - 1}`;
+  const cluster = await naru.start(clusterCommand);
   await naru.run(`topic create orders --partitions 3 --bootstrap-server ${bootstrap}`);
   using load = new JavaLoad(bootstrap, "orders", ["consumer"]);
   await load.waitForProgress();
@@ -194,8 +213,8 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
   await load.waitForProgress();
   note(`longest gap while the controller moved: ${load.takeLongestGapMs()} ms`);
   await interrupt(cluster);
-  assert.match(await naru.refused(three), /--controllers/);
-  await naru.start(`${three} --controllers localhost:${port}`);
+  assert.match(await naru.runExpectingFailure(clusterCommand), /--controllers/);
+  await naru.start(`${clusterCommand} --controllers localhost:${port}`);
   await load.finish();
 }
 
@@ -203,26 +222,30 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
 async function onThreeMachines(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
-  const a = `127.0.0.1:${port}`;
-  const on = (machine: number): string =>
+  const firstController = `127.0.0.1:${port}`;
+  const startCommand = (machine: number): string =>
     `quorum start --host 127.0.0.${machine} --port ${port} --data-dir ./machine-${machine}`;
-  assert.match(await naru.refused("quorum start --host a"), /--insecure-listen/);
+  assert.match(await naru.runExpectingFailure("quorum start --host a"), /--insecure-listen/);
   const machines = await Promise.all(
-    [on(1), `${on(2)} --join ${a}`, `${on(3)} --join ${a}`].map((line) => naru.start(line)),
+    [
+      startCommand(1),
+      `${startCommand(2)} --join ${firstController}`,
+      `${startCommand(3)} --join ${firstController}`,
+    ].map((line) => naru.start(line)),
   );
-  assert.deepEqual((await naru.quorum(a)).voters, [100, 101, 102]);
+  assert.deepEqual((await naru.quorum(firstController)).voters, [100, 101, 102]);
   await kill(machines.find(({ stdout }) => stdout.includes("controller-102"))!);
   await eventually("a silent voter", async () =>
     assert.match(
-      await naru.run(`quorum describe --controllers ${a}`),
+      await naru.run(`quorum describe --controllers ${firstController}`),
       /102 +voter .* (([3-9]|\d\d+)\.\d s ago|-)$/m,
     ),
   );
   assert.match(
-    await naru.refused(`quorum remove 101 --controllers ${a}`),
+    await naru.runExpectingFailure(`quorum remove 101 --controllers ${firstController}`),
     /1 of the 2 remaining voters are running/,
   );
-  await naru.run(`quorum remove 102 --controllers ${a}`);
-  await naru.start(`${on(4)} --join ${a}`);
-  assert.equal((await naru.quorum(a)).voters.length, 3);
+  await naru.run(`quorum remove 102 --controllers ${firstController}`);
+  await naru.start(`${startCommand(4)} --join ${firstController}`);
+  assert.equal((await naru.quorum(firstController)).voters.length, 3);
 }

@@ -17,7 +17,7 @@ interface Event {
   readonly value: string;
 }
 
-const RECORDS_A_SECOND = 100;
+const RECORDS_PER_SECOND = 100;
 
 /** Runs Kafka's verifiable producer with acks=all, and one consumer group per given protocol. */
 export class JavaLoad implements Disposable {
@@ -25,7 +25,10 @@ export class JavaLoad implements Disposable {
   readonly #topic: string;
   readonly #commandConfig: string | undefined;
   readonly #producer: RunningProcess;
-  readonly #groups: readonly { readonly child: RunningProcess; readonly read: Set<string> }[];
+  readonly #groups: readonly {
+    readonly child: RunningProcess;
+    readonly consumedValues: Set<string>;
+  }[];
   readonly #acknowledged: string[] = [];
   readonly #failures: Event[] = [];
   readonly #lastMs = new Map<number, number>();
@@ -48,21 +51,21 @@ export class JavaLoad implements Disposable {
     });
     if (commandConfig !== undefined) fs.appendFileSync(file, fs.readFileSync(commandConfig));
     const login = commandConfig === undefined ? "" : ` --command-config ${commandConfig}`;
-    const argLine = `--throughput ${RECORDS_A_SECOND} --repeating-keys 12 --command-config ${file}`;
+    const argLine = `--throughput ${RECORDS_PER_SECOND} --repeating-keys 12 --command-config ${file}`;
     this.#producer = this.#run("VerifiableProducer", argLine, (event) => this.#onSent(event));
     this.#groups = protocols.map((protocol) => {
-      const read = new Set<string>();
+      const consumedValues = new Set<string>();
       const flags = `--verbose --enable-autocommit --group-id ${topic}-${protocol} --group-protocol ${protocol}${login}`;
       const child = this.#run("VerifiableConsumer", flags, ({ name, value }) => {
-        if (name === "record_data") read.add(value);
+        if (name === "record_data") consumedValues.add(value);
       });
-      return { child, read };
+      return { child, consumedValues };
     });
   }
 
   /** Waits until more records are acknowledged and every group has consumed them. */
   async waitForProgress(): Promise<void> {
-    const count = this.#acknowledged.length + RECORDS_A_SECOND / 2;
+    const count = this.#acknowledged.length + RECORDS_PER_SECOND / 2;
     await eventually("more acknowledgements", () =>
       assert.ok(this.#acknowledged.length >= count, this.#producer.stderr),
     );
@@ -102,10 +105,10 @@ export class JavaLoad implements Disposable {
   }
 
   async #untilRead(values: readonly string[]): Promise<void> {
-    for (const { child, read } of this.#groups) {
+    for (const { child, consumedValues } of this.#groups) {
       await eventually("all records in each group", () =>
         assert.ok(
-          values.every((value) => read.has(value)),
+          values.every((value) => consumedValues.has(value)),
           child.stderr,
         ),
       );

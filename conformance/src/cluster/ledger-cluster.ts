@@ -14,7 +14,7 @@ import {
 import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
 
 const { disk } = nodeRuntime();
-const ADMIN = "naru-secure/admin.properties";
+const ADMIN_CONFIG = "naru-secure/admin.properties";
 /** Has an ACL for each topic that is created after the mixed topics. */
 const READER = "User:reader";
 
@@ -42,12 +42,12 @@ export class LedgerCluster implements AsyncDisposable {
 
   private constructor(machines: ThreeMachines, flags: string) {
     this.machines = machines;
-    this.workload = new MixedWorkload(machines, machines.file(1, ADMIN));
+    this.workload = new MixedWorkload(machines, machines.file(1, ADMIN_CONFIG));
     this.#flags = flags;
   }
 
   /** Starts a new cluster, and writes its first data. */
-  async fill(): Promise<void> {
+  async startAndSeed(): Promise<void> {
     const first = this.start([1]);
     await eventually("certificates", () => fs.accessSync(`${this.dataDir(1)}/.lock`));
     this.machines.copyCertificates(1);
@@ -74,7 +74,7 @@ export class LedgerCluster implements AsyncDisposable {
         to: this.machines.on(id).directory,
       });
     fs.appendFileSync(
-      this.machines.file(1, ADMIN),
+      this.machines.file(1, ADMIN_CONFIG),
       `\nbootstrap.servers=${this.machines.bootstrap}\n`,
     );
 
@@ -105,20 +105,22 @@ export class LedgerCluster implements AsyncDisposable {
   async rebuild([first, ...others]: readonly number[], flags = ""): Promise<string> {
     const { machines } = this;
     const voters = NODE_IDS.map((id) => machines.controller(id)).join();
-    const confirmed = `--yes ${flags}`.trim();
-    const report = await machines.on(first!).run(`quorum rebuild --voters ${voters} ${confirmed}`);
+    const rebuildFlags = `--yes ${flags}`.trim();
+    const report = await machines
+      .on(first!)
+      .run(`quorum rebuild --voters ${voters} ${rebuildFlags}`);
 
     const [join] = /quorum rebuild .*--join \S+/.exec(report)!;
-    for (const id of others) await machines.on(id).run(`${join} ${confirmed}`);
+    for (const id of others) await machines.on(id).run(`${join} ${rebuildFlags}`);
     return report;
   }
 
   client(): Kafka {
-    return this.machines.client(this.machines.file(1, ADMIN));
+    return this.machines.client(this.machines.file(1, ADMIN_CONFIG));
   }
 
   run(line: string): Promise<string> {
-    return this.machines.on(1).run(`${line} --command-config ${ADMIN}`);
+    return this.machines.on(1).run(`${line} --command-config ${ADMIN_CONFIG}`);
   }
 
   /** Creates a topic on these brokers, and an ACL for it. */

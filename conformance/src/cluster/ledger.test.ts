@@ -21,8 +21,8 @@ for (const [name, { log, finds, compacted = [] }] of Object.entries(cases)) {
   test(`the ledger ${name}`, async () => {
     const ledger = new Ledger();
     const sent = ledger.add("producer", partition, 6);
-    for (const value of "1234") ledger.settle(value, "acknowledged");
-    ledger.settle("5", "aborted");
+    for (const value of "1234") ledger.setOutcome(value, "acknowledged");
+    ledger.setOutcome("5", "aborted");
 
     const read = log.map((number) => sent[number - 1] ?? { ...partition, key: "", value: "" });
     assert.equal(

@@ -45,7 +45,7 @@ export class Ledger {
     });
   }
 
-  settle(value: string, outcome: Entry["outcome"]): void {
+  setOutcome(value: string, outcome: Entry["outcome"]): void {
     this.#entries.set(value, { ...this.#entries.get(value)!, outcome });
   }
 
@@ -57,7 +57,7 @@ export class Ledger {
         entry.partition === partition &&
         entry.outcome === "acknowledged"
       )
-        this.settle(entry.value, "unknown");
+        this.setOutcome(entry.value, "unknown");
     }
   }
 
@@ -83,11 +83,11 @@ export class Ledger {
 
     return [
       ...lost.map((entry): Violation => ({ ...entry, kind: "lost" })),
-      ...this.#wrongRecords(records),
+      ...this.#findViolations(records),
     ];
   }
 
-  *#wrongRecords(records: readonly LedgerRecord[]): Generator<Violation> {
+  *#findViolations(records: readonly LedgerRecord[]): Generator<Violation> {
     const seen = new Set<string>();
     const previous = new Map<string, number>();
 

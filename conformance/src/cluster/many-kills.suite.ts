@@ -67,10 +67,10 @@ export const manyKills: Suite = {
         );
         await until("the first record", TIMEOUT_MS, () => concurrentReader.count > 0 || undefined);
         await Promise.all([load(), kill()]);
-        using after = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
+        using finalReader = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
         const records = written * PARTITIONS.length;
         note(`${kills} kills, ${records} records`);
-        for (const reader of [after, concurrentReader]) {
+        for (const reader of [finalReader, concurrentReader]) {
           await until("all records", TIMEOUT_MS, () => reader.count >= records || reader.violation);
           assert.deepEqual([reader.violation, reader.count], [undefined, records]);
         }

@@ -48,9 +48,9 @@ export const mixedCluster: Suite = {
     const naruOptions = { settings, directory: newDirectory("naru"), port: await freePort() };
     const { clusterId } = controller;
     const kafkaNode = await prepareKafka({ clusterId, settings: { ...settings, "node.id": "2" } });
-    const starts = [() => startNaru(naruOptions), () => startBrokerProcess(kafkaNode)];
-    await using running = new AsyncDisposableStack();
-    const brokers = await Promise.all(starts.map(async (start) => running.use(await start())));
+    const starters = [() => startNaru(naruOptions), () => startBrokerProcess(kafkaNode)];
+    await using stack = new AsyncDisposableStack();
+    const brokers = await Promise.all(starters.map(async (start) => stack.use(await start())));
     await using kafka = new Kafka({
       bootstrapServers: brokers.map(({ bootstrap }) => bootstrap),
       logger: silentLogger,
@@ -73,7 +73,7 @@ export const mixedCluster: Suite = {
     await check("Naru and Kafka store share state at each other's coordinator", async () => {
       await enableShareGroups(brokers[0]!);
       await queue.create(kafka, { replicasAssignments: onBothBrokers });
-      await queue.round(kafka);
+      await queue.runRound(kafka);
     });
     await check("Naru and Kafka delete share state at each other's coordinator", async () => {
       const other = new ShareQueue(["c", "d"], "other-jobs");
@@ -86,10 +86,10 @@ export const mixedCluster: Suite = {
         async () => {
           await brokers[index]!.kill();
           await producer.send(records);
-          running.use(await starts[index]!());
+          stack.use(await starters[index]!());
           await untilInSync(kafka, [2 - index, 2 - index]);
           await untilAllInSync(kafka);
-          await queue.round(kafka);
+          await queue.runRound(kafka);
         },
       );
     }

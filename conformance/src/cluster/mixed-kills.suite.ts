@@ -10,12 +10,12 @@ import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { seedOfRun } from "@naru/harness/seed";
 import {
   copyUnderKills,
-  makeNumbers,
+  createNumberTopics,
   TARGETS,
   type Restartable,
 } from "../transactions/copy-under-kills.ts";
 import { confluentKafka } from "../runner/toolchains.ts";
-import { equalReplicas } from "./equal-replicas.ts";
+import { untilReplicasEqual } from "./equal-replicas.ts";
 import { bothTargets, SkipError, type Suite } from "../runner/suite.ts";
 
 const RECORDS = 100_000;
@@ -43,13 +43,13 @@ export const mixedKills: Suite = {
     await Promise.all(
       nodes.brokerIds.map((id) => nodes.start(id, id % 2 === 0 ? targetKind : "java")),
     );
-    await makeNumbers(nodes.bootstrap, RECORDS);
+    await createNumberTopics(nodes.bootstrap, RECORDS);
     const plan = { seed, records: RECORDS, killsMax: 10, transactionTimeoutMs: 20_000 };
     await check("output equals input, in order", () =>
       copyUnderKills(context, faultsOf(nodes, note), plan),
     );
     await check("the replicas are equal, byte for byte", () =>
-      equalReplicas(nodes, [...TARGETS, "__consumer_offsets", "__transaction_state"]),
+      untilReplicasEqual(nodes, [...TARGETS, "__consumer_offsets", "__transaction_state"]),
     );
   },
 };

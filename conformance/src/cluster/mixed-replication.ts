@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import {
-  createEverywhere,
+  createTopicAndWait,
   eventually,
   untilInSync,
   untilMetadataArrived,
@@ -12,7 +12,7 @@ import {
 } from "@naru/harness/brokers/mixed-nodes";
 import { run } from "@naru/harness/processes";
 import type { Check } from "../runner/suite.ts";
-import { equalReplicas, segmentsOf } from "./equal-replicas.ts";
+import { untilReplicasEqual, segmentsOf } from "./equal-replicas.ts";
 
 const BOTH_WAYS = [
   [1, 2],
@@ -28,7 +28,7 @@ export async function mixedReplication(
   await check(
     "idempotent and transactional batches of every codec are identical on Naru and Java replicas",
     async () => {
-      await createEverywhere(nodes, "codecs", BOTH_WAYS);
+      await createTopicAndWait(nodes, "codecs", BOTH_WAYS);
       for (const codec of CODECS) {
         const client = `bootstrap.servers=${nodes.bootstrap} compression.type=${codec} batch.size=2000`;
         const line = `--topic codecs --num-records 500 --record-size 100 --throughput -1 --command-property ${client}`;
@@ -42,11 +42,11 @@ export async function mixedReplication(
           );
         }
       }
-      await equalReplicas(nodes, ["codecs", "__transaction_state"]);
+      await untilReplicasEqual(nodes, ["codecs", "__transaction_state"]);
     },
   );
   await check("a long log is replicated although Java's responses end inside a batch", async () => {
-    await createEverywhere(nodes, "large", [[1], [2]]);
+    await createTopicAndWait(nodes, "large", [[1], [2]]);
     const value = "x".repeat(300_000);
     await nodes.kafka.producer().send(
       Array.from({ length: 20 }, (_, index) => ({
@@ -63,7 +63,7 @@ export async function mixedReplication(
       })),
     );
     await untilMetadataArrived(nodes);
-    await equalReplicas(nodes, ["large"]);
+    await untilReplicasEqual(nodes, ["large"]);
   });
   await check("DeleteRecords completes only after the follower has also deleted", async () => {
     const deletions = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
@@ -74,15 +74,15 @@ export async function mixedReplication(
     );
   });
   await check("librdkafka is redirected to the follower in its rack, and reads from it", () =>
-    nearestReplica(nodes),
+    checkFollowerFetching(nodes),
   );
   await check("compacted replicas have the same records, including replicas added later", () =>
-    compaction(nodes, tools),
+    checkCompaction(nodes, tools),
   );
 }
 
-async function nearestReplica(nodes: MixedNodes): Promise<void> {
-  await createEverywhere(nodes, "near", BOTH_WAYS);
+async function checkFollowerFetching(nodes: MixedNodes): Promise<void> {
+  await createTopicAndWait(nodes, "near", BOTH_WAYS);
   for (const [partition, [, follower]] of BOTH_WAYS.entries()) {
     await nodes.kafka
       .producer()
@@ -94,14 +94,14 @@ async function nearestReplica(nodes: MixedNodes): Promise<void> {
   }
 }
 
-async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
+async function checkCompaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
   const topic = "compacted";
   const configs = {
     "cleanup.policy": "compact",
     "segment.ms": "1000",
     "min.cleanable.dirty.ratio": "0",
   };
-  await createEverywhere(nodes, topic, BOTH_WAYS, configs);
+  await createTopicAndWait(nodes, topic, BOTH_WAYS, configs);
   const producer = nodes.kafka.producer({ compressionType: "lz4" });
   // Segments roll by record timestamp, so all replicas roll at the same offsets.
   const startMs = Date.now() - 60_000;
@@ -115,7 +115,7 @@ async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
       ),
     );
   }
-  const areCompacted = async (ids: readonly number[]): Promise<void> => {
+  const assertCompacted = async (ids: readonly number[]): Promise<void> => {
     for (const files of ids.flatMap((id) =>
       [0, 1].map((index) => segmentsOf(nodes, id, `${topic}-${index}`)),
     )) {
@@ -127,23 +127,23 @@ async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
       assert.deepEqual(dump.match(/(?<=payload: )\w+/g), ["c0", "b1", "a2", "z3"], files.join());
     }
   };
-  await eventually("compaction", () => areCompacted([1, 2]));
+  await eventually("compaction", () => assertCompacted([1, 2]));
   const moves = BOTH_WAYS.map((ids, partition) => ({
     topic,
     partition,
     targetReplicas: [...ids, 3, 4],
   }));
   await nodes.admin.alterPartitionReassignments(moves);
-  await eventually("copies of compacted logs", () => areCompacted([3, 4]));
+  await eventually("copies of compacted logs", () => assertCompacted([3, 4]));
 }
 
 /** Checks that a leader with unreplicated records truncates them when it rejoins as a follower. */
-export async function truncation(
+export async function checkTruncation(
   nodes: MixedNodes,
   { leader, follower }: Record<"leader" | "follower", number>,
 ): Promise<void> {
   const topic = `truncated-${leader}`;
-  await createEverywhere(nodes, topic, [[leader, follower]], { "min.insync.replicas": "1" });
+  await createTopicAndWait(nodes, topic, [[leader, follower]], { "min.insync.replicas": "1" });
   const send = async (id: number, value: string): Promise<number> => {
     await using kafka = new Kafka({ bootstrapServers: nodes.address(id) });
     return (await kafka.producer({ acks: 1, enableIdempotence: false }).send({ topic, value }))
@@ -152,11 +152,11 @@ export async function truncation(
   nodes.process(follower).signal("SIGSTOP");
   await send(leader, "answers the fetch that waits");
   await send(leader, "may follow it");
-  const lost = await send(leader, "is lost");
+  const lostOffset = await send(leader, "is lost");
   await nodes.end(leader, "SIGKILL");
   nodes.process(follower).signal("SIGCONT");
-  assert.ok((await send(follower, "takes its place")) <= lost);
+  assert.ok((await send(follower, "takes its place")) <= lostOffset);
   await nodes.start(leader);
   await untilInSync(nodes.admin);
-  await equalReplicas(nodes, [topic]);
+  await untilReplicasEqual(nodes, [topic]);
 }

@@ -135,7 +135,7 @@ export class MixedWorkload {
     );
     const sends = records.map(async (record) => {
       await producer.send({ ...record, value: record.value.padEnd(valueBytes) });
-      this.#ledger.settle(record.value, "acknowledged");
+      this.#ledger.setOutcome(record.value, "acknowledged");
     });
     return (await Promise.allSettled(sends)).every(({ status }) => status === "fulfilled");
   }
@@ -218,7 +218,7 @@ export class MixedWorkload {
       await transaction[end]();
 
       for (const { value } of records)
-        this.#ledger.settle(value, end === "commit" ? "acknowledged" : "aborted");
+        this.#ledger.setOutcome(value, end === "commit" ? "acknowledged" : "aborted");
       if (end === "commit") this.#offsets.billing = offset;
     }
   }

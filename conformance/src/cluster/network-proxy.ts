@@ -16,13 +16,13 @@ interface Link {
 export class NetworkProxy implements Disposable {
   readonly #servers: net.Server[] = [];
   readonly #links = new Set<Link>();
-  #cutOff: number | undefined;
+  #isolatedNodeId: number | undefined;
 
   /** Starts a proxy for a node's port, and returns the port that other nodes must connect to. */
   async proxy(nodeId: number, port: number): Promise<number> {
-    const server = net.createServer({ noDelay: true }, (caller) => {
-      caller.on("error", () => {});
-      caller.once("data", (first: Buffer) => this.#join(caller, first, { nodeId, port }));
+    const server = net.createServer({ noDelay: true }, (client) => {
+      client.on("error", () => {});
+      client.once("data", (first: Buffer) => this.#openLink(client, first, { nodeId, port }));
     });
     this.#servers.push(server);
     await once(server.listen(0, "127.0.0.1"), "listening");
@@ -30,13 +30,13 @@ export class NetworkProxy implements Disposable {
   }
 
   /** Isolates a node by pausing all traffic between it and the other nodes. */
-  cut(nodeId: number): void {
-    this.#cutOff = nodeId;
+  isolate(nodeId: number): void {
+    this.#isolatedNodeId = nodeId;
     for (const link of this.#links) this.#updateFlow(link);
   }
 
   heal(): void {
-    this.#cutOff = undefined;
+    this.#isolatedNodeId = undefined;
     for (const link of this.#links) this.#updateFlow(link);
   }
 
@@ -45,15 +45,15 @@ export class NetworkProxy implements Disposable {
     for (const { sockets } of this.#links) for (const socket of sockets) socket.destroy();
   }
 
-  #join(caller: net.Socket, first: Buffer, to: { nodeId: number; port: number }): void {
+  #openLink(client: net.Socket, first: Buffer, to: { nodeId: number; port: number }): void {
     const from = Number(/^broker-(\d+)/.exec(first.toString("latin1", CLIENT_ID_AT))?.[1]);
-    const called = net.connect({ host: "127.0.0.1", port: to.port, noDelay: true });
-    called.on("error", () => {});
-    const link = { nodeIds: [from, to.nodeId], sockets: [caller, called] };
-    caller.pause().unshift(first);
+    const upstream = net.connect({ host: "127.0.0.1", port: to.port, noDelay: true });
+    upstream.on("error", () => {});
+    const link = { nodeIds: [from, to.nodeId], sockets: [client, upstream] };
+    client.pause().unshift(first);
     for (const [one, other] of [
-      [caller, called],
-      [called, caller],
+      [client, upstream],
+      [upstream, client],
     ] as const) {
       one.on("data", (bytes) => other.write(bytes));
       one.on("close", () => {
@@ -66,7 +66,7 @@ export class NetworkProxy implements Disposable {
   }
 
   #updateFlow({ nodeIds, sockets }: Link): void {
-    const isCut = nodeIds.some((nodeId) => nodeId === this.#cutOff);
-    for (const socket of sockets) socket[isCut ? "pause" : "resume"]();
+    const isIsolated = nodeIds.some((nodeId) => nodeId === this.#isolatedNodeId);
+    for (const socket of sockets) socket[isIsolated ? "pause" : "resume"]();
   }
 }

@@ -5,42 +5,42 @@ import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import {
   eventually,
   type MixedNodes,
-  createEverywhere,
+  createTopicAndWait,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
-import type { Finished } from "@naru/harness/processes";
+import type { ProcessResult } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { sortLines, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
 
-export type RunTool = (tool: ToolName, args: readonly string[]) => Promise<Finished>;
+export type RunTool = (tool: ToolName, args: readonly string[]) => Promise<ProcessResult>;
 type Step = readonly [tool: ToolName, line: string, plain?: (text: string) => string];
 
 const TOPIC = "moved";
 const REASSIGN = "kafka-reassign-partitions";
-const plan = (name: string): string => `--reassignment-json-file ${name}.json`;
+const planFlag = (name: string): string => `--reassignment-json-file ${name}.json`;
 
 /** After --execute, --cancel or --alter, the next step waits for the metadata to propagate. */
-const whileThrottled: readonly Step[] = [
+const throttledSteps: readonly Step[] = [
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3"],
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3,3"],
   ...["nobody", "twice", "beyond", "empty"].map((name): Step => [
     REASSIGN,
-    `--execute ${plan(name)}`,
+    `--execute ${planFlag(name)}`,
   ]),
-  [REASSIGN, `--execute ${plan("wider")} --disallow-replication-factor-change`],
-  [REASSIGN, `--execute ${plan("away")} --throttle 1 --replica-alter-log-dirs-throttle 9`],
-  [REASSIGN, `--execute ${plan("away")}`],
+  [REASSIGN, `--execute ${planFlag("wider")} --disallow-replication-factor-change`],
+  [REASSIGN, `--execute ${planFlag("away")} --throttle 1 --replica-alter-log-dirs-throttle 9`],
+  [REASSIGN, `--execute ${planFlag("away")}`],
   [REASSIGN, "--list"],
   [REASSIGN, "--list --throttle 1"],
-  [REASSIGN, `--verify ${plan("away")}`],
+  [REASSIGN, `--verify ${planFlag("away")}`],
   ["kafka-configs", `--describe --topic ${TOPIC}`, sortLines],
-  [REASSIGN, `--cancel ${plan("away")}`],
-  [REASSIGN, `--verify ${plan("away")} --preserve-throttles`],
-  [REASSIGN, `--execute ${plan("wider")}`],
+  [REASSIGN, `--cancel ${planFlag("away")}`],
+  [REASSIGN, `--verify ${planFlag("away")} --preserve-throttles`],
+  [REASSIGN, `--execute ${planFlag("wider")}`],
 ];
 
-const afterwards: readonly Step[] = [
-  [REASSIGN, `--verify ${plan("wider")}`],
+const stepsAfterMove: readonly Step[] = [
+  [REASSIGN, `--verify ${planFlag("wider")}`],
   ["kafka-leader-election", `--election-type preferred --topic ${TOPIC} --partition 0`],
   ["kafka-leader-election", `--election-type unclean --topic ${TOPIC} --partition 0`],
   ["kafka-leader-election", "--election-type preferred --topic nowhere --partition 0"],
@@ -85,33 +85,33 @@ export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<
     printed.push(`${tool} ${line}: ${code}\n${normalize(withoutTrace)}${stderr.split("\n")[0]}`);
     if (code === 0 && /--execute|--cancel|--alter/.test(line)) await untilMetadataArrived(nodes);
   };
-  await createEverywhere(nodes, TOPIC, [[1]]);
+  await createTopicAndWait(nodes, TOPIC, [[1]]);
   // Apache Kafka lets one megabyte through every eleven seconds, however low the throttle is.
   const producer = nodes.kafka.producer();
   for (let batch = 0; batch < 20; batch += 1)
     await producer.send({ topic: TOPIC, value: "x".repeat(900_000) });
-  for (const step of whileThrottled) await runStep(step);
+  for (const step of throttledSteps) await runStep(step);
   await eventually("the end of the move", async () =>
     assert.deepEqual(await nodes.admin.listPartitionReassignments(), []),
   );
   await untilMetadataArrived(nodes);
-  for (const step of afterwards) await runStep(step);
+  for (const step of stepsAfterMove) await runStep(step);
   await nodes.admin.deleteTopics([TOPIC]);
   await untilMetadataArrived(nodes);
   return printed;
 }
 
 function writePlans(nodes: MixedNodes): string {
-  const to = (replicas: readonly number[], overrides = {}): object => ({
+  const planFor = (replicas: readonly number[], overrides = {}): object => ({
     partitions: [{ topic: TOPIC, partition: 0, replicas, ...overrides }],
   });
   const files = {
     topics: { topics: [{ topic: TOPIC }] },
-    away: to([3]),
-    wider: to([3, 1], { log_dirs: [nodes.dataDir(3), "any"] }),
-    nobody: to([9]),
-    twice: to([1, 1]),
-    beyond: to([1], { partition: 5 }),
+    away: planFor([3]),
+    wider: planFor([3, 1], { log_dirs: [nodes.dataDir(3), "any"] }),
+    nobody: planFor([9]),
+    twice: planFor([1, 1]),
+    beyond: planFor([1], { partition: 5 }),
     empty: {},
   };
   const directory = newDirectory("plans");

@@ -72,7 +72,7 @@ export class PipeliningProducer implements Disposable {
 
   #acknowledge(value: string): void {
     this.#pending.delete(value);
-    this.#ledger.settle(value, "acknowledged");
+    this.#ledger.setOutcome(value, "acknowledged");
   }
 
   #trackBatch(line: string): void {

@@ -25,9 +25,9 @@ export const quorumRebuild: Suite = {
   checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     await using backup = await LedgerCluster.create();
-    await backup.fill();
+    await backup.startAndSeed();
     await backup.kill();
-    const onCopy = (
+    const checkOnCopy = (
       name: string,
       body: (cluster: LedgerCluster) => Promise<void>,
       kafkaVersion?: string,
@@ -38,34 +38,40 @@ export const quorumRebuild: Suite = {
         await body(cluster);
       });
 
-    await onCopy(
+    await checkOnCopy(
       "a kubectl cp copy starts at new addresses, and is rebuilt if the quorum forgets",
-      forgetsTopic,
+      checkLostMetadata,
     );
-    await onCopy("the backup of one node restores every record that it had", losesTwoDisks);
+    await checkOnCopy(
+      "the backup of one node restores every record that it had",
+      checkTwoLostDisks,
+    );
     if (!isLong)
       return note(
         "--all adds: a running original, a lagging survivor, stray nodes, metadata.log.dir and Kafka 4.4",
       );
 
-    await onCopy("a backup is restored under new names beside its original", (copy) =>
-      restoresBeside(backup, copy),
+    await checkOnCopy("a backup is restored under new names beside its original", (copy) =>
+      checkRestoreWhileRunning(backup, copy),
     );
-    await onCopy("a lagging survivor keeps its records, and the loss is reported", lags);
-    await onCopy("a snapshot does not hide that two nodes were restored", (copy) =>
-      hidesInSnapshot(backup, copy),
+    await checkOnCopy(
+      "a lagging survivor keeps its records, and the loss is reported",
+      checkLaggingSurvivor,
     );
-    await onCopy("a stray node stops when the majority starts", outvotesStray);
-    await onCopy("the controller's log moves to metadata.log.dir", movesMetadata);
-    await onCopy(
+    await checkOnCopy("a snapshot does not hide that two nodes were restored", (copy) =>
+      checkDivergedSnapshot(backup, copy),
+    );
+    await checkOnCopy("a stray node stops when the majority starts", checkStrayNode);
+    await checkOnCopy("the controller's log moves to metadata.log.dir", checkMetadataDirMove);
+    await checkOnCopy(
       "on Kafka 4.4, the nodes move, stop and are rebuilt",
-      forgetsTopic,
+      checkLostMetadata,
       newerKafkaVersion,
     );
   },
 };
 
-async function forgetsTopic(cluster: LedgerCluster): Promise<void> {
+async function checkLostMetadata(cluster: LedgerCluster): Promise<void> {
   await cluster.start();
   await cluster.verify();
 
@@ -94,7 +100,7 @@ async function forgetsTopic(cluster: LedgerCluster): Promise<void> {
   assert.match(await cluster.run("topic list"), /recent/);
 }
 
-async function losesTwoDisks(cluster: LedgerCluster): Promise<void> {
+async function checkTwoLostDisks(cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
   for (const id of [1, 2]) fs.renameSync(cluster.dataDir(id), machines.file(id, "old"));
 
@@ -106,7 +112,7 @@ async function losesTwoDisks(cluster: LedgerCluster): Promise<void> {
   ]);
 
   assert.match(
-    await machines.on(3).refused(machines.command(3, "--log-level warn")),
+    await machines.on(3).runExpectingFailure(machines.command(3, "--log-level warn")),
     /would not enforce ACLs/,
   );
   await cluster.start();
@@ -115,17 +121,19 @@ async function losesTwoDisks(cluster: LedgerCluster): Promise<void> {
 
   await interrupt(machines.nodes.get(1)!);
   const before = digestsOf(machines.file(1, "old"));
-  const error = await machines.on(1).refused(cluster.command(1).replace("naru-data", "old"));
+  const error = await machines
+    .on(1)
+    .runExpectingFailure(cluster.command(1).replace("naru-data", "old"));
   assert.match(error, /majority of the voters belongs to cluster rebuilt-.*Keep this directory/);
   assert.deepEqual(digestsOf(machines.file(1, "old")), before);
   await cluster.workload.produce({ stoppedId: 1 });
 }
 
-async function restoresBeside(backup: LedgerCluster, copy: LedgerCluster): Promise<void> {
+async function checkRestoreWhileRunning(backup: LedgerCluster, copy: LedgerCluster): Promise<void> {
   await backup.start();
   try {
     assert.match(
-      await copy.machines.on(1).refused(copy.command(1)),
+      await copy.machines.on(1).runExpectingFailure(copy.command(1)),
       /still runs at.*quorum rebuild/,
     );
 
@@ -145,12 +153,12 @@ async function restoresBeside(backup: LedgerCluster, copy: LedgerCluster): Promi
 }
 
 /** Kafka offers a snapshot to node 1, instead of reporting that the logs have diverged. */
-async function hidesInSnapshot(backup: LedgerCluster, cluster: LedgerCluster): Promise<void> {
+async function checkDivergedSnapshot(backup: LedgerCluster, cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
   await cluster.start();
   await cluster.run("topic create recent");
   await eventually("a replica", () => fs.accessSync(`${cluster.dataDir(1)}/recent-0`));
-  const lost = await describeQuorum(cluster);
+  const lostQuorum = await describeQuorum(cluster);
   await cluster.kill();
 
   for (const id of [2, 3]) {
@@ -159,7 +167,7 @@ async function hidesInSnapshot(backup: LedgerCluster, cluster: LedgerCluster): P
     // Stands for the elections of a longer outage.
     const file = `${cluster.dataDir(id)}/__cluster_metadata-0/quorum-state`;
     const state = JSON.parse(fs.readFileSync(file, "utf8")) as object;
-    fs.writeFileSync(file, JSON.stringify({ ...state, leaderEpoch: lost.leaderEpoch + 1 }));
+    fs.writeFileSync(file, JSON.stringify({ ...state, leaderEpoch: lostQuorum.leaderEpoch + 1 }));
   }
   await cluster.start([2, 3], "--set metadata.log.max.snapshot.interval.ms=5000");
   await cluster.run("topic create other --partitions 200 --replication-factor 1");
@@ -168,13 +176,16 @@ async function hidesInSnapshot(backup: LedgerCluster, cluster: LedgerCluster): P
       const names = fs.readdirSync(`${cluster.dataDir(id)}/__cluster_metadata-0`);
       assert.ok(
         names.some(
-          (name) => name.endsWith(".checkpoint") && parseInt(name) > lost.highWatermark + 50,
+          (name) => name.endsWith(".checkpoint") && parseInt(name) > lostQuorum.highWatermark + 50,
         ),
       );
     }
   });
 
-  assert.match(await machines.on(1).refused(cluster.command(1)), /lost committed metadata/);
+  assert.match(
+    await machines.on(1).runExpectingFailure(cluster.command(1)),
+    /lost committed metadata/,
+  );
   fs.accessSync(`${cluster.dataDir(1)}/recent-0`);
 }
 
@@ -185,12 +196,12 @@ async function describeQuorum(
   return await kafka.admin().describeMetadataQuorum();
 }
 
-async function lags(cluster: LedgerCluster): Promise<void> {
+async function checkLaggingSurvivor(cluster: LedgerCluster): Promise<void> {
   await cluster.start();
   await cluster.verify();
   await interrupt(cluster.machines.nodes.get(3)!);
-  const survived = new MixedWorkload(cluster.machines);
-  survived.copyFrom(cluster.workload);
+  const survivingWorkload = new MixedWorkload(cluster.machines);
+  survivingWorkload.copyFrom(cluster.workload);
   await cluster.workload.produce({ stoppedId: 3 });
   const issued = await producerIds(cluster);
 
@@ -198,7 +209,7 @@ async function lags(cluster: LedgerCluster): Promise<void> {
   for (const id of [1, 2]) fs.rmSync(cluster.dataDir(id), { recursive: true });
   assert.match(await cluster.rebuild([3]), /Out of sync on this node[^]*orders: 0, 1, 2/);
 
-  cluster.workload.copyFrom(survived);
+  cluster.workload.copyFrom(survivingWorkload);
   await cluster.start();
   await cluster.workload.electEmptiedReplicas([1, 2]);
   const kept = await until("a leader", WAIT_TIMEOUT_MS, () => producerIds(cluster));
@@ -214,7 +225,7 @@ async function producerIds(cluster: LedgerCluster): Promise<number[]> {
   return state!.producers.map(({ producerId }) => producerId);
 }
 
-async function outvotesStray(cluster: LedgerCluster): Promise<void> {
+async function checkStrayNode(cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
   fs.rmSync(cluster.dataDir(1), { recursive: true });
   const singleNode = await machines
@@ -237,13 +248,13 @@ async function outvotesStray(cluster: LedgerCluster): Promise<void> {
   await cluster.verify();
 }
 
-async function movesMetadata(cluster: LedgerCluster): Promise<void> {
+async function checkMetadataDirMove(cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
-  const separate = "--set metadata.log.dir=./metadata";
+  const metadataDirFlag = "--set metadata.log.dir=./metadata";
   await cluster.start();
   for (const id of NODE_IDS) {
     await interrupt(machines.nodes.get(id)!);
-    await cluster.start([id], separate);
+    await cluster.start([id], metadataDirFlag);
     await cluster.verify();
     assert.ok(fs.existsSync(machines.file(id, `metadata/${CONTROLLER_LOG}`)));
     assert.ok(!fs.existsSync(`${cluster.dataDir(id)}/__cluster_metadata-0`));
@@ -251,7 +262,7 @@ async function movesMetadata(cluster: LedgerCluster): Promise<void> {
 
   await cluster.kill([2]);
   fs.rmSync(cluster.dataDir(2), { recursive: true });
-  await cluster.start([2], separate);
+  await cluster.start([2], metadataDirFlag);
   cluster.workload.acceptLostDisks([2]);
   await cluster.verify();
 
@@ -261,7 +272,7 @@ async function movesMetadata(cluster: LedgerCluster): Promise<void> {
     fs.mkdirSync(machines.file(id, "metadata"));
   }
   await cluster.rebuild(NODE_IDS, "--metadata-dir metadata");
-  await cluster.start(NODE_IDS, separate);
+  await cluster.start(NODE_IDS, metadataDirFlag);
   await cluster.verify();
 }
 

@@ -3,32 +3,32 @@ import {
   eventually,
   valuesOf,
   type MixedNodes,
-  createEverywhere,
+  createTopicAndWait,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
-import { hasLog, readInGroup, untilPlaced, type IncidentContext } from "./broker-incidents.ts";
+import { hasLog, readInGroup, untilReplicasMatch, type Incidents } from "./broker-incidents.ts";
 
 /** Scenarios that follow `brokerIncidents`. Broker 3 is dead, so a reassignment to it stalls. */
-export const reassignmentIncidents: IncidentContext = {
+export const reassignmentIncidents: Incidents = {
   // linkedin/kafka#14
   "deleting a topic cancels its reassignment": async (nodes) => {
-    await stuckMove(nodes, "deleted");
+    await startStuckReassignment(nodes, "deleted");
     await nodes.admin.deleteTopics(["deleted"]);
     assert.deepEqual(await nodes.admin.listPartitionReassignments(), []);
     await eventually("its removal", () => assert.ok(!hasLog(nodes, 4, "deleted-0")));
   },
   // apache/kafka#6296
   "a reassignment to a dead broker is cancelled": async (nodes) => {
-    await stuckMove(nodes, "cancelled");
-    await move(nodes, "cancelled", null);
-    await untilPlaced(nodes, "cancelled", { replicas: [1, 2], isr: [1, 2] });
+    await startStuckReassignment(nodes, "cancelled");
+    await reassign(nodes, "cancelled", null);
+    await untilReplicasMatch(nodes, "cancelled", { replicas: [1, 2], isr: [1, 2] });
     assert.deepEqual(await valuesOf(nodes, "cancelled"), ["kept"]);
   },
   // KAFKA-10125
   "a partition that is being reassigned is not listed as under-replicated": async (nodes) => {
-    await stuckMove(nodes, "hung");
+    await startStuckReassignment(nodes, "hung");
     const listed = await naru(nodes, "kafka-topics --describe --under-replicated-partitions");
     assert.match(listed, /orders/);
     assert.doesNotMatch(listed, /hung/);
@@ -62,21 +62,21 @@ export const reassignmentIncidents: IncidentContext = {
       [4, "second"],
       [1, "third"],
     ] as const) {
-      await move(nodes, "__consumer_offsets", [id]);
-      await untilPlaced(nodes, "__consumer_offsets", { replicas: [id], isr: [id] });
+      await reassign(nodes, "__consumer_offsets", [id]);
+      await untilReplicasMatch(nodes, "__consumer_offsets", { replicas: [id], isr: [id] });
       await readInGroup(nodes, next);
     }
   },
 };
 
-async function stuckMove(nodes: MixedNodes, topic: string): Promise<void> {
-  await createEverywhere(nodes, topic, [[1, 2]]);
+async function startStuckReassignment(nodes: MixedNodes, topic: string): Promise<void> {
+  await createTopicAndWait(nodes, topic, [[1, 2]]);
   await nodes.kafka.producer().send({ topic, value: "kept" });
-  await move(nodes, topic, [4, 3]);
-  await untilPlaced(nodes, topic, { replicas: [4, 3, 1, 2], isr: [1, 2, 4] });
+  await reassign(nodes, topic, [4, 3]);
+  await untilReplicasMatch(nodes, topic, { replicas: [4, 3, 1, 2], isr: [1, 2, 4] });
 }
 
-function move(
+function reassign(
   { admin }: MixedNodes,
   topic: string,
   targetReplicas: readonly number[] | null,

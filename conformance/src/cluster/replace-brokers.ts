@@ -1,7 +1,7 @@
 import {
   eventually,
   untilInSync,
-  type Kind,
+  type NodeKind,
   type MixedNodes,
 } from "@naru/harness/brokers/mixed-nodes";
 import type { JavaLoad } from "./java-load.ts";
@@ -13,7 +13,7 @@ import type { JavaLoad } from "./java-load.ts";
 export async function replaceBrokers(
   nodes: MixedNodes,
   load: JavaLoad,
-  { ids, kind }: { readonly ids: readonly number[]; readonly kind: Kind },
+  { ids, kind }: { readonly ids: readonly number[]; readonly kind: NodeKind },
 ): Promise<number> {
   await load.waitForProgress();
   load.takeLongestGapMs();

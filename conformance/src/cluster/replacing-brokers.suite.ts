@@ -1,6 +1,6 @@
 import { MixedNodes, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
-import { equalReplicas } from "./equal-replicas.ts";
+import { untilReplicasEqual } from "./equal-replicas.ts";
 import { JavaLoad } from "./java-load.ts";
 import { replaceBrokers } from "./replace-brokers.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
@@ -34,7 +34,7 @@ export const replacingBrokers: Suite = {
     }
     await check("every record exists once, and the replicas are identical", async () => {
       note(`${await load.finish()} records`);
-      await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
+      await untilReplicasEqual(nodes, ["orders", "__consumer_offsets"]);
     });
   },
 };

@@ -48,30 +48,30 @@ export class RestartableCluster implements AsyncDisposable {
       name: string,
       overrides: Settings,
       port = 0,
-    ): Promise<NodeSpec & { reached: string }> => {
-      const inner = await freePort();
-      const reached = `127.0.0.1:${(await links?.proxy(nodeId, inner)) ?? inner}`;
-      const forClients = port === 0 ? "" : `PLAINTEXT://127.0.0.1:${port},`;
+    ): Promise<NodeSpec & { advertisedAddress: string }> => {
+      const internalPort = await freePort();
+      const advertisedAddress = `127.0.0.1:${(await links?.proxy(nodeId, internalPort)) ?? internalPort}`;
+      const clientListener = port === 0 ? "" : `PLAINTEXT://127.0.0.1:${port},`;
       const settings = {
         ...replicated,
         ...options.settings,
         ...overrides,
         "node.id": String(nodeId),
         "log.dirs": path.join(directory, `node-${nodeId}`),
-        listeners: `${forClients}${name}://127.0.0.1:${inner}`,
-        "advertised.listeners": `${forClients}${name}://${reached}`,
+        listeners: `${clientListener}${name}://127.0.0.1:${internalPort}`,
+        "advertised.listeners": `${clientListener}${name}://${advertisedAddress}`,
         "listener.security.protocol.map":
           "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
       };
       const args = ["start", ...setFlags(settings)];
-      return { port, reached, directory: settings["log.dirs"], args };
+      return { port, advertisedAddress, directory: settings["log.dirs"], args };
     };
     const controller = await createSpec(CONTROLLER, "CONTROLLER", {
       "process.roles": "controller",
     });
     const brokerSettings = {
       "process.roles": "broker",
-      "controller.quorum.bootstrap.servers": controller.reached,
+      "controller.quorum.bootstrap.servers": controller.advertisedAddress,
       "inter.broker.listener.name": "BROKERS",
     };
     const nodeSpecs = [];

@@ -4,15 +4,15 @@ import {
   eventually,
   MixedNodes,
   WAIT_TIMEOUT_MS,
-  createEverywhere,
+  createTopicAndWait,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output, run } from "@naru/harness/processes";
-import { equalReplicas } from "./equal-replicas.ts";
+import { untilReplicasEqual } from "./equal-replicas.ts";
 import { JavaLoad } from "./java-load.ts";
-import { mixedReplication, truncation } from "./mixed-replication.ts";
+import { mixedReplication, checkTruncation } from "./mixed-replication.ts";
 import { operatorSession, type RunTool } from "./operator-session.ts";
 import { replaceBrokers } from "./replace-brokers.ts";
 import type { Suite } from "../runner/suite.ts";
@@ -57,16 +57,16 @@ export const sideBySide: Suite = {
     await mixedReplication(check, nodes, tools);
     if (isLong) {
       await check("a Java follower truncates to Naru's log after a failover", () =>
-        truncation(nodes, { leader: 1, follower: 2 }),
+        checkTruncation(nodes, { leader: 1, follower: 2 }),
       );
       await check("a Naru follower truncates to Java's log after a failover", () =>
-        truncation(nodes, { leader: 2, follower: 1 }),
+        checkTruncation(nodes, { leader: 2, follower: 1 }),
       );
     }
     await check(
       "Naru replaces the Java brokers while groups of both protocols consume",
       async () => {
-        await createEverywhere(nodes, "orders", [
+        await createTopicAndWait(nodes, "orders", [
           [1, 2, 3],
           [2, 3, 4],
           [3, 4, 1],
@@ -74,7 +74,7 @@ export const sideBySide: Suite = {
         using load = new JavaLoad(nodes.bootstrap, "orders", ["classic", "consumer"]);
         note(`longest gap: ${await replaceBrokers(nodes, load, { ids: [1, 3], kind: "naru" })} ms`);
         await load.finish();
-        await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
+        await untilReplicasEqual(nodes, ["orders", "__consumer_offsets"]);
       },
     );
     await check("a broker is cordoned, drained and removed under Kafka's controller", () =>
@@ -94,5 +94,5 @@ async function decommission(nodes: MixedNodes, id: number): Promise<void> {
   await assert.rejects(nodes.admin.createTopic({ name: "wide", replicationFactor: 4 }), /cordoned/);
   await nodes.end(id, "SIGTERM");
   await eventually("its removal", () => naru(`broker remove ${id}`));
-  await equalReplicas(nodes, ["orders"]);
+  await untilReplicasEqual(nodes, ["orders"]);
 }

@@ -61,7 +61,7 @@ export const startBrokers: Suite = {
       },
     );
     await check("a second cluster on the same directory exits with an error", () =>
-      assertRefused(args),
+      assertStartFails(args),
     );
     await check("Ctrl-C stops all nodes", async () => {
       await stop(cluster);
@@ -87,7 +87,7 @@ export const startBrokers: Suite = {
   },
 };
 
-async function assertRefused(args: readonly string[]): Promise<void> {
+async function assertStartFails(args: readonly string[]): Promise<void> {
   assert.equal((await new RunningProcess(naruCommand, args).exited).code, 1);
 }
 
@@ -97,10 +97,10 @@ async function repairThird(
   untilInSync: () => Promise<unknown>,
 ): Promise<void> {
   fs.writeFileSync(`${directory}/broker-3/meta.properties`, "damaged");
-  const rest = new RunningProcess(naruCommand, args);
-  assert.equal((await pidsOf(rest)).length, 3);
+  const degradedCluster = new RunningProcess(naruCommand, args);
+  assert.equal((await pidsOf(degradedCluster)).length, 3);
   const [, line] = await untilOutput(
-    rest,
+    degradedCluster,
     /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/,
   );
   fs.renameSync(`${directory}/broker-3`, `${directory}/damaged`);
@@ -108,7 +108,7 @@ async function repairThird(
   await untilOutput(restarted, /listens on/);
   await untilInSync();
   await stop(restarted);
-  await stop(rest);
+  await stop(degradedCluster);
 }
 
 function locationArgs(port: number, directory: string): string[] {

@@ -13,14 +13,14 @@ import { CliSession } from "./cli-session.ts";
 export const NODE_IDS = [1, 2, 3] as const;
 
 /** Returns a function that maps a machine id to an address in a random loopback subnet. */
-export function loopbackMachines(): (id: number) => string {
+export function loopbackHostMapper(): (id: number) => string {
   const subnet = `127.${randomInt(1, 255)}.${randomInt(256)}`;
   return (id) => `${subnet}.${id}`;
 }
 
 /** Three machines, each with its own loopback address and working directory. */
 export class ThreeMachines implements AsyncDisposable {
-  readonly host = loopbackMachines();
+  readonly host = loopbackHostMapper();
   /** The controller port. The client port is one lower. */
   readonly port: number;
   /** The most recently started process on each machine. */

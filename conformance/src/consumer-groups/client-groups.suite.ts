@@ -2,12 +2,12 @@ import type { RunningBroker } from "@naru/harness/brokers/target";
 import {
   type Client,
   kafkaJsClient,
-  movingClients,
+  migrationClients,
   naruClients,
   rangeClients,
 } from "./members/clients.ts";
-import { needClients } from "./members/each-client.ts";
-import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
+import { skipUnlessAvailable } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroupSettings } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const PARTITIONS = 6;
@@ -15,8 +15,8 @@ const PARTITIONS = 6;
 /** Pairs of a Naru client and a third-party client that share a group. */
 const clientPairs: readonly (readonly [string, Client, Client])[] = [
   ["java-range", naruClients.range, rangeClients.java],
-  ["java-cooperative", naruClients.cooperative, movingClients.classic],
-  ["java-consumer", naruClients.consumer, movingClients.consumer],
+  ["java-cooperative", naruClients.cooperative, migrationClients.classic],
+  ["java-consumer", naruClients.consumer, migrationClients.consumer],
   ["kafkajs", naruClients.roundRobin, kafkaJsClient],
 ];
 
@@ -29,12 +29,12 @@ export const clientGroups: Suite = {
   limitMs: 400_000,
   checkLimitMs: 150_000,
   async run({ target, check }) {
-    await using broker = await target.start({ settings: quickGroups });
+    await using broker = await target.start({ settings: quickGroupSettings });
     for (const [name, naruClient, other] of clientPairs) {
       await check(
         `${naruClient.name} and ${other.name} share a group without losing a record`,
         async () => {
-          await needClients([naruClient, other]);
+          await skipUnlessAvailable([naruClient, other]);
           await runMixedGroup(broker, { name, naruClient, other });
         },
       );
@@ -54,18 +54,18 @@ async function runMixedGroup(
   const options = { name, partitions: PARTITIONS, assignor: naruClient.assignor };
   await using trial = await GroupUnderLoad.open(broker, options);
   const first = trial.join(naruClient, "first", 2);
-  await trial.stable("ours alone");
+  await trial.untilStable("ours alone");
   const second = trial.join(other, "second", 1);
-  await trial.stable("the other came");
+  await trial.untilStable("the other came");
   await trial.kill(first);
-  await trial.stable("ours was killed");
+  await trial.untilStable("ours was killed");
   const third = trial.join(naruClient, "third", 2);
-  await trial.stable("ours came again");
+  await trial.untilStable("ours came again");
   await trial.kill(second);
-  await trial.stable("the other was killed");
+  await trial.untilStable("the other was killed");
   trial.join(naruClient, "fourth", 1);
-  await trial.stable("one more");
+  await trial.untilStable("one more");
   await trial.leave(third);
-  await trial.stable("two left");
+  await trial.untilStable("two left");
   await trial.finish();
 }

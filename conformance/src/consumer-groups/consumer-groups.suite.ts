@@ -14,13 +14,13 @@ const TOPIC = "orders";
 const PARTITIONS = 4;
 const RECORDS_EACH = 25;
 const RECORDS = PARTITIONS * RECORDS_EACH;
-const QUICK = { "group.initial.rebalance.delay.ms": "300" };
+const QUICK_REBALANCE = { "group.initial.rebalance.delay.ms": "300" };
 const WAIT_MS = 40_000;
 
 /** The suite's context, with a broker whose topic is already populated. */
-interface Setting extends SuiteContext {
+interface BrokerContext extends SuiteContext {
   broker: RunningBroker;
-  readonly data: string;
+  readonly dataDir: string;
 }
 
 /** Tests the classic group protocol with third-party consumers. */
@@ -32,17 +32,17 @@ export const consumerGroups: Suite = {
   limitMs: 400_000,
   checkLimitMs: 90_000,
   async run(context) {
-    const data = `${context.directory}/data`;
-    const broker = await context.target.start({ directory: data, settings: QUICK });
-    const setting: Setting = { ...context, broker, data };
+    const dataDir = `${context.directory}/data`;
+    const broker = await context.target.start({ directory: dataDir, settings: QUICK_REBALANCE });
+    const brokerContext: BrokerContext = { ...context, broker, dataDir };
     try {
       await fill(broker);
-      await checkKafkaJs(setting);
-      await checkPlatformatic(setting);
-      await checkKcat(setting);
-      await checkJava(setting);
+      await checkKafkaJs(brokerContext);
+      await checkPlatformatic(brokerContext);
+      await checkKcat(brokerContext);
+      await checkJava(brokerContext);
     } finally {
-      await setting.broker[Symbol.asyncDispose]();
+      await brokerContext.broker[Symbol.asyncDispose]();
     }
   },
 };
@@ -62,7 +62,7 @@ async function addRecords(connection: WireConnection): Promise<void> {
   }
 }
 
-function kafkaOf({ broker }: Setting): Kafka {
+function kafkaOf({ broker }: BrokerContext): Kafka {
   return new kafkaJs.Kafka({
     clientId: "conformance",
     brokers: [broker.bootstrap],
@@ -101,10 +101,10 @@ class Member {
   }
 }
 
-async function checkKafkaJs(setting: Setting): Promise<void> {
-  const { check, target } = setting;
+async function checkKafkaJs(brokerContext: BrokerContext): Promise<void> {
+  const { check, target } = brokerContext;
   await check("KafkaJS: two members divide the partitions, and see every record", async () => {
-    const kafka = kafkaOf(setting);
+    const kafka = kafkaOf(brokerContext);
     const first = await new Member(kafka, "js").start();
     const second = await new Member(kafka, "js").start();
     await until("both have partitions", WAIT_MS, () =>
@@ -125,9 +125,12 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
     await first.stop();
   });
   await check("KafkaJS: offsets survive a broker restart, and the group resumes", async () => {
-    await setting.broker.stop();
-    setting.broker = await target.start({ directory: setting.data, settings: QUICK });
-    const kafka = kafkaOf(setting);
+    await brokerContext.broker.stop();
+    brokerContext.broker = await target.start({
+      directory: brokerContext.dataDir,
+      settings: QUICK_REBALANCE,
+    });
+    const kafka = kafkaOf(brokerContext);
     const admin = kafka.admin();
     await admin.connect();
     // Kafka accepts requests before it has loaded its groups.
@@ -138,7 +141,7 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
       committed!.partitions.map(({ offset }) => Number(offset)),
       Array.from({ length: PARTITIONS }, () => RECORDS_EACH),
     );
-    using connection = await WireConnection.open(setting.broker);
+    using connection = await WireConnection.open(brokerContext.broker);
     await addRecords(connection);
     const member = await new Member(kafka, "js").start();
     await until("the new records", WAIT_MS, () =>
@@ -154,18 +157,18 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
     await admin.disconnect();
   });
   await check("KafkaJS: a group is deleted, with its offsets", async () => {
-    const admin = kafkaOf(setting).admin();
+    const admin = kafkaOf(brokerContext).admin();
     await admin.connect();
     await admin.deleteGroups(["js"]);
     const { groups } = await admin.listGroups();
     assert.ok(!groups.some(({ groupId }) => groupId === "js"));
-    const [gone] = await admin.fetchOffsets({ groupId: "js", topics: [TOPIC] });
-    assert.ok(gone!.partitions.every(({ offset }) => offset === "-1"));
+    const [deletedOffsets] = await admin.fetchOffsets({ groupId: "js", topics: [TOPIC] });
+    assert.ok(deletedOffsets!.partitions.every(({ offset }) => offset === "-1"));
     await admin.disconnect();
   });
 }
 
-async function checkPlatformatic({ check, broker }: Setting): Promise<void> {
+async function checkPlatformatic({ check, broker }: BrokerContext): Promise<void> {
   await check("@platformatic/kafka: a member reads all records and commits", async () => {
     const options = {
       clientId: "conformance",
@@ -193,7 +196,7 @@ async function checkPlatformatic({ check, broker }: Setting): Promise<void> {
   });
 }
 
-async function checkKcat({ check, broker }: Setting): Promise<void> {
+async function checkKcat({ check, broker }: BrokerContext): Promise<void> {
   const read = async (group: string): Promise<string[]> => {
     const args = ["-b", broker.bootstrap, "-G", group, "-e", "-q", "-f", "%p-%o\\n"];
     const from = ["-X", "auto.offset.reset=earliest", TOPIC];
@@ -209,7 +212,7 @@ async function checkKcat({ check, broker }: Setting): Promise<void> {
   });
 }
 
-async function checkJava({ check, broker }: Setting): Promise<void> {
+async function checkJava({ check, broker }: BrokerContext): Promise<void> {
   using tools = new KafkaTools();
   const server = ["--bootstrap-server", broker.bootstrap];
   const groups = (...args: string[]): Promise<string> =>

@@ -7,7 +7,7 @@ import { ConsumerGroupSession } from "./scripts/consumer-group-session.ts";
 import { compareScripts } from "./scripts/compare-scripts.ts";
 
 /** Uses one offsets partition and no linger, so that each operation writes its own batch. */
-const oneByOne = {
+const unbatchedSettings = {
   "offsets.topic.num.partitions": "1",
   "group.coordinator.append.linger.ms": "0",
 };
@@ -23,7 +23,7 @@ export const consumerProtocol: Suite = {
   limitMs: 300_000,
   checkLimitMs: 120_000,
   async run(run) {
-    await compareScripts(run, groupScripts, { settings: oneByOne, transcriptOf });
+    await compareScripts(run, groupScripts, { settings: unbatchedSettings, transcriptOf });
   },
 };
 

@@ -9,7 +9,7 @@ import { until } from "@naru/harness/waiting";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import {
   kafkaJsClient,
-  movingClients,
+  migrationClients,
   naruClients,
   rangeClients,
   type Client,
@@ -23,7 +23,7 @@ const FREE_PORTS = ["--port=0", "--console-port=0", "--schema-registry-port=0"];
 const clients = [
   kafkaJsClient,
   rangeClients.confluent,
-  movingClients.confluent,
+  migrationClients.confluent,
   naruClients.range,
   naruClients.consumer,
 ];
@@ -64,11 +64,11 @@ export const dev: Suite = {
       });
     }
 
-    await check("a producer and a librdkafka consumer outlive a restart", acrossRestart);
+    await check("a producer and a librdkafka consumer outlive a restart", checkBrokerRestart);
 
     await check(
       "a client in another network namespace works beside one on the host",
-      besideContainer,
+      checkContainerAccess,
     );
   },
 };
@@ -109,7 +109,7 @@ async function consumeAndKill(
   return Math.round(performance.now() - startMs);
 }
 
-async function acrossRestart(): Promise<void> {
+async function checkBrokerRestart(): Promise<void> {
   const { need, program, protocol, assignor } = rangeClients.confluent;
   const missing = await need.missing();
   if (missing !== undefined) throw new SkipError(missing);
@@ -122,7 +122,7 @@ async function acrossRestart(): Promise<void> {
 
   const member = { bootstrap, topic, protocol, assignor, group: topic, name: "app", members: 1 };
   const consumer = spawn(stack, program({ ...member, sessionMs: SESSION_MS, heartbeatMs: 500 }));
-  const committed = (offset: number): Promise<true> =>
+  const untilCommitted = (offset: number): Promise<true> =>
     until(
       `offset ${offset}`,
       WAIT_MS,
@@ -130,24 +130,24 @@ async function acrossRestart(): Promise<void> {
     );
 
   await using kafka = new Kafka({ bootstrapServers: bootstrap });
-  const running = kafka.producer();
-  await running.send({ topic, value: "before" });
-  await committed(1);
+  const oldProducer = kafka.producer();
+  await oldProducer.send({ topic, value: "before" });
+  await untilCommitted(1);
 
   first.signal("SIGINT");
   await first.exited;
   await startDev(stack, args);
 
   await using restarted = new Kafka({ bootstrapServers: bootstrap });
-  const started = restarted.producer();
-  for (const [offset, producer] of [started, started, running, started].entries()) {
+  const newProducer = restarted.producer();
+  for (const [offset, producer] of [newProducer, newProducer, oldProducer, newProducer].entries()) {
     assert.equal((await producer.send({ topic, value: "after" })).offset, offset);
   }
-  await committed(4);
+  await untilCommitted(4);
 }
 
 /** The host and the container each get a network namespace, and a link named like Docker's. */
-async function besideContainer(): Promise<void> {
+async function checkContainerAccess(): Promise<void> {
   const createLink = "ip link add name docker0 type veth peer name eth0";
   const probe = await run("unshare", ["--net", "--mount", "sh", "-c", createLink]);
   if (probe.code !== 0) throw new SkipError(`cannot set up a network namespace: ${probe.stderr}`);

@@ -12,7 +12,7 @@ const heartbeat = "consumer.heartbeat.interval.ms";
 const assignment = "consumer.assignment.interval.ms";
 
 /** Invalid configuration changes, and the error message that kafka-configs prints for each. */
-const refusals: readonly (readonly [change: string, sentence: string])[] = [
+const invalidChanges: readonly (readonly [change: string, sentence: string])[] = [
   ["nonsense=1", "Unknown group config name: nonsense"],
   [`${session}=x`, `Invalid value x for configuration ${session}: Not a number of type INT`],
   [`${session}=0`, `Invalid value 0 for configuration ${session}: Value must be at least 1`],
@@ -61,8 +61,8 @@ export const groupConfigs: Suite = {
       configs("--alter", "--entity-name", "g", ...args);
 
     await check("--describe shows a group config with the broker default as synonym", async () => {
-      const done = await alter("--add-config", `${session}=50000,${heartbeat}=6000`);
-      assert.equal(done, "Completed updating config for group g.\n");
+      const alterOutput = await alter("--add-config", `${session}=50000,${heartbeat}=6000`);
+      assert.equal(alterOutput, "Completed updating config for group g.\n");
       assert.equal(
         await configs("--describe", "--entity-name", "g"),
         [
@@ -91,10 +91,10 @@ export const groupConfigs: Suite = {
     await check("a group that has a configuration is listed", async () => {
       assert.match(await configs("--describe"), /^Dynamic configs for group g are:$/m);
     });
-    for (const [change, sentence] of refusals) {
+    for (const [change, message] of invalidChanges) {
       await check(`${change} is rejected with Kafka's message`, async () => {
         const stdout = await alter("--add-config", change);
-        assert.ok(stdout.includes(`InvalidConfigurationException: ${sentence}\n`), stdout);
+        assert.ok(stdout.includes(`InvalidConfigurationException: ${message}\n`), stdout);
       });
     }
   },

@@ -22,7 +22,7 @@ export const groupConversion: Suite = {
   async run({ target, check }) {
     await compareScripts({ target, check }, mixedScripts, { settings: onePartition, transcriptOf });
     await check("the group is unchanged after the other broker takes over the directory", () =>
-      swap(target),
+      checkBrokerSwap(target),
     );
   },
 };
@@ -38,7 +38,7 @@ async function transcriptOf(broker: RunningBroker, script: MixedScript): Promise
 }
 
 /** Moves a mixed-protocol group's data directory between Naru and Kafka, in both directions. */
-async function swap(target: Target): Promise<void> {
+async function checkBrokerSwap(target: Target): Promise<void> {
   const [fromKafka, fromNaru] = await Promise.all([
     transcriptAcrossBrokers(kafkaTarget, target),
     transcriptAcrossBrokers(target, kafkaTarget),

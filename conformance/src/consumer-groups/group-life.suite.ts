@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { type Client, clients } from "./members/clients.ts";
 import { type Assignment, stickyAssignors } from "./members/assignment-checks.ts";
-import { eachClient } from "./members/each-client.ts";
-import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
+import { checkEachClient } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroupSettings } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const PARTITIONS = 7;
 /** Number of clients tested concurrently. The tests mostly wait for session timeouts. */
-const AT_ONCE = 6;
+const CONCURRENCY = 6;
 
 /** Tests membership changes in a group of one to five members, for each client and protocol. */
 export const groupLife: Suite = {
@@ -19,8 +19,8 @@ export const groupLife: Suite = {
   limitMs: 400_000,
   checkLimitMs: 180_000,
   async run(context) {
-    await using broker = await context.target.start({ settings: quickGroups });
-    await eachClient(context, clients, AT_ONCE, (client, name) =>
+    await using broker = await context.target.start({ settings: quickGroupSettings });
+    await checkEachClient(context, clients, CONCURRENCY, (client, name) =>
       runMembershipChanges(broker, client, name),
     );
   },
@@ -34,23 +34,23 @@ async function runMembershipChanges(
   const options = { name, partitions: PARTITIONS, assignor: client.assignor };
   await using trial = await GroupUnderLoad.open(broker, options);
   trial.join(client, "a", 1);
-  const one = await trial.stable("one member");
+  const one = await trial.untilStable("one member");
   const second = trial.join(client, "b", 1);
-  const two = await trial.stable("two members");
+  const two = await trial.untilStable("two members");
   checkStickiness(client, one, two);
   const three = trial.join(client, "c", 3);
-  const five = await trial.stable("five members");
+  const five = await trial.untilStable("five members");
   checkStickiness(client, two, five);
   await trial.leave(second);
-  await trial.stable("one has left");
+  await trial.untilStable("one has left");
   await trial.kill(three);
-  await trial.stable("three were killed");
+  await trial.untilStable("three were killed");
   const last = trial.join(client, "d", 1);
-  await trial.stable("one has come");
+  await trial.untilStable("one has come");
   trial.pause(last);
-  await trial.stable("one hangs");
+  await trial.untilStable("one hangs");
   trial.resume(last);
-  await trial.stable("it is back");
+  await trial.untilStable("it is back");
   await trial.finish();
 }
 

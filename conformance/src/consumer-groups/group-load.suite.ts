@@ -43,10 +43,10 @@ export const groupLoad: Suite = {
   limitMs: 240_000,
   checkLimitMs: 120_000,
   async run(context) {
-    const data = path.join(context.directory, "data");
+    const dataDir = path.join(context.directory, "data");
     const start = (isCleaning: boolean): Promise<RunningBroker> =>
       startNaru({
-        directory: data,
+        directory: dataDir,
         settings: { ...settings, "log.cleaner.enable": `${isCleaning}` },
       });
     await context.check("a million commits of five groups are accepted", async () => {
@@ -54,7 +54,7 @@ export const groupLoad: Suite = {
       await commitAll(broker);
       await broker.stop();
     });
-    await checkLoads(context, data, start);
+    await checkLoads(context, dataDir, start);
   },
 };
 
@@ -94,10 +94,10 @@ async function commit(
 
 async function checkLoads(
   { check, note }: SuiteContext,
-  data: string,
+  dataDir: string,
   start: (isCleaning: boolean) => Promise<RunningBroker>,
 ): Promise<void> {
-  const directory = path.join(data, "__consumer_offsets-0");
+  const directory = path.join(dataDir, "__consumer_offsets-0");
   await check("a restart loads the latest offsets", async () => {
     await using broker = await start(false);
     const { records, ms } = await untilLoaded(broker);
@@ -109,7 +109,7 @@ async function checkLoads(
     await using broker = await start(true);
     await untilLoaded(broker);
     await until("the cleaner", CLEANING_LIMIT_MS, () => {
-      const file = path.join(data, "cleaner-offset-checkpoint");
+      const file = path.join(dataDir, "cleaner-offset-checkpoint");
       const text = fs.existsSync(file) ? fs.readFileSync(file, "utf8") : "";
       const cleaned = /^__consumer_offsets 0 (\d+)$/m.exec(text)?.[1];
       const active = segmentsIn(directory).at(-1)!;

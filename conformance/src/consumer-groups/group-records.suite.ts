@@ -67,21 +67,21 @@ async function checkRecords(
 
 function summary(record: GroupRecord): string {
   const { type, version } = record;
-  const start = `${type} v${version}`;
+  const prefix = `${type} v${version}`;
   if (record.type === "GroupMetadata" && record.value !== null) {
     const { protocolType, generation, protocol, leader, members } = record.value;
-    const isLeader = leader === null ? null : leader === members[0]?.memberId ? "leads" : leader;
+    const leaderLabel = leader === null ? null : leader === members[0]?.memberId ? "leads" : leader;
     const listed = members.map(({ subscription, clientHost }) => {
       const names = Buffer.from(subscription).toString("latin1");
       return `${names.includes(TOPIC) ? TOPIC : "?"}: ${clientHost}`;
     });
-    return `${start} '${protocolType}' generation ${generation} ${protocol} ${isLeader} [${listed.join()}]`;
+    return `${prefix} '${protocolType}' generation ${generation} ${protocol} ${leaderLabel} [${listed.join()}]`;
   }
   if (record.type === "OffsetCommit" && record.value !== null) {
     const { topic, partition } = record.key;
     const { offset, metadata, topicId } = record.value;
     const id = topicId.startsWith("AAAAAAAAAAAAAAAAAAAAA") ? "without id" : "with id";
-    return `${start} ${topic}-${partition} ${offset} '${metadata}' ${id}`;
+    return `${prefix} ${topic}-${partition} ${offset} '${metadata}' ${id}`;
   }
-  return start;
+  return prefix;
 }

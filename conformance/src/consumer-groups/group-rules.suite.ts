@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import { servedAssignors } from "../../../packages/broker/src/coordinator/group/consumer/assignors.ts";
+import { supportedAssignors } from "../../../packages/broker/src/coordinator/group/consumer/assignors.ts";
 import type {
   GroupToAssign,
   PartitionsByTopic,
@@ -15,7 +15,7 @@ import { namesToMatch, patterns } from "./random-patterns.ts";
 import { RandomGroup } from "./random-groups.ts";
 
 const GROUP_COUNT = 400;
-const TURN_COUNT = 8;
+const REBALANCE_COUNT = 8;
 const HASH_COUNT = 500;
 
 /** Compares Naru's assignors, metadata hashes and subscription patterns with Kafka's classes. */
@@ -38,8 +38,8 @@ export const groupRules: Suite = {
 };
 
 async function checkAssignors(check: Check, seed: number): Promise<void> {
-  for (const name of servedAssignors.keys()) {
-    await check(`${name}: ${GROUP_COUNT * TURN_COUNT} assignments match Kafka's`, () =>
+  for (const name of supportedAssignors.keys()) {
+    await check(`${name}: ${GROUP_COUNT * REBALANCE_COUNT} assignments match Kafka's`, () =>
       compareAssignments(name, seed),
     );
   }
@@ -50,7 +50,7 @@ async function checkAssignors(check: Check, seed: number): Promise<void> {
  * accepts one, and queries Kafka's order for the set of topic ids that it builds itself.
  */
 async function compareAssignments(name: string, seed: number): Promise<void> {
-  const assignor = servedAssignors.get(name)!;
+  const assignor = supportedAssignors.get(name)!;
   const random = new SeededRandom(seed);
   const groups = Array.from({ length: GROUP_COUNT }, () => new RandomGroup(random));
   const orders = await evaluateInKafka(
@@ -60,7 +60,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
   const actual: object[] = [];
   for (const [index, group] of groups.entries()) {
     const order = orders[index] as string[];
-    for (let turn = 0; turn < TURN_COUNT; turn += 1) {
+    for (let rebalance = 0; rebalance < REBALANCE_COUNT; rebalance += 1) {
       const assignment = assignor.assign(group.group(order));
       requests.push(toRequest(name, group.group()));
       actual.push(normalize(assignment));
@@ -82,7 +82,7 @@ function toRequest(assignor: string, { members, topics, isHomogeneous }: GroupTo
     members: Object.fromEntries(
       Array.from(members, ([memberId, { instanceId, topicIds, target }]) => [
         memberId,
-        { instanceId, topics: [...topicIds], target: lists(target) },
+        { instanceId, topics: [...topicIds], target: toPartitionLists(target) },
       ]),
     ),
   };
@@ -91,7 +91,9 @@ function toRequest(assignor: string, { members, topics, isHomogeneous }: GroupTo
 /** Normalizes an assignment by sorting partitions and omitting members that have none. */
 function normalize(assignment: ReadonlyMap<string, PartitionsByTopic>): object {
   const entries = Array.from(assignment, ([memberId, target]) => {
-    const sorted = Object.entries(lists(target)).filter(([, partitions]) => partitions.length > 0);
+    const sorted = Object.entries(toPartitionLists(target)).filter(
+      ([, partitions]) => partitions.length > 0,
+    );
     return [
       memberId,
       Object.fromEntries(sorted.map(([id, list]) => [id, list.toSorted((a, b) => a - b)])),
@@ -100,7 +102,7 @@ function normalize(assignment: ReadonlyMap<string, PartitionsByTopic>): object {
   return Object.fromEntries(entries.filter(([, topics]) => Object.keys(topics).length > 0));
 }
 
-function lists(target: PartitionsByTopic): Record<string, number[]> {
+function toPartitionLists(target: PartitionsByTopic): Record<string, number[]> {
   return Object.fromEntries(Array.from(target, ([id, partitions]) => [id, [...partitions]]));
 }
 
@@ -111,7 +113,7 @@ async function compareHashes(seed: number): Promise<void> {
       id: Buffer.from(Array.from({ length: 16 }, () => random.below(256))).toString("base64url"),
       name: `${random.pick(["a", "Z-", "_orders."])}${"x".repeat(random.below(30))}${index}`,
       racks: Array.from({ length: random.below(random.chance(0.2) ? 90 : 9) }, () =>
-        random.some(["r3", "r1", "R2", "eu-west-1a", "\u00fc", "r1"], random.below(4)),
+        random.sample(["r3", "r1", "R2", "eu-west-1a", "\u00fc", "r1"], random.below(4)),
       ),
     })),
   );

@@ -25,7 +25,7 @@ export const groupSwap: Suite = {
   needs: [apacheKafka],
   checkLimitMs: 90_000,
   async run({ check, directory }) {
-    const data = `${directory}/data`;
+    const dataDir = `${directory}/data`;
     const starts: readonly (readonly [string, Start])[] = [
       ["Naru", startNaru],
       ["Apache Kafka on its folder", startKafka],
@@ -33,16 +33,16 @@ export const groupSwap: Suite = {
     ];
     for (const [index, [name, start]] of starts.entries()) {
       await check(`${name}: reads the new records once, and commits`, async () => {
-        await using broker = await start({ directory: data, settings });
+        await using broker = await start({ directory: dataDir, settings });
         using connection = await WireConnection.open(broker);
         if (index === 0) await createTopic(connection, TOPIC);
         const values = Array.from({ length: ROUND_RECORDS }, (_, i) => `${index}:${i}`);
         const records = values.map((value) => textRecord(null, value));
         await until("the records are taken", WAIT_MS, async () => {
-          const at = { topic: TOPIC, partition: 0 };
-          const taken = await produce(connection, at, batchOf(records));
+          const topicPartition = { topic: TOPIC, partition: 0 };
+          const appendResult = await produce(connection, topicPartition, batchOf(records));
           // A broker that has just started may not be the partition leader yet.
-          return taken?.error === "NONE" ? true : undefined;
+          return appendResult?.error === "NONE" ? true : undefined;
         });
         const kafka = new kafkaJs.Kafka({
           brokers: [broker.bootstrap],

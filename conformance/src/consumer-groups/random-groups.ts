@@ -13,7 +13,7 @@ export class RandomGroup {
   readonly #random: SeededRandom;
   readonly #topics = new Map<string, number>();
   readonly #members = new Map<string, MemberToAssign>();
-  #joined = 0;
+  #joinCount = 0;
 
   constructor(random: SeededRandom) {
     this.#random = random;
@@ -56,7 +56,7 @@ export class RandomGroup {
   }
 
   #change(): void {
-    const [firstId] = this.#random.some([...this.#members.keys()], 1);
+    const [firstId] = this.#random.sample([...this.#members.keys()], 1);
     switch (this.#random.pick(CHANGES)) {
       case "join":
         return this.#join();
@@ -75,10 +75,10 @@ export class RandomGroup {
   }
 
   #join(): void {
-    this.#joined += 1;
+    this.#joinCount += 1;
     const isStatic = this.#random.chance(0.3);
     this.#members.set(this.uuid(), {
-      instanceId: isStatic ? `instance-${(this.#joined * 7) % 10}-${this.#joined}` : null,
+      instanceId: isStatic ? `instance-${(this.#joinCount * 7) % 10}-${this.#joinCount}` : null,
       rackId: null,
       topicIds: this.#subscription(),
       target: new Map(),
@@ -86,7 +86,7 @@ export class RandomGroup {
   }
 
   #subscribe(memberId: string): void {
-    const topicIds = new Set(this.#random.some(this.topicIds, this.#random.between(1, 5)));
+    const topicIds = new Set(this.#random.sample(this.topicIds, this.#random.between(1, 5)));
     for (const [each, member] of this.#members) {
       if (this.isHomogeneous || each === memberId) {
         this.#members.set(each, { ...member, topicIds });
@@ -97,7 +97,7 @@ export class RandomGroup {
   #subscription(): Set<string> {
     const [firstMember] = this.#members.values();
     if (this.isHomogeneous) return new Set(firstMember?.topicIds ?? this.topicIds);
-    return new Set(this.#random.some(this.topicIds, this.#random.between(0, this.#topics.size)));
+    return new Set(this.#random.sample(this.topicIds, this.#random.between(0, this.#topics.size)));
   }
 }
 

@@ -7,7 +7,7 @@ import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { batchOf, createTopic, nameOf, produce, textRecord } from "@naru/harness/wire/topic";
+import { batchOf, createTopic, errorName, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const TOPIC = "orders";
@@ -40,18 +40,20 @@ export const rollingUpgrade: Suite = {
 
     await check("a classic member reads all partitions", async () => {
       members.start("old", "classic");
-      await until("it is alone", WAIT_MS, () => hasClassic(connection, 1));
+      await until("it is alone", WAIT_MS, () => isStableClassic(connection, 1));
       await send("classic");
     });
     await check("a consumer-protocol member joins, and gets half of the partitions", async () => {
       members.start("new", "consumer");
-      await until("both have half", WAIT_MS, () => isShared(connection, { group, types: [0, 1] }));
+      await until("both have half", WAIT_MS, () =>
+        isBalanced(connection, { group, types: [0, 1] }),
+      );
       await send("mixed");
     });
     await check("the classic member leaves, and the group has the consumer type", async () => {
       await members.stop("old");
       await until("the new one has all", WAIT_MS, () =>
-        isShared(connection, { group, types: [1] }),
+        isBalanced(connection, { group, types: [1] }),
       );
       await send("consumer");
     });
@@ -60,7 +62,7 @@ export const rollingUpgrade: Suite = {
       async () => {
         members.start("back", "classic");
         await until("both have half", WAIT_MS, () =>
-          isShared(connection, { group, types: [0, 1] }),
+          isBalanced(connection, { group, types: [0, 1] }),
         );
         await send("mixed again");
       },
@@ -69,15 +71,15 @@ export const rollingUpgrade: Suite = {
       "the last consumer-protocol member leaves, and the group becomes classic",
       async () => {
         await members.stop("new");
-        await until("it is alone", WAIT_MS, () => hasClassic(connection, 1));
+        await until("it is alone", WAIT_MS, () => isStableClassic(connection, 1));
         await send("classic again");
         assert.equal(sent.length, 5 * PARTITIONS);
       },
     );
-    for (const [name, start] of Object.entries(others)) {
+    for (const [name, start] of Object.entries(classicClients)) {
       await check(
         `${name} (classic) shares a group with a Java member of the consumer protocol`,
-        () => checkOther({ broker, connection, group: `with-${name}`, start }),
+        () => checkClassicClient({ broker, connection, group: `with-${name}`, start }),
       );
     }
   },
@@ -89,10 +91,10 @@ interface OtherMember extends AsyncDisposable {
 }
 type StartOther = (broker: RunningBroker, group: string) => Promise<OtherMember>;
 
-const others: Readonly<Record<string, StartOther>> = {
+const classicClients: Readonly<Record<string, StartOther>> = {
   async kcat(broker, group) {
-    const read = `-b ${broker.bootstrap} -G ${group} -u -X session.timeout.ms=6000 ${TOPIC}`;
-    const process = new RunningProcess("kcat", read.split(" "));
+    const argLine = `-b ${broker.bootstrap} -G ${group} -u -X session.timeout.ms=6000 ${TOPIC}`;
+    const process = new RunningProcess("kcat", argLine.split(" "));
     return {
       seen: () => process.stdout.split("\n"),
       [Symbol.asyncDispose]: async () => process.signal("SIGKILL"),
@@ -114,7 +116,7 @@ const others: Readonly<Record<string, StartOther>> = {
   },
 };
 
-async function checkOther(options: {
+async function checkClassicClient(options: {
   readonly broker: RunningBroker;
   readonly connection: WireConnection;
   readonly group: string;
@@ -123,9 +125,9 @@ async function checkOther(options: {
   const { broker, connection, group, start } = options;
   using members = new Members(broker, group);
   members.start("java", "consumer");
-  await until("it has all", WAIT_MS, () => isShared(connection, { group, types: [1] }));
+  await until("it has all", WAIT_MS, () => isBalanced(connection, { group, types: [1] }));
   await using other = await start(broker, group);
-  await until("both have half", WAIT_MS, () => isShared(connection, { group, types: [0, 1] }));
+  await until("both have half", WAIT_MS, () => isBalanced(connection, { group, types: [0, 1] }));
   const sent = await sendAll(connection, group);
   await until("all is read", WAIT_MS, () => {
     const all = new Set([...other.seen(), ...members.seen]);
@@ -181,20 +183,23 @@ async function sendAll(connection: WireConnection, description: string): Promise
 }
 
 /** Returns true if the group is a stable classic group with `count` members. */
-async function hasClassic(connection: WireConnection, count: number): Promise<true | undefined> {
+async function isStableClassic(
+  connection: WireConnection,
+  count: number,
+): Promise<true | undefined> {
   const response = await connection.response(groupCalls.describeClassic, 5, {
     groups: [GROUP],
     includeAuthorizedOperations: false,
   });
   const [group] = response.groups;
-  const isStable = nameOf(group!.errorCode) === "NONE" && group!.groupState === "Stable";
+  const isStable = errorName(group!.errorCode) === "NONE" && group!.groupState === "Stable";
   return isStable && group!.members.length === count ? true : undefined;
 }
 
 /**
  * Returns true if the consumer group is stable, balanced, and has members of exactly these types.
  */
-async function isShared(
+async function isBalanced(
   connection: WireConnection,
   { group, types }: { group: string; types: readonly number[] },
 ): Promise<true | undefined> {
@@ -204,11 +209,11 @@ async function isShared(
   });
   const { groupState, members } = response.groups[0]!;
   const found = members.map(({ memberType }) => memberType).toSorted((a, b) => a - b);
-  const shares = members.map(({ assignment }) =>
+  const partitionCounts = members.map(({ assignment }) =>
     assignment.topicPartitions.reduce((sum, { partitions }) => sum + partitions.length, 0),
   );
-  const least = Math.floor(PARTITIONS / types.length);
-  const total = shares.reduce((sum, share) => sum + share, 0);
-  const isEven = total === PARTITIONS && shares.every((share) => share >= least);
+  const minCount = Math.floor(PARTITIONS / types.length);
+  const total = partitionCounts.reduce((sum, count) => sum + count, 0);
+  const isEven = total === PARTITIONS && partitionCounts.every((count) => count >= minCount);
   return groupState === "Stable" && found.join() === types.join() && isEven ? true : undefined;
 }

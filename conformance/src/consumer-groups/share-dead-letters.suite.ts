@@ -10,10 +10,10 @@ import {
   createsTopic,
   deadLetters,
   deadLetterScenarios,
-  ENABLE,
-  letter,
+  DLQ_ENABLE_KEY,
+  deadLetterLine,
   reject,
-  TOPIC_NAME,
+  DLQ_TOPIC_KEY,
 } from "../../../packages/broker/test/dead-letter-scenarios.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 
@@ -71,10 +71,10 @@ export const shareDeadLetters: Suite = {
     await using _joined = await startNaru({ settings: { ...settings, ...quorum, ...role } });
     await Promise.all([
       check("Naru writes to a partition that Kafka leads", () =>
-        runScenario(kafka, "from-naru", (queue) => crossesBrokers(queue, [NARU_ID, KAFKA_ID])),
+        runScenario(kafka, "from-naru", (queue) => checkAcrossBrokers(queue, [NARU_ID, KAFKA_ID])),
       ),
       check("Kafka writes to a partition that Naru leads", () =>
-        runScenario(kafka, "from-kafka", (queue) => crossesBrokers(queue, [KAFKA_ID, NARU_ID])),
+        runScenario(kafka, "from-kafka", (queue) => checkAcrossBrokers(queue, [KAFKA_ID, NARU_ID])),
       ),
     ]);
   },
@@ -86,16 +86,16 @@ async function runScenario(broker: { bootstrap: string }, name: string, scenario
   await scenario(queue);
 }
 
-async function crossesBrokers(queue: ShareQueue, [from, to]: [number, number]): Promise<void> {
+async function checkAcrossBrokers(queue: ShareQueue, [from, to]: [number, number]): Promise<void> {
   const { name } = queue;
   const admin = queue.kafka.admin();
-  const set = { "share.auto.offset.reset": "earliest", [TOPIC_NAME]: `dlq.${name}` };
+  const set = { "share.auto.offset.reset": "earliest", [DLQ_TOPIC_KEY]: `dlq.${name}` };
   await admin.incrementalAlterConfigs([{ type: "group", name, set }]);
-  const configs = { [ENABLE]: "true" };
+  const configs = { [DLQ_ENABLE_KEY]: "true" };
   await admin.createTopic({ name: `dlq.${name}`, replicasAssignments: [[to]], configs });
   await admin.createTopic({ name, replicasAssignments: [[from]] });
   await queue.send(["a"]);
   await reject(queue, 1);
-  await queue.drained();
-  assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=null")]);
+  await queue.untilDrained();
+  assert.deepEqual(await deadLetters(queue), [deadLetterLine(queue, "0 null=null")]);
 }

@@ -5,11 +5,11 @@ import { startNaru } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { Check } from "../runner/suite.ts";
 
-const REFUSED = "The update failed for all features since the following feature had an error: ";
+const FAILURE = "The update failed for all features since the following feature had an error: ";
 const ELR = "eligible.leader.replicas.version";
 
-function oneFailed(sentence: string): readonly [number, string] {
-  return [1, `${sentence}\n`];
+function failureOutput(message: string): readonly [number, string] {
+  return [1, `${message}\n`];
 }
 
 /** Ordered kafka-features commands, with the exit code and output under Apache Kafka 4.3.1. */
@@ -28,8 +28,8 @@ const commands: readonly (readonly [string, readonly [number, string]])[] = [
   ],
   [
     "upgrade --feature metadata.version=25",
-    oneFailed(
-      `Could not upgrade metadata.version to 25. ${REFUSED}Invalid update version 25 for feature metadata.version. ` +
+    failureOutput(
+      `Could not upgrade metadata.version to 25. ${FAILURE}Invalid update version 25 for feature metadata.version. ` +
         "Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
     ),
   ],
@@ -42,33 +42,33 @@ const commands: readonly (readonly [string, readonly [number, string]])[] = [
   [`disable --feature ${ELR}`, [0, `${ELR} was disabled.\n`]],
   [
     `downgrade --feature ${ELR}=1`,
-    oneFailed(
-      `Could not downgrade ${ELR} to 1. ${REFUSED}Invalid update version 1 for feature ${ELR}. Can't downgrade to a newer version.`,
+    failureOutput(
+      `Could not downgrade ${ELR} to 1. ${FAILURE}Invalid update version 1 for feature ${ELR}. Can't downgrade to a newer version.`,
     ),
   ],
   [
     `upgrade --feature ${ELR}=2 --dry-run`,
-    oneFailed(
-      `Can not upgrade ${ELR} to 2. ${REFUSED}Invalid update version 2 for feature ${ELR}. Local controller 1 only supports versions 0-1`,
+    failureOutput(
+      `Can not upgrade ${ELR} to 2. ${FAILURE}Invalid update version 2 for feature ${ELR}. Local controller 1 only supports versions 0-1`,
     ),
   ],
   [
     "upgrade --feature nonsense=1",
-    oneFailed(
-      `Could not upgrade nonsense to 1. ${REFUSED}` +
+    failureOutput(
+      `Could not upgrade nonsense to 1. ${FAILURE}` +
         `Invalid update version 1 for feature nonsense. Local controller 1 does not support this feature.`,
     ),
   ],
   [
     "disable --feature nonsense",
-    oneFailed(
-      `Could not disable nonsense. ${REFUSED}Invalid update version 0 for feature nonsense. Feature nonsense not found.`,
+    failureOutput(
+      `Could not disable nonsense. ${FAILURE}Invalid update version 0 for feature nonsense. Feature nonsense not found.`,
     ),
   ],
   [
     "downgrade --feature kraft.version=0 --unsafe",
-    oneFailed(
-      `Could not downgrade kraft.version to 0. ${REFUSED}` +
+    failureOutput(
+      `Could not downgrade kraft.version to 0. ${FAILURE}` +
         `Invalid update version 0 for feature kraft.version. Can't downgrade the version of this feature.`,
     ),
   ],
@@ -78,15 +78,15 @@ const commands: readonly (readonly [string, readonly [number, string]])[] = [
   ],
   [
     "downgrade --feature metadata.version=29",
-    oneFailed(
-      `Could not downgrade metadata.version to 29. ${REFUSED}Unsupported metadata.version downgrade from 30 to 29. ` +
+    failureOutput(
+      `Could not downgrade metadata.version to 29. ${FAILURE}Unsupported metadata.version downgrade from 30 to 29. ` +
         "Refusing to perform the requested downgrade because it might delete metadata information.",
     ),
   ],
   [
     "downgrade --feature metadata.version=29 --unsafe",
-    oneFailed(
-      `Could not downgrade metadata.version to 29. ${REFUSED}Unsupported metadata.version downgrade from 30 to 29. ` +
+    failureOutput(
+      `Could not downgrade metadata.version to 29. ${FAILURE}Unsupported metadata.version downgrade from 30 to 29. ` +
         "Unsafe metadata downgrade is not supported in this version.",
     ),
   ],
@@ -118,12 +118,12 @@ export async function checkFeatures(
     });
   }
   await check("Apache Kafka and Naru each read the levels that the other wrote", async () => {
-    const raised = { "metadata.version": "4.3-IV0", [ELR]: "1" };
-    await checkLevels(broker, tools, raised);
+    const upgradedLevels = { "metadata.version": "4.3-IV0", [ELR]: "1" };
+    await checkLevels(broker, tools, upgradedLevels);
     await broker.stop();
     for (const start of [startKafka, startNaru]) {
       await using restarted = await start({ directory: broker.directory });
-      await checkLevels(restarted, tools, raised);
+      await checkLevels(restarted, tools, upgradedLevels);
       await restarted.stop();
     }
   });

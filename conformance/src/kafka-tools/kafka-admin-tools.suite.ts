@@ -76,10 +76,10 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
     await configs("--alter", "--delete-config", "retention.ms");
     assert.equal(await configs("--describe"), "Dynamic configs for topic orders are:\n");
     const args = ["--alter", "--add-config", "nonsense.key=1"];
-    const refused = await tools.run("kafka-configs", [...server, ...topic, ...args]);
-    assert.equal(refused.code, 1);
+    const failedRun = await tools.run("kafka-configs", [...server, ...topic, ...args]);
+    assert.equal(failedRun.code, 1);
     assert.match(
-      refused.stderr,
+      failedRun.stderr,
       /InvalidConfigurationException: Unknown topic config name: nonsense\.key/,
     );
   });
@@ -94,15 +94,15 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
         "Invalid value 7 for configuration segment.bytes: Value must be at least 1048576",
       ],
     ]) {
-      const refused = await tools.run("kafka-configs", [
+      const failedRun = await tools.run("kafka-configs", [
         ...server,
         ...topic,
         "--alter",
         "--add-config",
         pair!,
       ]);
-      assert.equal(refused.code, 1);
-      assert.ok(refused.stderr.includes(text!), refused.stderr);
+      assert.equal(failedRun.code, 1);
+      assert.ok(failedRun.stderr.includes(text!), failedRun.stderr);
     }
   });
 }
@@ -161,9 +161,9 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
       "--add-config",
       "log.dirs=/elsewhere",
     ];
-    const refused = await tools.run("kafka-configs", [...server, ...args]);
-    assert.equal(refused.code, 1);
-    assert.match(refused.stderr, /Cannot update these configs dynamically: (Set\(|\[)log\.dirs/);
+    const failedRun = await tools.run("kafka-configs", [...server, ...args]);
+    assert.equal(failedRun.code, 1);
+    assert.match(failedRun.stderr, /Cannot update these configs dynamically: (Set\(|\[)log\.dirs/);
   });
 }
 

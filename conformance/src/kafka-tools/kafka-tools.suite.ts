@@ -29,7 +29,7 @@ export const kafkaTools: Suite = {
     const server = ["--bootstrap-server", broker.bootstrap];
     const toolContext = { check, tools, server, directory };
     await checkTopics(toolContext);
-    await checkRefusals(toolContext);
+    await checkTopicErrors(toolContext);
     await checkRecords(toolContext, broker);
     await checkProducers(toolContext);
     await checkOffsets(toolContext);
@@ -73,7 +73,7 @@ async function checkTopics({ check, tools, server }: ToolContext): Promise<void>
     await topics("--alter", "--topic", "orders", "--partitions", "5");
     const described = await topics("--describe", "--topic", "orders");
     assert.match(described, /PartitionCount: 5/);
-    const refused = await tools.run("kafka-topics", [
+    const failedRun = await tools.run("kafka-topics", [
       ...server,
       "--alter",
       "--topic",
@@ -81,15 +81,15 @@ async function checkTopics({ check, tools, server }: ToolContext): Promise<void>
       "--partitions",
       "2",
     ]);
-    assert.equal(refused.code, 1);
+    assert.equal(failedRun.code, 1);
     assert.match(
-      refused.stdout,
+      failedRun.stdout,
       /The topic orders currently has 5 partition\(s\); 2 would not be an increase\./,
     );
   });
 }
 
-async function checkRefusals({ check, tools, server }: ToolContext): Promise<void> {
+async function checkTopicErrors({ check, tools, server }: ToolContext): Promise<void> {
   const topics = (...args: string[]): Promise<string> =>
     tools.output("kafka-topics", [...server, ...args]);
   await check(
@@ -134,13 +134,13 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
     const args = properties.flatMap((property) => ["--reader-property", property]);
     const input = "who:me,why:test\tk1\tfirst\nwho:you\tk2\tNULL\nNULL\tNULL\tthird\n";
     await tools.output("kafka-console-producer", [...server, "--topic", "headed", ...args], input);
-    const shown = [
+    const formatterProperties = [
       "print.key=true",
       "print.headers=true",
       "print.offset=true",
       "print.partition=true",
     ];
-    const read = await consume(toolContext, ["headed", "0", "earliest", "3"], shown);
+    const read = await consume(toolContext, ["headed", "0", "earliest", "3"], formatterProperties);
     assert.deepEqual(read, [
       "Partition:0\tOffset:0\twho:me,why:test\tk1\tfirst",
       "Partition:0\tOffset:1\twho:you\tk2\tnull",
@@ -156,7 +156,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
         const config = path.join(directory, "producer.properties");
         fs.writeFileSync(config, `compression.type=${codec}\nlinger.ms=5\n`);
         const args = ["--topic", topic, "--max-messages", "500", "--command-config", config];
-        const stdout = await tools.runAlone("kafka-verifiable-producer", [...server, ...args]);
+        const stdout = await tools.runInNewJvm("kafka-verifiable-producer", [...server, ...args]);
         assert.equal(stdout.code, 0, stdout.stderr);
         const acknowledged = stdout.stdout
           .split("\n")
@@ -169,8 +169,8 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
             .toSorted((a, b) => a.offset - b.offset)
             .map(({ value, offset }) => `Offset:${offset}\t${value}`);
           if (expected.length === 0) continue;
-          const at = [topic, String(partition), "earliest", String(expected.length)];
-          assert.deepEqual(await consume(toolContext, at, ["print.offset=true"]), expected);
+          const position = [topic, String(partition), "earliest", String(expected.length)];
+          assert.deepEqual(await consume(toolContext, position, ["print.offset=true"]), expected);
         }
       },
     );
@@ -188,9 +188,9 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
       "--timeout-ms",
       "1500",
     ];
-    const none = await tools.run("kafka-console-consumer", [...server, ...args]);
-    assert.equal(none.stdout, "");
-    assert.match(none.stderr, /Processed a total of 0 messages/);
+    const emptyRun = await tools.run("kafka-console-consumer", [...server, ...args]);
+    assert.equal(emptyRun.stdout, "");
+    assert.match(emptyRun.stderr, /Processed a total of 0 messages/);
   });
 }
 
@@ -200,11 +200,11 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
 async function consume(
   { tools, server }: ToolContext,
   [topic, partition, offset, count]: readonly string[],
-  shown: readonly string[],
+  formatterProperties: readonly string[],
 ): Promise<string[]> {
-  const format = shown.flatMap((property) => ["--formatter-property", property]);
-  const at = ["--topic", topic!, "--partition", partition!, "--offset", offset!];
-  const args = [...at, "--max-messages", count!, "--timeout-ms", "10000", ...format];
+  const format = formatterProperties.flatMap((property) => ["--formatter-property", property]);
+  const position = ["--topic", topic!, "--partition", partition!, "--offset", offset!];
+  const args = [...position, "--max-messages", count!, "--timeout-ms", "10000", ...format];
   const stdout = await tools.output("kafka-console-consumer", [...server, ...args]);
   return stdout.trimEnd().split("\n");
 }
@@ -295,7 +295,7 @@ async function checkDeleting({ check, tools, server, directory }: ToolContext): 
       file,
     ]);
     assert.match(stdout, /partition: timed-0\s+low_watermark: 2/);
-    const at = ["--topic-partitions", "timed:0", "--time", "earliest"];
-    assert.equal(await tools.output("kafka-get-offsets", [...server, ...at]), "timed:0:2\n");
+    const position = ["--topic-partitions", "timed:0", "--time", "earliest"];
+    assert.equal(await tools.output("kafka-get-offsets", [...server, ...position]), "timed:0:2\n");
   });
 }

@@ -6,7 +6,7 @@ import {
   javaArgs,
   kafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { lastLines, run, RunningProcess } from "@naru/harness/processes";
 
 const jars = path.join(cacheDirectory, kafkaVersion, "mirror");
@@ -14,7 +14,7 @@ const names = ["connect-mirror", "connect-mirror-client"] as const;
 const COPY_LIMIT_MS = 120_000;
 
 /** The two jars that MirrorMaker needs in addition to those of Kafka's tools. */
-export const mirrorMaker: Need = { missing: missingReason };
+export const mirrorMaker: Prerequisite = { missing: missingReason };
 
 async function missingReason(): Promise<string | undefined> {
   const reason = await apacheKafkaMissing();

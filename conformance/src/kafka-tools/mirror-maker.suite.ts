@@ -24,7 +24,7 @@ export const mirrorMakerSuite: Suite = {
     await using from = await target.start();
     await using to = await target.start();
     using source = await WireConnection.open(from);
-    using copy = await WireConnection.open(to);
+    using destination = await WireConnection.open(to);
     const values = Array.from({ length: RECORDS }, (_, index) => `value ${index}`);
     await createTopic(source, "orders", { configs: { "max.message.bytes": "1234567" } });
     await produce(
@@ -39,7 +39,7 @@ export const mirrorMakerSuite: Suite = {
     const mirror = startMirrorMaker(properties);
     await check("the topic is mirrored with its records and settings", async () => {
       const copied = await until("all records", COPY_LIMIT_MS, async () => {
-        const records = await readAll(copy, { topic: "from.orders", partition: 0 });
+        const records = await readAll(destination, { topic: "from.orders", partition: 0 });
         return records.length >= RECORDS ? records : undefined;
       });
       const text = new TextDecoder();
@@ -48,12 +48,12 @@ export const mirrorMakerSuite: Suite = {
         values,
       );
       await until("the topic's settings", COPY_LIMIT_MS, async () =>
-        (await settingOf(copy, "max.message.bytes")) === "1234567" ? true : undefined,
+        (await settingOf(destination, "max.message.bytes")) === "1234567" ? true : undefined,
       );
     });
     await check("the group resumes at its mirrored offset", async () => {
       await until("its offset", COPY_LIMIT_MS, async () =>
-        (await mirroredOffset(copy)) === RECORDS ? true : undefined,
+        (await mirroredOffset(destination)) === RECORDS ? true : undefined,
       );
     });
     await check("MirrorMaker logs no error", async () => {

@@ -53,7 +53,7 @@ export const perfToolParity: Suite = {
     for (const tool of ["kafka-producer-perf-test", "kafka-consumer-perf-test"] as const) {
       for (const line of cases[tool]) {
         await check(`${tool} ${line.replace(directory, ".")}`, () =>
-          both.same(tool, line.split(" "), { plain: maskNumbers }),
+          both.assertSameOutput(tool, line.split(" "), { normalize: maskNumbers }),
         );
       }
     }

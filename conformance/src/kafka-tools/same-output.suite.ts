@@ -20,7 +20,7 @@ import {
   clusterCommands,
   configCommands,
   abortCommands,
-  listedGroups,
+  listGroupCommands,
   performanceCommands,
   type CommandCase,
   recordCommands,
@@ -37,7 +37,7 @@ const settings = {
 const groupTool = (argLine: string): CommandCase => [
   "kafka-consumer-groups",
   argLine,
-  { plain: sortLines },
+  { normalize: sortLines },
 ];
 
 /** The order matters, because later commands depend on the changes of earlier ones. */
@@ -47,7 +47,7 @@ const cases: readonly CommandCase[] = [
   ...transactionCommands,
   ...clusterCommands,
   ...abortCommands,
-  ...listedGroups,
+  ...listGroupCommands,
   ...groupCommands.map(groupTool),
   ...resetCommands.map(groupTool),
   ...deleteCommands.map(groupTool),
@@ -65,22 +65,22 @@ export const sameOutput: Suite = {
   async run({ target, check, directory }) {
     await using naru = await target.start({ settings });
     await using kafka = await kafkaTarget.start({ settings });
-    using open = new DisposableStack();
+    using stack = new DisposableStack();
     await check("both brokers have the same topics, groups and transactions", async () => {
-      for (const resource of await Promise.all([naru, kafka].map(fill))) open.use(resource);
+      for (const resource of await Promise.all([naru, kafka].map(seedBroker))) stack.use(resource);
       writeFiles(directory);
     });
     using comparison = new OutputComparison(naru, kafka);
     for (const [tool, argLine, options] of cases) {
       await check(`${tool} ${argLine}`, () =>
-        comparison.ask(tool, split(argLine.replace("FOLDER", directory)), options),
+        comparison.compare(tool, split(argLine.replace("FOLDER", directory)), options),
       );
     }
     await checkDumps({ naru, kafka }, check);
   },
 };
 
-async function fill(broker: RunningBroker): Promise<Disposable> {
+async function seedBroker(broker: RunningBroker): Promise<Disposable> {
   const groups = await makeGroups(broker);
   using connection = await WireConnection.open(broker);
   await makeTransactions(connection);

@@ -64,7 +64,7 @@ export const shareToolParity: Suite = {
     await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
     await createGroups(kafka);
     for (const query of queries)
-      await check(query, () => tools.same("kafka-share-groups", query.split(" ")));
+      await check(query, () => tools.assertSameOutput("kafka-share-groups", query.split(" ")));
     await check("a group with members is not reset", async () => {
       const args = "--reset-offsets --group busy --topic jobs --to-latest --execute".split(" ");
       const expected = await tools.runKafkaInNewJvm("kafka-share-groups", args);

@@ -1,7 +1,7 @@
 // Compares what the monitor reported with what was staged.
 import type { Cause, Suspect } from "@naru/monitor";
 import type { Report } from "./replay.ts";
-import type { ActualCause } from "./situation.ts";
+import type { ActualCause } from "./scenario.ts";
 import { valueAt, type Trace } from "./trace.ts";
 
 type Claim = Suspect | Cause["kind"];
@@ -19,7 +19,7 @@ const conclusive = new Set<Claim>([
 const SLOW: Claim[] = ["overloaded", "slowBatch", "tooFewMembers", "tooFewPartitions"];
 
 /** For each fault, the claims that identify it, and those that are true but less specific. */
-export const rightClaims: Record<ActualCause, { exact: Claim[]; vague?: Claim[] }> = {
+export const correctClaims: Record<ActualCause, { exact: Claim[]; vague?: Claim[] }> = {
   healthy: { exact: [], vague: [...SLOW, "rareCheckpoints", "noCommit"] },
   slow: { exact: ["tooFewMembers", "overloaded", "slowBatch"] },
   hotPartition: { exact: ["hotPartition", "skewedKeys"], vague: SLOW },

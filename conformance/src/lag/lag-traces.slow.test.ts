@@ -1,7 +1,7 @@
 // Replays traces of real clients on Apache Kafka through the monitor. record.ts records them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { backlogOf, claimsOf, rightClaims } from "./diagnoses.ts";
+import { backlogOf, claimsOf, correctClaims } from "./diagnoses.ts";
 import { replay, type Report } from "./replay.ts";
 import { stagedGroups } from "./staged-groups.ts";
 import { END_MINUTE, FIX_MINUTE, readTrace } from "./trace.ts";
@@ -12,7 +12,7 @@ const OUTAGE_MS = 150_000;
 const SILENT = /^never-commits/;
 
 const traces = stagedGroups.map(({ groupId }) => readTrace(groupId));
-const { reports, alerted } = await replay(traces);
+const { reports, alertedGroups } = await replay(traces);
 
 function assertNone(wrong: Report[]) {
   const lines = wrong.map(
@@ -22,11 +22,11 @@ function assertNone(wrong: Report[]) {
   assert.deepEqual(lines, []);
 }
 
-for (const [index, { groupId, truth }] of stagedGroups.entries()) {
+for (const [index, { groupId, actualCause }] of stagedGroups.entries()) {
   const trace = traces[index]!;
   const all = reports.filter((each) => each.groupId === groupId);
   const unfixed = all.filter(({ minute }) => minute < FIX_MINUTE);
-  const { exact, vague = [] } = rightClaims[truth];
+  const { exact, vague = [] } = correctClaims[actualCause];
 
   test(`${groupId}: every diagnosis includes a true cause`, () => {
     const isWrong = (claim: (typeof exact)[number]) =>
@@ -37,16 +37,16 @@ for (const [index, { groupId, truth }] of stagedGroups.entries()) {
     );
   });
 
-  if (truth === "healthy") {
+  if (actualCause === "healthy") {
     test(`${groupId}: raises no alert, and ends as ok`, () => {
-      assert.deepEqual([alerted.has(groupId), all.at(-1)!.health], [false, "ok"]);
+      assert.deepEqual([alertedGroups.has(groupId), all.at(-1)!.health], [false, "ok"]);
     });
     continue;
   }
 
   const isSilent = SILENT.test(groupId);
   test(`${groupId}: ${isSilent ? "does not alert" : "alerts"}`, () =>
-    assert.equal(alerted.has(groupId), !isSilent));
+    assert.equal(alertedGroups.has(groupId), !isSilent));
 
   test(`${groupId}: is never ok during the outage`, () => {
     const outage = unfixed.filter(({ minute }) => backlogOf(trace, minute, OUTAGE_MS) > 0);

@@ -6,19 +6,19 @@
 import { Kafka } from "@naru/client";
 import { apacheKafkaMissing } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { confluentKafka } from "../runner/toolchains.ts";
 import { clients, startClient } from "./members.ts";
 import { Recorder } from "./recorder.ts";
-import { Stage } from "./stage.ts";
+import { GroupFixture } from "./group-fixture.ts";
 import { stagedGroups } from "./staged-groups.ts";
 import { END_MINUTE, writeTrace } from "./trace.ts";
 
 const SAMPLE_INTERVAL_MS = 1_000;
 
 process.on("exit", () => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
@@ -40,7 +40,7 @@ const kafka = new Kafka({ bootstrapServers: bootstrap });
 const recorder = new Recorder(kafka);
 const parts = { kafka, bootstrap, recorder, producer: kafka.producer() };
 const runs = chosen.map(async ({ groupId, client, run }) => {
-  const stage = new Stage(groupId, {
+  const stage = new GroupFixture(groupId, {
     ...parts,
     clientProcess: processes[clients.indexOf(client)]!,
   });

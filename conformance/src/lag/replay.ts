@@ -22,7 +22,7 @@ export interface Report extends GroupLag {
 export interface Replay {
   readonly reports: Report[];
   /** The groups for which a monitor sent an alert. */
-  readonly alerted: Set<string | null>;
+  readonly alertedGroups: Set<string | null>;
 }
 
 type Run = Pick<Report, "minute" | "isOnce" | "isRestricted">;
@@ -33,7 +33,7 @@ const ONCE_MINUTES = [4, 6, 8, 10, 12, 14, 15.5];
 export async function replay(traces: readonly Trace[]): Promise<Replay> {
   const sim = simulatedRuntime({ seed: 1 });
   const machine = sim.node("monitor");
-  const results: Replay = { reports: [], alerted: new Set() };
+  const results: Replay = { reports: [], alertedGroups: new Set() };
   const runs = [false, true].flatMap((isRestricted) => [
     { minute: 1, isOnce: false, isRestricted },
     ...ONCE_MINUTES.map((minute) => ({ minute, isOnce: true, isRestricted })),
@@ -42,12 +42,12 @@ export async function replay(traces: readonly Trace[]): Promise<Replay> {
   await sim.run(async () => {
     await machine.clock.after(REPLAY_START_MS - machine.clock.nowMs());
     await startBrokerOn(sim.node(BROKER), {}, new TracedBroker(traces, machine.clock).imitation);
-    await Promise.all(runs.map((run) => watch(machine, run, results)));
+    await Promise.all(runs.map((run) => runMonitor(machine, run, results)));
   });
   return results;
 }
 
-async function watch(runtime: SimulatedNode, run: Run, results: Replay): Promise<void> {
+async function runMonitor(runtime: SimulatedNode, run: Run, results: Replay): Promise<void> {
   const minute = (): number => (runtime.clock.nowMs() - REPLAY_START_MS) / 60_000;
   await runtime.clock.after(Math.round((run.minute - minute()) * 60_000));
 
@@ -60,7 +60,7 @@ async function watch(runtime: SimulatedNode, run: Run, results: Replay): Promise
       {
         name: "replay",
         async send({ alerts }) {
-          for (const { groupId } of alerts) results.alerted.add(groupId);
+          for (const { groupId } of alerts) results.alertedGroups.add(groupId);
         },
       },
     ],

@@ -1,10 +1,10 @@
-import { faultySituations } from "./faulty-situations.ts";
-import { healthySituations } from "./healthy-situations.ts";
-import { groupsOf } from "./situation.ts";
-import { variantSituations } from "./variant-situations.ts";
+import { faultyScenarios } from "./faulty-scenarios.ts";
+import { healthyScenarios } from "./healthy-scenarios.ts";
+import { groupsOf } from "./scenario.ts";
+import { variantScenarios } from "./variant-scenarios.ts";
 
 export const stagedGroups = groupsOf({
-  ...healthySituations,
-  ...faultySituations,
-  ...variantSituations,
+  ...healthyScenarios,
+  ...faultyScenarios,
+  ...variantScenarios,
 });

@@ -5,7 +5,7 @@ import type { SeededRandom } from "@naru/harness/seeded-random";
  * Hosts for ACLs, valid or not. Each one with a colon starts with a hexadecimal digit, a colon or a
  * bracket, because Java would look up any other in DNS.
  */
-export const writtenHosts: readonly string[] = `
+export const fixedHosts: readonly string[] = `
   * 10.0.0.1 localhost / /8 */8 localhost/8 10.0.0.0/ 10.0.0/8 10.0.0.0.0/8 10.0.0.0/8/8 10.0.0.0/-1
   10.0.0.0/+8 10.0.0.0/008 10.0.0.0/08 10.0.0.0/33 10.0.0.256/8 300.0.0.999/99 010.000.0.1/31
   0010.0.0.0/8 10.0.0.0/255.0.0.0 0.0.0.0/0 0.0.0.0/32 127.0.0.0/8 255.255.255.255/32 10.0.0.0/8:1
@@ -19,7 +19,7 @@ export const writtenHosts: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-const writtenAddresses: readonly string[] = `
+const fixedAddresses: readonly string[] = `
   0.0.0.0 0.0.0.1 10.0.0.0 10.0.0.1 10.255.255.255 11.0.0.0 127.0.0.1 255.255.255.255 :: ::1 1::
   ::ffff:10.0.0.1 ::ffff:127.0.0.1 ::a00:1 64:ff9b::a00:1 2001:db8::1 fe80::1 fe80::1%1`
   .trim()
@@ -31,7 +31,7 @@ const writtenAddresses: readonly string[] = `
 export function* hostCases(
   random: SeededRandom,
 ): Generator<{ readonly host: string; readonly addresses: readonly string[] }> {
-  for (const host of writtenHosts) yield { host, addresses: writtenAddresses };
+  for (const host of fixedHosts) yield { host, addresses: fixedAddresses };
   for (const byteCount of [4, 16]) {
     const bitCount = 8 * byteCount;
     for (let prefixLength = 0; prefixLength <= bitCount; prefixLength += 1) {

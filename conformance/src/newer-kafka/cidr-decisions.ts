@@ -41,10 +41,10 @@ function* decisionSteps(): Generator<{ host: string; fields: readonly unknown[];
     const authorizer = new Authorizer({
       superUsers: new Set(),
       allowsWithoutAcl: false,
-      onRefusal() {},
+      onDenial() {},
     });
     const record = { ...acl, id: "1", unknownTaggedFields: [] };
-    authorizer.follow(
+    authorizer.updateAcls(
       AclsImage.none.with({ type: "AccessControlEntryRecord", apiKey: 18, version: 0, record }),
     );
     yield { host, fields: ["begin", false], actual: "" };

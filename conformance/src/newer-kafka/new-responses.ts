@@ -8,7 +8,7 @@ import { groupCalls } from "@naru/harness/wire/group-calls";
 import { errorByCode, ONE_UUID } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { transactionCalls } from "../protocol/differential/transaction-calls.ts";
-import { writtenHosts } from "./cidr-cases.ts";
+import { fixedHosts } from "./cidr-cases.ts";
 import { writeOrders } from "./cidr-decisions.ts";
 import { newerApis } from "./newer-apis.ts";
 
@@ -21,27 +21,27 @@ interface Session {
 }
 
 /** Sends the requests that Kafka 4.4 added to a fresh broker. Returns one line per result. */
-export async function newResponses(broker: RunningBroker): Promise<string[]> {
+export async function probeNewApis(broker: RunningBroker): Promise<string[]> {
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
   using wire = await WireConnection.open(broker);
   const session: Session = { kafka, wire, lines: [] };
-  for (const level of [31, 32, 33]) await atMetadataVersion(session, level);
+  for (const level of [31, 32, 33]) await probeMetadataVersion(session, level);
   await apiVersions(session);
   await groupRequests(session);
   await decompressedLimit(session);
   return session.lines;
 }
 
-async function atMetadataVersion({ kafka, wire, lines }: Session, level: number): Promise<void> {
+async function probeMetadataVersion({ kafka, wire, lines }: Session, level: number): Promise<void> {
   const admin = kafka.admin();
   const name = "metadata.version";
   await admin.updateFeatures([{ name, level, type: "upgrade" }]);
-  const lower = [{ name, level: level - 1, type: "safe-downgrade" }] as const;
+  const downgrade = [{ name, level: level - 1, type: "safe-downgrade" }] as const;
   lines.push(
-    `downgrade of ${level}: ${await outcomeOf(admin.updateFeatures(lower, { validateOnly: true }))}`,
+    `downgrade of ${level}: ${await outcomeOf(admin.updateFeatures(downgrade, { validateOnly: true }))}`,
   );
   const { patternType: resourcePatternType, ...acl } = writeOrders;
-  const creations = ["", ...writtenHosts].map((host) => ({ ...acl, resourcePatternType, host }));
+  const creations = ["", ...fixedHosts].map((host) => ({ ...acl, resourcePatternType, host }));
   const { results } = await wire.response(adminCalls.createAcls, 3, { creations });
   for (const [index, { errorCode, errorMessage }] of results.entries()) {
     lines.push(`${creations[index]!.host} at ${level}: ${errorByCode(errorCode)} ${errorMessage}`);

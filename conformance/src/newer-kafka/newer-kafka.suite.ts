@@ -18,7 +18,7 @@ import { silentLogger } from "@naru/runtime";
 import { clientScenarios } from "../clients/naru/scenarios.ts";
 import type { Suite } from "../runner/suite.ts";
 import { compareCidrDecisions } from "./cidr-decisions.ts";
-import { newResponses } from "./new-responses.ts";
+import { probeNewApis } from "./new-responses.ts";
 import { moveUsedDirectory } from "./used-directory.ts";
 
 const version = newerKafkaVersion;
@@ -37,7 +37,9 @@ export const newerKafka: Suite = {
   checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, directory, isLong, note }) {
     for (const each of [kafkaVersion, version]) {
-      await check(`joining a ${each} quorum needs naru.allow.streams.version`, () => join(each));
+      await check(`joining a ${each} quorum needs naru.allow.streams.version`, () =>
+        checkQuorumJoin(each),
+      );
     }
     await check("a used Kafka directory with default features moves to Naru and back", () =>
       moveUsedDirectory(path.join(directory, "used")),
@@ -49,7 +51,7 @@ export const newerKafka: Suite = {
     await check("CreateAcls and the new API versions respond as Kafka does", async () => {
       await using kafka = await startKafka({ version, settings: withAcls });
       await using naru = await startNaru({ settings: withAcls });
-      const [actual, expected] = await Promise.all([newResponses(naru), newResponses(kafka)]);
+      const [actual, expected] = await Promise.all([probeNewApis(naru), probeNewApis(kafka)]);
       assert.deepEqual(actual, expected);
       note(`${actual.length} results compared`);
     });
@@ -63,7 +65,7 @@ export const newerKafka: Suite = {
   },
 };
 
-async function join(quorumVersion: string): Promise<void> {
+async function checkQuorumJoin(quorumVersion: string): Promise<void> {
   const layout = { controllers: 1, brokers: 1, format: [], version: quorumVersion };
   await using nodes = await MixedNodes.create(layout);
   const rejected = nodes.launch(1, "naru");

@@ -19,20 +19,20 @@ const settings = {
 /** Runs Kafka, Naru and Kafka again on a directory with Kafka's default format. */
 export async function moveUsedDirectory(directory: string): Promise<void> {
   const options = { directory, settings, version: newerKafkaVersion, format: [] };
-  for (const [turn, start] of [startKafka, startNaru, startKafka].entries()) {
+  for (const [round, start] of [startKafka, startNaru, startKafka].entries()) {
     await using broker = await start(options);
     {
       await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
-      if (turn === 0) await createResources(kafka);
-      await writeTransactions(kafka, turn);
-      if (turn === 0) await joinStreamsGroup(broker);
-      await checkContents(kafka, turn);
+      if (round === 0) await createResources(kafka);
+      await writeTransactions(kafka, round);
+      if (round === 0) await joinStreamsGroup(broker);
+      await checkContents(kafka, round);
       if (start === startKafka) {
         const groups = await kafka.admin().listGroups();
         assert.equal(groups.find(({ groupId }) => groupId === "app")?.type, "streams");
       }
     }
-    await (turn < 2 ? broker.stop() : broker.kill());
+    await (round < 2 ? broker.stop() : broker.kill());
   }
 }
 
@@ -53,7 +53,7 @@ async function createResources(kafka: Kafka): Promise<void> {
   ]);
 }
 
-async function writeTransactions(kafka: Kafka, turn: number): Promise<void> {
+async function writeTransactions(kafka: Kafka, round: number): Promise<void> {
   const producer = kafka.producer({ transactionalId: "writer" });
   await assert.rejects(
     producer.transaction(async (transaction) => {
@@ -62,10 +62,10 @@ async function writeTransactions(kafka: Kafka, turn: number): Promise<void> {
     }),
     /abort/,
   );
-  await producer.transaction((transaction) => transaction.send({ topic, value: `turn ${turn}` }));
+  await producer.transaction((transaction) => transaction.send({ topic, value: `turn ${round}` }));
   await kafka
     .admin()
-    .alterConsumerGroupOffsets(`group ${turn}`, [{ topic, partition: 0, offset: turn + 1 }]);
+    .alterConsumerGroupOffsets(`group ${round}`, [{ topic, partition: 0, offset: round + 1 }]);
 }
 
 async function joinStreamsGroup(broker: RunningBroker): Promise<void> {
@@ -94,8 +94,8 @@ async function joinStreamsGroup(broker: RunningBroker): Promise<void> {
   assert.equal(errorCode, 0, errorMessage ?? undefined);
 }
 
-async function checkContents(kafka: Kafka, turn: number): Promise<void> {
-  const turns = Array.from({ length: turn + 1 }, (_, each) => each);
+async function checkContents(kafka: Kafka, round: number): Promise<void> {
+  const rounds = Array.from({ length: round + 1 }, (_, each) => each);
   await using consumer = kafka.consumer({
     topics: [topic],
     autoOffsetReset: "earliest",
@@ -103,13 +103,13 @@ async function checkContents(kafka: Kafka, turn: number): Promise<void> {
   });
   const values = [];
   for await (const { value } of consumer.records()) {
-    if (values.push(String(value)) === turns.length) break;
+    if (values.push(String(value)) === rounds.length) break;
   }
   assert.deepEqual(
     values,
-    turns.map((each) => `turn ${each}`),
+    rounds.map((each) => `turn ${each}`),
   );
-  for (const each of turns) {
+  for (const each of rounds) {
     const offsets = await kafka.admin().listConsumerGroupOffsets(`group ${each}`);
     assert.deepEqual(
       offsets.map(({ offset }) => offset),

@@ -3,7 +3,13 @@ import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
-import { eventually, QUICK, VALUES, type Scenario, type ScenarioContext } from "./scenario.ts";
+import {
+  eventually,
+  QUICK_CONSUMER,
+  VALUES,
+  type Scenario,
+  type ScenarioContext,
+} from "./scenario.ts";
 
 /** Scenarios of listeners, streams and the schema registry. */
 export const applicationScenarios: readonly Scenario[] = [
@@ -29,7 +35,7 @@ export async function retryTopics(context: ScenarioContext): Promise<void> {
   listeners.listen(
     await context.seed(),
     {
-      consumer: QUICK,
+      consumer: QUICK_CONSUMER,
       groupId: context.name,
       retryableTopic: { attempts: 2, backoff: { delay: 10 } },
       dltHandler: (value) => void outcomes.push(`${value} failed`),
@@ -49,7 +55,7 @@ async function transactionalListener(context: ScenarioContext): Promise<void> {
   const [input, output] = await Promise.all([context.seed(), context.createTopic(`${name}-out`)]);
   const template = new KafkaTemplate(kafka);
   await using listeners = new KafkaListeners(kafka);
-  const options = { groupId: name, transactional: true, consumer: QUICK };
+  const options = { groupId: name, transactional: true, consumer: QUICK_CONSUMER };
   listeners.listen(input, options, async (value) => void (await template.send(output, value)));
   await listeners.start();
 

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { withShortHours } from "@naru/harness/short-hours";
+import { withShortenedTimers } from "@naru/harness/short-hours";
 import {
   eventually,
   partitionsOf,
-  QUICK,
-  take,
+  QUICK_CONSUMER,
+  pollValues,
   VALUES,
   type Scenario,
   type ScenarioContext,
@@ -77,7 +77,7 @@ async function transactions(context: ScenarioContext): Promise<void> {
 async function idRenewal(context: ScenarioContext): Promise<void> {
   const { bootstrapServers, logger, name: transactionalId } = context;
   const topic = await context.createTopic();
-  const runtime = withShortHours(context.kafka.runtime, 200);
+  const runtime = withShortenedTimers(context.kafka.runtime, 200);
   await using kafka = new Kafka({ bootstrapServers, logger, runtime });
 
   const producer = kafka.producer({ transactionalId });
@@ -101,9 +101,14 @@ async function idRenewal(context: ScenarioContext): Promise<void> {
 async function classicGroup(context: ScenarioContext): Promise<void> {
   const { kafka, name: groupId } = context;
   // The session outlasts the scenario, so only LeaveGroup can remove a member.
-  const options = { ...QUICK, groupId, topics: [await context.seed()], sessionTimeoutMs: 200_000 };
+  const options = {
+    ...QUICK_CONSUMER,
+    groupId,
+    topics: [await context.seed()],
+    sessionTimeoutMs: 200_000,
+  };
   const first = kafka.consumer(options);
-  assert.deepEqual(await take(first, VALUES.length), VALUES);
+  assert.deepEqual(await pollValues(first, VALUES.length), VALUES);
   await first.commit();
   await context.untilCommitted([2, 2]);
 
@@ -115,7 +120,7 @@ async function classicGroup(context: ScenarioContext): Promise<void> {
 
   await first.close();
   await kafka.producer().send(partitionsOf(context.name).map((each) => ({ ...each, value: "e" })));
-  assert.deepEqual(await take(second, 2), ["e", "e"]);
+  assert.deepEqual(await pollValues(second, 2), ["e", "e"]);
 }
 
 /** Also fetches two topics in one session, which older brokers identify only by name. */
@@ -123,8 +128,12 @@ async function patternSubscription(context: ScenarioContext): Promise<void> {
   const { kafka, name } = context;
   await Promise.all([context.seed(`${name}-x`), context.seed(`${name}-y`)]);
 
-  const consumer = kafka.consumer({ ...QUICK, groupId: name, topics: new RegExp(`^${name}-.$`) });
-  assert.deepEqual(await take(consumer, 8), [...VALUES, ...VALUES].toSorted());
+  const consumer = kafka.consumer({
+    ...QUICK_CONSUMER,
+    groupId: name,
+    topics: new RegExp(`^${name}-.$`),
+  });
+  assert.deepEqual(await pollValues(consumer, 8), [...VALUES, ...VALUES].toSorted());
 }
 
 async function seekByTime(context: ScenarioContext): Promise<void> {
@@ -133,33 +142,33 @@ async function seekByTime(context: ScenarioContext): Promise<void> {
   const records = VALUES.map((value, at) => ({ ...partition, value, timestamp: startMs + at }));
   await context.kafka.producer().send(records);
 
-  const consumer = context.kafka.consumer(QUICK);
+  const consumer = context.kafka.consumer(QUICK_CONSUMER);
   await consumer.assign([partition]);
   const [found] = await consumer.offsetsForTimes([{ ...partition, timestamp: startMs + 2 }]);
   consumer.seek({ ...partition, offset: found!.offset });
-  assert.deepEqual(await take(consumer, 2), ["c", "d"]);
+  assert.deepEqual(await pollValues(consumer, 2), ["c", "d"]);
 }
 
 async function staticMembership(context: ScenarioContext): Promise<void> {
-  const options = { ...QUICK, groupId: context.name, topics: [await context.seed()] };
+  const options = { ...QUICK_CONSUMER, groupId: context.name, topics: [await context.seed()] };
   const member = { ...options, groupInstanceId: "one", enableAutoCommit: false };
   const first = context.kafka.consumer(member);
-  assert.deepEqual(await take(first, VALUES.length), VALUES);
+  assert.deepEqual(await pollValues(first, VALUES.length), VALUES);
 
-  assert.deepEqual(await take(context.kafka.consumer(member), VALUES.length), VALUES);
-  await assert.rejects(take(first, 1), { code: "FENCED_INSTANCE_ID" });
+  assert.deepEqual(await pollValues(context.kafka.consumer(member), VALUES.length), VALUES);
+  await assert.rejects(pollValues(first, 1), { code: "FENCED_INSTANCE_ID" });
 }
 
 async function transactionalOffsets(context: ScenarioContext): Promise<void> {
   const { kafka, name } = context;
   const [input, topic] = await Promise.all([context.seed(), context.createTopic(`${name}-out`)]);
   const consumer = kafka.consumer({
-    ...QUICK,
+    ...QUICK_CONSUMER,
     groupId: name,
     topics: [input],
     enableAutoCommit: false,
   });
-  const values = await take(consumer, VALUES.length);
+  const values = await pollValues(consumer, VALUES.length);
 
   await kafka.producer({ transactionalId: name }).transaction(async (tx) => {
     await tx.send(values.map((value) => ({ topic, value })));
@@ -195,7 +204,7 @@ async function consumerProtocol(context: ScenarioContext): Promise<void> {
     topics: [await context.seed()],
     autoOffsetReset: "earliest",
   });
-  assert.deepEqual(await take(consumer, VALUES.length), VALUES);
+  assert.deepEqual(await pollValues(consumer, VALUES.length), VALUES);
 
   await consumer.commit();
   await context.untilCommitted([2, 2]);

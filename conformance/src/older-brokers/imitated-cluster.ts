@@ -91,7 +91,8 @@ export class ImitatedCluster implements AsyncDisposable {
       port: node.port,
       brokerPort,
       release: node.release,
-      clusterHas: (minimum) => this.#nodes.every(({ release }) => isAtLeast(release, minimum)),
+      isClusterAtLeast: (minimum) =>
+        this.#nodes.every(({ release }) => isAtLeast(release, minimum)),
       onRejected: (request) => this.#rejected.add(request),
     });
 

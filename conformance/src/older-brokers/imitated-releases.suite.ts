@@ -20,7 +20,7 @@ const MIXED = [
 ];
 
 /** Two upgrades, and an upgrade that is rolled back. */
-const RESTARTS = [
+const UPGRADE_PATHS = [
   [OLDEST, "2.6", "3.9"],
   ["2.8", "3.9", NEWEST],
   ["2.7", "3.9", "2.7"],
@@ -37,7 +37,7 @@ export const imitatedReleases: Suite = {
   async run({ check, directory, isLong, note }) {
     if (!isLong) note("--all adds: the remaining releases");
 
-    const upgrades = RESTARTS.map(
+    const upgrades = UPGRADE_PATHS.map(
       (steps) => () =>
         check(`clients keep running from Kafka ${steps.join(" to ")}`, () =>
           upgradeUnderClients(steps, path.join(directory, steps.join("-"))),

@@ -31,7 +31,7 @@ function kafkaOf({ bootstrapServers }: ScenarioContext): Kafka {
   });
 }
 
-async function connected<Client extends Connectable>(
+async function connectDisposable<Client extends Connectable>(
   client: Client,
 ): Promise<Client & AsyncDisposable> {
   await client.connect();
@@ -40,14 +40,14 @@ async function connected<Client extends Connectable>(
 
 async function produceAndConsume(context: ScenarioContext): Promise<void> {
   const [kafka, topic] = [kafkaOf(context), await context.createTopic()];
-  await using producer = await connected(kafka.producer());
+  await using producer = await connectDisposable(kafka.producer());
   await producer.send({
     topic,
     messages: VALUES.map((value, at) => ({ value, partition: at % 2 })),
   });
 
   const values: string[] = [];
-  await using consumer = await connected(
+  await using consumer = await connectDisposable(
     kafka.consumer({ groupId: context.name, maxWaitTimeInMs: 100 }),
   );
   await consumer.subscribe({ topic, fromBeginning: true });
@@ -62,7 +62,7 @@ async function produceAndConsume(context: ScenarioContext): Promise<void> {
 async function transaction(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic();
   const options = { transactionalId: context.name, idempotent: true };
-  await using producer = await connected(kafkaOf(context).producer(options));
+  await using producer = await connectDisposable(kafkaOf(context).producer(options));
 
   const tx = await producer.transaction();
   await tx.send({ topic, messages: [{ value: "a" }] });
@@ -76,7 +76,7 @@ async function transaction(context: ScenarioContext): Promise<void> {
 
 async function administer(context: ScenarioContext): Promise<void> {
   const { name: topic, name: groupId } = context;
-  await using admin = await connected(kafkaOf(context).admin());
+  await using admin = await connectDisposable(kafkaOf(context).admin());
   assert.ok((await admin.describeCluster()).brokers.length > 0);
 
   // The default of five seconds is too short for a ZooKeeper controller on a busy machine.
@@ -105,6 +105,6 @@ async function administer(context: ScenarioContext): Promise<void> {
 
 async function listReassignments(context: ScenarioContext): Promise<void> {
   const topics = [{ topic: await context.createTopic(), partitions: [0] }];
-  await using admin = await connected(kafkaOf(context).admin());
+  await using admin = await connectDisposable(kafkaOf(context).admin());
   assert.deepEqual(await admin.listPartitionReassignments({ topics }), { topics: [] });
 }

@@ -6,9 +6,9 @@ import {
   startZooKeeperCluster,
   zooKeeperKafka,
 } from "@naru/harness/apache-kafka/zookeeper-cluster";
-import { olderApacheKafka, type Need } from "@naru/harness/prerequisites";
+import { olderApacheKafka, type Prerequisite } from "@naru/harness/prerequisites";
 import { clientScenarios } from "../clients/naru/scenarios.ts";
-import { quickGroups } from "../consumer-groups/members/group-under-load.ts";
+import { quickGroupSettings } from "../consumer-groups/members/group-under-load.ts";
 import { kfake, startKfake } from "../report-card/other-brokers.ts";
 import { SkipError, type Check, type Suite } from "../runner/suite.ts";
 import { brokerSettings } from "./imitated-cluster.ts";
@@ -18,7 +18,7 @@ import { runScenarios } from "./scenarios.ts";
 interface Cluster {
   readonly title: string;
   readonly release: string;
-  readonly need: Need;
+  readonly need: Prerequisite;
   /** Features that the brokers advertise but do not implement. */
   readonly excluded?: readonly string[];
   start(): Promise<AsyncDisposable & { readonly bootstrap: string }>;
@@ -37,9 +37,9 @@ function releaseOf(version: string): string {
   return version.split(".", 2).join(".");
 }
 
-const inEveryRun = withZooKeeper("2.8.2");
+const defaultCluster = withZooKeeper("2.8.2");
 
-const inLongRun: readonly Cluster[] = [
+const longRunClusters: readonly Cluster[] = [
   withZooKeeper("2.1.1"),
   withZooKeeper("2.6.3"),
   {
@@ -63,11 +63,11 @@ export const olderBrokers: Suite = {
   about:
     "the libraries and the CLI on Kafka 2.8 and the client on 3.9, and with --all everything on 2.1, 2.6, 3.9 and kfake",
   targets: ["naru"],
-  needs: [inEveryRun.need, olderApacheKafka],
+  needs: [defaultCluster.need, olderApacheKafka],
   limitMs: 1_200_000,
   checkLimitMs: 600_000,
   async run({ check, isLong }) {
-    for (const cluster of isLong ? [inEveryRun, ...inLongRun] : [inEveryRun]) {
+    for (const cluster of isLong ? [defaultCluster, ...longRunClusters] : [defaultCluster]) {
       await check(cluster.title, async () => {
         const missing = await cluster.need.missing();
         if (missing !== undefined) throw new SkipError(missing);
@@ -83,7 +83,7 @@ export const olderBrokers: Suite = {
 /** Runs the scenarios of the `client` suite, which need a KRaft node of their own. */
 async function checkClient(check: Check): Promise<void> {
   const version = olderKafkaVersion;
-  await using broker = await startKafka({ version, format: [], settings: quickGroups });
+  await using broker = await startKafka({ version, format: [], settings: quickGroupSettings });
   for (const { name, since, run } of clientScenarios) {
     if (since === undefined) await check(`${version}: ${name}`, () => run(broker.bootstrap));
   }

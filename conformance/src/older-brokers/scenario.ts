@@ -7,7 +7,7 @@ import { silentLogger, type Logger } from "@naru/runtime";
 export const WAIT_LIMIT_MS = 60_000;
 
 /** Consumer options for quick rebalances, and for reading a topic from its start. */
-export const QUICK = { autoOffsetReset: "earliest", heartbeatIntervalMs: 100 } as const;
+export const QUICK_CONSUMER = { autoOffsetReset: "earliest", heartbeatIntervalMs: 100 } as const;
 
 /** The values that `seed` produces, alternating between two partitions. */
 export const VALUES: readonly string[] = ["a", "b", "c", "d"];
@@ -63,9 +63,12 @@ export class ScenarioContext implements AsyncDisposable {
 
   /** Returns at least `count` committed values from the start of a topic, sorted. */
   async read(topic: string, count: number): Promise<string[]> {
-    await using consumer = this.kafka.consumer({ ...QUICK, isolationLevel: "read_committed" });
+    await using consumer = this.kafka.consumer({
+      ...QUICK_CONSUMER,
+      isolationLevel: "read_committed",
+    });
     await consumer.assign(partitionsOf(topic));
-    return await take(consumer, count);
+    return await pollValues(consumer, count);
   }
 
   /** Waits until the scenario's group has committed exactly these offsets. */
@@ -90,7 +93,7 @@ export function partitionsOf(topic: string): { topic: string; partition: number 
 }
 
 /** Polls until at least `count` values have arrived, and returns them sorted. */
-export async function take(consumer: Consumer, count: number): Promise<string[]> {
+export async function pollValues(consumer: Consumer, count: number): Promise<string[]> {
   const values: string[] = [];
   const signal = AbortSignal.timeout(WAIT_LIMIT_MS);
   while (values.length < count)

@@ -4,7 +4,13 @@ import { startMonitor } from "@naru/monitor";
 import { commands } from "../../../packages/cli/src/commands.ts";
 import { parseArguments } from "../../../packages/cli/src/program.ts";
 import { retryTopics } from "./application-scenarios.ts";
-import { eventually, QUICK, take, type Scenario, type ScenarioContext } from "./scenario.ts";
+import {
+  eventually,
+  QUICK_CONSUMER,
+  pollValues,
+  type Scenario,
+  type ScenarioContext,
+} from "./scenario.ts";
 
 /** Scenarios of the monitor and the `naru` command. */
 export const toolScenarios: readonly Scenario[] = [
@@ -79,8 +85,8 @@ async function topics(context: ScenarioContext): Promise<void> {
 async function groups(context: ScenarioContext): Promise<void> {
   const { kafka, name } = context;
   await context.seedGroup();
-  await take(
-    kafka.consumer({ ...QUICK, groupId: name, topics: [name], enableAutoCommit: false }),
+  await pollValues(
+    kafka.consumer({ ...QUICK_CONSUMER, groupId: name, topics: [name], enableAutoCommit: false }),
     2,
   );
 

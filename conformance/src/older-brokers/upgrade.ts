@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { serdes, topic } from "@naru/client";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { ImitatedCluster } from "./imitated-cluster.ts";
-import { eventually, partitionsOf, QUICK, ScenarioContext, take } from "./scenario.ts";
+import {
+  eventually,
+  partitionsOf,
+  QUICK_CONSUMER,
+  ScenarioContext,
+  pollValues,
+} from "./scenario.ts";
 
 /**
  * Restarts two brokers through `releases`, one broker at a time, while the same clients keep
@@ -30,19 +36,22 @@ async function startClients(
 ): Promise<AsyncDisposable & { exchangeRecords(): Promise<void> }> {
   const { kafka, name } = context;
   // With one replica, leadership stays on a restarted broker, so the clients use both releases.
-  const [plain, atomic] = [await context.createTopic("plain"), await context.createTopic("atomic")];
+  const [plainTopic, transactionalTopic] = [
+    await context.createTopic("plain"),
+    await context.createTopic("atomic"),
+  ];
   const producer = kafka.producer();
   const transactional = kafka.producer({ transactionalId: name });
   const consumer = kafka.consumer({
-    ...QUICK,
+    ...QUICK_CONSUMER,
     groupId: name,
-    topics: [plain, atomic],
+    topics: [plainTopic, transactionalTopic],
     isolationLevel: "read_committed",
   });
 
   const builder = new StreamsBuilder();
   const counts = builder
-    .stream(topic(plain, { key: serdes.string, value: serdes.string }))
+    .stream(topic(plainTopic, { key: serdes.string, value: serdes.string }))
     .groupBy(() => "all")
     .count({ store: "counts" });
   const streams = new KafkaStreams(kafka, builder, { applicationId: "counter" });
@@ -53,12 +62,12 @@ async function startClients(
     round += 1;
     const value = `${round}`;
     const records = (to: string) => partitionsOf(to).map((each) => ({ ...each, value }));
-    await producer.send(records(plain));
-    await transactional.transaction((tx) => tx.send(records(atomic)));
+    await producer.send(records(plainTopic));
+    await transactional.transaction((tx) => tx.send(records(transactionalTopic)));
 
-    assert.deepEqual(await take(consumer, 4), [value, value, value, value]);
+    assert.deepEqual(await pollValues(consumer, 4), [value, value, value, value]);
     await consumer.commit();
-    const committed = await consumer.committed(partitionsOf(plain));
+    const committed = await consumer.committed(partitionsOf(plainTopic));
     assert.deepEqual(
       committed.map(({ offset }) => offset),
       [round, round],

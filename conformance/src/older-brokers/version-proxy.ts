@@ -47,7 +47,7 @@ interface ProxyOptions {
   readonly brokerPort: number;
   readonly release: string;
   /** Returns whether every broker of the cluster has at least this release. */
-  readonly clusterHas: (release: string) => boolean;
+  readonly isClusterAtLeast: (release: string) => boolean;
   /** Called for a request that the release does not support. */
   readonly onRejected: (request: string) => void;
 }
@@ -89,7 +89,7 @@ function forward(client: net.Socket, options: ProxyOptions): void {
 }
 
 function imitate(response: Buffer, { api, version }: Request, options: ProxyOptions): Buffer {
-  const hidesTopicIds = api === apis.Metadata && !options.clusterHas(TOPIC_IDS_SINCE);
+  const hidesTopicIds = api === apis.Metadata && !options.isClusterAtLeast(TOPIC_IDS_SINCE);
   if (api !== apis.ApiVersions && !hidesTopicIds) return response;
 
   const headerBytes = CORRELATION_ID_BYTES + responseHeaderVersion(api, version);
@@ -116,7 +116,7 @@ function capVersions(response: ApiVersionsResponse, options: ProxyOptions): ApiV
     maxVersion: Math.min(range.maxVersion, maxVersion(options.release, apiByKey(range.apiKey)!)),
   }));
   const isKnown = ({ name }: { readonly name: string }): boolean =>
-    options.clusterHas(FEATURES_SINCE[name] ?? NEWEST);
+    options.isClusterAtLeast(FEATURES_SINCE[name] ?? NEWEST);
 
   return {
     ...response,

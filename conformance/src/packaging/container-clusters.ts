@@ -8,7 +8,7 @@ import { newDirectory } from "@naru/harness/temp-directories";
 import { PermanentError } from "@naru/harness/waiting";
 import { parse, parseAllDocuments } from "yaml";
 import { kafkaHomeVariables } from "../cluster/cli-session.ts";
-import { loopbackMachines } from "../cluster/three-machines.ts";
+import { loopbackHostMapper } from "../cluster/three-machines.ts";
 import type { ScriptedImage } from "./scripted-image.ts";
 
 type Variables = Record<string, string>;
@@ -37,7 +37,7 @@ export async function runComposeCluster(image: ScriptedImage): Promise<void> {
   }));
   await using cluster = await LoopbackContainers.create(image, containers);
   cluster.start(0, 1, 2);
-  await cluster.useAt(19_092);
+  await cluster.checkRoundTrip(19_092);
 }
 
 /** Runs the pods of docker/statefulset.yml, and checks their probes. */
@@ -58,7 +58,7 @@ export async function runStatefulSet(image: ScriptedImage): Promise<void> {
   );
   assert.equal(await statusOf(readinessProbe.httpGet), 503);
   cluster.start(1, 2);
-  await cluster.useAt(9092);
+  await cluster.checkRoundTrip(9092);
   assert.equal(await statusOf(readinessProbe.httpGet), 200);
 }
 
@@ -85,7 +85,7 @@ function podVariables(declared: readonly PodVariable[], ordinal: number): Variab
  * Simulates containers as local processes, each with a loopback address, a volume and free ports.
  */
 class LoopbackContainers implements AsyncDisposable {
-  readonly #host = loopbackMachines();
+  readonly #host = loopbackHostMapper();
   readonly #image: ScriptedImage;
   readonly #containers: readonly Container[];
   readonly #ports: Readonly<Record<string, number>>;
@@ -123,7 +123,7 @@ class LoopbackContainers implements AsyncDisposable {
   }
 
   /** Waits for the health checks, and then writes to one container and reads from another. */
-  async useAt(port: number): Promise<void> {
+  async checkRoundTrip(port: number): Promise<void> {
     for (const { env, child } of this.#running) {
       await eventually("a started broker", () => {
         if (!child.isRunning) throw new PermanentError(child.output);

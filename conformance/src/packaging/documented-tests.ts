@@ -62,7 +62,7 @@ export function guideTests(): TestFile[] {
 }
 
 /** Returns a test from `programs/test-runners`, for a case that the documentation omits. */
-export function ownTest(name: string): TestFile {
+export function undocumentedTest(name: string): TestFile {
   const text = fs.readFileSync(path.join(root, "conformance/programs/test-runners", name), "utf8");
   const runner = name.endsWith(".mjs") ? vitest : jestCommonJs;
   return { name, text: runner.imports + text, runner };

@@ -8,7 +8,7 @@ import { freePort } from "@naru/harness/ports";
 import { run, type RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { toRequire } from "./documented-tests.ts";
-import { nodeVersions, npmProgram, otherProgram } from "./node-versions.ts";
+import { nodeVersions, npmProgram, toolBinary } from "./node-versions.ts";
 import { npmInstallFlags } from "./npm-project.ts";
 import { packedProject, testRunners, toolFile } from "./project.ts";
 import { UserProject } from "./user-project.ts";
@@ -25,7 +25,7 @@ const exampleOutputs: Readonly<Record<string, RegExp>> = {
   "email-send": /Email 7, whose server does not exist/,
   flights: /Both topics hold the 200,000 flights/,
 };
-const roundTrip = program("round-trip.mjs");
+const roundTrip = readProgram("round-trip.mjs");
 
 /** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
 export const install: Suite = {
@@ -40,12 +40,12 @@ export const install: Suite = {
     const { directory, check } = context;
     const packed = await packedProject();
     const tarball = packed.tarballOf("naru");
-    const installed = path.join(packed.directory, "node_modules/naru");
+    const installDirectory = path.join(packed.directory, "node_modules/naru");
     await check("the links of the README and the manual stay within the package", () =>
-      assert.deepEqual(brokenLinks(installed), []),
+      assert.deepEqual(brokenLinks(installDirectory), []),
     );
     await check("the SBOM and the license file list the same bundled packages", () =>
-      checkThirdPartyFiles(installed),
+      checkThirdPartyFiles(installDirectory),
     );
     // The demo mostly waits, so it runs during the other checks.
     const demo = await startDemo(context, tarball);
@@ -65,9 +65,9 @@ export const install: Suite = {
 
     const project = new UserProject(path.join(directory, "pnpm"), 20);
     await check("pnpm installs the tarball", async () => {
-      await project.run([otherProgram("pnpm"), "add", tarball]);
+      await project.run([toolBinary("pnpm"), "add", tarball]);
       await useLibraries(project);
-      await useCommand(project, [otherProgram("pnpm"), "exec", "naru"]);
+      await useCommand(project, [toolBinary("pnpm"), "exec", "naru"]);
     });
     await check("the schema registry and its serdes work with require", () =>
       requireSchemas(project),
@@ -82,7 +82,10 @@ export const install: Suite = {
     );
     for (const name of context.isLong ? Object.keys(exampleOutputs) : ["job-queue"]) {
       await check(`a copy of examples/${name} runs`, () =>
-        runCopiedExample(new UserProject(path.join(directory, name), 24), { name, installed }),
+        runCopiedExample(new UserProject(path.join(directory, name), 24), {
+          name,
+          installDirectory,
+        }),
       );
     }
     await check("naru demo passes on Node 20, and uses no other broker", async () => {
@@ -93,7 +96,7 @@ export const install: Suite = {
   },
 };
 
-function program(name: string): string {
+function readProgram(name: string): string {
   return fs.readFileSync(
     path.join(repository, "conformance/programs/installed-package", name),
     "utf8",
@@ -137,7 +140,7 @@ async function checkNpmInstall(
     const monitoring = path.join(project.directory, "node_modules/naru/docs/operating/monitoring");
     for (const file of ["broker-rules.yml", "broker-dashboard.json"])
       assert.ok(fs.existsSync(path.join(monitoring, file)), file);
-    const { packageCount, bytes } = project.installed();
+    const { packageCount, bytes } = project.installedSize();
     note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
     assert.ok(bytes < INSTALLED_BYTES_MAX, `${bytes} bytes`);
   });
@@ -152,12 +155,12 @@ async function useLibraries(project: UserProject): Promise<void> {
   assert.match(await project.run(["node", "round-trip.mjs"]), /round trip complete/);
   project.write("round-trip.cjs", toRequire(roundTrip));
   assert.match(await project.run(["node", "round-trip.cjs"]), /round trip complete/);
-  project.write("one-copy.mjs", program("one-copy.mjs"));
+  project.write("one-copy.mjs", readProgram("one-copy.mjs"));
   await project.run(["node", "one-copy.mjs"]);
 }
 
 async function requireSchemas(project: UserProject): Promise<void> {
-  project.write("schemas.cjs", toRequire(program("schemas.mjs")));
+  project.write("schemas.cjs", toRequire(readProgram("schemas.mjs")));
   assert.match(await project.run(["node", "schemas.cjs"]), /round trip complete/);
 }
 
@@ -208,9 +211,9 @@ async function runBundled(
   assert.match(running.stderr, /NARU_NO_WORKER_THREADS/);
 }
 
-async function runMixed(installed: string): Promise<void> {
-  const project = new UserProject(path.join(installed, "mixed"), 20);
-  project.write("mixed.mts", program("mixed.mts"));
+async function runMixed(installDirectory: string): Promise<void> {
+  const project = new UserProject(path.join(installDirectory, "mixed"), 20);
+  project.write("mixed.mts", readProgram("mixed.mts"));
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
   await project.run(["node", toolFile("typescript/bin/tsc"), ...options.split(" "), "mixed.mts"]);
@@ -220,12 +223,12 @@ async function runMixed(installed: string): Promise<void> {
 /** Follows the instructions in examples/README.md. */
 async function runCopiedExample(
   project: UserProject,
-  { name, installed }: { name: string; installed: string },
+  { name, installDirectory }: { name: string; installDirectory: string },
 ): Promise<void> {
-  fs.cpSync(path.join(installed, "examples", name), project.directory, { recursive: true });
+  fs.cpSync(path.join(installDirectory, "examples", name), project.directory, { recursive: true });
 
   const npm = ["node", npmProgram(12)];
-  await project.run([...npm, "install", ...npmInstallFlags, installed]);
+  await project.run([...npm, "install", ...npmInstallFlags, installDirectory]);
   assert.match(await project.run([...npm, "start"]), exampleOutputs[name]!);
 }
 
@@ -236,7 +239,7 @@ async function startDemo(
 ): Promise<RunningProcess> {
   const project = new UserProject(path.join(directory, "demo"), 20);
   await project.run(["node", npmProgram(10), "install", ...npmInstallFlags, tarball]);
-  project.write("demo.mjs", program("demo.mjs"));
+  project.write("demo.mjs", readProgram("demo.mjs"));
 
   const setup = "ip link set lo up";
   if ((await run("unshare", ["--net", "sh", "-c", setup])).code === 0)

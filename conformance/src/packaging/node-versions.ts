@@ -2,20 +2,20 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
-import type { Need } from "@naru/harness/prerequisites";
-import { once } from "../runner/toolchains.ts";
+import type { Prerequisite } from "@naru/harness/prerequisites";
+import { memoizedNeed } from "../runner/toolchains.ts";
 import { npmProject } from "./npm-project.ts";
 
 /** Directory of the version list and of the client program that runs on each version. */
 export const nodeVersionsSource = path.join(import.meta.dirname, "../../programs/node-versions");
 const directory = path.join(cacheDirectory, "node-versions");
 
-export const nodeVersions: Need = once(async () => {
+export const nodeVersions: Prerequisite = memoizedNeed(async () => {
   if (process.platform !== "linux" || process.arch !== "x64") {
     return `the versions of Node are for linux-x64, this is ${process.platform}-${process.arch}`;
   }
-  const wanted = fs.readFileSync(path.join(nodeVersionsSource, "package.json"), "utf8");
-  return npmProject(directory, wanted).missing();
+  const manifest = fs.readFileSync(path.join(nodeVersionsSource, "package.json"), "utf8");
+  return npmProject(directory, manifest).missing();
 });
 
 export function nodeProgram(major: number): string {
@@ -26,6 +26,6 @@ export function npmProgram(major: number): string {
   return path.join(directory, "node_modules", `npm-${major}`, "bin", "npm-cli.js");
 }
 
-export function otherProgram(name: "bun" | "deno" | "pnpm"): string {
+export function toolBinary(name: "bun" | "deno" | "pnpm"): string {
   return path.join(directory, "node_modules", name, name === "bun" ? "bin" : "", name);
 }

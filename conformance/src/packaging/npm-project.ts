@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Need } from "@naru/harness/prerequisites";
-import { once, step } from "../runner/toolchains.ts";
+import type { Prerequisite } from "@naru/harness/prerequisites";
+import { memoizedNeed, runBuildStep } from "../runner/toolchains.ts";
 
 /**
  * The test projects have no lock files. npm ignores versions published after this time, so that a
@@ -20,15 +20,16 @@ export const npmInstallFlags = [
 /**
  * Installs a manifest's dependencies into a directory, which is cached until the manifest changes.
  */
-export function npmProject(directory: string, manifest: string): Need {
-  return once(async () => {
-    const complete = path.join(directory, "complete");
-    if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === manifest) return undefined;
+export function npmProject(directory: string, manifest: string): Prerequisite {
+  return memoizedNeed(async () => {
+    const markerFile = path.join(directory, "complete");
+    if (fs.existsSync(markerFile) && fs.readFileSync(markerFile, "utf8") === manifest)
+      return undefined;
     fs.rmSync(directory, { recursive: true, force: true });
     fs.mkdirSync(directory, { recursive: true });
     fs.writeFileSync(path.join(directory, "package.json"), manifest);
-    const problem = await step("npm", ["install", ...npmInstallFlags], directory);
-    if (problem === undefined) fs.writeFileSync(complete, manifest);
+    const problem = await runBuildStep("npm", ["install", ...npmInstallFlags], directory);
+    if (problem === undefined) fs.writeFileSync(markerFile, manifest);
     return problem;
   });
 }

@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { freePort } from "@naru/harness/ports";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { PermanentError, until } from "@naru/harness/waiting";
 import { npmProject } from "./npm-project.ts";
@@ -11,7 +11,7 @@ const START_LIMIT_MS = 60_000;
 const manifest = path.join(import.meta.dirname, "../../programs/npm-registry/package.json");
 const installation = path.join(cacheDirectory, "npm-registry");
 
-export const verdaccio: Need = npmProject(installation, fs.readFileSync(manifest, "utf8"));
+export const verdaccio: Prerequisite = npmProject(installation, fs.readFileSync(manifest, "utf8"));
 
 /** A private npm registry on loopback. */
 export interface NpmRegistry extends AsyncDisposable {

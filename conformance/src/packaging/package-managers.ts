@@ -1,8 +1,8 @@
 /** The package managers and `node_modules` layouts that users install Naru with. */
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
-import type { Need } from "@naru/harness/prerequisites";
-import { otherProgram } from "./node-versions.ts";
+import type { Prerequisite } from "@naru/harness/prerequisites";
+import { toolBinary } from "./node-versions.ts";
 import { npmProject } from "./npm-project.ts";
 
 export interface PackageManager {
@@ -20,7 +20,7 @@ const dependencies = { "@yarnpkg/cli-dist": "4.19.0", yarn: "1.22.22" };
 const node = [process.execPath];
 
 /** Yarn Classic and Yarn Berry. `nodeVersions` installs pnpm. */
-export const yarnVersions: Need = npmProject(directory, JSON.stringify({ dependencies }));
+export const yarnVersions: Prerequisite = npmProject(directory, JSON.stringify({ dependencies }));
 
 export const npm: PackageManager = {
   name: "npm",
@@ -31,7 +31,7 @@ export const npm: PackageManager = {
 
 export const pnpm: PackageManager = {
   name: "pnpm",
-  install: [otherProgram("pnpm"), "install", "--ignore-scripts"],
+  install: [toolBinary("pnpm"), "install", "--ignore-scripts"],
   node,
   files: (registry) => ({
     ...npmrc(registry),

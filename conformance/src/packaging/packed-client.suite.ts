@@ -42,7 +42,7 @@ export const packedClient: Suite = {
         await check(`${title} stays within the limits for package count and size`, async () => {
           const npm = ["node", npmProgram(Number(npmMajor))];
           await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, tarball]);
-          const { packageCount, bytes } = project.installed();
+          const { packageCount, bytes } = project.installedSize();
           note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
           assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);
           assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);

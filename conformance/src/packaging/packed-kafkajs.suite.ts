@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { build } from "esbuild";
 import example from "../../../examples/nestjs-kafkajs/package.json" with { type: "json" };
-import { scriptedMsk } from "../clients/kafkajs-drop-in/scripted-msk.ts";
+import { startMockMsk } from "../clients/kafkajs-drop-in/mock-msk.ts";
 import { writeTypePrograms } from "../clients/kafkajs-drop-in/type-programs.ts";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
@@ -18,9 +18,9 @@ const LIMIT_MS = 180_000;
 const source = path.join(repository, "conformance/programs/kafkajs-dependents");
 const exampleDirectory = path.join(repository, "examples/nestjs-kafkajs");
 /** A CommonJS project with NestJS 11, TypeScript 4.9 and libraries that depend on KafkaJS. */
-const older = path.join(cacheDirectory, "kafkajs-company");
+const commonJsProject = path.join(cacheDirectory, "kafkajs-company");
 /** An ES module project with the example's dependencies, including NestJS 12. */
-const newer = path.join(cacheDirectory, "kafkajs-nestjs");
+const esmProject = path.join(cacheDirectory, "kafkajs-nestjs");
 const tsc7 = [
   path.join(repository, "node_modules/typescript/bin/tsc"),
   "--typeRoots",
@@ -40,9 +40,9 @@ export const packedKafkajs: Suite = {
   needs: [
     testRunners,
     nodeVersions,
-    npmProject(older, fs.readFileSync(path.join(source, "package.json"), "utf8")),
+    npmProject(commonJsProject, fs.readFileSync(path.join(source, "package.json"), "utf8")),
     npmProject(
-      newer,
+      esmProject,
       JSON.stringify({
         type: example.type,
         dependencies: { ...example.dependencies, kafkajs: "2.2.4" },
@@ -56,7 +56,7 @@ export const packedKafkajs: Suite = {
     // The projects are cached, and npm may keep a package that it installed from the same path.
     const tarball = path.join(context.directory, "naru-kafkajs.tgz");
     fs.copyFileSync(await packedTarball("@naru/kafkajs"), tarball);
-    for (const cwd of [older, newer]) {
+    for (const cwd of [commonJsProject, esmProject]) {
       await output(
         "npm",
         ["install", ...npmInstallFlags, "--no-save", "--prefer-offline", `kafkajs@file:${tarball}`],
@@ -69,7 +69,7 @@ export const packedKafkajs: Suite = {
       "no library installs its own KafkaJS, and the drop-in has no dependencies",
       () => {
         const { packages } = JSON.parse(
-          fs.readFileSync(path.join(older, "node_modules/.package-lock.json"), "utf8"),
+          fs.readFileSync(path.join(commonJsProject, "node_modules/.package-lock.json"), "utf8"),
         );
         const found = Object.keys(packages).filter((name) => name.endsWith("node_modules/kafkajs"));
         assert.deepEqual(
@@ -85,7 +85,7 @@ export const packedKafkajs: Suite = {
 };
 
 async function checkTypes({ check, note }: SuiteContext): Promise<void> {
-  const { files, nameCount } = writeTypePrograms(older);
+  const { files, nameCount } = writeTypePrograms(commonJsProject);
   note(`KafkaJS declares ${nameCount} names`);
   const common = [
     ..."--strict --noEmit --target es2022 --lib es2022 --types node".split(" "),
@@ -94,7 +94,7 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
   await check(
     "the types match KafkaJS's on TypeScript 4.9 with moduleResolution node",
     async () => {
-      await node(older, [
+      await node(commonJsProject, [
         "node_modules/typescript/bin/tsc",
         "--moduleResolution",
         "node",
@@ -105,7 +105,7 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
     },
   );
   await check("the types match KafkaJS's on TypeScript 7 with nodenext", async () => {
-    await node(older, [...tsc7, "--ignoreConfig", "--module", "nodenext", ...common]);
+    await node(commonJsProject, [...tsc7, "--ignoreConfig", "--module", "nodenext", ...common]);
   });
 }
 
@@ -117,7 +117,10 @@ async function checkDependentLibraries({ check, target }: SuiteContext): Promise
     program = process.execPath,
   ): Promise<void> => {
     assert.match(
-      await output(program, ["company.cjs", name, bootstrap], { cwd: older, limitMs: LIMIT_MS }),
+      await output(program, ["company.cjs", name, bootstrap], {
+        cwd: commonJsProject,
+        limitMs: LIMIT_MS,
+      }),
       /^done$/m,
     );
   };
@@ -128,7 +131,7 @@ async function checkDependentLibraries({ check, target }: SuiteContext): Promise
     await build({
       stdin: {
         contents: `import { Kafka } from "kafkajs"; new Kafka({ brokers: [] }).producer();`,
-        resolveDir: older,
+        resolveDir: commonJsProject,
       },
       banner: {
         js: `const require = process.getBuiltinModule("module").createRequire(import.meta.url);`,
@@ -136,9 +139,9 @@ async function checkDependentLibraries({ check, target }: SuiteContext): Promise
       bundle: true,
       platform: "node",
       format: "esm",
-      outfile: path.join(older, "bundled.mjs"),
+      outfile: path.join(commonJsProject, "bundled.mjs"),
     });
-    await node(older, ["bundled.mjs"]);
+    await node(commonJsProject, ["bundled.mjs"]);
   });
   for (const name of [
     "opentelemetry",
@@ -149,7 +152,7 @@ async function checkDependentLibraries({ check, target }: SuiteContext): Promise
   ]) {
     await check(`${name} works unchanged`, () => run(name));
   }
-  const msk = await scriptedMsk();
+  const msk = await startMockMsk();
   await check("the IAM mechanism of Amazon MSK works unchanged", () =>
     run("msk-iam", `${msk.host}:${msk.port}`),
   );
@@ -163,8 +166,8 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
     JSON.stringify({ transform: {}, testRegex: "nestjs-trial", testTimeout: LIMIT_MS }),
   ];
   for (const [title, project, args] of [
-    ["11 in Jest", older, jest],
-    ["12", newer, ["nestjs-trial.cjs"]],
+    ["11 in Jest", commonJsProject, jest],
+    ["12", esmProject, ["nestjs-trial.cjs"]],
   ] as const) {
     await check(
       `NestJS ${title}: three clients and three servers survive failures and a rebalance`,
@@ -181,19 +184,19 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
   }
   await check("examples/nestjs-kafkajs prints the output in its header comment", async () => {
     await using broker = await target.start({ settings });
-    const promised = fs
+    const expectedLines = fs
       .readFileSync(path.join(exampleDirectory, "src/main.ts"), "utf8")
       .match(/(?<=^\/\/ {3}).*/gm);
     assert.deepEqual(
       (
         await outputWithoutWarnings(process.execPath, ["dist/main.js", broker.bootstrap], {
-          cwd: newer,
+          cwd: esmProject,
           limitMs: LIMIT_MS,
         })
       )
         .trimEnd()
         .split("\n"),
-      promised,
+      expectedLines,
     );
   });
 }

@@ -7,7 +7,7 @@ import { manifestsOf } from "../../../tools/tidy/manifests.ts";
 import { readTree } from "../../../tools/tidy/tree.ts";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
 
@@ -24,7 +24,10 @@ const PACK_LIMIT_MS = 600_000;
 /**
  * Jest, vitest, publint and are-the-types-wrong, at the versions in `test-runners/package.json`.
  */
-export const testRunners: Need = npmProject(toolsDirectory, fs.readFileSync(toolsManifest, "utf8"));
+export const testRunners: Prerequisite = npmProject(
+  toolsDirectory,
+  fs.readFileSync(toolsManifest, "utf8"),
+);
 
 /** Returns the path of a file in a tool that `testRunners` installed. */
 export function toolFile(file: string): string {
@@ -55,7 +58,7 @@ let cachedProject: Promise<PackedProject> | undefined;
 
 /** Returns the shared project. The packages are packed and installed only on the first call. */
 export function packedProject(): Promise<PackedProject> {
-  cachedProject ??= make();
+  cachedProject ??= createPackedProject();
   return cachedProject;
 }
 
@@ -66,7 +69,7 @@ async function pack(directory: string, names: readonly string[] = []): Promise<s
   return files.trim().split("\n");
 }
 
-const packedAlone = new Map<string, Promise<string[]>>();
+const tarballCache = new Map<string, Promise<string[]>>();
 
 /**
  * Returns the tarball of a package that needs no other tarball. Callers must not modify it. Reuses
@@ -77,8 +80,8 @@ export async function packedTarball(
 ): Promise<string> {
   if (cachedProject !== undefined) return (await cachedProject).tarballOf(name);
 
-  if (!packedAlone.has(name)) packedAlone.set(name, pack(newDirectory("tarball"), [name]));
-  return findTarball(await packedAlone.get(name)!, name);
+  if (!tarballCache.has(name)) tarballCache.set(name, pack(newDirectory("tarball"), [name]));
+  return findTarball(await tarballCache.get(name)!, name);
 }
 
 function findTarball(files: readonly string[], name: string): string {
@@ -99,11 +102,13 @@ export async function install(name: string, packages: readonly string[]): Promis
   return directory;
 }
 
-async function make(): Promise<PackedProject> {
+async function createPackedProject(): Promise<PackedProject> {
   const tarballs = path.join(projectsDirectory, "tarballs");
   const files = await pack(tarballs);
   const directory = await install("project", [...files, ...nestPackages(ownNestVersion)]);
-  const required = manifestsOf(readTree(root)).filter((each) => each.commonJsEntries.length > 0);
+  const commonJsManifests = manifestsOf(readTree(root)).filter(
+    (each) => each.commonJsEntries.length > 0,
+  );
   const tarballOf = (name: string): string => findTarball(files, name);
-  return { directory, files, packages: required.map(({ name }) => name), tarballOf };
+  return { directory, files, packages: commonJsManifests.map(({ name }) => name), tarballOf };
 }

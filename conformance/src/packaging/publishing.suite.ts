@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { repository, startNaru } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
-import { type Finished, output, run, RunningProcess } from "@naru/harness/processes";
+import { type ProcessResult, output, run, RunningProcess } from "@naru/harness/processes";
 import { PermanentError, until } from "@naru/harness/waiting";
 import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
@@ -96,7 +96,7 @@ async function packNewVersion(clone: string): Promise<Release> {
   return { directory: path.join(clone, "packed"), version };
 }
 
-function publish(directory: string, { url, env }: NpmRegistry): Promise<Finished> {
+function publish(directory: string, { url, env }: NpmRegistry): Promise<ProcessResult> {
   const script = path.join(repository, "tools/publishing/publish.ts");
   return run(process.execPath, [script, directory, "--registry", url], { env, limitMs: LIMIT_MS });
 }
@@ -106,7 +106,7 @@ async function publishStub(
   shell: Shell,
   version: string,
   registry: NpmRegistry,
-): Promise<Finished> {
+): Promise<ProcessResult> {
   const manifest = JSON.stringify({ name: "@naru/runtime", version });
   fs.writeFileSync(path.join(shell.cwd, "package.json"), manifest);
   await output("npm", ["pack"], shell);

@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
+import { outputWithoutWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import {
   guideTests,
-  ownTest,
+  undocumentedTest,
   billingTest,
   writeMigratedProject,
   writeServices,
@@ -35,7 +35,7 @@ export const testRunners: Suite = {
       fs.writeFileSync(path.join(directory, name), text);
       const args = runner.args(name);
       // The cluster tests stop brokers on purpose.
-      const expected = name.startsWith("cluster") ? REPORTS : undefined;
+      const expected = name.startsWith("cluster") ? UNCODED_WARNINGS : undefined;
       await outputWithoutWarnings(process.execPath, args, {
         cwd: directory,
         expected,
@@ -49,13 +49,13 @@ export const testRunners: Suite = {
       );
     }
     await check("the CommonJS build finds its worker jobs and native codecs", () =>
-      runTest(ownTest("compacted.test.js")),
+      runTest(undocumentedTest("compacted.test.js")),
     );
     await check("the client produces and consumes under Jest", () =>
-      runTest(ownTest("client.test.js")),
+      runTest(undocumentedTest("client.test.js")),
     );
     for (const name of ["folder.test.mjs", "fake-timers.test.js", "cluster-vitest.test.mjs"]) {
-      await check(`${name} passes`, () => runTest(ownTest(name)));
+      await check(`${name} passes`, () => runTest(undocumentedTest(name)));
     }
     for (const test of guideTests()) {
       await check(`the guide's ${test.name} passes`, () => runTest(test));

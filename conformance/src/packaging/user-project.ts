@@ -32,7 +32,7 @@ export class UserProject {
   }
 
   /** Returns the number and the total size of the installed packages. */
-  installed(): { packageCount: number; bytes: number } {
+  installedSize(): { packageCount: number; bytes: number } {
     const modules = path.join(this.directory, "node_modules");
     const names = fs.readdirSync(modules, { recursive: true, encoding: "utf8" });
     const files = names.map((name) => fs.lstatSync(path.join(modules, name)));

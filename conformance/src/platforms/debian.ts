@@ -2,14 +2,14 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { hasCommand, run } from "@naru/harness/processes";
-import { once } from "../runner/toolchains.ts";
+import { memoizedNeed } from "../runner/toolchains.ts";
 import { execute } from "./smoke-project.ts";
 
 const cache = path.join(cacheDirectory, "platforms");
 const APT_INSTALL = ["apt-get", "install", "--yes", "--no-install-recommends"];
 
 /** Requires root on Debian or a derivative, to install packages and to create namespaces. */
-export const debianHost = once(async () =>
+export const debianHost = memoizedNeed(async () =>
   process.getuid?.() === 0 && process.arch === "x64" && (await hasCommand("apt-get"))
     ? undefined
     : "this suite needs root on Debian for x64",

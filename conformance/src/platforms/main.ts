@@ -5,7 +5,7 @@
  *   npm run platforms [-- SUITE ...]  every suite, as root on Debian; installs Debian packages
  */
 import { naruTarget } from "@naru/harness/brokers/naru";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { runSuite } from "../runner/runner.ts";
 import type { Suite } from "../runner/suite.ts";
@@ -46,6 +46,6 @@ async function main(names: readonly string[]): Promise<number> {
   return incomplete.length === 0 ? 0 : 1;
 }
 
-process.on("exit", endAllProcesses).on("exit", removeAllDirectories);
+process.on("exit", killAllProcesses).on("exit", removeAllDirectories);
 process.on("SIGINT", () => process.exit(130)).on("SIGTERM", () => process.exit(143));
 process.exit(await main(process.argv.slice(2)));

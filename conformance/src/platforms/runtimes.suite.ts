@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { run } from "@naru/harness/processes";
-import { nodeProgram, nodeVersions, otherProgram } from "../packaging/node-versions.ts";
+import { nodeProgram, nodeVersions, toolBinary } from "../packaging/node-versions.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import { runServerlessProducer } from "./serverless.ts";
 import { execute, installNaru, runSmokeTest, STEP_LIMIT_MS } from "./smoke-project.ts";
@@ -10,8 +10,8 @@ import { execute, installNaru, runSmokeTest, STEP_LIMIT_MS } from "./smoke-proje
 const commands = {
   "Node 20": [nodeProgram(20)],
   "Node 26": [nodeProgram(26)],
-  Bun: [otherProgram("bun")],
-  Deno: [otherProgram("deno"), "run", "--allow-all"],
+  Bun: [toolBinary("bun")],
+  Deno: [toolBinary("deno"), "run", "--allow-all"],
 };
 
 export const runtimes: Suite = {
@@ -29,7 +29,7 @@ export const runtimes: Suite = {
     }
 
     await check("Node 24, where localhost is ::1 and 127.0.0.1", async () => {
-      const node = [...(await withBothAddresses(directory)), nodeProgram(24)];
+      const node = [...(await dualStackPrefix(directory)), nodeProgram(24)];
       const lookup = 'dns.promises.lookup("localhost", { all: true }).then(console.log)';
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
@@ -37,7 +37,7 @@ export const runtimes: Suite = {
     await check("Deno imports the client without --allow-sys", async () => {
       fs.writeFileSync(path.join(project, "import.mjs"), 'import "naru/client";');
       await execute(
-        [otherProgram("deno"), "run", "--allow-env", "--allow-read", "import.mjs"],
+        [toolBinary("deno"), "run", "--allow-env", "--allow-read", "import.mjs"],
         project,
       );
     });
@@ -48,7 +48,7 @@ export const runtimes: Suite = {
 };
 
 /** Returns a command prefix under which `localhost` resolves as it does on macOS and Windows. */
-async function withBothAddresses(directory: string): Promise<string[]> {
+async function dualStackPrefix(directory: string): Promise<string[]> {
   const hosts = path.join(directory, "hosts");
   fs.writeFileSync(hosts, "::1 localhost\n127.0.0.1 localhost\n");
   const script = 'mount --bind "$0" /etc/hosts && ip link set lo up && exec "$@"';

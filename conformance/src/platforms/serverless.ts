@@ -5,7 +5,7 @@ import { build } from "esbuild";
 import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
-import { assertNoWarnings, REPORTS } from "@naru/harness/warnings";
+import { assertNoWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import { startTestBroker } from "@naru/testing";
 
 /** Imitates a function host, with one invocation for each line of input. */
@@ -47,5 +47,5 @@ export async function runServerlessProducer(project: string, directory: string):
   // An idle producer must not keep the process alive.
   host.signal("SIGCONT");
   assert.equal((await host.finish()).code, 0, host.output);
-  assertNoWarnings(host.output, REPORTS);
+  assertNoWarnings(host.output, UNCODED_WARNINGS);
 }

@@ -17,7 +17,7 @@ import {
 const CHECKOUT = "Renée Park/naru";
 const testedPackages = ["runtime", "cli", "testing"];
 /** Tests that fail only because Wine differs from Windows. */
-const wineArtefacts = [
+const wineOnlyFailures = [
   // Wine cannot create a junction or a symbolic link.
   "a symbolic link to a directory shares its lock",
 ];
@@ -33,13 +33,20 @@ export const wine: Suite = {
     await aptInstall("iproute2");
     // Node 24 does not start on the Wine 8 of Debian 12.
     const root = await debianRoot("wine", "wine64");
-    const windows = [path.join(repository, "conformance/programs/wine/run.sh"), root, directory];
-    await execute([...windows, "wineboot", "--init"], directory);
+    const wineCommand = [
+      path.join(repository, "conformance/programs/wine/run.sh"),
+      root,
+      directory,
+    ];
+    await execute([...wineCommand, "wineboot", "--init"], directory);
 
     const drive = path.join(directory, "drive_c");
     const checkout = await installCheckout(drive);
     const cmd = (line: string): Promise<string> =>
-      execute(["env", `NODE_OPTIONS=${nodeOptions()}`, ...windows, "cmd", "/c", line], checkout);
+      execute(
+        ["env", `NODE_OPTIONS=${nodeOptions()}`, ...wineCommand, "cmd", "/c", line],
+        checkout,
+      );
     await cmd("node tools/setup.mjs after-install");
 
     await check("npm start, and the commands that it prints", async () => {
@@ -50,7 +57,7 @@ export const wine: Suite = {
       assert.match(await cmd("npm run pack -- kafkajs"), /packed\\naru-kafkajs-.*\.tgz/);
     });
     await check("the smoke test", async () =>
-      runSmokeTest(await installNaru(drive, ["--os=win32"]), [...windows, "node"]),
+      runSmokeTest(await installNaru(drive, ["--os=win32"]), [...wineCommand, "node"]),
     );
     for (const name of testedPackages) {
       await check(`npm test of packages/${name}`, async () => {
@@ -70,7 +77,7 @@ export const wine: Suite = {
 
 function nodeOptions(): string {
   const hook = new URL(`file:///C:/${CHECKOUT}/conformance/programs/wine/workspace-links.mjs`);
-  const skips = wineArtefacts.map((name) => `--test-skip-pattern="${name}"`);
+  const skips = wineOnlyFailures.map((name) => `--test-skip-pattern="${name}"`);
   return [`--import=${hook.href}`, ...skips].join(" ");
 }
 

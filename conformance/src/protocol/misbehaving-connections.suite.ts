@@ -12,13 +12,13 @@ import { NumberWriter } from "../storage/acknowledged-load.ts";
 const IDLE_CONNECTIONS = 100;
 const QUICK_CONNECTIONS = 2_000;
 /** Below the listen backlog (socket.listen.backlog.size is 50). */
-const AT_ONCE = 20;
+const CONNECT_BATCH_SIZE = 20;
 /** Maximum response time for a well-behaved client while other connections misbehave. */
 const RESPONSE_MS_MAX = 2_000;
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
 const CLOSE_MS_MAX = 5_000;
 /** Enough requests for responses of 18 MB each to exceed the growth limit several times. */
-const SERVED_COUNT = 40;
+const RESPONSIVENESS_CHECKS = 40;
 
 /** Checks that misbehaving clients neither block other clients nor cause memory growth. */
 export const misbehavingConnections: Suite = {
@@ -38,35 +38,35 @@ export const misbehavingConnections: Suite = {
     const startBytes = await residentBytes(broker.pid);
 
     await check(`${IDLE_CONNECTIONS} idle connections do not delay other clients`, async () => {
-      for (let i = 0; i < IDLE_CONNECTIONS; i += AT_ONCE)
-        openConnections.push(...(await openSome(broker)));
-      await checkServed(broker, writer);
+      for (let i = 0; i < IDLE_CONNECTIONS; i += CONNECT_BATCH_SIZE)
+        openConnections.push(...(await openBatch(broker)));
+      await checkResponsive(broker, writer);
     });
     await check("an incomplete frame does not block other clients", async () => {
-      const half = await WireConnection.open(broker);
-      openConnections.push(half);
+      const partialSender = await WireConnection.open(broker);
+      openConnections.push(partialSender);
       const frame = requestFrame(calls.metadata, 8, { topics: null }, 1);
-      half.send(frame.subarray(0, frame.length - 3));
-      await checkServed(broker, writer);
+      partialSender.send(frame.subarray(0, frame.length - 3));
+      await checkResponsive(broker, writer);
       // Kafka waits for the idle timeout. Naru has a separate timeout for an incomplete frame.
-      if (target.name === "naru") await within("its end", CLOSE_MS_MAX, half.closed);
+      if (target.name === "naru") await within("its end", CLOSE_MS_MAX, partialSender.closed);
     });
     await check("frames that announce 90 MB and send little allocate no memory", async () => {
       if (target.name !== "naru") return;
       for (let i = 0; i < 20; i += 1) {
-        const liar = await WireConnection.open(broker);
-        openConnections.push(liar);
-        const start = Buffer.alloc(1000);
-        start.writeInt32BE(90 * 1024 * 1024, 0);
-        start.writeInt16BE(0, 4);
-        start.writeInt16BE(9, 6);
-        liar.send(start);
+        const oversizedSender = await WireConnection.open(broker);
+        openConnections.push(oversizedSender);
+        const frameStart = Buffer.alloc(1000);
+        frameStart.writeInt32BE(90 * 1024 * 1024, 0);
+        frameStart.writeInt16BE(0, 4);
+        frameStart.writeInt16BE(9, 6);
+        oversizedSender.send(frameStart);
       }
-      await checkServed(broker, writer);
+      await checkResponsive(broker, writer);
       const grownBytes = (await residentBytes(broker.pid)) - startBytes;
       assert.ok(grownBytes < GROWTH_BYTES_MAX, `memory grew by ${grownBytes} bytes`);
     });
-    await checkNoise(check, broker, writer);
+    await checkMalformedInput(check, broker, writer);
     await check("a client that never reads its responses does not block others", async () => {
       await checkNeverReading(broker, writer, openConnections);
     });
@@ -77,7 +77,7 @@ export const misbehavingConnections: Suite = {
         CLOSE_MS_MAX,
         Promise.all(openConnections.map(({ closed }) => closed)),
       );
-      await checkServed(broker, writer);
+      await checkResponsive(broker, writer);
       const grownBytes = (await residentBytes(broker.pid)) - startBytes;
       note(`resident memory grew by ${Math.round(grownBytes / 1024 / 1024)} MB`);
       if (target.name === "naru")
@@ -90,42 +90,45 @@ export const misbehavingConnections: Suite = {
   },
 };
 
-async function checkNoise(
+async function checkMalformedInput(
   check: Check,
   broker: RunningBroker,
   writer: NumberWriter,
 ): Promise<void> {
-  for (const [name, bytes] of wrongBytes) {
+  for (const [name, bytes] of malformedInputs) {
     await check(`${name} closes only its own connection`, async () => {
-      const wrong = await WireConnection.open(broker);
-      wrong.send(bytes);
-      await within("its end", CLOSE_MS_MAX, wrong.closed);
-      await checkServed(broker, writer);
+      const malformedSender = await WireConnection.open(broker);
+      malformedSender.send(bytes);
+      await within("its end", CLOSE_MS_MAX, malformedSender.closed);
+      await checkResponsive(broker, writer);
     });
   }
   await check(`${QUICK_CONNECTIONS} short connections do not block other clients`, async () => {
-    for (let i = 0; i < QUICK_CONNECTIONS; i += AT_ONCE) {
-      for (const one of await openSome(broker)) one[Symbol.dispose]();
+    for (let i = 0; i < QUICK_CONNECTIONS; i += CONNECT_BATCH_SIZE) {
+      for (const one of await openBatch(broker)) one[Symbol.dispose]();
     }
-    await checkServed(broker, writer);
+    await checkResponsive(broker, writer);
   });
 }
 
-/** Opens `AT_ONCE` connections. A response on the last one shows that all have been accepted. */
-async function openSome(broker: RunningBroker): Promise<WireConnection[]> {
+/**
+ * Opens `CONNECT_BATCH_SIZE` connections. A response on the last one shows that all have been
+ * accepted.
+ */
+async function openBatch(broker: RunningBroker): Promise<WireConnection[]> {
   const batch: WireConnection[] = [];
-  for (let i = 0; i < AT_ONCE; i += 1) batch.push(await WireConnection.open(broker));
+  for (let i = 0; i < CONNECT_BATCH_SIZE; i += 1) batch.push(await WireConnection.open(broker));
   await batch.at(-1)!.response(calls.metadata, 8, { topics: [] });
   return batch;
 }
 
 function framePrefix(bytes: number): Uint8Array {
-  const start = Buffer.alloc(64);
-  start.writeInt32BE(bytes, 0);
-  return start;
+  const frameStart = Buffer.alloc(64);
+  frameStart.writeInt32BE(bytes, 0);
+  return frameStart;
 }
 
-const wrongBytes: readonly (readonly [string, Uint8Array])[] = [
+const malformedInputs: readonly (readonly [string, Uint8Array])[] = [
   ["a frame of 2 GiB announced", framePrefix(0x7fff_ffff)],
   ["a frame of negative size", framePrefix(-1)],
   ["an empty frame", framePrefix(0).subarray(0, 4)],
@@ -147,7 +150,7 @@ function frameOf(hex: string): Uint8Array {
 /**
  * Checks that a new client gets a timely response and that the background writer makes progress.
  */
-async function checkServed(broker: RunningBroker, writer: NumberWriter): Promise<void> {
+async function checkResponsive(broker: RunningBroker, writer: NumberWriter): Promise<void> {
   const before = writer.count;
   using connection = await WireConnection.open(broker);
   await within(
@@ -172,9 +175,9 @@ async function checkNeverReading(
     assert.equal((await readAll(connection, { topic: "large", partition: 0 })).length, 20);
   }
   const beforeBytes = await residentBytes(broker.pid);
-  const greedy = await WireConnection.open(broker);
-  openConnections.push(greedy);
-  greedy.socket.pause();
+  const nonReader = await WireConnection.open(broker);
+  openConnections.push(nonReader);
+  nonReader.socket.pause();
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 20_000_000 }];
   const draft = {
     maxWaitMs: 0,
@@ -182,14 +185,14 @@ async function checkNeverReading(
     maxBytes: 20_000_000,
     topics: [{ topic: "large", partitions }],
   };
-  for (let i = 0; i < 200; i += 1) greedy.send(requestFrame(calls.fetch, 11, draft, i));
+  for (let i = 0; i < 200; i += 1) nonReader.send(requestFrame(calls.fetch, 11, draft, i));
   await until(
     "the first response",
     RESPONSE_MS_MAX,
-    () => greedy.socket.readableLength || undefined,
+    () => nonReader.socket.readableLength || undefined,
   );
   // A broker without backpressure would handle a fetch at least as often as it serves others.
-  for (let i = 0; i < SERVED_COUNT; i += 1) await checkServed(broker, writer);
+  for (let i = 0; i < RESPONSIVENESS_CHECKS; i += 1) await checkResponsive(broker, writer);
   const grownBytes = (await residentBytes(broker.pid)) - beforeBytes;
   assert.ok(grownBytes < 2 * GROWTH_BYTES_MAX, `memory grew by ${grownBytes} bytes`);
 }

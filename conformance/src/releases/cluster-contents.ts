@@ -9,8 +9,8 @@ import { fromProperties } from "@naru/client/config";
  */
 export function clientOf(directory: string, bootstrapServers: string): Kafka {
   const file = path.join(directory, "secure/admin.properties");
-  const login = fs.existsSync(file) ? fromProperties(fs.readFileSync(file, "utf8")) : {};
-  return new Kafka({ ...login, bootstrapServers });
+  const authOptions = fs.existsSync(file) ? fromProperties(fs.readFileSync(file, "utf8")) : {};
+  return new Kafka({ ...authOptions, bootstrapServers });
 }
 
 /** The record that a follower of the `saved-records` fixture has truncated. */
@@ -34,8 +34,8 @@ export async function contentsOf(
 ): Promise<string[]> {
   const admin = kafka.admin();
   const lines = [`cluster ${(await admin.describeCluster()).clusterId}`];
-  const add = (kind: string, ...facts: unknown[]): void => {
-    lines.push(`${kind} ${JSON.stringify(facts)}`);
+  const add = (kind: string, ...fields: unknown[]): void => {
+    lines.push(`${kind} ${JSON.stringify(fields)}`);
   };
   const topics = (await admin.listTopics())
     .map(({ name }) => name)

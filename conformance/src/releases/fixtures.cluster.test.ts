@@ -15,7 +15,7 @@ import { startSchemaRegistry } from "@naru/schema-registry";
 import { SchemaRegistryClient, avro, jsonSchema, protobuf } from "@naru/schema-registry/serdes";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { repository } from "@naru/harness/brokers/naru";
-import { endAllProcesses, output } from "@naru/harness/processes";
+import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
@@ -43,7 +43,7 @@ import {
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
-import { resumesOutage } from "./monitor-outage.ts";
+import { assertOutageResumes } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
 
@@ -79,11 +79,11 @@ const fixtures: Record<string, { args?: string[]; checks: ((opened: Opened) => P
       checks: [appendsAfterOldRecords, keepsDetachedSegment],
     },
     "foreign-key-join": { checks: [resumesForeignKeyJoin] },
-    "monitor-outage": { checks: [resumesOutage] },
+    "monitor-outage": { checks: [assertOutageResumes] },
   };
 
 after(() => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 

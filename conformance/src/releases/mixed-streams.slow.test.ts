@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { BROKER } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger } from "@naru/runtime";
 import type { KafkaStreams, StreamsBuilder } from "@naru/streams";
-import { exactlyOnce, Stage } from "../../../packages/streams/test/test-cluster.ts";
+import { exactlyOnce, StreamsFixture } from "../../../packages/streams/test/test-cluster.ts";
 import { checkOut, root } from "../../../tools/releases/checkout.ts";
 import { loadPackages } from "./counts/packages.ts";
 import { LAST_RELEASE } from "./rolling-restart.suite.ts";
@@ -27,7 +27,7 @@ after(() => checkouts.dispose());
 const words = Array.from("abcdefghijkl");
 
 function start(
-  stage: Stage,
+  stage: StreamsFixture,
   version: keyof typeof versions,
   { joins = false, machine = "one" } = {},
 ): Promise<KafkaStreams> {
@@ -48,7 +48,7 @@ function start(
 
 /** Starts a foreign-key join whose left serde appends `padding` to each value. */
 function startJoin(
-  stage: Stage,
+  stage: StreamsFixture,
   version: keyof typeof versions,
   { padding = "", machine = "one" } = {},
 ): Promise<KafkaStreams> {
@@ -73,7 +73,7 @@ function startJoin(
 }
 
 async function run(
-  stage: Stage,
+  stage: StreamsFixture,
   version: keyof typeof versions,
   builder: StreamsBuilder,
   machine: string,
@@ -94,7 +94,7 @@ async function run(
 }
 
 /** Sends each word once more, and checks that every count so far was written once. */
-async function assertCounts(stage: Stage, length: number): Promise<void> {
+async function assertCounts(stage: StreamsFixture, length: number): Promise<void> {
   await stage.send(words.map((word) => [word, word]));
   await stage.sim.clock.after(10_000);
 
@@ -109,7 +109,7 @@ for (const [from, to] of [
   ["current", "68c72ddd"],
 ] as const) {
   test(`a group rolls from ${from} to ${to} instances with exact counts and no warning`, () =>
-    Stage.run(4, async (stage) => {
+    StreamsFixture.run(4, async (stage) => {
       const leader = await start(stage, from);
       const follower = await start(stage, to);
       await assertCounts(stage, 1);
@@ -127,7 +127,7 @@ for (const [from, to] of [
     const change = joins ? "adds a join" : "removes a join";
 
     test(`a ${to} member that ${change} runs under a ${from} leader, and then takes over`, () =>
-      Stage.run(4, async (stage) => {
+      StreamsFixture.run(4, async (stage) => {
         await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
         const leader = await start(stage, from, { joins: !joins });
         await start(stage, to, { joins });
@@ -145,7 +145,7 @@ for (const joins of [true, false]) {
   const change = joins ? "adds a join" : "removes a join";
 
   test(`a current leader that ${change} assigns an older member only tasks that it can run`, () =>
-    Stage.run(4, async (stage) => {
+    StreamsFixture.run(4, async (stage) => {
       await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
       await start(stage, "current", { joins });
       await start(stage, "older", { joins: !joins });
@@ -154,7 +154,7 @@ for (const joins of [true, false]) {
     }));
 
   test(`a current member that ${change} warns under an older leader, and then takes over`, () =>
-    Stage.run(4, async (stage) => {
+    StreamsFixture.run(4, async (stage) => {
       await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
       const leader = await start(stage, "older", { joins: !joins });
       const starting = start(stage, "current", { joins });
@@ -173,7 +173,7 @@ for (const [leader, member, listedCount] of [
   ["68c72ddd", "current", 2],
 ] as const) {
   test(`under a ${leader} leader, a ${member} member lists ${listedCount} of 3 instances that share 2 tasks`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await start(stage, leader);
       await start(stage, member);
       const last = await start(stage, member, { machine: "two" });
@@ -185,7 +185,7 @@ for (const [leader, member, listedCount] of [
 
 for (const release of ["68c72ddd", "released"] as const) {
   test(`a ${release} foreign-key join survives a mixed group, a new format and a rollback`, () =>
-    Stage.run(4, async (stage) => {
+    StreamsFixture.run(4, async (stage) => {
       const expected: string[] = [];
       const assertFollows = async (row: string): Promise<void> => {
         await stage.send(

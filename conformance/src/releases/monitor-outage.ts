@@ -30,14 +30,14 @@ interface StoredGroup {
 export async function recordOutage(
   release: typeof current,
   kafka: Kafka,
-  field: Environment,
+  environment: Environment,
 ): Promise<void> {
   await kafka.admin().createTopic({ name: "jobs" });
   const offsets = [{ topic: "jobs", partition: 0, offset: 0 }];
   await kafka.admin().alterConsumerGroupOffsets(GROUP_ID, offsets);
 
   let nowMs = Date.now();
-  await using monitor = await startMonitor(release, field, () => nowMs);
+  await using monitor = await startMonitor(release, environment, () => nowMs);
   const advance = async (minutes: number): Promise<void> => {
     for (let minute = 0; minute < minutes; minute += 1) {
       nowMs += MINUTE_MS;
@@ -60,14 +60,14 @@ export async function recordOutage(
 
   const report: Report = { nowMs, outage: monitor.group(GROUP_ID)?.outage };
   assert.equal(report.outage?.health, "down");
-  fs.writeFileSync(path.join(field.directory, "outage.json"), JSON.stringify(report));
+  fs.writeFileSync(path.join(environment.directory, "outage.json"), JSON.stringify(report));
 }
 
 /** Checks that the current monitor continues the outage, and keeps the group's other fields. */
-export async function resumesOutage(field: Environment): Promise<void> {
-  const file = path.join(field.directory, "outage.json");
+export async function assertOutageResumes(environment: Environment): Promise<void> {
+  const file = path.join(environment.directory, "outage.json");
   const { nowMs, outage } = JSON.parse(fs.readFileSync(file, "utf8")) as Report;
-  const { recoveredMs, facts } = storedGroup(field);
+  const { recoveredMs, facts } = storedGroup(environment);
   assert.equal(typeof recoveredMs, "number");
   assert.deepEqual(facts.startsMs, [recoveredMs]);
   assert.partialDeepStrictEqual(facts, {
@@ -78,13 +78,13 @@ export async function resumesOutage(field: Environment): Promise<void> {
   });
 
   const updatedMs = nowMs + MINUTE_MS;
-  await using monitor = await startMonitor(current, field, () => updatedMs);
+  await using monitor = await startMonitor(current, environment, () => updatedMs);
   await monitor.refresh();
   assert.deepEqual(monitor.group(GROUP_ID)?.outage, outage);
 
   await monitor.close();
   const expected = { recoveredMs, facts: { ...facts, outage: { updatedMs } } };
-  assert.partialDeepStrictEqual(storedGroup(field), expected);
+  assert.partialDeepStrictEqual(storedGroup(environment), expected);
 }
 
 function startMonitor(

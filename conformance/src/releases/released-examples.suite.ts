@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
 
@@ -12,37 +12,40 @@ interface Example {
   /** Arguments that shorten the run. */
   readonly args?: readonly string[];
   /** Part of the output of a successful run. */
-  readonly prints: RegExp;
+  readonly expectedOutput: RegExp;
 }
 
-const flights = { prints: /Both topics hold the 200,000 flights of the file/ };
+const flights = { expectedOutput: /Both topics hold the 200,000 flights of the file/ };
 
 const secondRelease = {
-  "email-send": { prints: /264 sent at try 1/ },
+  "email-send": { expectedOutput: /264 sent at try 1/ },
   flights,
-  "losing-a-broker": { prints: /acknowledged, and lost +0 / },
-  "nestjs-kafkajs": { prints: /12 items cost 48[^]*order 1: billed/ },
-  "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], prints: /once/ },
-  "orders-and-payments-streams": { args: ["--orders", "600", "--kills", "1"], prints: /once/ },
+  "losing-a-broker": { expectedOutput: /acknowledged, and lost +0 / },
+  "nestjs-kafkajs": { expectedOutput: /12 items cost 48[^]*order 1: billed/ },
+  "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], expectedOutput: /once/ },
+  "orders-and-payments-streams": {
+    args: ["--orders", "600", "--kills", "1"],
+    expectedOutput: /once/,
+  },
 };
 
 const thirdRelease = {
   ...secondRelease,
-  "job-queue": { prints: /Resized 59 of 60 images/ },
-  "schema-evolution": { prints: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
+  "job-queue": { expectedOutput: /Resized 59 of 60 images/ },
+  "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
 };
 
 const fourthRelease = {
   ...thirdRelease,
-  "postgres-outbox": { prints: /Invoices: tea, book\./ },
-  "typed-orders": { prints: /Total of c-1: 1200 cents\nNot billed: piano/ },
+  "postgres-outbox": { expectedOutput: /Invoices: tea, book\./ },
+  "typed-orders": { expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/ },
 };
 
 /** Every example of every release, by commit and directory. The oldest release is first. */
 const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   "991a72d": {
     flights,
-    "orders-and-payments": { args: ["--orders", "1000", "--kills", "1"], prints: /once/ },
+    "orders-and-payments": { args: ["--orders", "1000", "--kills", "1"], expectedOutput: /once/ },
   },
   "72ff1c0": secondRelease,
   a4d27f1e: thirdRelease,
@@ -52,7 +55,7 @@ const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
 };
 
 /** Requires the released commits. */
-export const history: Need = {
+export const gitHistory: Prerequisite = {
   missing: () =>
     output("git", ["rev-list", "--no-walk", ...Object.keys(releases), "--"], {
       cwd: repository,
@@ -74,7 +77,7 @@ export const releasedExamples: Suite = {
   name: "released-examples",
   about: "the examples of earlier releases, unchanged, against today's packages",
   targets: ["naru"],
-  needs: [history],
+  needs: [gitHistory],
   limitMs: 12 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run(context) {
@@ -89,7 +92,7 @@ export const releasedExamples: Suite = {
       const commits = selected.slice(index, index + 2).map(([each]) => each);
       const directory = await extractExamples(commit, path.join(context.directory, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
-      for (const [name, { args = [], prints }] of Object.entries(examples)) {
+      for (const [name, { args = [], expectedOutput }] of Object.entries(examples)) {
         // An unchanged example runs with the next release, or in the suites of the current ones.
         if (!context.isLong && (await isUnchanged(name, commits))) continue;
 
@@ -102,7 +105,7 @@ export const releasedExamples: Suite = {
                   cwd,
                   limitMs: LIMIT_MS,
                 });
-          assert.match(printed, prints);
+          assert.match(printed, expectedOutput);
         });
       }
     }

@@ -9,7 +9,7 @@ import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import { interrupt, kafkaHomeVariables, kill } from "../cluster/cli-session.ts";
 import { JavaLoad } from "../cluster/java-load.ts";
-import { loopbackMachines, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
+import { loopbackHostMapper, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
 import { cliOf } from "./started-naru.ts";
 
@@ -35,7 +35,7 @@ const layouts: Record<string, (controllerPort: number) => Layout> = {
     return { lines, bootstrapServers: ports.map((each) => `localhost:${each}`).join() };
   },
   "combined nodes": (port) => {
-    const hosts = NODE_IDS.map(loopbackMachines());
+    const hosts = NODE_IDS.map(loopbackHostMapper());
     const voters = hosts.map((host) => `${host}:${port}`).join();
     return {
       lines: hosts.map(

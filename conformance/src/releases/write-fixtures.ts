@@ -11,7 +11,7 @@ import type * as Monitor from "@naru/monitor";
 import type * as Registry from "@naru/schema-registry";
 import type * as Serdes from "@naru/schema-registry/serdes";
 import type * as Streams from "@naru/streams";
-import { endAllProcesses, output } from "@naru/harness/processes";
+import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import {
@@ -61,7 +61,7 @@ if (commit === undefined) throw new Error("Pass the commit of a release.");
 const checkout = checkOut(commit);
 const sources = checkout.directory;
 process.on("exit", () => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
   checkout[Symbol.dispose]();
 });

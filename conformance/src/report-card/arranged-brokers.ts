@@ -9,7 +9,7 @@ import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
 import { TestKeys } from "@naru/harness/security/test-keys";
-import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
+import { newDirectory, removeDirectory } from "@naru/harness/temp-directories";
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 type Protocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
@@ -24,7 +24,7 @@ export interface Listener {
 /**
  * The cluster layout that a suite requires. Naru and Apache Kafka get the same server.properties.
  */
-export interface Arrangement {
+export interface ClusterLayout {
   /**
    * A single broker is also the controller. Several get a separate controller and one rack each.
    */
@@ -48,21 +48,21 @@ export class ArrangedBrokers implements AsyncDisposable {
   /** Directory for the brokers' data and the tests' files. */
   readonly directory: string;
   readonly keys: TestKeys;
-  readonly #arrangement: Arrangement;
+  readonly #layout: ClusterLayout;
   /** Ports by listener name and node id. */
   readonly #ports = new Map<string, number>();
   readonly #running = new Map<number, RunningBroker>();
   #controller: RunningProcess | undefined;
 
-  private constructor(kind: TargetName, arrangement: Arrangement, keys: TestKeys) {
+  private constructor(kind: TargetName, layout: ClusterLayout, keys: TestKeys) {
     this.kind = kind;
     this.keys = keys;
     this.directory = keys.fileOf("");
-    this.#arrangement = arrangement;
+    this.#layout = layout;
   }
 
-  static async start(kind: TargetName, arrangement: Arrangement): Promise<ArrangedBrokers> {
-    const brokers = new ArrangedBrokers(kind, arrangement, await TestKeys.make(newDirectory(kind)));
+  static async start(kind: TargetName, layout: ClusterLayout): Promise<ArrangedBrokers> {
+    const brokers = new ArrangedBrokers(kind, layout, await TestKeys.make(newDirectory(kind)));
     try {
       await brokers.#choosePorts();
       await brokers.#startAll();
@@ -75,13 +75,13 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   /** Returns the port of a broker's listener. */
-  port(listener: Protocol, nodeId = this.#arrangement.nodeIds[0]!): number {
+  port(listener: Protocol, nodeId = this.#layout.nodeIds[0]!): number {
     return this.#ports.get(`${listener} ${nodeId}`)!;
   }
 
   /** Returns the comma-separated `host:port` addresses of all brokers. */
   bootstrap(listener: Protocol = "PLAINTEXT"): string {
-    return this.#arrangement.nodeIds.map((id) => `127.0.0.1:${this.port(listener, id)}`).join();
+    return this.#layout.nodeIds.map((id) => `127.0.0.1:${this.port(listener, id)}`).join();
   }
 
   broker(nodeId: number): RunningBroker {
@@ -102,11 +102,11 @@ export class ArrangedBrokers implements AsyncDisposable {
     this.#controller?.signal("SIGKILL");
     await Promise.all([...this.#running.values()].map((broker) => broker.kill()));
     await this.#controller?.exited;
-    removeFolder(this.directory);
+    removeDirectory(this.directory);
   }
 
   async #choosePorts(): Promise<void> {
-    const { nodeIds, listeners } = this.#arrangement;
+    const { nodeIds, listeners } = this.#layout;
     this.#ports.set("CONTROLLER", await freePort());
     for (const id of nodeIds) {
       for (const [name, { port }] of Object.entries<Listener>({ NODES: {}, ...listeners })) {
@@ -116,7 +116,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   async #startAll(): Promise<void> {
-    const { nodeIds } = this.#arrangement;
+    const { nodeIds } = this.#layout;
     const all = nodeIds.length === 1 ? nodeIds : [CONTROLLER_ID, ...nodeIds];
     const clusterId = randomUuid();
     for (const id of all) {
@@ -133,7 +133,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   async #addScramUsers(): Promise<void> {
-    const { nodeIds, users = {} } = this.#arrangement;
+    const { nodeIds, users = {} } = this.#layout;
     const bootstrapServers = this.broker(nodeIds[0]!).bootstrap;
     await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
     for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
@@ -155,7 +155,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   #settingsOf(nodeId: number): Settings {
-    const { nodeIds, listeners, settings } = this.#arrangement;
+    const { nodeIds, listeners, settings } = this.#layout;
     const controller = `127.0.0.1:${this.#ports.get("CONTROLLER")}`;
     const replicas = Math.min(nodeIds.length, 3);
     const protocols = Object.keys(listeners).map((name) => `${name}:${name}`);
@@ -183,7 +183,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   #roleOf(nodeId: number, controller: string): Settings {
-    const { nodeIds, listeners } = this.#arrangement;
+    const { nodeIds, listeners } = this.#layout;
     if (nodeId === CONTROLLER_ID) {
       return { "process.roles": "controller", listeners: `CONTROLLER://${controller}` };
     }
@@ -205,12 +205,12 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   #securitySettings(): Settings {
-    const { listeners, users = {}, hasAcls = false } = this.#arrangement;
+    const { listeners, users = {}, hasAcls = false } = this.#layout;
     const names = Object.keys(listeners);
     const plain = Object.entries(users.PLAIN ?? {}).map(
       ([user, password]) => `user_${user}="${password}"`,
     );
-    const logins = names
+    const jaasConfigs = names
       .filter((name) => name.startsWith("SASL"))
       .flatMap((name) =>
         Object.keys(users).map((mechanism): [string, string] => [
@@ -221,8 +221,8 @@ export class ArrangedBrokers implements AsyncDisposable {
         ]),
       );
     return {
-      ...Object.fromEntries(logins),
-      ...(logins.length > 0 && { "sasl.enabled.mechanisms": Object.keys(users).join() }),
+      ...Object.fromEntries(jaasConfigs),
+      ...(jaasConfigs.length > 0 && { "sasl.enabled.mechanisms": Object.keys(users).join() }),
       ...(names.some((name) => name.endsWith("SSL")) && {
         "ssl.keystore.type": "PEM",
         "ssl.keystore.location": this.keys.fileOf("server.pem"),
@@ -237,7 +237,7 @@ export class ArrangedBrokers implements AsyncDisposable {
 }
 
 /** Describes the cluster layout for the report card page. */
-export function describeArrangement({ nodeIds, listeners, users, hasAcls }: Arrangement): string {
+export function describeLayout({ nodeIds, listeners, users, hasAcls }: ClusterLayout): string {
   return [
     nodeIds.length === 1 ? "1 broker" : `${nodeIds.length} brokers`,
     ...(Object.keys(listeners).some((name) => name.endsWith("SSL")) ? ["TLS"] : []),

@@ -2,17 +2,17 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { hasCommand, output, type RunOptions } from "@naru/harness/processes";
-import { once } from "../runner/toolchains.ts";
+import { memoizedNeed } from "../runner/toolchains.ts";
 
 const BUILD_LIMIT_MS = 900_000;
 
 /** Directory of the report card's results and support files. */
-export const cardDirectory = path.join(import.meta.dirname, "..", "..", "report-card");
+export const reportCardDirectory = path.join(import.meta.dirname, "..", "..", "report-card");
 
 /** A dependency that is downloaded or built once into a cache directory. */
-export interface Download extends Need {
+export interface Download extends Prerequisite {
   readonly directory: string;
 }
 
@@ -23,9 +23,9 @@ export function cachedDownload(
   download: (directory: string) => Promise<void>,
 ): Download {
   const directory = path.join(cacheDirectory, "report-card", name);
-  const complete = path.join(directory, "complete");
-  const need = once(async () => {
-    if (fs.existsSync(complete)) return undefined;
+  const markerFile = path.join(directory, "complete");
+  const need = memoizedNeed(async () => {
+    if (fs.existsSync(markerFile)) return undefined;
     if (!(await hasCommand(tool))) return `there is no ${tool} to bring ${name}`;
     console.log(`  bringing ${name} to ${directory}`);
     fs.rmSync(directory, { recursive: true, force: true });
@@ -35,7 +35,7 @@ export function cachedDownload(
     } catch (error) {
       return `${name} could not be brought: ${(error as Error).message}`;
     }
-    fs.writeFileSync(complete, "");
+    fs.writeFileSync(markerFile, "");
     return undefined;
   });
   return { directory, ...need };
@@ -64,6 +64,6 @@ export function pythonIn(directory: string): string {
 /** Defines the jars listed by the pom.xml in a subdirectory of the report card. */
 export function downloadedJars(name: string): Download {
   const libraries = path.join(cacheDirectory, "report-card", name, "libs");
-  const pom = path.join(cardDirectory, name, "pom.xml");
-  return { directory: libraries, ...once(() => downloadJars({ name, pom, libraries })) };
+  const pom = path.join(reportCardDirectory, name, "pom.xml");
+  return { directory: libraries, ...memoizedNeed(() => downloadJars({ name, pom, libraries })) };
 }

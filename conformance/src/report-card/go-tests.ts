@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { run } from "@naru/harness/processes";
 import { type Download, cachedDownload, build } from "./cached-download.ts";
-import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
+import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./third-party-suite.ts";
 
 interface GoTestsOptions {
   readonly module: string;
@@ -14,7 +14,7 @@ interface GoTestsOptions {
   /** Pattern of the subtests to exclude, for `go test -skip`. */
   readonly skip?: string;
   /** Selects the test files whose source matches. The other files never use a broker. */
-  readonly reachesBroker: RegExp;
+  readonly brokerUsePattern: RegExp;
 }
 
 const outcomes: Readonly<Record<string, Outcome>> = {
@@ -24,7 +24,7 @@ const outcomes: Readonly<Record<string, Outcome>> = {
 };
 
 /** The tests of a Go module. They are compiled once, and each runs in its own process. */
-export class GoTests implements Need {
+export class GoTests implements Prerequisite {
   readonly #options: GoTestsOptions;
   readonly #download: Download;
 
@@ -58,13 +58,13 @@ export class GoTests implements Need {
   }
 
   list(): string[] {
-    const { packages, reachesBroker } = this.#options;
+    const { packages, brokerUsePattern } = this.#options;
     return packages.flatMap((name) =>
       fs
         .readdirSync(this.#sourcesOf(name))
         .filter((file) => file.endsWith("_test.go"))
         .map((file) => fs.readFileSync(path.join(this.#sourcesOf(name), file), "utf8"))
-        .filter((text) => reachesBroker.test(text))
+        .filter((text) => brokerUsePattern.test(text))
         .flatMap((text) => [...text.matchAll(/^func (Test\w+)\(\w+ \*testing\.T\)/gm)])
         .map(([, test]) => (name === packages[0] ? test! : `${name}:${test}`)),
     );
@@ -102,8 +102,8 @@ export function goCases(
   stdout: string,
   { hasFailed }: { hasFailed: boolean },
 ): Record<string, Outcome> {
-  const ended = [...stdout.matchAll(/--- (PASS|FAIL|SKIP): (\S+) \(/g)];
-  const all = ended.map(([, status, name]) => [name!, outcomes[status!]!] as const);
+  const resultLines = [...stdout.matchAll(/--- (PASS|FAIL|SKIP): (\S+) \(/g)];
+  const all = resultLines.map(([, status, name]) => [name!, outcomes[status!]!] as const);
   const innermost = all.filter(([name]) => !all.some(([other]) => other.startsWith(`${name}/`)));
   const isUnexplained = hasFailed && innermost.every(([, outcome]) => outcome !== "failed");
   return {

@@ -5,10 +5,10 @@ import { parseArgs } from "node:util";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
-import type { Need } from "@naru/harness/prerequisites";
-import { endAllProcesses } from "@naru/harness/processes";
+import type { Prerequisite } from "@naru/harness/prerequisites";
+import { killAllProcesses } from "@naru/harness/processes";
 import { removeAllDirectories } from "@naru/harness/temp-directories";
-import type { ForeignSuite } from "./foreign-suite.ts";
+import type { ThirdPartySuite } from "./third-party-suite.ts";
 import {
   type ClientResult,
   type OtherBroker,
@@ -18,7 +18,7 @@ import {
 import { PAGE, reportCardPage } from "./page.ts";
 import { Progress } from "./progress.ts";
 import { readResult, writeResult } from "./results.ts";
-import { runForeignSuite } from "./run-suite.ts";
+import { runThirdPartySuite } from "./run-suite.ts";
 import { allSuites } from "./suites/all.ts";
 import { Tally } from "./tally.ts";
 import { regressions, strictRegressions, type Verdicts } from "./verdicts.ts";
@@ -38,7 +38,7 @@ one, which then stays. With CI=true, a missing prerequisite also causes exit cod
 Suites:
   ${names.join("\n  ")}`;
 
-interface Choice {
+interface RunOptions {
   /** Pattern of the tests to run. Undefined runs all tests. */
   readonly only: RegExp | undefined;
   readonly resumes: boolean;
@@ -80,7 +80,7 @@ async function evaluateAll({
 }
 
 /** Prints the summary, and returns the exit code. */
-function sumUp(): number {
+function printSummary(): number {
   for (const regression of tally.regressions) console.log(`worse than before: ${regression}`);
   console.log(
     `${tally.passed} passed, ${tally.regressions.length} failed, ${tally.skipped} skipped`,
@@ -89,37 +89,37 @@ function sumUp(): number {
 }
 
 async function evaluateSuite(
-  suite: ForeignSuite,
-  { only, resumes, isStrict }: Choice,
+  suite: ThirdPartySuite,
+  { only, resumes, isStrict }: RunOptions,
 ): Promise<void> {
   if (await isSkipped(suite.name, [apacheKafka, ...suite.needs])) return;
   const tests = (await suite.listTests()).filter((test) => only?.test(test) ?? true);
   const directory = path.join(cacheDirectory, "report-card", "runs", suite.name);
-  const now = await runForeignSuite(suite, tests, new Progress(directory, { resumes }));
-  const { passed, skipped, ...others } = now;
+  const current = await runThirdPartySuite(suite, tests, new Progress(directory, { resumes }));
+  const { passed, skipped, ...others } = current;
   console.log(`  ${passed.length} passed on Naru, ${skipped.length} skipped themselves;`, others);
-  tally.passed += passed.length + (isStrict ? 0 : now.wavering.length);
-  const before = readResult<Verdicts>(suite.name);
+  tally.passed += passed.length + (isStrict ? 0 : current.wavering.length);
+  const previous = readResult<Verdicts>(suite.name);
   const compare = isStrict ? strictRegressions : regressions;
-  const worse = before === undefined ? [] : compare(before, now);
-  tally.regressions.push(...worse.map((regression) => `${suite.name}: ${regression}`));
-  if (only === undefined && worse.length === 0) writeResult(suite.name, now);
+  const newFailures = previous === undefined ? [] : compare(previous, current);
+  tally.regressions.push(...newFailures.map((regression) => `${suite.name}: ${regression}`));
+  if (only === undefined && newFailures.length === 0) writeResult(suite.name, current);
 }
 
 async function evaluateClient(broker: OtherBroker): Promise<void> {
   if (await isSkipped(broker.name, [broker.need])) return;
-  const before = readResult<ClientResult>(broker.name);
-  const now = await runClientScenarios(broker, before);
-  tally.passed += now.passed;
-  const known = before?.failed ?? now.failed;
-  const worse = now.failed.filter((name) => !known.includes(name));
+  const previous = readResult<ClientResult>(broker.name);
+  const current = await runClientScenarios(broker, previous);
+  tally.passed += current.passed;
+  const known = previous?.failed ?? current.failed;
+  const newFailures = current.failed.filter((name) => !known.includes(name));
   tally.regressions.push(
-    ...worse.map((name) => `${broker.name}: '${name}' fails, and did not before.`),
+    ...newFailures.map((name) => `${broker.name}: '${name}' fails, and did not before.`),
   );
-  if (worse.length === 0) writeResult(broker.name, now);
+  if (newFailures.length === 0) writeResult(broker.name, current);
 }
 
-async function isSkipped(name: string, needs: readonly Need[]): Promise<boolean> {
+async function isSkipped(name: string, needs: readonly Prerequisite[]): Promise<boolean> {
   console.log(`\n${name}`);
   for (const need of needs) {
     const missing = await need.missing();
@@ -131,7 +131,7 @@ async function isSkipped(name: string, needs: readonly Need[]): Promise<boolean>
   return false;
 }
 
-function commandLine(): ReturnType<typeof parseCommandLine> {
+function parseOrExit(): ReturnType<typeof parseCommandLine> {
   try {
     const line = parseCommandLine();
     const unknown = line.positionals.find((name) => !names.includes(name));
@@ -146,9 +146,9 @@ function commandLine(): ReturnType<typeof parseCommandLine> {
 }
 
 process.on("exit", () => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(130));
-await evaluateAll(commandLine());
-process.exit(sumUp());
+await evaluateAll(parseOrExit());
+process.exit(printSummary());

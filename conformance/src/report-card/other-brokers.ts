@@ -8,12 +8,12 @@ import {
   olderKafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { within } from "@naru/harness/waiting";
 import { clientScenarios } from "../clients/naru/scenarios.ts";
 import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
-import { cachedDownload, build, cardDirectory } from "./cached-download.ts";
+import { cachedDownload, build, reportCardDirectory } from "./cached-download.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
 const ATTEMPTS_MAX = 10;
@@ -31,7 +31,7 @@ export interface OtherBroker {
   /** The name of its results file. */
   readonly name: string;
   readonly title: string;
-  readonly need: Need;
+  readonly need: Prerequisite;
   /**
    * Explanations for failures, keyed by a substring of the scenario name. The first match applies.
    */
@@ -47,7 +47,7 @@ export interface ClientResult {
 
 /** Requires a build of kfake, the fake broker of franz-go. */
 export const kfake = cachedDownload(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
-  fs.cpSync(path.join(cardDirectory, "kfake"), cwd, { recursive: true });
+  fs.cpSync(path.join(reportCardDirectory, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
   // kfake's go.mod requires a franz-go version that is too old to build it.
   const franzGo = "github.com/twmb/franz-go";
@@ -117,7 +117,9 @@ export const otherBrokers: readonly OtherBroker[] = [
       "": "The scenario needs a controller or admin requests, which it lacks.",
     },
     start: () =>
-      startProgram(pythonCommand, [path.join(cardDirectory, "librdkafka-mock", "brokers.py")]),
+      startProgram(pythonCommand, [
+        path.join(reportCardDirectory, "librdkafka-mock", "brokers.py"),
+      ]),
   },
 ];
 
@@ -134,12 +136,12 @@ export async function runClientScenarios(
   const wavering: string[] = [];
   for (const scenario of failing) {
     const isNew = before?.failed.includes(scenario.name) === false;
-    (isNew && (await passesAgain(scenario, broker)) ? wavering : failed).push(scenario.name);
+    (isNew && (await passesOnRetry(scenario, broker)) ? wavering : failed).push(scenario.name);
   }
   return { passed: clientScenarios.length - failing.length, failed, wavering };
 }
 
-async function passesAgain(scenario: Scenario, broker: OtherBroker): Promise<boolean> {
+async function passesOnRetry(scenario: Scenario, broker: OtherBroker): Promise<boolean> {
   for (let attempts = 0; attempts < ATTEMPTS_MAX; attempts += 1)
     if ((await failingScenarios([scenario], broker)).length === 0) return true;
   return false;

@@ -4,7 +4,7 @@ import { naruTarget } from "@naru/harness/brokers/naru";
 import { within } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
 import type { ArrangedBrokers } from "./arranged-brokers.ts";
-import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
+import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./third-party-suite.ts";
 
 /** Runs a function as a test case, which fails if the function throws. */
 export async function runCase(name: string, body: () => Promise<void> | void): Promise<TestRun> {
@@ -22,7 +22,7 @@ export async function runChecks(
   { kind, directory }: ArrangedBrokers,
 ): Promise<TestRun> {
   const runs: TestRun[] = [];
-  const whole = await runCase(suite.name, () =>
+  const suiteRun = await runCase(suite.name, () =>
     suite.run({
       target: kind === "naru" ? naruTarget : kafkaTarget,
       directory,
@@ -31,7 +31,7 @@ export async function runChecks(
       check: async (name, body) => void runs.push(await runCase(name, body)),
     }),
   );
-  if (whole.output !== "" || runs.length === 0) runs.push(whole);
+  if (suiteRun.output !== "" || runs.length === 0) runs.push(suiteRun);
   return {
     cases: Object.fromEntries<Outcome>(runs.flatMap(({ cases }) => Object.entries(cases))),
     output: runs.map(({ output }) => output).join(""),

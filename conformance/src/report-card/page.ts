@@ -1,9 +1,9 @@
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
-import { describeArrangement } from "./arranged-brokers.ts";
-import type { ForeignSuite } from "./foreign-suite.ts";
+import { describeLayout } from "./arranged-brokers.ts";
+import type { ThirdPartySuite } from "./third-party-suite.ts";
 import { type ClientResult, otherBrokers } from "./other-brokers.ts";
 import { type Dated, readResult, manualResults } from "./results.ts";
-import { foreignSuites } from "./suites/all.ts";
+import { thirdPartySuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
 import { reportedBugs } from "./suites/reported-bugs.ts";
 import { registryClients } from "./suites/schema-registry.ts";
@@ -15,20 +15,20 @@ export const PAGE = "docs/reference/report-card.md";
 /** A suite with its result. */
 interface Row
   extends
-    Pick<ForeignSuite, "title" | "version" | "source" | "leftOut" | "reasons">,
+    Pick<ThirdPartySuite, "title" | "version" | "source" | "leftOut" | "reasons">,
     Omit<Dated<Verdicts>, "passed" | "skipped"> {
   readonly arrangement: string;
   readonly passedCount: number;
   readonly skippedCount: number;
 }
 
-const BY_HAND = "its repository and were run manually because no package contains them";
+const MANUAL_SOURCE = "its repository and were run manually because no package contains them";
 
 /** Renders the report card page from the committed results. */
 export function reportCardPage(): string {
   const rows: Row[] = [
-    ...foreignSuites.flatMap((suite) => rowOf(suite) ?? []),
-    ...manualResults<Row>().map((row) => ({ ...row, source: BY_HAND })),
+    ...thirdPartySuites.flatMap((suite) => rowOf(suite) ?? []),
+    ...manualResults<Row>().map((row) => ({ ...row, source: MANUAL_SOURCE })),
   ];
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");
@@ -63,7 +63,7 @@ ${table(
     row.title,
     row.version,
     row.arrangement,
-    row.source === BY_HAND ? `${row.date}, manual run` : row.date,
+    row.source === MANUAL_SOURCE ? `${row.date}, manual run` : row.date,
     `**${row.failedOnNaruAlone.length}**`,
     runCount(row),
     row.passedCount,
@@ -110,11 +110,11 @@ ${clientTable()}
 `;
 }
 
-function rowOf(suite: ForeignSuite): Row | undefined {
+function rowOf(suite: ThirdPartySuite): Row | undefined {
   const result = readResult<Verdicts>(suite.name);
   if (result === undefined) return undefined;
   const counts = { passedCount: result.passed.length, skippedCount: result.skipped.length };
-  return { ...suite, ...result, ...counts, arrangement: describeArrangement(suite.arrangement) };
+  return { ...suite, ...result, ...counts, arrangement: describeLayout(suite.arrangement) };
 }
 
 function runCount({ passedCount, wavering, failedOnBoth, failedOnNaruAlone }: Row): number {
@@ -122,14 +122,14 @@ function runCount({ passedCount, wavering, failedOnBoth, failedOnNaruAlone }: Ro
 }
 
 function details(row: Row): string {
-  const listed = (label: string, names: readonly string[]): string[] =>
+  const labeledList = (label: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${label}: ${names.map((name) => `\`${name}\``).join(", ")}.`];
   const points = [
     ...[...byReason(row.failedOnNaruAlone, row.reasons)].map(
-      ([reason, names]) => `${listed("**Failed only on Naru**", names)[0]} ${reason}`,
+      ([reason, names]) => `${labeledList("**Failed only on Naru**", names)[0]} ${reason}`,
     ),
-    ...listed("Flaky", row.wavering),
-    ...listed("Failed on both", row.failedOnBoth),
+    ...labeledList("Flaky", row.wavering),
+    ...labeledList("Failed on both", row.failedOnBoth),
     ...row.leftOut.map((sentence) => `Not covered: ${sentence}`),
   ];
   return `### ${row.title}, ${row.arrangement}
@@ -146,7 +146,7 @@ function byReason(names: readonly string[], reasons: Row["reasons"] = {}) {
 }
 
 /** Renders a table that lists every case of one of Naru's own suites. */
-function ownCases(suite: ForeignSuite, heading: string): string {
+function ownCases(suite: ThirdPartySuite, heading: string): string {
   const result = readResult<Verdicts>(suite.name);
   if (result === undefined) return "Not run yet.";
   const outcomes = {
@@ -170,14 +170,17 @@ function clientTable(): string {
       const reasonLines = [...byReason(result.failed, reasons)].map(
         ([reason, names]) => `${reason} (${names.length})`,
       );
-      const wavered = (result.wavering ?? []).map((scenario) => `Flaky: "${scenario}".`);
-      const notes = [...reasonLines, ...wavered].join(" ");
+      const flakyNotes = (result.wavering ?? []).map((scenario) => `Flaky: "${scenario}".`);
+      const notes = [...reasonLines, ...flakyNotes].join(" ");
       return [[title, result.date, result.passed, result.failed.length, notes]];
     }),
   );
 }
 
-function table(heads: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
+function table(
+  headers: readonly string[],
+  rows: readonly (readonly (string | number)[])[],
+): string {
   const line = (cells: readonly (string | number)[]): string => `| ${cells.join(" | ")} |`;
-  return [line(heads), `|${"---|".repeat(heads.length)}`, ...rows.map(line)].join("\n");
+  return [line(headers), `|${"---|".repeat(headers.length)}`, ...rows.map(line)].join("\n");
 }

@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { TestRun } from "./foreign-suite.ts";
+import type { TestRun } from "./third-party-suite.ts";
 import type { Round, Runs } from "./verdicts.ts";
 
 /**

@@ -1,12 +1,12 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cardDirectory } from "./cached-download.ts";
+import { reportCardDirectory } from "./cached-download.ts";
 
 /** A result with its date, as committed to git. The page is generated from these. */
 export type Dated<T> = T & { readonly date: string };
 
 function fileOf(name: string): string {
-  return path.join(cardDirectory, "results", `${name}.json`);
+  return path.join(reportCardDirectory, "results", `${name}.json`);
 }
 
 /** Returns the committed result, or undefined if there is none. */
@@ -17,7 +17,7 @@ export function readResult<T>(name: string): Dated<T> | undefined {
 
 /** Returns the results in `by-hand`, for suites that are not packaged and must be run manually. */
 export function manualResults<T>(): Dated<T>[] {
-  const files = fs.readdirSync(path.join(cardDirectory, "results", "by-hand")).toSorted();
+  const files = fs.readdirSync(path.join(reportCardDirectory, "results", "by-hand")).toSorted();
   return files.flatMap((file) => readResult<T>(`by-hand/${path.parse(file).name}`) ?? []);
 }
 

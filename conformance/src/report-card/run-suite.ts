@@ -1,11 +1,11 @@
 import { ArrangedBrokers } from "./arranged-brokers.ts";
-import type { ForeignSuite } from "./foreign-suite.ts";
+import type { ThirdPartySuite } from "./third-party-suite.ts";
 import type { Progress } from "./progress.ts";
 import { isDue, type Round, rounds, type Verdicts, verdictsOf } from "./verdicts.ts";
 
 /** Runs tests on Naru, reruns the failures, and runs repeated failures on Apache Kafka. */
-export async function runForeignSuite(
-  suite: ForeignSuite,
+export async function runThirdPartySuite(
+  suite: ThirdPartySuite,
   tests: readonly string[],
   progress: Progress,
 ): Promise<Verdicts> {
@@ -18,15 +18,15 @@ export async function runForeignSuite(
 }
 
 async function runRound(
-  suite: ForeignSuite,
+  suite: ThirdPartySuite,
   round: Round,
   { due, progress }: { due: readonly string[]; progress: Progress },
 ): Promise<void> {
   const kind = round === "apache-kafka" ? round : "naru";
-  await using held = new AsyncDisposableStack();
-  const brokers = held.use(await ArrangedBrokers.start(kind, suite.arrangement));
+  await using stack = new AsyncDisposableStack();
+  const brokers = stack.use(await ArrangedBrokers.start(kind, suite.arrangement));
   const driver = await suite.open(brokers);
-  held.defer(async () => driver[Symbol.asyncDispose]?.());
+  stack.defer(async () => driver[Symbol.asyncDispose]?.());
   const waiting = [...due];
   let doneCount = 0;
   const work = async (): Promise<void> => {

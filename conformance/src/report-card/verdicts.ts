@@ -2,7 +2,7 @@
  * Classifies test results. A test first runs on Naru. If one of its cases fails, the test is rerun
  * alone on new Naru brokers. If that case fails again, the test runs on Apache Kafka.
  */
-import type { Outcome } from "./foreign-suite.ts";
+import type { Outcome } from "./third-party-suite.ts";
 
 export const rounds = ["naru", "naru-again", "apache-kafka"] as const;
 export type Round = (typeof rounds)[number];
@@ -40,7 +40,7 @@ export function verdictsOf(tests: readonly Runs[]): Verdicts {
   for (const runs of tests) {
     for (const name of casesWithOutcome("failed", runs.naru)) {
       if (!hasFailed(runs["naru-again"], name)) verdicts.wavering.push(name);
-      else if (isSeenFailing(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
+      else if (isReportedFailed(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
       else verdicts.failedOnNaruAlone.push(name);
     }
   }
@@ -48,29 +48,33 @@ export function verdictsOf(tests: readonly Runs[]): Verdicts {
 }
 
 /** Returns one sentence for each regression from the previous result. */
-export function regressions(before: Verdicts, now: Verdicts): string[] {
-  const known = new Set([...before.failedOnNaruAlone, ...before.failedOnBoth]);
-  const passed = new Set(before.passed);
+export function regressions(previous: Verdicts, current: Verdicts): string[] {
+  const known = new Set([...previous.failedOnNaruAlone, ...previous.failedOnBoth]);
+  const passed = new Set(previous.passed);
   return [
-    ...now.failedOnNaruAlone
+    ...current.failedOnNaruAlone
       .filter((name) => !known.has(name))
       .map((name) => `${name} fails on Naru alone, and did not before.`),
-    ...now.skipped
+    ...current.skipped
       .filter((name) => passed.has(name))
       .map((name) => `${name} skips itself, and passed before.`),
   ];
 }
 
 /** Like `regressions`, but every new failure counts, whatever the outcome of its reruns. */
-export function strictRegressions(before: Verdicts, now: Verdicts): string[] {
-  const known = new Set([...before.wavering, ...before.failedOnBoth, ...before.failedOnNaruAlone]);
+export function strictRegressions(previous: Verdicts, current: Verdicts): string[] {
+  const known = new Set([
+    ...previous.wavering,
+    ...previous.failedOnBoth,
+    ...previous.failedOnNaruAlone,
+  ]);
   const isNew = (name: string): boolean => !known.has(name);
   return [
-    ...regressions(before, now),
-    ...now.wavering
+    ...regressions(previous, current),
+    ...current.wavering
       .filter(isNew)
       .map((name) => `${name} failed on its first run and passed on its second.`),
-    ...now.failedOnBoth
+    ...current.failedOnBoth
       .filter(isNew)
       .map((name) => `${name} fails on Naru and on Apache Kafka, and did not before.`),
   ];
@@ -85,7 +89,7 @@ function casesWithOutcome(outcome: Outcome, cases: Cases = {}): string[] {
 /**
  * Returns whether the run reported the case as failed. A case that it never reached does not count.
  */
-function isSeenFailing(cases: Cases | undefined, name: string): boolean {
+function isReportedFailed(cases: Cases | undefined, name: string): boolean {
   return casesWithOutcome("failed", cases).some(
     (each) => each === name || each.startsWith(`${name}/`),
   );

@@ -24,12 +24,12 @@ export async function runInJobs(
   { jobCount, program }: JobsOptions,
 ): Promise<Map<string, Tally>> {
   const exclusiveSuites = suites.filter(({ runsAlone }) => runsAlone === true);
-  const shared = suites.filter((suite) => !exclusiveSuites.includes(suite));
-  const building = shared.filter(({ buildsPackages }) => buildsPackages === true);
-  const others = shared.filter((suite) => !building.includes(suite));
+  const concurrentSuites = suites.filter((suite) => !exclusiveSuites.includes(suite));
+  const packingSuites = concurrentSuites.filter(({ buildsPackages }) => buildsPackages === true);
+  const others = concurrentSuites.filter((suite) => !packingSuites.includes(suite));
   const tallies = new Map<string, Tally>();
   const jobs = new Map<number, Job>();
-  const work = async (index: number, workerQueue: typeof building): Promise<void> => {
+  const work = async (index: number, workerQueue: typeof packingSuites): Promise<void> => {
     for (;;) {
       const suite = workerQueue.shift() ?? others.shift();
       if (suite === undefined) break;
@@ -39,7 +39,7 @@ export async function runInJobs(
   };
 
   await Promise.all([
-    work(PACKING_JOB, building),
+    work(PACKING_JOB, packingSuites),
     ...Array.from({ length: jobCount - 1 }, async (_, index) => {
       await work(index + 1, []);
       jobs.get(index + 1)?.end();

@@ -1,6 +1,6 @@
 import type { Target } from "@naru/harness/brokers/target";
-import { endAllProcesses } from "@naru/harness/processes";
-import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
+import { killAllProcesses } from "@naru/harness/processes";
+import { newDirectory, removeDirectory } from "@naru/harness/temp-directories";
 import { within } from "@naru/harness/waiting";
 import { maySkip } from "./allowed-skips.ts";
 import { type Check, SkipError, type Suite } from "./suite.ts";
@@ -52,8 +52,8 @@ export async function runSuite(
     else fail(tally, suite.name, error);
   } finally {
     run.end();
-    endAllProcesses();
-    removeFolder(directory);
+    killAllProcesses();
+    removeDirectory(directory);
   }
   tally.durationMs = performance.now() - startMs;
   console.log(`  ${suite.name}: ${secondsSince(startMs)} s`);

@@ -1,5 +1,5 @@
 import type { Target, TargetName } from "@naru/harness/brokers/target";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 
 /** Runs one named check with a time limit. A failure is recorded and does not end the suite. */
 export type Check = (name: string, body: () => Promise<void> | void) => Promise<void>;
@@ -23,7 +23,7 @@ export interface Suite {
    * The brokers that it can test. A run on Apache Kafka separates bugs in the suite from Naru's.
    */
   readonly targets: readonly TargetName[];
-  readonly needs: readonly Need[];
+  readonly needs: readonly Prerequisite[];
   /** Whether it writes or reads the packages' `dist`. Such suites never run concurrently. */
   readonly buildsPackages?: boolean;
   /** Its timeouts are too short for a busy machine, so no other suite runs at the same time. */

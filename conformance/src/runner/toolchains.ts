@@ -8,7 +8,7 @@ import {
   cacheDirectory,
   librariesDirectory,
 } from "@naru/harness/apache-kafka/installation";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { hasCommand, lastLines, run } from "@naru/harness/processes";
 
 const sourceDirectory = path.join(import.meta.dirname, "../../programs/group-members");
@@ -19,61 +19,70 @@ const BUILD_LIMIT_MS = 600_000;
 export const franzGoProgram = path.join(cacheDirectory, "franz-go-member");
 const pythonDirectory = path.join(cacheDirectory, "python");
 /** The Python interpreter that has confluent-kafka installed. */
-export const pythonCommand = commandIn(pythonDirectory);
+export const pythonCommand = pythonIn(pythonDirectory);
 /** The group member program for confluent-kafka. */
 export const pythonProgram = path.join(sourceDirectory, "member.py");
 /** Output directory of the compiled Member.java. */
 export const javaClasses = path.join(cacheDirectory, "members");
 
 /** Runs a build step. Returns undefined on success, or a description of the failure. */
-export async function step(
+export async function runBuildStep(
   command: string,
   args: readonly string[],
   cwd = sourceDirectory,
 ): Promise<string | undefined> {
-  const done = await run(command, args, { cwd, limitMs: BUILD_LIMIT_MS });
-  if (done.code === 0) return undefined;
-  const outputTail = lastLines(`${done.stdout}${done.stderr}`, 3).trim();
-  return `${command} ${args.slice(0, 3).join(" ")} ended with ${done.code ?? done.signal}: ${outputTail}`;
+  const result = await run(command, args, { cwd, limitMs: BUILD_LIMIT_MS });
+  if (result.code === 0) return undefined;
+  const outputTail = lastLines(`${result.stdout}${result.stderr}`, 3).trim();
+  return `${command} ${args.slice(0, 3).join(" ")} ended with ${result.code ?? result.signal}: ${outputTail}`;
 }
 
 /** Creates a prerequisite that runs `work` at most once and caches the result. */
-export function once(work: () => Promise<string | undefined>): Need {
-  let response: Promise<string | undefined> | undefined;
-  return { missing: () => (response ??= work()) };
+export function memoizedNeed(work: () => Promise<string | undefined>): Prerequisite {
+  let result: Promise<string | undefined> | undefined;
+  return { missing: () => (result ??= work()) };
 }
 
 let lastGoBuild: Promise<string | undefined> = Promise.resolve(undefined);
 
 /** Builds Go programs one at a time. Concurrent builds would each compile the standard library. */
 export function buildGoProgram(program: string, directory: string): Promise<string | undefined> {
-  lastGoBuild = lastGoBuild.then(() => step("go", ["build", "-o", program, "."], directory));
+  lastGoBuild = lastGoBuild.then(() =>
+    runBuildStep("go", ["build", "-o", program, "."], directory),
+  );
   return lastGoBuild;
 }
 
 /** Builds the franz-go group member. Go downloads its modules. */
-export const franzGo: Need = once(async () => {
+export const franzGo: Prerequisite = memoizedNeed(async () => {
   if (!(await hasCommand("go"))) return "there is no go to build the member of franz-go";
   // Go's build cache makes this fast if nothing has changed.
   return buildGoProgram(franzGoProgram, path.join(sourceDirectory, "franz-go"));
 });
 
 /** Installs space-separated requirements into a virtual environment in `directory`. */
-function pythonWith(requirement: string, directory: string): Need {
-  return once(async () => {
+function pythonWith(requirement: string, directory: string): Prerequisite {
+  return memoizedNeed(async () => {
     if (!(await hasCommand("python3"))) return `there is no python3 to bring ${requirement}`;
     const stamp = `${requirement}\n`;
-    const complete = path.join(directory, "complete");
-    if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
+    const markerFile = path.join(directory, "complete");
+    if (fs.existsSync(markerFile) && fs.readFileSync(markerFile, "utf8") === stamp)
+      return undefined;
     const problem =
-      (await step("python3", ["-m", "venv", "--clear", directory])) ??
-      (await step(commandIn(directory), ["-m", "pip", "install", "-q", ...requirement.split(" ")]));
-    if (problem === undefined) fs.writeFileSync(complete, stamp);
+      (await runBuildStep("python3", ["-m", "venv", "--clear", directory])) ??
+      (await runBuildStep(pythonIn(directory), [
+        "-m",
+        "pip",
+        "install",
+        "-q",
+        ...requirement.split(" "),
+      ]));
+    if (problem === undefined) fs.writeFileSync(markerFile, stamp);
     return problem;
   });
 }
 
-function commandIn(directory: string): string {
+function pythonIn(directory: string): string {
   return path.join(directory, "bin", "python");
 }
 
@@ -83,7 +92,7 @@ export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonDirect
 const registryDirectory = path.join(cacheDirectory, "python-schema-registry");
 /** Python with confluent-kafka's schema registry client and serializers, and with protoc. */
 export const pythonWithSchemaRegistry = {
-  command: commandIn(registryDirectory),
+  command: pythonIn(registryDirectory),
   need: pythonWith(
     "confluent-kafka[schemaregistry,avro,protobuf,json]==2.16.2 grpcio-tools==1.76.0",
     registryDirectory,
@@ -93,7 +102,7 @@ export const pythonWithSchemaRegistry = {
 const otlpDirectory = path.join(cacheDirectory, "opentelemetry-proto");
 /** A Python environment with OpenTelemetry's protobuf definitions. */
 export const openTelemetryProto = {
-  command: commandIn(otlpDirectory),
+  command: pythonIn(otlpDirectory),
   need: pythonWith("opentelemetry-proto==1.38.0", otlpDirectory),
 };
 
@@ -101,20 +110,20 @@ export const openTelemetryProto = {
 export interface KafkaPython {
   readonly version: string;
   readonly command: string;
-  readonly need: Need;
+  readonly need: Prerequisite;
 }
 
 export function kafkaPython(version: string): KafkaPython {
   const directory = path.join(cacheDirectory, `kafka-python-${version}`);
   const need = pythonWith(`kafka-python==${version}`, directory);
-  return { version, command: commandIn(directory), need };
+  return { version, command: pythonIn(directory), need };
 }
 
 /** Member.java, compiled against Apache Kafka's jars. */
-export const javaMember: Need = once(async () => {
+export const javaMember: Prerequisite = memoizedNeed(async () => {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) return missing;
   if (!(await hasCommand("javac"))) return "there is no javac to compile Member.java";
   const args = ["-d", javaClasses, "-cp", path.join(librariesDirectory(), "*"), "Member.java"];
-  return step("javac", ["-J-XX:TieredStopAtLevel=1", ...args]);
+  return runBuildStep("javac", ["-J-XX:TieredStopAtLevel=1", ...args]);
 });

@@ -51,7 +51,7 @@ class Evolution {
     const names = this.#names({ needsAlias });
     const marker = { name: `id${this.#nameCount}`, type: "int" };
     const fields: [object[], object[]] = [[marker], [marker]];
-    for (const name of random.some(["a", "größe", "constructor", "__proto__"], random.below(5))) {
+    for (const name of random.sample(["a", "größe", "constructor", "__proto__"], random.below(5))) {
       const [before, after] = this.#any(depth + 1).map(({ type, default: value }) => ({
         name,
         type,
@@ -78,7 +78,10 @@ class Evolution {
     const branches = Array.from({ length: random.between(1, 4) }, () => this.#branch(depth + 1));
     if (random.chance(0.5)) branches.push(forBothSides(() => primitive("null")));
     return forBothSides((side) => {
-      const kept = random.some(branches, Math.max(1, branches.length - Number(random.chance(0.3))));
+      const kept = random.sample(
+        branches,
+        Math.max(1, branches.length - Number(random.chance(0.3))),
+      );
       const byLabel = new Map(kept.map((each) => [each[side].label, each[side]]));
       // Naru writes a whole number as `long` rather than as `float`, which could round it.
       if (byLabel.has("long") && !byLabel.has("double")) byLabel.delete("float");
@@ -138,7 +141,7 @@ class Evolution {
   #enum(): Versions {
     const names = this.#names({ needsAlias: true });
     return forBothSides((side) => {
-      const symbols = this.#random.some(["A", "B", "C", "toString"], this.#random.between(3, 4));
+      const symbols = this.#random.sample(["A", "B", "C", "toString"], this.#random.between(3, 4));
       const fallback = this.#random.pick([undefined, symbols[1]]);
       return {
         label: names[side].name,

@@ -57,21 +57,21 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
   const registry = new SchemaRegistryClient({ url: server.url, avroFailOnTrailingData: true });
   const random = new SeededRandom(seedOfRun());
   const cases = Array.from({ length: CASE_COUNT[isLong ? "long" : "short"] }, (): Case => {
-    const [writer, reader] = random.some(evolvedAvro(random), 2) as [string, string];
+    const [writer, reader] = random.sample(evolvedAvro(random), 2) as [string, string];
     return { writer, reader, seed: random.below(2 ** 32) };
   });
-  const javaOfJava = await runJava(directory, cases);
+  const javaReadsOfJava = await runJava(directory, cases);
   const naru: { fromJava: DecodedPayload; fromNaru: DecodedPayload }[] = [];
   for (const [index, each] of cases.entries())
-    naru.push(await runNaru(registry, { ...each, topic: `t${index}` }, javaOfJava[index]!));
-  const javaOfNaru = await runJava(
+    naru.push(await runNaru(registry, { ...each, topic: `t${index}` }, javaReadsOfJava[index]!));
+  const javaReadsOfNaru = await runJava(
     directory,
     cases.map((each, index) => ({ ...each, hex: naru[index]!.fromNaru.hex })),
   );
   const results = cases.map((each, index) => {
     const [first, second, { fromJava, fromNaru }] = [
-      javaOfJava[index]!,
-      javaOfNaru[index]!,
+      javaReadsOfJava[index]!,
+      javaReadsOfNaru[index]!,
       naru[index]!,
     ];
     const isIntact = [fromJava, fromNaru, second].every(({ value }) =>
@@ -95,7 +95,7 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
   const differences = results
     .filter(({ agrees }) => !agrees)
     .sort((a, b) => a.writer.length - b.writer.length);
-  const rejectedCount = javaOfJava.filter(({ resolved }) => resolved === undefined).length;
+  const rejectedCount = javaReadsOfJava.filter(({ resolved }) => resolved === undefined).length;
   const roundedCount = results.filter(({ agrees, isEqual }) => agrees && !isEqual).length;
   note(
     `${cases.length} cases, ${rejectedCount} rejected by the reader, ` +

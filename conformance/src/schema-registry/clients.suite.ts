@@ -2,12 +2,16 @@ import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { hasCommand, output } from "@naru/harness/processes";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { buildGoProgram, once, pythonWithSchemaRegistry as python } from "../runner/toolchains.ts";
+import {
+  buildGoProgram,
+  memoizedNeed,
+  pythonWithSchemaRegistry as python,
+} from "../runner/toolchains.ts";
 import { javaScriptClients, registryPrograms, startRegistryProcess } from "./registry-process.ts";
 
 const LIMIT_MS = 120_000;
 const goClient = path.join(cacheDirectory, "franz-go-sr");
-const goBuild = once(async () =>
+const goBuild = memoizedNeed(async () =>
   (await hasCommand("go"))
     ? buildGoProgram(goClient, path.join(registryPrograms, "franz-go"))
     : "Go is not installed",

@@ -9,7 +9,7 @@ import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import { loadFormat } from "@naru/schema-registry/tools";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
-import { once, pythonWithSchemaRegistry as python } from "../runner/toolchains.ts";
+import { memoizedNeed, pythonWithSchemaRegistry as python } from "../runner/toolchains.ts";
 import { avroPair } from "./avro-pairs.ts";
 import { registryPrograms } from "./registry-process.ts";
 
@@ -18,7 +18,7 @@ const LIMIT_MS = 180_000;
 const libraries = path.join(cacheDirectory, "avro", "libs");
 /** The class path of Apache Avro. `avroJars` downloads the jars. */
 export const avroClassPath = path.join(libraries, "*");
-export const avroJars = once(() =>
+export const avroJars = memoizedNeed(() =>
   downloadJars({ name: "Apache Avro", pom: path.join(registryPrograms, "pom.xml"), libraries }),
 );
 

@@ -58,21 +58,27 @@ export function protobufPair(random: SeededRandom): [string, string] {
     keyType: random.pick(keyTypes),
     shape: random.pick(shapes),
   });
-  const evolved = (fields: readonly Field[]): Field[] =>
+  const evolveFields = (fields: readonly Field[]): Field[] =>
     numbers.flatMap((number) => {
       const [old, other] = [fields.find((each) => each.number === number), field(number)];
       if (random.chance(0.1)) return old ? [] : [other];
-      const changed = random.pick(["name", "type", "keyType", "shape"] as const);
-      return old && random.chance(0.4) ? [{ ...old, [changed]: other[changed] }] : (old ?? []);
+      const changedKey = random.pick(["name", "type", "keyType", "shape"] as const);
+      return old && random.chance(0.4)
+        ? [{ ...old, [changedKey]: other[changedKey] }]
+        : (old ?? []);
     });
-  const symbols = (): number[] => [0, ...random.some([1, 2, -1], random.between(2, 3))];
+  const symbols = (): number[] => [0, ...random.sample([1, 2, -1], random.between(2, 3))];
   const first = [7, 3].map((countMax) =>
-    random.some(numbers, random.between(1, countMax)).map(field),
+    random.sample(numbers, random.between(1, countMax)).map(field),
   );
   const syntax = random.pick(syntaxes);
   return [
     fileText(syntax, first, symbols()),
-    fileText(random.chance(0.1) ? random.pick(syntaxes) : syntax, first.map(evolved), symbols()),
+    fileText(
+      random.chance(0.1) ? random.pick(syntaxes) : syntax,
+      first.map(evolveFields),
+      symbols(),
+    ),
   ];
 }
 

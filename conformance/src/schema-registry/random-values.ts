@@ -8,7 +8,7 @@ export function avroPayload(random: SeededRandom): number[] {
 
 /** Returns fields of all wire types. Every length fits in one byte. */
 export function protobufPayload(random: SeededRandom, depth = 0): number[] {
-  return random.some([1, 2, 3, 4, 5, 15], random.below(4 - depth)).flatMap((number) => {
+  return random.sample([1, 2, 3, 4, 5, 15], random.below(4 - depth)).flatMap((number) => {
     const inner = protobufPayload(random, depth + 1);
     const tag = 8 * number;
     return random.pick([
@@ -25,7 +25,7 @@ export function protobufPayload(random: SeededRandom, depth = 0): number[] {
 export function jsonValue(random: SeededRandom, depth = 0): unknown {
   if (random.chance(0.3 + 0.3 * depth)) return random.pick([null, true, 1, 0.5, "x", "y"]);
   const entries = random
-    .some(["a", "b-c"], random.below(3))
+    .sample(["a", "b-c"], random.below(3))
     .map((key) => [key, jsonValue(random, depth + 1)] as const);
   return random.chance(0.5) ? Object.fromEntries(entries) : entries.map(([, value]) => value);
 }
@@ -35,7 +35,7 @@ export function randomJsonSchema(random: SeededRandom, depth = 0): object {
   const inner = (): object => randomJsonSchema(random, depth + 1);
   const member = (): object => (random.chance(0.15) ? { $ref: "#" } : inner());
   const leaves = [
-    () => ({ type: random.some(["null", "boolean", "integer", "number", "string"], 2) }),
+    () => ({ type: random.sample(["null", "boolean", "integer", "number", "string"], 2) }),
     () => ({ type: "string", nullable: true }),
     () => ({ enum: ["x", 1, null] }),
     () => ({ const: "y" }),

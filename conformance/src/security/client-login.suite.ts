@@ -10,7 +10,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
-import { type Finished, run } from "@naru/harness/processes";
+import { type ProcessResult, run } from "@naru/harness/processes";
 import { alice, SESSION_MS, startSecuredKafka, type SecuredKafka } from "./secured-kafka.ts";
 import type { Check, Suite } from "../runner/suite.ts";
 
@@ -18,7 +18,7 @@ import type { Check, Suite } from "../runner/suite.ts";
 const LOAD = { requestCount: 20, sessionCount: 3 };
 const runtime = nodeRuntime();
 
-interface Login {
+interface ConnectOptions {
   readonly port: number;
   readonly host?: string;
   readonly tls?: TlsOptions | undefined;
@@ -39,12 +39,17 @@ export const clientLogin: Suite = {
     await checkTools(check, kafka, directory);
     await checkTls(check, kafka);
     await check("an expiring session reauthenticates on its connection, busy or idle", () =>
-      renewUnderLoad(kafka),
+      reauthenticateUnderLoad(kafka),
     );
   },
 };
 
-function connect({ port, host = "localhost", tls, sasl }: Login): Promise<BrokerConnection> {
+function connect({
+  port,
+  host = "localhost",
+  tls,
+  sasl,
+}: ConnectOptions): Promise<BrokerConnection> {
   const limits = { connectTimeoutMs: 10_000, requestTimeoutMs: 10_000 };
   return openConnection({ host, port }, { runtime, clientId: "naru", ...limits, tls, sasl });
 }
@@ -54,7 +59,7 @@ async function brokerCount(connection: BrokerConnection): Promise<number> {
   return response.brokers.length;
 }
 
-async function connectAndVerify(login: Login): Promise<void> {
+async function connectAndVerify(login: ConnectOptions): Promise<void> {
   const connection = await connect(login);
   try {
     assert.equal(await brokerCount(connection), 1);
@@ -86,12 +91,12 @@ function javaSettings(trustStore: string, password: string): string {
 
 /** Tests authentication through the `Kafka` client instead of a single connection. */
 async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Promise<void> {
-  const as = (password: string): Kafka => {
+  const clientWithPassword = (password: string): Kafka => {
     const sasl = { mechanism: "SCRAM-SHA-256", username: alice.username, password } as const;
     return new Kafka({ bootstrapServers: `localhost:${saslSslPort}`, ssl: { ca }, sasl });
   };
   await check("a client produces and consumes with the correct password", async () => {
-    await using kafka = as(alice.password);
+    await using kafka = clientWithPassword(alice.password);
     const { offset } = await kafka.producer().send({ topic: "letters", value: "a" });
     assert.equal(offset, 0);
     await using consumer = kafka.consumer({ topics: ["letters"], autoOffsetReset: "earliest" });
@@ -100,26 +105,26 @@ async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Pro
     }
   });
   await check("a wrong password fails immediately, and appears in no error or log", async () => {
-    await using kafka = as("hunter2");
-    const refused = { code: "SASL_AUTHENTICATION_FAILED" };
-    await assert.rejects(kafka.producer().send({ topic: "letters", value: "b" }), refused);
-    const loop = kafka.consumer({ topics: ["letters"] })[Symbol.asyncIterator]();
-    await assert.rejects(loop.next(), refused);
+    await using kafka = clientWithPassword("hunter2");
+    const authFailure = { code: "SASL_AUTHENTICATION_FAILED" };
+    await assert.rejects(kafka.producer().send({ topic: "letters", value: "b" }), authFailure);
+    const iterator = kafka.consumer({ topics: ["letters"] })[Symbol.asyncIterator]();
+    await assert.rejects(iterator.next(), authFailure);
     assert.doesNotMatch(inspect(kafka, { depth: 20, showHidden: true }), /hunter2/);
   });
 }
 
 /** Checks that Kafka's tools and Naru's accept the same properties file. */
 async function checkTools(check: Check, kafka: SecuredKafka, directory: string): Promise<void> {
-  const [file, wrong] = ["client.properties", "wrong.properties"].map((name) =>
+  const [file, wrongPasswordFile] = ["client.properties", "wrong.properties"].map((name) =>
     path.join(directory, name),
   ) as [string, string];
   const trustStore = path.join(directory, "ca.pem");
   fs.writeFileSync(trustStore, kafka.ca);
   fs.writeFileSync(file, javaSettings(trustStore, alice.password));
-  fs.writeFileSync(wrong, javaSettings(trustStore, "hunter2"));
+  fs.writeFileSync(wrongPasswordFile, javaSettings(trustStore, "hunter2"));
   const server = ["--bootstrap-server", `localhost:${kafka.saslSslPort}`];
-  const runNaruTool = (tool: string, args: readonly string[], input = ""): Promise<Finished> =>
+  const runNaruTool = (tool: string, args: readonly string[], input = ""): Promise<ProcessResult> =>
     run(path.join(repository, "bin", `${tool}.sh`), [...server, ...args], { input });
   using kafkaTools = new KafkaTools();
 
@@ -134,16 +139,16 @@ async function checkTools(check: Check, kafka: SecuredKafka, directory: string):
       "hello\n",
     );
     assert.equal(sent.code, 0, sent.stderr);
-    const one = ["--topic", "t", "--from-beginning", "--max-messages", "1"];
+    const consumeOneArgs = ["--topic", "t", "--from-beginning", "--max-messages", "1"];
     assert.equal(
-      (await runNaruTool("kafka-console-consumer", [...config, ...one])).stdout,
+      (await runNaruTool("kafka-console-consumer", [...config, ...consumeOneArgs])).stdout,
       "hello\n",
     );
   });
   await check("Naru's tools exit at once if --command-config has a wrong password", async () => {
     const { code, stdout } = await runNaruTool("kafka-topics", [
       "--command-config",
-      wrong,
+      wrongPasswordFile,
       "--list",
     ]);
     assert.equal(code, 1);
@@ -192,7 +197,7 @@ async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
   await check("the client presents its certificate if the listener requests one", () =>
     connectAndVerify({ port: sslPort, tls: { ca, ...identity } }),
   );
-  const refusals: readonly (readonly [string, Login, RegExp])[] = [
+  const tlsFailures: readonly (readonly [string, ConnectOptions, RegExp])[] = [
     [
       "no certificate of one's own",
       { port: sslPort, tls: { ca } },
@@ -206,7 +211,7 @@ async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
     ],
     ["no TLS where the port speaks it", { port: saslSslPort }, /this port uses TLS/],
   ];
-  for (const [description, login, message] of refusals) {
+  for (const [description, login, message] of tlsFailures) {
     await check(`${description}: fails immediately with a clear error`, async () => {
       const error = await failureOf(login);
       assert.match(error.message, message);
@@ -220,7 +225,7 @@ interface Failure extends Error {
   readonly retriable?: boolean;
 }
 
-async function failureOf(login: Login): Promise<Failure> {
+async function failureOf(login: ConnectOptions): Promise<Failure> {
   try {
     await connectAndVerify(login);
   } catch (error) {
@@ -230,7 +235,7 @@ async function failureOf(login: Login): Promise<Failure> {
 }
 
 /** Keeps requests in flight across several reauthentications of one connection. */
-async function renewUnderLoad({ ca, saslSslPort: port }: SecuredKafka): Promise<void> {
+async function reauthenticateUnderLoad({ ca, saslSslPort: port }: SecuredKafka): Promise<void> {
   let tokenCount = 0;
   const token = async (): Promise<{ value: string }> => {
     tokenCount += 1;

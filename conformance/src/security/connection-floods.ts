@@ -18,43 +18,51 @@ export async function checkFloods(
   { broker, addresses }: SecuredBroker,
   keys: TestKeys,
 ): Promise<void> {
-  const huge = Buffer.alloc(500_000);
-  huge.writeInt32BE(524_000);
+  const partialFrame = Buffer.alloc(500_000);
+  partialFrame.writeInt32BE(524_000);
   const floods = [
     {
-      what: "half a TLS handshake",
+      description: "half a TLS handshake",
       count: 1_000,
       address: addresses.SASL_SSL,
       bytes: Buffer.of(22, 3, 1, 2, 0, 1, 0),
     },
-    { what: "500 KB of a frame", count: 600, address: addresses.SASL_PLAINTEXT, bytes: huge },
+    {
+      what: "500 KB of a frame",
+      count: 600,
+      address: addresses.SASL_PLAINTEXT,
+      bytes: partialFrame,
+    },
   ];
-  for (const { what, count, address, bytes } of floods) {
-    await check(`${what} on ${count} connections does not lock out other clients`, async () => {
-      const sizes = [await residentBytes(broker.pid)];
-      for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
-        const unauthenticated = [];
-        for (let opened = 0; opened < count; opened += 1) {
-          unauthenticated.push(await WireConnection.open(loopbackAddressOf(address)));
-          unauthenticated.at(-1)!.send(bytes);
+  for (const { description, count, address, bytes } of floods) {
+    await check(
+      `${description} on ${count} connections does not lock out other clients`,
+      async () => {
+        const sizes = [await residentBytes(broker.pid)];
+        for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
+          const unauthenticated = [];
+          for (let opened = 0; opened < count; opened += 1) {
+            unauthenticated.push(await WireConnection.open(loopbackAddressOf(address)));
+            unauthenticated.at(-1)!.send(bytes);
+          }
+          const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
+          await using kafka = new Kafka({
+            bootstrapServers: addresses.SASL_SSL,
+            ssl: { ca: keys.authority.certificate },
+            sasl,
+          });
+          await kafka.admin().describeCluster();
+          sizes.push(await residentBytes(broker.pid));
+          for (const { socket } of unauthenticated) socket.destroy();
         }
-        const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
-        await using kafka = new Kafka({
-          bootstrapServers: addresses.SASL_SSL,
-          ssl: { ca: keys.authority.certificate },
-          sasl,
-        });
-        await kafka.admin().describeCluster();
-        sizes.push(await residentBytes(broker.pid));
-        for (const { socket } of unauthenticated) socket.destroy();
-      }
-      note(
-        `${what}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,
-      );
-      assert.ok(Math.max(...sizes) - sizes[0]! < 200 * MIB);
-      // The first waves warm up the allocator. Later ones add only garbage, which V8 collects
-      // lazily.
-      if (isLong) assert.ok(sizes.at(-1)! - sizes[20]! < 48 * MIB);
-    });
+        note(
+          `${description}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,
+        );
+        assert.ok(Math.max(...sizes) - sizes[0]! < 200 * MIB);
+        // The first waves warm up the allocator. Later ones add only garbage, which V8 collects
+        // lazily.
+        if (isLong) assert.ok(sizes.at(-1)! - sizes[20]! < 48 * MIB);
+      },
+    );
   }
 }

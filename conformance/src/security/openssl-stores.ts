@@ -20,8 +20,8 @@ export class OpensslStores {
       ["root-ca", "issuing-ca", "server"],
       ["clients-ca", "team-ca", "client"],
     ])
-      for (const [at, name] of chain.entries()) this.#issue(name, { by: chain[at - 1] });
-    this.#issue("impostor", { by: "team-ca" });
+      for (const [at, name] of chain.entries()) this.#issue(name, { issuer: chain[at - 1] });
+    this.#issue("impostor", { issuer: "team-ca" });
   }
 
   pathOf(file: string): string {
@@ -41,9 +41,9 @@ export class OpensslStores {
   }
 
   /** Writes a PKCS#12 key store with the client's whole chain, and returns its settings. */
-  pkcs12KeyStore(maker: "openssl" | "openssl with 3DES" | "keytool"): Record<string, string> {
-    const file = `${maker.replaceAll(" ", "-")}.p12`;
-    if (maker === "keytool") {
+  pkcs12KeyStore(tool: "openssl" | "openssl with 3DES" | "keytool"): Record<string, string> {
+    const file = `${tool.replaceAll(" ", "-")}.p12`;
+    if (tool === "keytool") {
       this.pkcs12KeyStore("openssl");
       const source = `-srckeystore openssl.p12 -srcstorepass ${STORE_PASSWORD}`;
       this.run(
@@ -51,10 +51,11 @@ export class OpensslStores {
       );
     } else {
       this.write("chain.pem", this.certificates("team-ca", "clients-ca"));
-      const old = maker === "openssl" ? "" : " -certpbe PBE-SHA1-3DES -keypbe PBE-SHA1-3DES";
+      const legacyCipherFlags =
+        tool === "openssl" ? "" : " -certpbe PBE-SHA1-3DES -keypbe PBE-SHA1-3DES";
       const input = "-inkey client.key -in client.crt -certfile chain.pem";
       this.run(
-        `openssl pkcs12 -export ${input} -out ${file} -passout pass:${STORE_PASSWORD}${old}`,
+        `openssl pkcs12 -export ${input} -out ${file} -passout pass:${STORE_PASSWORD}${legacyCipherFlags}`,
       );
     }
     return {
@@ -84,13 +85,13 @@ export class OpensslStores {
 
   #issue(
     name: string,
-    { by, subject = name }: { by?: string | undefined; subject?: string },
+    { issuer, subject = name }: { issuer?: string | undefined; subject?: string },
   ): void {
-    const signer = by === undefined ? "" : ` -CA ${by}.crt -CAkey ${by}.key`;
-    const use = name.endsWith("-ca") ? "TRUE" : "FALSE -addext subjectAltName=IP:127.0.0.1";
+    const signer = issuer === undefined ? "" : ` -CA ${issuer}.crt -CAkey ${issuer}.key`;
+    const constraints = name.endsWith("-ca") ? "TRUE" : "FALSE -addext subjectAltName=IP:127.0.0.1";
     this.run(
       `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${subject}` +
-        `${signer} -keyout ${name}.key -out ${name}.crt -addext basicConstraints=critical,CA:${use}`,
+        `${signer} -keyout ${name}.key -out ${name}.crt -addext basicConstraints=critical,CA:${constraints}`,
     );
   }
 }

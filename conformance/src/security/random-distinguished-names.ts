@@ -18,7 +18,7 @@ const oids = [
   "0992268993f22c640101",
   "2a864886f70d010901",
 ];
-const signs = Array.from('aaBB1  ,=+<>#;"\\/@.$é나\0');
+const characters = Array.from('aaBB1  ,=+<>#;"\\/@.$é나\0');
 const rules = [
   "RULE:^CN=(.*?),OU=(.*)$/$1@$2/L",
   "RULE:^.*[Cc][Nn]=([a-zA-Z0-9.]*).*$/$1/U",
@@ -35,7 +35,9 @@ const rules = [
  */
 export function nameSteps(random: SeededRandom): Step[] {
   const attribute = (): Buffer => {
-    const text = Array.from({ length: random.between(1, 7) }, () => random.pick(signs)).join("");
+    const text = Array.from({ length: random.between(1, 7) }, () => random.pick(characters)).join(
+      "",
+    );
     // Use UTF8String, or for ASCII text also PrintableString, IA5String or OCTET STRING.
     const tag = /^[ -~]*$/.test(text) ? random.pick([0x0c, 0x13, 0x16, 0x04]) : 0x0c;
     return der(0x30, [
@@ -47,7 +49,7 @@ export function nameSteps(random: SeededRandom): Step[] {
     der(0x31, Array.from({ length: random.chance(0.1) ? 2 : 1 }, attribute)),
   );
   const name = der(0x30, parts);
-  return ["DEFAULT", random.some(rules, 2).join(", ")].map((text) => ({
+  return ["DEFAULT", random.sample(rules, 2).join(", ")].map((text) => ({
     fields: ["name", name.toString("hex"), text],
     actual: principalMapping(text)(distinguishedName(name)) ?? "no rule",
   }));
@@ -55,6 +57,6 @@ export function nameSteps(random: SeededRandom): Step[] {
 
 function der(tag: number, parts: readonly Buffer[]): Buffer {
   const { length } = Buffer.concat(parts);
-  const long = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
-  return Buffer.concat([Buffer.of(tag, ...(length < 0x80 ? [length] : long)), ...parts]);
+  const longFormLength = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
+  return Buffer.concat([Buffer.of(tag, ...(length < 0x80 ? [length] : longFormLength)), ...parts]);
 }

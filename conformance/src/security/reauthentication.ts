@@ -23,7 +23,7 @@ export interface LoginTrial {
 export type RunTrials = (trials: readonly LoginTrial[]) => Promise<string[]>;
 
 /** Runs trials in an external program that reads one tab-separated trial per line. */
-export function inProgram(command: string, getArgs: () => readonly string[]): RunTrials {
+export function externalTrialRunner(command: string, getArgs: () => readonly string[]): RunTrials {
   return async (trials) => {
     const input = trials
       .map(
@@ -36,7 +36,7 @@ export function inProgram(command: string, getArgs: () => readonly string[]): Ru
 }
 
 /** Runs trials with a client in this process. */
-export function inProcess(trial: (one: LoginTrial) => Promise<void>): RunTrials {
+export function inProcessTrialRunner(trial: (one: LoginTrial) => Promise<void>): RunTrials {
   return (trials) => Promise.all(trials.map((one) => trial(one).then(() => "ok", messagesOf)));
 }
 

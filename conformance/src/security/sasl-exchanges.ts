@@ -3,7 +3,7 @@ import type { RawSession } from "@naru/harness/security/raw-session";
 import { PASSWORD } from "@naru/harness/security/secured-broker";
 
 const USER = "viewer";
-const greeting = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
+const apiVersionsRequest = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
 
 type SaslExchange = (session: RawSession) => Promise<unknown>;
 
@@ -11,7 +11,7 @@ const exchangeOf =
   (mechanism: string, ...messages: string[]): SaslExchange =>
   async (session) => {
     const responses = [await session.handshake(mechanism)];
-    for (const message of messages) responses.push(await session.say(message));
+    for (const message of messages) responses.push(await session.sendSasl(message));
     return responses;
   };
 
@@ -27,12 +27,12 @@ const scram =
 export const saslExchanges: Readonly<Record<string, SaslExchange>> = {
   "no login": async () => "",
   "ApiVersions twice": async (session) => [
-    await session.errorsOf("ApiVersions", greeting, 4),
-    await session.errorsOf("ApiVersions", greeting, 4),
+    await session.errorsOf("ApiVersions", apiVersionsRequest, 4),
+    await session.errorsOf("ApiVersions", apiVersionsRequest, 4),
   ],
-  "no handshake": (session) => session.say(`\0${USER}\0${PASSWORD}`),
+  "no handshake": (session) => session.sendSasl(`\0${USER}\0${PASSWORD}`),
   "an unknown mechanism": async (session) => {
-    const { errorCode, mechanisms } = await session.ask<SaslHandshakeResponse>("SaslHandshake", {
+    const { errorCode, mechanisms } = await session.send<SaslHandshakeResponse>("SaslHandshake", {
       mechanism: "plain",
     });
     return [errorCode, mechanisms.toSorted()];
@@ -40,7 +40,7 @@ export const saslExchanges: Readonly<Record<string, SaslExchange>> = {
   "another request after the handshake": exchangeOf("PLAIN"),
   PLAIN: async (session) => [
     await session.handshake("PLAIN"),
-    await session.ask("SaslAuthenticate", { authBytes: Buffer.from(`\0${USER}\0${PASSWORD}`) }),
+    await session.send("SaslAuthenticate", { authBytes: Buffer.from(`\0${USER}\0${PASSWORD}`) }),
   ],
   "PLAIN, wrong password": exchangeOf("PLAIN", `\0${USER}\0guess`),
   "PLAIN, unknown user": exchangeOf("PLAIN", "\0mallory\0guess"),
@@ -62,10 +62,10 @@ export const saslExchanges: Readonly<Record<string, SaslExchange>> = {
   "SCRAM, a delegation token": scram(USER, PASSWORD, { extensions: ",tokenauth=true" }),
   "SCRAM, channel binding": scram(USER, PASSWORD, { header: "p=tls-unique,," }),
   "SCRAM, another authorization id": scram(USER, PASSWORD, { header: "n,a=root," }),
-  "SCRAM, another nonce": scram(USER, PASSWORD, { nonceOf: (whole) => `x${whole}` }),
+  "SCRAM, another nonce": scram(USER, PASSWORD, { nonceOf: (fullNonce) => `x${fullNonce}` }),
   // kcat 462
   "SCRAM, the nonce of old librdkafka": scram(USER, PASSWORD, {
-    nonceOf: (whole) => `client${whole}`,
+    nonceOf: (fullNonce) => `client${fullNonce}`,
   }),
   "OAUTHBEARER, no token": exchangeOf("OAUTHBEARER", "n,,"),
   "OAUTHBEARER, a wrong token": exchangeOf(

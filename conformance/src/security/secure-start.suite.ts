@@ -34,38 +34,38 @@ export const secureStart: Suite = {
   limitMs: 450_000,
   checkLimitMs: 200_000,
   async run({ check, directory }) {
-    const site = await Site.make(directory);
+    const workspace = await Workspace.make(directory);
     await check("the startup instructions create a user that can write with KafkaJS", () =>
-      followGreeting(site),
+      followStartupInstructions(workspace),
     );
     await check("Apache Kafka starts with Naru's config and enforces its users and ACLs", () =>
-      visitKafka(site),
+      checkOnApacheKafka(workspace),
     );
     await check("a start without --secure warns that authentication is disabled", async () => {
-      await using open = await site.start("--port 0");
-      assert.match(open.child.stdout, /authentication is disabled/);
+      await using insecure = await workspace.start("--port 0");
+      assert.match(insecure.child.stdout, /authentication is disabled/);
     });
     await check("a restart does not reset the admin user's changed password", async () => {
-      await using _naru = await site.start("--secure");
-      await assert.rejects(site.naru("user list"), /login failed/);
+      await using _naru = await workspace.start("--secure");
+      await assert.rejects(workspace.naru("user list"), /login failed/);
     });
-    await using naru = await site.start("--secure --reset-password --console-port 0");
+    await using naru = await workspace.start("--secure --reset-password --console-port 0");
     await check("changes made on Apache Kafka apply on Naru", async () => {
-      assert.match(await site.naru("user list"), /alice .*producer_byte_rate=20000000/);
-      await using alice = site.client("alice");
+      assert.match(await workspace.naru("user list"), /alice .*producer_byte_rate=20000000/);
+      await using alice = workspace.client("alice");
       await alice.producer().send({ topic: "secret", value: "allowed there" });
     });
     await check("a Java broker joins Naru's controller over TLS, leads, follows and forwards", () =>
-      joinJava(site),
+      joinJava(workspace),
     );
     await check("the console requires a login, and shows only that user's topics", () =>
-      visitConsole(site, naru),
+      checkConsoleLogin(workspace, naru),
     );
   },
 };
 
 /** A working directory that contains `naru-secure` and `naru-data`. */
-class Site {
+class Workspace {
   readonly directory: string;
   readonly properties: string;
 
@@ -75,19 +75,19 @@ class Site {
   }
 
   /** Prepares the directory with free ports, because other suites may use 9093 and 9094. */
-  static async make(directory: string): Promise<Site> {
-    const site = new Site(directory);
+  static async make(directory: string): Promise<Workspace> {
+    const workspace = new Workspace(directory);
     const request = {
       hosts: [],
       port: await freePort(),
       dataDir: path.join(directory, "naru-data"),
     };
-    await new SecureDirectory(nodeRuntime(), path.dirname(site.properties)).prepare(request);
-    let text = fs.readFileSync(site.properties, "utf8");
+    await new SecureDirectory(nodeRuntime(), path.dirname(workspace.properties)).prepare(request);
+    let text = fs.readFileSync(workspace.properties, "utf8");
     for (const port of new Set(text.match(/:9\d{3}\b/g)))
       text = text.replaceAll(port, `:${await freePort()}`);
-    fs.writeFileSync(site.properties, text);
-    return site;
+    fs.writeFileSync(workspace.properties, text);
+    return workspace;
   }
 
   naru(line: string, input = ""): Promise<string> {
@@ -144,12 +144,12 @@ async function untilReady(
   return { child, [Symbol.asyncDispose]: stop };
 }
 
-async function followGreeting(site: Site): Promise<void> {
-  await using naru = await site.start("--secure");
+async function followStartupInstructions(workspace: Workspace): Promise<void> {
+  await using naru = await workspace.start("--secure");
   await until("the whole greeting", LIMIT_MS, () => /kcat, naru\n/.exec(naru.child.stdout)?.[0]);
   const outputs = [];
   for (const [, line] of naru.child.stdout.matchAll(/^ {2}naru ([^#\n]*)/gm))
-    outputs.push(await site.naru(line!.trim()));
+    outputs.push(await workspace.naru(line!.trim()));
   const [, password = "", , settings] = outputs;
   const script = [
     'import { Kafka } from "kafkajs";',
@@ -163,30 +163,30 @@ async function followGreeting(site: Site): Promise<void> {
     env: { KAFKA_PASSWORD: password.trim() },
   });
   fs.writeFileSync(
-    path.join(site.directory, "naru-secure", "alice.properties"),
-    await site.naru("user settings alice --password-file -", password),
+    path.join(workspace.directory, "naru-secure", "alice.properties"),
+    await workspace.naru("user settings alice --password-file -", password),
   );
-  await site.naru("user alter alice --produce-rate 10MB");
+  await workspace.naru("user alter alice --produce-rate 10MB");
   assert.equal(naru.child.stderr, "");
 }
 
-async function visitKafka(site: Site): Promise<void> {
-  await using _kafka = await site.startKafka(site.properties, 1);
-  await using alice = site.client("alice");
+async function checkOnApacheKafka(workspace: Workspace): Promise<void> {
+  await using _kafka = await workspace.startKafka(workspace.properties, 1);
+  await using alice = workspace.client("alice");
   assert.equal((await alice.producer().send({ topic: "greetings", value: "again" })).offset, 1);
   await assert.rejects(alice.admin().createTopic({ name: "secret" }), {
     code: "TOPIC_AUTHORIZATION_FAILED",
   });
-  assert.match(await site.naru("user list"), /alice .*producer_byte_rate=10000000/);
+  assert.match(await workspace.naru("user list"), /alice .*producer_byte_rate=10000000/);
   for (const line of [
     "acl allow alice --produce secret",
     "user alter alice --produce-rate 20MB",
     "user alter admin --new-password",
   ])
-    await site.naru(line);
+    await workspace.naru(line);
 }
 
-async function visitConsole(site: Site, { child }: StartedBroker): Promise<void> {
+async function checkConsoleLogin(workspace: Workspace, { child }: StartedBroker): Promise<void> {
   const url = await until(
     "the console",
     LIMIT_MS,
@@ -195,15 +195,15 @@ async function visitConsole(site: Site, { child }: StartedBroker): Promise<void>
   const page = new ConsoleClient(url);
   const topics = "/api/topics?limit=9";
   assert.equal((await page.get(topics)).status, 401);
-  const password = await site.naru("user create carol");
-  await site.naru("acl allow carol --produce greetings");
+  const password = await workspace.naru("user create carol");
+  await workspace.naru("acl allow carol --produce greetings");
   await page.logIn("carol", password.trim());
   const text = await (await page.get(topics)).text();
   assert.ok(text.includes("greetings") && !text.includes("secret"), text);
 }
 
-async function joinJava(site: Site): Promise<void> {
-  await using kafka = site.client("admin");
+async function joinJava(workspace: Workspace): Promise<void> {
+  await using kafka = workspace.client("admin");
   const admin = kafka.admin();
   const [directory, port, internal] = [
     newDirectory("java-broker"),
@@ -223,9 +223,12 @@ async function joinJava(site: Site): Promise<void> {
     listeners,
     `advertised.${listeners}`,
   ];
-  const file = path.join(site.directory, "java.properties");
-  fs.writeFileSync(file, fs.readFileSync(site.properties, "utf8") + brokerProperties.join("\n"));
-  await using _java = await site.startKafka(file, 2);
+  const file = path.join(workspace.directory, "java.properties");
+  fs.writeFileSync(
+    file,
+    fs.readFileSync(workspace.properties, "utf8") + brokerProperties.join("\n"),
+  );
+  await using _java = await workspace.startKafka(file, 2);
   await admin.createTopic({
     name: "both",
     numPartitions: 2,
@@ -236,7 +239,7 @@ async function joinJava(site: Site): Promise<void> {
     .producer()
     .send([0, 1].map((partition) => ({ topic: "both", partition, value: "twice" })));
   const { ssl, sasl } = fromProperties(
-    fs.readFileSync(path.join(site.directory, "naru-secure", "alice.properties"), "utf8"),
+    fs.readFileSync(path.join(workspace.directory, "naru-secure", "alice.properties"), "utf8"),
   );
   const options = {
     runtime: nodeRuntime(),

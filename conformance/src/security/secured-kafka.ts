@@ -38,14 +38,14 @@ export async function startSecuredKafka(directory: string): Promise<SecuredKafka
     await freePort(),
     await freePort(),
   ];
-  const open = [`PLAINTEXT://127.0.0.1:${port}`, `SASL_SSL://127.0.0.1:${saslSslPort}`];
-  const listeners = [...open, `SSL://127.0.0.1:${sslPort}`];
+  const baseListeners = [`PLAINTEXT://127.0.0.1:${port}`, `SASL_SSL://127.0.0.1:${saslSslPort}`];
+  const listeners = [...baseListeners, `SSL://127.0.0.1:${sslPort}`];
   const sasl = "listener.name.sasl_ssl";
   const plain = `${security}.plain.PlainLoginModule required user_${alice.username}="${alice.password}";`;
   const bearerModule = `${security}.oauthbearer.OAuthBearerLoginModule`;
   const bearer = `${bearerModule} required unsecuredLoginStringClaim_sub="broker";`;
   const scram = `${security}.scram.ScramLoginModule required;`;
-  const stores = (name: string): Record<string, string> => ({
+  const storeSettings = (name: string): Record<string, string> => ({
     [`ssl.${name}.type`]: "PKCS12",
     [`ssl.${name}.location`]: store,
     [`ssl.${name}.password`]: STORE_PASSWORD,
@@ -65,8 +65,8 @@ export async function startSecuredKafka(directory: string): Promise<SecuredKafka
       "listener.security.protocol.map":
         "PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,SSL:SSL,CONTROLLER:PLAINTEXT",
       "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-      ...stores("keystore"),
-      ...stores("truststore"),
+      ...storeSettings("keystore"),
+      ...storeSettings("truststore"),
       "listener.name.ssl.ssl.client.auth": "required",
       "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER",
       [`${sasl}.connections.max.reauth.ms`]: `${SESSION_MS}`,

@@ -13,7 +13,7 @@ import { TestKeys } from "@naru/harness/security/test-keys";
 import { until, within } from "@naru/harness/waiting";
 import { acceptedBy } from "../protocol/differential/accepted-differences.ts";
 import { describe, differencesOf, type Difference } from "../protocol/differential/difference.ts";
-import { leavesOf, type Leaves } from "../protocol/differential/normalize-response.ts";
+import { flattenResponse, type FlatResponse } from "../protocol/differential/normalize-response.ts";
 import type { Suite } from "../runner/suite.ts";
 import { saslExchanges } from "./sasl-exchanges.ts";
 import { checkSameTools, untilApplied } from "./tool-comparison.ts";
@@ -50,10 +50,13 @@ const acls = [
 ];
 
 /** Flattened responses, keyed by a description of the request. */
-type Responses = Map<string, Pick<Difference, "api" | "version" | "request"> & { leaves: Leaves }>;
+type Responses = Map<
+  string,
+  Pick<Difference, "api" | "version" | "request"> & { leaves: FlatResponse }
+>;
 
 /** Sends the same requests as seven users to Naru and Apache Kafka, and compares the responses. */
-export const securityAnswers: Suite = {
+export const securityResponses: Suite = {
   name: "security-answers",
   about: "authorization errors, filtered responses, SASL exchanges and tools match Apache Kafka's",
   targets: ["naru"],
@@ -79,7 +82,7 @@ export const securityAnswers: Suite = {
       compare(actual, expected);
     });
     await check("authentication exchanges match Kafka's", async () =>
-      compare(await logIn(naru), await logIn(kafka)),
+      compare(await probeSaslExchanges(naru), await probeSaslExchanges(kafka)),
     );
     await checkSameTools(check, { naru, kafka }, isLong);
   },
@@ -98,10 +101,10 @@ async function createResources(secured: SecuredBroker): Promise<SampleTopic[]> {
   using session = await RawSession.open(network, secured.broker.bootstrap);
   const id = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 900_000 };
   await until("an open transaction", 60_000, async () => {
-    await session.ask("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
+    await session.send("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
     const transaction = {
       ...id,
-      ...(await session.ask("InitProducerId", id)),
+      ...(await session.send("InitProducerId", id)),
       topics: names.map((name) => ({ name, partitions: [0] })),
     };
     return (
@@ -149,23 +152,23 @@ async function probeEveryApi(secured: SecuredBroker, isLong: boolean): Promise<R
       const response = await within(
         `${api} ${version}`,
         40_000,
-        session.ask(api, request, version),
+        session.send(api, request, version),
       );
       responses.set(`security as ${user}, request ${index}`, {
         ...probe,
-        leaves: leavesOf(response, names),
+        leaves: flattenResponse(response, names),
       });
     }
   }
   return responses;
 }
 
-async function logIn({ addresses }: SecuredBroker): Promise<Responses> {
+async function probeSaslExchanges({ addresses }: SecuredBroker): Promise<Responses> {
   const responses: Responses = new Map();
-  for (const [name, converse] of Object.entries(saslExchanges)) {
+  for (const [name, runExchange] of Object.entries(saslExchanges)) {
     using session = await RawSession.open(network, addresses.SASL_PLAINTEXT);
     const transcript = JSON.stringify([
-      await converse(session),
+      await runExchange(session),
       await session.probe(),
       await session.probe(),
     ]);
@@ -183,9 +186,12 @@ function compare(actual: Responses, expected: Responses): void {
   const differences = [...actual].flatMap(([at, { leaves, ...probe }]) =>
     differencesOf(leaves, expected.get(at)!.leaves).map((leaf) => ({ at, ...probe, ...leaf })),
   );
-  const open = differences.filter((difference) => acceptedBy(difference) === undefined);
+  const unaccepted = differences.filter((difference) => acceptedBy(difference) === undefined);
   const kinds = new Map(
-    open.map((one) => [`${one.api} ${one.path.split(".").at(-1)} ${one.naru}`, describe(one)]),
+    unaccepted.map((one) => [
+      `${one.api} ${one.path.split(".").at(-1)} ${one.naru}`,
+      describe(one),
+    ]),
   );
   if (kinds.size > 0) throw new Error([...kinds.values()].join("\n"));
 }

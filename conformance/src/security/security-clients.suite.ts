@@ -18,7 +18,7 @@ import { loginClients, type LoginClient } from "./third-party-clients.ts";
 import type { LoginTrial } from "./reauthentication.ts";
 
 const mechanisms = ["SSL", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"] as const;
-const NO_LOGIN = /authenticat|login failed|oauth/i;
+const AUTH_FAILURE = /authenticat|login failed|oauth/i;
 
 interface Case extends Partial<LoginTrial> {
   readonly outcome: RegExp;
@@ -49,8 +49,8 @@ export const securityClients: Suite = {
         secret: mechanism === "OAUTHBEARER" ? keys.token() : PASSWORD,
         outcome: /^ok$/,
       })),
-      { secret: "guess", outcome: NO_LOGIN },
-      { mechanism: "OAUTHBEARER", secret: keys.token({ exp: 1e9 }), outcome: NO_LOGIN },
+      { secret: "guess", outcome: AUTH_FAILURE },
+      { mechanism: "OAUTHBEARER", secret: keys.token({ exp: 1e9 }), outcome: AUTH_FAILURE },
       { user: "bob", outcome: /authoriz|may not/i },
     ];
     for (const client of clients) {
@@ -59,17 +59,17 @@ export const securityClients: Suite = {
       );
       await check(
         `${client.name} authenticates with each mechanism, and is rejected without valid credentials or ACLs`,
-        () => tryCases(client, clientCases, { secured, keys }),
+        () => runCases(client, clientCases, { secured, keys }),
       );
     }
     await check("raw SASL tokens are accepted after SaslHandshake v0, as sarama needs", () =>
-      logInBare(secured),
+      checkRawSaslTokens(secured),
     );
     if ((await procFiles.missing()) === undefined)
       await checkFloods({ check, note, isLong }, secured, keys);
     if (isLong)
       await check("clients run for a minute with 5 s sessions and rotating certificates", () =>
-        longTraffic(clients, keys),
+        checkReauthUnderLoad(clients, keys),
       );
   },
 };
@@ -92,7 +92,7 @@ async function start(keys: TestKeys, settings: Record<string, string>): Promise<
   return secured;
 }
 
-async function tryCases(
+async function runCases(
   client: LoginClient,
   cases: readonly Case[],
   { secured, keys }: { secured: SecuredBroker; keys: TestKeys },
@@ -111,44 +111,47 @@ async function tryCases(
   await secured.kafka.admin().createTopics(trials.map(({ name }) => ({ name })));
   // @platformatic/kafka sends the broker-only AddPartitionsToTxn versions, which need
   // ClusterAction.
-  const extra =
+  const extraAcls =
     client.name === "platformatic"
       ? grant("alice", ["clusterAction"], { cluster: "kafka-cluster" })
       : [];
-  await secured.kafka.admin().createAcls(extra);
+  await secured.kafka.admin().createAcls(extraAcls);
   const outcomes = await client.run(trials);
-  await secured.kafka.admin().deleteAcls(extra);
-  const wrong = cases.flatMap(({ outcome }, index) =>
+  await secured.kafka.admin().deleteAcls(extraAcls);
+  const mismatches = cases.flatMap(({ outcome }, index) =>
     outcome.test(outcomes[index] ?? "") ? [] : [`${trials[index]!.name}: ${outcomes[index]}`],
   );
-  assert.deepEqual(wrong, []);
+  assert.deepEqual(mismatches, []);
 }
 
-async function logInBare({ addresses }: SecuredBroker): Promise<void> {
+async function checkRawSaslTokens({ addresses }: SecuredBroker): Promise<void> {
   for (const password of [PASSWORD, "guess"]) {
     using connection = await WireConnection.open(loopbackAddressOf(addresses.SASL_PLAINTEXT));
     await connection.response(saslHandshakeCall, 0, { mechanism: "PLAIN" });
     const message = Buffer.from(`\0alice\0${password}`);
     connection.send(Buffer.concat([Buffer.of(0, 0, 0, message.length), message]));
     assert.equal((await connection.frame())?.length, password === PASSWORD ? 0 : undefined);
-    const served = await connection.ask(calls.metadata, 8, { topics: [] });
-    assert.equal(served !== undefined, password === PASSWORD);
+    const metadata = await connection.tryRequest(calls.metadata, 8, { topics: [] });
+    assert.equal(metadata !== undefined, password === PASSWORD);
   }
 }
 
-async function longTraffic(clients: readonly LoginClient[], keys: TestKeys): Promise<void> {
+async function checkReauthUnderLoad(
+  clients: readonly LoginClient[],
+  keys: TestKeys,
+): Promise<void> {
   const audit = keys.fileOf("audit.jsonl");
   await using secured = await start(keys, {
     "connections.max.reauth.ms": "5000",
     "naru.audit.file": audit,
   });
   const renewals = setInterval(() => void keys.renewServer(), 7_000);
-  const renewing = clients.filter(({ isKcat }) => isKcat !== true);
+  const reauthClients = clients.filter(({ isKcat }) => isKcat !== true);
   await Promise.all(
-    renewing.map((client) =>
-      tryCases(client, [{ count: 600, outcome: /^ok$/ }], { secured, keys }),
+    reauthClients.map((client) =>
+      runCases(client, [{ count: 600, outcome: /^ok$/ }], { secured, keys }),
     ),
   ).finally(() => clearInterval(renewals));
-  assert.ok(fs.readFileSync(audit, "utf8").split('"login"').length > 12 * renewing.length);
+  assert.ok(fs.readFileSync(audit, "utf8").split('"login"').length > 12 * reauthClients.length);
   assert.doesNotMatch(secured.broker.output(), /is keeping its current certificates/);
 }

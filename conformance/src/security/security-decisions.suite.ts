@@ -43,10 +43,10 @@ function escapesWildcard(fields: Step["fields"]): boolean {
 }
 
 function compare(steps: readonly Step[], kafkaDecisions: readonly string[]): void {
-  const different = steps.flatMap(({ fields, actual, filtered = actual }, index) =>
-    (actual === kafkaDecisions[index] || escapesWildcard(fields)) && actual === filtered
+  const different = steps.flatMap(({ fields, actual, expected = actual }, index) =>
+    (actual === kafkaDecisions[index] || escapesWildcard(fields)) && actual === expected
       ? []
-      : [`${fields.join(" ")}: ours ${actual}, filter ${filtered}, Kafka ${kafkaDecisions[index]}`],
+      : [`${fields.join(" ")}: ours ${actual}, filter ${expected}, Kafka ${kafkaDecisions[index]}`],
   );
   assert.deepEqual(different.slice(0, 5), []);
 }

@@ -18,15 +18,15 @@ import type { Suite } from "../runner/suite.ts";
 
 const MODULES = "org.apache.kafka.common.security";
 const OAUTH = `${MODULES}.oauthbearer.OAuthBearer`;
-const OWN = 'required username="node" password="secret"';
-const logins = {
-  "SCRAM-SHA-512": `scram.ScramLoginModule ${OWN}`,
-  "SCRAM-SHA-256": `scram.ScramLoginModule ${OWN}`,
-  PLAIN: `plain.PlainLoginModule ${OWN} user_node="secret"`,
+const NODE_CREDENTIALS = 'required username="node" password="secret"';
+const loginModules = {
+  "SCRAM-SHA-512": `scram.ScramLoginModule ${NODE_CREDENTIALS}`,
+  "SCRAM-SHA-256": `scram.ScramLoginModule ${NODE_CREDENTIALS}`,
+  PLAIN: `plain.PlainLoginModule ${NODE_CREDENTIALS} user_node="secret"`,
   OAUTHBEARER: "oauthbearer.OAuthBearerLoginModule required",
   SSL: undefined,
 } as const;
-type Mechanism = keyof typeof logins;
+type Mechanism = keyof typeof loginModules;
 
 interface BrokerPair {
   readonly keys: TestKeys;
@@ -48,7 +48,7 @@ export const securityNodes: Suite = {
   async run({ check, directory, isLong }) {
     const keys = await TestKeys.make(directory);
     keys.write("token", keys.token({ sub: "node" }));
-    const pairs = (Object.keys(logins) as Mechanism[]).flatMap((mechanism) =>
+    const pairs = (Object.keys(loginModules) as Mechanism[]).flatMap((mechanism) =>
       (["naru", "apache-kafka"] as const).map((controller) => ({ keys, mechanism, controller })),
     );
     for (const pair of isLong ? pairs : pairs.slice(0, 1)) {
@@ -105,10 +105,10 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
       directory,
     });
   const urls = ["jwks.json", "token"].map((name) => pathToFileURL(pair.keys.fileOf(name)).href);
-  const allowed = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
+  const allowedUrlsFlag = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
   return startBrokerProcess({
     command: "java",
-    args: kafkaNodeArguments(file, { jvmFlags: [allowed] }),
+    args: kafkaNodeArguments(file, { jvmFlags: [allowedUrlsFlag] }),
     port,
     directory,
   });
@@ -133,7 +133,7 @@ function securityOf({ keys, mechanism }: BrokerPair): Record<string, string> {
       "ssl.principal.mapping.rules": "RULE:CN=naru/node/",
     };
   const loginSettings = Object.entries({
-    "sasl.jaas.config": `${MODULES}.${logins[mechanism]};`,
+    "sasl.jaas.config": `${MODULES}.${loginModules[mechanism]};`,
     ...(mechanism === "OAUTHBEARER" && {
       "sasl.login.callback.handler.class": `${OAUTH}LoginCallbackHandler`,
       "sasl.server.callback.handler.class": `${OAUTH}ValidatorCallbackHandler`,

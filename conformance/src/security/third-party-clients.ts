@@ -8,14 +8,25 @@ import * as platformatic from "@platformatic/kafka";
 import kafkajs from "kafkajs";
 import { cacheDirectory, javaArgs } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
-import { confluentKafka, franzGo, once, pythonCommand, step } from "../runner/toolchains.ts";
-import { inProcess, inProgram, type LoginTrial, type RunTrials } from "./reauthentication.ts";
+import {
+  confluentKafka,
+  franzGo,
+  memoizedNeed,
+  pythonCommand,
+  runBuildStep,
+} from "../runner/toolchains.ts";
+import {
+  inProcessTrialRunner,
+  externalTrialRunner,
+  type LoginTrial,
+  type RunTrials,
+} from "./reauthentication.ts";
 
 export interface LoginClient {
   readonly name: string;
-  readonly need?: Need;
+  readonly need?: Prerequisite;
   readonly run: RunTrials;
   /** kcat's librdkafka 2.0 cannot use a supplied OAuth token, and does not reauthenticate. */
   readonly isKcat?: true;
@@ -27,7 +38,7 @@ export const loginClients: readonly LoginClient[] = [
   {
     name: "Java",
     need: apacheKafka,
-    run: inProgram("java", () =>
+    run: externalTrialRunner("java", () =>
       javaArgs([path.join(import.meta.dirname, "../../programs/authentication/Login.java")], {
         logLevel: "OFF",
       }),
@@ -36,27 +47,27 @@ export const loginClients: readonly LoginClient[] = [
   {
     name: "confluent-kafka",
     need: confluentKafka,
-    run: inProgram(pythonCommand, () => [
+    run: externalTrialRunner(pythonCommand, () => [
       path.join(import.meta.dirname, "../../programs/authentication/login.py"),
     ]),
   },
   {
     name: "franz-go",
-    need: once(
+    need: memoizedNeed(
       async () =>
         (await franzGo.missing()) ??
-        step(
+        runBuildStep(
           "go",
           ["build", "-o", goProgram, "./login"],
           path.join(import.meta.dirname, "../../programs/group-members/franz-go"),
         ),
     ),
-    run: inProgram(goProgram, () => []),
+    run: externalTrialRunner(goProgram, () => []),
   },
-  { name: "kcat", need: command("kcat"), run: inProcess(withKcat), isKcat: true },
-  { name: "KafkaJS", run: inProcess(withKafkaJs) },
-  { name: "platformatic", run: inProcess(withPlatformatic) },
-  { name: "naru", run: inProcess(withNaruClient) },
+  { name: "kcat", need: command("kcat"), run: inProcessTrialRunner(withKcat), isKcat: true },
+  { name: "KafkaJS", run: inProcessTrialRunner(withKafkaJs) },
+  { name: "platformatic", run: inProcessTrialRunner(withPlatformatic) },
+  { name: "naru", run: inProcessTrialRunner(withNaruClient) },
 ];
 
 function tlsOf({ mechanism, caFile, identityFile }: LoginTrial): {

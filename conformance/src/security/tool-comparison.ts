@@ -6,7 +6,7 @@ import { readNodes } from "@naru/broker/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { KafkaTools, type ToolName } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
-import { run, type Finished } from "@naru/harness/processes";
+import { run, type ProcessResult } from "@naru/harness/processes";
 import { RawSession } from "@naru/harness/security/raw-session";
 import type { SecuredBroker } from "@naru/harness/security/secured-broker";
 import { newDirectory } from "@naru/harness/temp-directories";
@@ -46,7 +46,7 @@ export async function checkSameTools(
 ): Promise<void> {
   using tools = new KafkaTools();
   const runKafkaTool: RunTool = (tool, args) => tools.run(tool, args);
-  const printed = async (runTool: RunTool, secured: SecuredBroker): Promise<string[][]> => {
+  const collectOutputs = async (runTool: RunTool, secured: SecuredBroker): Promise<string[][]> => {
     const all = [];
     for (const [tool, line] of lines) {
       const { code, stdout, stderr } = await runTool(tool, [
@@ -68,13 +68,13 @@ export async function checkSameTools(
     }
     return all;
   };
-  const expected = await printed(runKafkaTool, brokers.kafka);
+  const expected = await collectOutputs(runKafkaTool, brokers.kafka);
   await check("kafka-acls and kafka-configs print the same against both brokers", async () =>
-    assert.deepEqual(await printed(runKafkaTool, brokers.naru), expected),
+    assert.deepEqual(await collectOutputs(runKafkaTool, brokers.naru), expected),
   );
   await check("Naru's versions of those tools print the same", async () => {
-    assert.deepEqual(await printed(runNaruTool, brokers.naru), expected);
-    if (isLong) assert.deepEqual(await printed(runNaruTool, brokers.kafka), expected);
+    assert.deepEqual(await collectOutputs(runNaruTool, brokers.naru), expected);
+    if (isLong) assert.deepEqual(await collectOutputs(runNaruTool, brokers.kafka), expected);
   });
   if (!isLong) return;
   await check("kafka-storage prints the same, except for a credential's keys", async () => {
@@ -105,7 +105,7 @@ export async function untilApplied({ kafka }: SecuredBroker): Promise<void> {
   );
 }
 
-type RunTool = (tool: ToolName, args: readonly string[]) => Promise<Finished>;
+type RunTool = (tool: ToolName, args: readonly string[]) => Promise<ProcessResult>;
 
 const runNaruTool: RunTool = (tool, args) => run(path.join(repository, "bin", `${tool}.sh`), args);
 

@@ -28,7 +28,7 @@ interface AcknowledgedBatch {
  * order, with every batch at its acknowledged offset.
  */
 export class NumberWriter {
-  readonly #at: PartitionName;
+  readonly #partition: PartitionName;
   readonly #address: () => Address | undefined;
   readonly #acknowledged: AcknowledgedBatch[] = [];
   readonly #errors = new Map<string, number>();
@@ -39,7 +39,7 @@ export class NumberWriter {
 
   /** `address` returns the broker's current address, or undefined while it is down. */
   constructor(at: PartitionName, address: () => Address | undefined) {
-    this.#at = at;
+    this.#partition = at;
     this.#address = address;
   }
 
@@ -93,9 +93,9 @@ export class NumberWriter {
     this.#connection ??= await WireConnection.open(address);
     this.#producer ??= await newProducer(this.#connection);
     const batch = batchOf(numbersFrom(first), { ...this.#producer, baseSequence: first });
-    const response = produce(this.#connection, this.#at, batch);
-    const late = timers.setTimeout(ATTEMPT_LIMIT_MS, undefined, { ref: false });
-    const appended = await Promise.race([response, late]);
+    const response = produce(this.#connection, this.#partition, batch);
+    const timeout = timers.setTimeout(ATTEMPT_LIMIT_MS, undefined, { ref: false });
+    const appended = await Promise.race([response, timeout]);
     if (appended === undefined) return undefined;
     if (appended.error === "NONE") return appended.baseOffset;
     this.#errors.set(appended.error, (this.#errors.get(appended.error) ?? 0) + 1);
@@ -104,9 +104,9 @@ export class NumberWriter {
 
   /** Reads the partition and verifies it against the acknowledgements. */
   async check(connection: WireConnection): Promise<void> {
-    const records = await readAll(connection, this.#at);
+    const records = await readAll(connection, this.#partition);
     const values = records.map(({ value }) => Number(new TextDecoder().decode(value ?? undefined)));
-    const partitionName = `${this.#at.topic}-${this.#at.partition}`;
+    const partitionName = `${this.#partition.topic}-${this.#partition.partition}`;
     for (const { firstValue, baseOffset } of this.#acknowledged) {
       const found = values[baseOffset];
       assert.equal(

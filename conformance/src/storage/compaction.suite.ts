@@ -32,14 +32,14 @@ export const compaction: Suite = {
   limitMs: 240_000,
   async run({ check, directory }) {
     using tools = new KafkaTools();
-    const data = path.join(directory, "data");
-    const balances = new Balances(tools, data);
+    const dataDir = path.join(directory, "data");
+    const balances = new Balances(tools, dataDir);
     for (const [number, start] of [startNaru, startKafka, startNaru, startKafka].entries()) {
       const brokerName = start === startNaru ? "Naru" : "Apache Kafka";
       await check(
         `${brokerName} appends ${RECORDS} records and compacts them correctly (${number})`,
         async () => {
-          await balances.turn(start, { isFirst: number === 0 });
+          await balances.runRound(start, { isFirst: number === 0 });
         },
       );
     }
@@ -55,41 +55,47 @@ export const compaction: Suite = {
 
 class Balances {
   readonly directory: string;
-  readonly #data: string;
+  readonly #dataDir: string;
   readonly #tools: KafkaTools;
   readonly #expected = new Map<string, string>();
   #sent = 0;
 
-  constructor(tools: KafkaTools, data: string) {
+  constructor(tools: KafkaTools, dataDir: string) {
     this.#tools = tools;
-    this.#data = data;
-    this.directory = path.join(data, "balances-0");
+    this.#dataDir = dataDir;
+    this.directory = path.join(dataDir, "balances-0");
   }
 
   /**
    * Starts a broker on the directory, writes records, waits for compaction, verifies, and stops.
    */
-  async turn(
+  async runRound(
     start: (options: StartOptions) => Promise<RunningBroker>,
     { isFirst }: { isFirst: boolean },
   ): Promise<void> {
-    await using broker = await start({ directory: this.#data, settings });
-    const at = ["--bootstrap-server", broker.bootstrap];
+    await using broker = await start({ directory: this.#dataDir, settings });
+    const serverArgs = ["--bootstrap-server", broker.bootstrap];
     if (isFirst) {
       const args = Object.entries(configs).flatMap(([key, value]) => [
         "--config",
         `${key}=${value}`,
       ]);
-      await this.#tools.output("kafka-topics", [...at, "--create", "--topic", "balances", ...args]);
-    } else await this.#check(at);
+      await this.#tools.output("kafka-topics", [
+        ...serverArgs,
+        "--create",
+        "--topic",
+        "balances",
+        ...args,
+      ]);
+    } else await this.#check(serverArgs);
     const from = this.#sent;
     const reader = ["--reader-property", "parse.key=true", "--reader-property", "null.marker=NULL"];
-    const args = [...at, "--topic", "balances", ...reader];
+    const args = [...serverArgs, "--topic", "balances", ...reader];
     await this.#tools.output("kafka-console-producer", args, this.#lines());
     await until("the cleaner", CLEANING_LIMIT_MS, () =>
       this.#cleanedOffset() > from + RECORDS / 2 ? true : undefined,
     );
-    await this.#check(at);
+    await this.#check(serverArgs);
     await broker.stop();
   }
 
@@ -107,15 +113,15 @@ class Balances {
   }
 
   #cleanedOffset(): number {
-    const file = path.join(this.#data, "cleaner-offset-checkpoint");
+    const file = path.join(this.#dataDir, "cleaner-offset-checkpoint");
     if (!fs.existsSync(file)) return 0;
     return Number(/^balances 0 (\d+)$/m.exec(fs.readFileSync(file, "utf8"))?.[1] ?? 0);
   }
 
-  async #check(at: readonly string[]): Promise<void> {
+  async #check(serverArgs: readonly string[]): Promise<void> {
     // Assign the partition directly, so that no group is needed.
     const partitionArgs = ["--topic", "balances", "--partition", "0", "--offset", "earliest"];
-    const args = [...at, ...partitionArgs, "--timeout-ms", "4000"];
+    const args = [...serverArgs, ...partitionArgs, "--timeout-ms", "4000"];
     const print = ["--formatter-property", "print.key=true"];
     const { stdout } = await this.#tools.run("kafka-console-consumer", [...args, ...print]);
     const seen = new Map<string, string>();

@@ -6,11 +6,11 @@ import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
 import { spawnNaru, startNaru } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
-import { apacheKafka, command, type Need } from "@naru/harness/prerequisites";
+import { apacheKafka, command, type Prerequisite } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { until, within } from "@naru/harness/waiting";
 import { checkOut } from "../../../tools/releases/checkout.ts";
-import { history } from "../releases/released-examples.suite.ts";
+import { gitHistory } from "../releases/released-examples.suite.ts";
 import { LAST_RELEASE } from "../releases/rolling-restart.suite.ts";
 import { cliOf } from "../releases/started-naru.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
@@ -29,7 +29,7 @@ const RSYNC = "rsync -a --modify-window=-1";
 type State = "backup" | "early" | "compacted" | "merged" | "stopped";
 
 /** A directory with a copy of each state. The broker under test runs on its subdirectory `data`. */
-class Site {
+class Workspace {
   readonly ledgers = {} as Record<State, Ledger>;
   readonly data: string;
 
@@ -46,7 +46,7 @@ class Site {
   }
 
   /** Asserts that a broker serves the ledger and accepts writes. Returns its log. */
-  async serves(expected: Ledger): Promise<string> {
+  async assertServes(expected: Ledger): Promise<string> {
     const ledger = structuredClone(expected);
     await using broker = await this.start();
     await verify(broker, ledger);
@@ -57,7 +57,7 @@ class Site {
   }
 
   /** Asserts that the startup fails with this advice, and returns the match. */
-  async rejects(advice: RegExp): Promise<RegExpExecArray> {
+  async assertStartFails(advice: RegExp): Promise<RegExpExecArray> {
     const child = await spawnNaru({ directory: this.data });
     const { code } = await within("the exit", WAIT_MS, child.exited).finally(() =>
       child.signal("SIGKILL"),
@@ -85,41 +85,41 @@ const copies: Record<string, readonly [string, State]> = {
   ],
 };
 
-const procedures: Record<string, (site: Site) => Promise<void>> = {
-  async "a reset with rm -rf data/*"(site) {
-    await site.sh("cp -a stopped/. data; rm -rf data/*");
+const procedures: Record<string, (workspace: Workspace) => Promise<void>> = {
+  async "a reset with rm -rf data/*"(workspace) {
+    await workspace.sh("cp -a stopped/. data; rm -rf data/*");
 
-    await using broker = await site.start();
+    await using broker = await workspace.start();
     await verify(broker, await openLedger(broker));
   },
 
-  async "a snapshot whose last records are only in the journal"(site) {
-    await site.sh(`cp -a early/. data; truncate -s -100 data/orders-*/${SEGMENT}`);
+  async "a snapshot whose last records are only in the journal"(workspace) {
+    await workspace.sh(`cp -a early/. data; truncate -s -100 data/orders-*/${SEGMENT}`);
 
-    assert.match(await site.serves(site.ledgers.early), /restored \d+ bytes/);
+    assert.match(await workspace.assertServes(workspace.ledgers.early), /restored \d+ bytes/);
   },
 
-  async "a round trip through Apache Kafka, with kills"(site) {
+  async "a round trip through Apache Kafka, with kills"(workspace) {
     await skipWithout(apacheKafka);
-    await site.sh("cp -a early/. data");
-    const ledger = structuredClone(site.ledgers.early);
+    await workspace.sh("cp -a early/. data");
+    const ledger = structuredClone(workspace.ledgers.early);
 
-    await using kafka = await startKafka({ directory: site.data, settings });
+    await using kafka = await startKafka({ directory: workspace.data, settings });
     await verify(kafka, ledger);
     await write(kafka, ledger);
     await kafka.kill();
-    assert.equal(await site.sh("find data -name 'naru-journal*'"), "data/naru-journal\n");
+    assert.equal(await workspace.sh("find data -name 'naru-journal*'"), "data/naru-journal\n");
 
-    assert.match(await site.serves(ledger), /renamed to \S+\.stale/);
+    assert.match(await workspace.assertServes(ledger), /renamed to \S+\.stale/);
   },
 
-  async "a round trip through the last release, and a move in two passes"(site) {
-    await skipWithout(history);
-    await site.sh("cp -a stopped old");
-    const ledger = structuredClone(site.ledgers.stopped);
+  async "a round trip through the last release, and a move in two passes"(workspace) {
+    await skipWithout(gitHistory);
+    await workspace.sh("cp -a stopped old");
+    const ledger = structuredClone(workspace.ledgers.stopped);
 
     using release = checkOut(LAST_RELEASE);
-    const [port, directory] = [await freePort(), path.join(site.data, "../old")];
+    const [port, directory] = [await freePort(), path.join(workspace.data, "../old")];
     const args = [
       ...cliOf(release.directory),
       "start",
@@ -135,82 +135,82 @@ const procedures: Record<string, (site: Site) => Promise<void>> = {
     await verify(old, ledger);
     await write(old, ledger);
     // rsync exits with 24 if a file disappears during the copy.
-    await site.sh(`${RSYNC} old/ data || [ $? = 24 ]`);
+    await workspace.sh(`${RSYNC} old/ data || [ $? = 24 ]`);
     await write(old, ledger);
     await old.stop();
-    await site.sh(`${RSYNC} old/ data`);
+    await workspace.sh(`${RSYNC} old/ data`);
 
-    await site.serves(ledger);
+    await workspace.assertServes(ledger);
   },
 
-  async "the advice for leftover segments"(site) {
-    await site.sh(`${RSYNC} compacted/ data; ${RSYNC} stopped/ data`);
-    const [, rsync] = await site.rejects(/repeat the last pass .* with '(.*?)'/);
+  async "the advice for leftover segments"(workspace) {
+    await workspace.sh(`${RSYNC} compacted/ data; ${RSYNC} stopped/ data`);
+    const [, rsync] = await workspace.assertStartFails(/repeat the last pass .* with '(.*?)'/);
 
-    await site.sh(`${rsync} stopped/ data`);
-    await site.serves(site.ledgers.stopped);
+    await workspace.sh(`${rsync} stopped/ data`);
+    await workspace.assertServes(workspace.ledgers.stopped);
   },
 
-  async "the advice for leftover segments without the original"(site) {
-    await site.sh(`${RSYNC} compacted/ data; ${RSYNC} stopped/ data`);
-    const [, file] = await site.rejects(/(\S+)\.log overlaps .*"Mixed copies"/);
+  async "the advice for leftover segments without the original"(workspace) {
+    await workspace.sh(`${RSYNC} compacted/ data; ${RSYNC} stopped/ data`);
+    const [, file] = await workspace.assertStartFails(/(\S+)\.log overlaps .*"Mixed copies"/);
 
-    await site.sh(`mkdir leftovers; mv ${file}.* leftovers`);
-    await site.serves(site.ledgers.stopped);
+    await workspace.sh(`mkdir leftovers; mv ${file}.* leftovers`);
+    await workspace.assertServes(workspace.ledgers.stopped);
   },
 
-  async "the advice for a backup over a crashed broker"(site) {
-    await site.sh("cp -a early/. data; cp -a backup/. data");
-    await site.rejects(/naru-journal .* restore the backup into an empty directory/);
+  async "the advice for a backup over a crashed broker"(workspace) {
+    await workspace.sh("cp -a early/. data; cp -a backup/. data");
+    await workspace.assertStartFails(/naru-journal .* restore the backup into an empty directory/);
 
-    await site.sh("mv data aside; cp -a backup data");
-    await site.serves(site.ledgers.backup);
+    await workspace.sh("mv data aside; cp -a backup data");
+    await workspace.assertServes(workspace.ledgers.backup);
 
-    await site.sh("rm -r data; mv aside data; mv data/naru-journal data/*/naru-journal* .");
-    await site.serves(site.ledgers.backup);
+    await workspace.sh("rm -r data; mv aside data; mv data/naru-journal data/*/naru-journal* .");
+    await workspace.assertServes(workspace.ledgers.backup);
   },
 
-  async "the advice for a shortened metadata log, beside a stale journal"(site) {
-    await site.sh(
+  async "the advice for a shortened metadata log, beside a stale journal"(workspace) {
+    await workspace.sh(
       "cp -a early/. data; cp -a stopped/. data; cp -a early/__cluster_metadata-0 data",
     );
-    const [, marker] = await site.rejects(/and then delete (\S+)\. /);
+    const [, marker] = await workspace.assertStartFails(/and then delete (\S+)\. /);
 
-    await site.sh(`rm ${marker}`);
-    await site.serves(site.ledgers.stopped);
+    await workspace.sh(`rm ${marker}`);
+    await workspace.assertServes(workspace.ledgers.stopped);
   },
 
-  async "the advice for a missing metadata log"(site) {
-    await site.sh(`cp -a stopped/. data; mv data/__cluster_metadata-0/${SEGMENT} .`);
-    await site.rejects(/put the missing metadata files back/);
+  async "the advice for a missing metadata log"(workspace) {
+    await workspace.sh(`cp -a stopped/. data; mv data/__cluster_metadata-0/${SEGMENT} .`);
+    await workspace.assertStartFails(/put the missing metadata files back/);
 
-    await site.sh(`mv ${SEGMENT} data/__cluster_metadata-0`);
-    await site.serves(site.ledgers.stopped);
+    await workspace.sh(`mv ${SEGMENT} data/__cluster_metadata-0`);
+    await workspace.assertServes(workspace.ledgers.stopped);
   },
 
-  async "the advice for a missing meta.properties"(site) {
-    await site.sh("cp -a stopped/. data; rm data/meta.properties");
-    await site.rejects(/restore this node's meta.properties from a backup/);
+  async "the advice for a missing meta.properties"(workspace) {
+    await workspace.sh("cp -a stopped/. data; rm data/meta.properties");
+    await workspace.assertStartFails(/restore this node's meta.properties from a backup/);
 
-    await site.sh("cp backup/meta.properties data");
-    await site.serves(site.ledgers.stopped);
+    await workspace.sh("cp backup/meta.properties data");
+    await workspace.assertServes(workspace.ledgers.stopped);
   },
 
-  async "the advice for a corrupt batch discards only that batch"(site) {
-    await site.sh("cp -a stopped/* data");
-    const segment = path.join(site.data, "orders-1", SEGMENT);
+  async "the advice for a corrupt batch discards only that batch"(workspace) {
+    await workspace.sh("cp -a stopped/* data");
+    const segment = path.join(workspace.data, "orders-1", SEGMENT);
     const bytes = fs.readFileSync(segment);
     fs.writeFileSync(segment, bytes.fill(0xff, bytes.length - 1));
-    const [, offset] = await site.rejects(
+    const [, offset] = await workspace.assertStartFails(
       /intact up to offset (\d+).*lower the partition's offset/s,
     );
 
-    await site.sh(
+    await workspace.sh(
       `sed -i 's/^orders 1 .*/orders 1 ${offset}/' data/recovery-point-offset-checkpoint`,
     );
-    const ledger = structuredClone(site.ledgers.stopped);
+    const ledger = structuredClone(workspace.ledgers.stopped);
     assert.ok(ledger.orders.delete(`1@${offset}`));
-    await site.serves(ledger);
+    await workspace.assertServes(ledger);
   },
 };
 
@@ -221,33 +221,33 @@ export const directoryProcedures: Suite = {
   needs: [command("rsync")],
   limitMs: 480_000,
   async run({ check, directory }) {
-    const site = new Site(directory);
-    await recordStates(site);
+    const workspace = new Workspace(directory);
+    await recordStates(workspace);
 
     for (const [name, [script, state]] of Object.entries(copies)) {
       await check(name, async () => {
-        await site.sh(`rm -rf data; mkdir data; ${script}`);
-        assert.doesNotMatch(await site.serves(site.ledgers[state]), /\berror\b/i);
+        await workspace.sh(`rm -rf data; mkdir data; ${script}`);
+        assert.doesNotMatch(await workspace.assertServes(workspace.ledgers[state]), /\berror\b/i);
       });
     }
     for (const [name, procedure] of Object.entries(procedures)) {
-      await site.sh("rm -rf data; mkdir data");
-      await check(name, () => procedure(site));
+      await workspace.sh("rm -rf data; mkdir data");
+      await check(name, () => procedure(workspace));
     }
   },
 };
 
-async function recordStates(site: Site): Promise<void> {
-  await using first = await site.start();
+async function recordStates(workspace: Workspace): Promise<void> {
+  await using first = await workspace.start();
   const ledger = await openLedger(first);
   const record = async (state: State): Promise<void> => {
-    await site.sh(`cp -a data ${state}`);
-    site.ledgers[state] = structuredClone(ledger);
+    await workspace.sh(`cp -a data ${state}`);
+    workspace.ledgers[state] = structuredClone(ledger);
   };
   await first.stop();
   await record("backup");
 
-  await using broker = await site.start();
+  await using broker = await workspace.start();
   for (const [passCount, state] of (["early", "compacted", "merged"] as const).entries()) {
     await write(broker, ledger, { minutesAhead: 2 * passCount });
     await until(
@@ -266,7 +266,7 @@ async function recordStates(site: Site): Promise<void> {
   await record("stopped");
 }
 
-async function skipWithout(need: Need): Promise<void> {
+async function skipWithout(need: Prerequisite): Promise<void> {
   const missing = await need.missing();
   if (missing !== undefined) throw new SkipError(missing);
 }

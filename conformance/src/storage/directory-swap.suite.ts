@@ -8,11 +8,16 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { within } from "@naru/harness/waiting";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import { append, checkFilling, fill, type ExpectedContents as Records } from "./sample-batches.ts";
+import {
+  append,
+  verifyContents,
+  fill,
+  type ExpectedContents as Records,
+} from "./sample-batches.ts";
 import { enableShareGroups, ShareQueue, shareQueueSettings } from "./share-queue.ts";
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;
-type End = "stop" | "kill";
+type Shutdown = "stop" | "kill";
 
 interface DirectoryContents {
   readonly records: Records;
@@ -42,7 +47,7 @@ export const directorySwap: Suite = {
       const shared = path.join(directory, `from-naru-${end}`);
       const shutdown = end === "stop" ? "stopped cleanly" : "killed";
       let contents: DirectoryContents | undefined;
-      const filled = (): DirectoryContents => {
+      const requireContents = (): DirectoryContents => {
         assert.ok(contents, "the folder was not filled");
         return contents;
       };
@@ -50,13 +55,13 @@ export const directorySwap: Suite = {
         contents = await populate(startNaru, shared, end);
       });
       await check(`Apache Kafka serves all records, appends, and is ${shutdown}`, async () => {
-        await takeOver(startKafka, shared, filled(), end);
+        await takeOver(startKafka, shared, requireContents(), end);
       });
       await check(`Naru serves all records again, appends, and is ${shutdown}`, async () => {
-        await takeOver(startNaru, shared, filled(), end);
+        await takeOver(startNaru, shared, requireContents(), end);
       });
       await check("Apache Kafka serves the records that Naru appended after its own", async () => {
-        await takeOver(startKafka, shared, filled(), "stop");
+        await takeOver(startKafka, shared, requireContents(), "stop");
       });
     }
     for (const end of ["stop", "kill"] as const) {
@@ -76,12 +81,16 @@ export const directorySwap: Suite = {
   },
 };
 
-async function populate(start: Start, directory: string, end: End): Promise<DirectoryContents> {
+async function populate(
+  start: Start,
+  directory: string,
+  end: Shutdown,
+): Promise<DirectoryContents> {
   await using broker = await start({ directory, settings });
   using connection = await WireConnection.open(broker);
   // Log start offsets may be checkpointed only once a minute, so a kill can undo DeleteRecords.
   const records = await fill(connection, { deletesRecords: end === "stop" });
-  await checkFilling(connection, records);
+  await verifyContents(connection, records);
   const queue = new ShareQueue();
   await withClient(broker, async (kafka) => {
     const admin = kafka.admin();
@@ -90,7 +99,7 @@ async function populate(start: Start, directory: string, end: End): Promise<Dire
     // Naru enables share groups on first use.
     if (start === startKafka) await enableShareGroups(broker);
     await queue.create(kafka);
-    await queue.round(kafka);
+    await queue.runRound(kafka);
   });
   await broker[end]();
   return { records, queue };
@@ -100,20 +109,20 @@ async function takeOver(
   start: Start,
   directory: string,
   { records, queue }: DirectoryContents,
-  end: End,
+  end: Shutdown,
 ): Promise<void> {
   await using broker = await start({ directory, settings });
   using connection = await WireConnection.open(broker);
-  await checkFilling(connection, records);
+  await verifyContents(connection, records);
   await withClient(broker, async (kafka) => {
     const admin = kafka.admin();
     assert.deepEqual(await admin.describeClientQuotas(), quotas);
     const [user] = await admin.describeUserScramCredentials();
     assert.deepEqual(user, { user: USER, credentials: [credential] });
-    await queue.round(kafka);
+    await queue.runRound(kafka);
   });
   await append(connection, records, `after ${broker.pid}`);
-  await checkFilling(connection, records);
+  await verifyContents(connection, records);
   await broker[end]();
 }
 

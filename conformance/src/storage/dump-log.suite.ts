@@ -81,8 +81,8 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
   const mixed = path.join(data, "mixed-0");
   await check("offset indexes pass --index-sanity-check and --verify-index-only", async () => {
     const indexes = filesWithSuffix(mixed, ".index");
-    const sane = await dump(indexes, "--index-sanity-check");
-    assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
+    const sanityOutput = await dump(indexes, "--index-sanity-check");
+    assert.equal([...sanityOutput.matchAll(/passed sanity check\./g)].length, indexes.length);
     await dump(indexes, "--verify-index-only");
     const entries = await dump(indexes);
     assert.ok(
@@ -92,8 +92,8 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
   });
   await check("time indexes pass --index-sanity-check and --verify-index-only", async () => {
     const indexes = filesWithSuffix(mixed, ".timeindex");
-    const sane = await dump(indexes, "--index-sanity-check");
-    assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
+    const sanityOutput = await dump(indexes, "--index-sanity-check");
+    assert.equal([...sanityOutput.matchAll(/passed sanity check\./g)].length, indexes.length);
     await dump(indexes, "--verify-index-only");
   });
   await check("producer snapshots hold the producer's last sequence", async () => {

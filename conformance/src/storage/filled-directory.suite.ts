@@ -7,15 +7,15 @@ import { naruTarget } from "@naru/harness/brokers/naru";
 import type { RunningBroker, Target } from "@naru/harness/brokers/target";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
-import { factsOf } from "./directory-facts.ts";
+import { describeDirectory } from "./describe-directory.ts";
 import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const filler = path.join(import.meta.dirname, "../../programs/transactions/filler.py");
 /** Long enough for the filler to complete its other transactions on a busy machine. */
 const TRANSACTION_TIMEOUT_MS = 20_000;
-const FACTS_LIMIT_MS = 60_000;
-const COMMITTED = 8;
+const DESCRIBE_LIMIT_MS = 60_000;
+const COMMITTED_COUNT = 8;
 
 const settings = {
   "group.initial.rebalance.delay.ms": "0",
@@ -25,12 +25,12 @@ const settings = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
 };
 
-const ends = [
+const shutdownCases = [
   { end: "stop", about: "stopped cleanly", open: [] },
   { end: "kill", about: "killed with a transaction open", open: ["open"] },
 ] as const;
 
-type End = (typeof ends)[number];
+type ShutdownCase = (typeof shutdownCases)[number];
 
 /** Populates a directory with each broker and opens it with both. All four results must match. */
 export const filledDirectory: Suite = {
@@ -44,7 +44,7 @@ export const filledDirectory: Suite = {
     using tools = new KafkaTools();
     // With Apache Kafka as the target, the suite only validates its own expectations.
     const brokers = context.target.name === "naru" ? [kafkaTarget, naruTarget] : [kafkaTarget];
-    for (const end of ends) {
+    for (const end of shutdownCases) {
       let expected: readonly string[] | undefined;
       for (const filledBy of brokers) {
         const data = path.join(context.directory, `${filledBy.name}-${end.end}`);
@@ -54,10 +54,10 @@ export const filledDirectory: Suite = {
         for (const openedBy of brokers) {
           const name = `filled by ${filledBy.name}, ${end.about}, opened by ${openedBy.name}`;
           await context.check(name, async () => {
-            const facts = await open(context, openedBy, { data, tools, end });
+            const description = await open(context, openedBy, { data, tools, end });
             // The reference is Apache Kafka's result on its own directory, which comes first.
-            expected ??= facts;
-            assert.deepEqual(facts, expected);
+            expected ??= description;
+            assert.deepEqual(description, expected);
           });
         }
       }
@@ -66,7 +66,11 @@ export const filledDirectory: Suite = {
   },
 };
 
-async function fill(target: Target, directory: string, { end, open: args }: End): Promise<void> {
+async function fill(
+  target: Target,
+  directory: string,
+  { end, open: args }: ShutdownCase,
+): Promise<void> {
   await using broker = await target.start({ directory, settings });
   const all = [filler, broker.bootstrap, String(TRANSACTION_TIMEOUT_MS), ...args];
   assert.equal(await output(pythonCommand, all), "filled\n");
@@ -77,18 +81,18 @@ async function fill(target: Target, directory: string, { end, open: args }: End)
 async function open(
   { directory, note }: SuiteContext,
   target: Target,
-  { data, tools, end }: { data: string; tools: KafkaTools; end: End },
+  { data, tools, end }: { data: string; tools: KafkaTools; end: ShutdownCase },
 ): Promise<string[]> {
   const copy = path.join(directory, "copy");
   fs.rmSync(copy, { recursive: true, force: true });
   fs.cpSync(data, copy, { recursive: true });
   if (target === kafkaTarget && end.end === "kill") await recoverWithoutAborting(copy);
   await using broker = await target.start({ directory: copy, settings });
-  const facts = await factsOf(broker, tools, { limitMs: FACTS_LIMIT_MS });
-  assert.equal(await countCommitted(broker), COMMITTED);
-  note(`${facts.length} lines are the same`);
+  const description = await describeDirectory(broker, tools, { limitMs: DESCRIBE_LIMIT_MS });
+  assert.equal(await countCommitted(broker), COMMITTED_COUNT);
+  note(`${description.length} lines are the same`);
   await broker.stop();
-  return facts;
+  return description;
 }
 
 /**
@@ -114,10 +118,10 @@ async function countCommitted(broker: RunningBroker): Promise<number> {
 
 /** Checks that the reference contains the group's offsets and a completed transaction. */
 function checkExpected(lines: readonly string[]): void {
-  for (const wanted of [/^billing orders 0 7 /, /^billing orders 1 3 /, /^till Complete/]) {
+  for (const pattern of [/^billing orders 0 7 /, /^billing orders 1 3 /, /^till Complete/]) {
     assert.ok(
-      lines.some((line) => wanted.test(line)),
-      `no line is like ${wanted}`,
+      lines.some((line) => pattern.test(line)),
+      `no line is like ${pattern}`,
     );
   }
 }

@@ -12,7 +12,7 @@ export interface GoldenDirectory {
   readonly transactions: readonly string[];
 }
 
-const closed = ["commit:5", "abort:3", "commit:2", "abort:1"];
+const completedTransactions = ["commit:5", "abort:3", "commit:2", "abort:1"];
 
 export const goldenDirectories: readonly GoldenDirectory[] = [
   {
@@ -20,21 +20,21 @@ export const goldenDirectories: readonly GoldenDirectory[] = [
     about: "metadata.version 25, stopped cleanly",
     format: oldestFormat,
     end: "stop",
-    transactions: closed,
+    transactions: completedTransactions,
   },
   {
     name: "metadata-25-killed",
     about: "metadata.version 25, killed with a transaction open",
     format: oldestFormat,
     end: "kill",
-    transactions: [...closed, "open:2"],
+    transactions: [...completedTransactions, "open:2"],
   },
   {
     name: "defaults-stopped",
     about: "all that Kafka 4.3 finalizes by itself, stopped cleanly",
     format: [],
     end: "stop",
-    transactions: closed,
+    transactions: completedTransactions,
   },
 ];
 

@@ -12,8 +12,8 @@ const CHECK_INTERVAL_MS = 1000;
 /** Tolerance for observing a file's deletion on a busy machine. */
 const OBSERVATION_TOLERANCE_MS = 250;
 const POLL_MS = 50;
-const FULL_MS = 3000;
-const HALF_MS = 15_000;
+const FULL_LOAD_MS = 3000;
+const HALF_LOAD_MS = 15_000;
 const BATCH_RECORDS = 100;
 const VALUE_BYTES = 500;
 const KEYS = 1000;
@@ -24,7 +24,7 @@ const settings = {
   "log.cleaner.min.cleanable.ratio": "0.01",
 };
 /** Deletes segment files quickly, because the load would fill a small disk in a minute. */
-const segments = { "segment.bytes": "4194304", "file.delete.delay.ms": "1000" };
+const segmentConfigs = { "segment.bytes": "4194304", "file.delete.delay.ms": "1000" };
 
 /**
  * Checks that retention keeps up with a produce load while the log cleaner is continuously busy.
@@ -38,27 +38,29 @@ export const retention: Suite = {
     await using broker = await target.start({ settings });
     using connection = await WireConnection.open(broker);
     await createTopic(connection, "expiring", {
-      configs: { ...segments, "retention.ms": String(RETENTION_MS) },
+      configs: { ...segmentConfigs, "retention.ms": String(RETENTION_MS) },
     });
     await createTopic(connection, "compacted", {
-      configs: { ...segments, "cleanup.policy": "compact" },
+      configs: { ...segmentConfigs, "cleanup.policy": "compact" },
     });
     await check("an expired segment is deleted within two retention check intervals", async () => {
-      const full = await write(broker, { forMs: FULL_MS, perSecond: Infinity });
-      const perSecond = full.count / 2 / (FULL_MS / 1000);
+      const full = await write(broker, { forMs: FULL_LOAD_MS, perSecond: Infinity });
+      const perSecond = full.count / 2 / (FULL_LOAD_MS / 1000);
       note(`half of the load: ${Math.round(perSecond)} batches of ${BATCH_RECORDS} a second.`);
       const segmentWatch = new SegmentWatch(path.join(broker.directory, "expiring-0"));
       const watching = segmentWatch.run();
-      const half = await write(broker, { forMs: HALF_MS, perSecond });
+      const half = await write(broker, { forMs: HALF_LOAD_MS, perSecond });
       segmentWatch.stop();
       await watching;
-      assert.ok(half.count > (perSecond * HALF_MS) / 1000 / 2, "half of the load was written");
-      const late = segmentWatch.latestMs([...full.ends, ...half.ends]);
-      note(`${segmentWatch.goneCount} segments went; the last to go was ${late} ms over its time.`);
-      assert.ok(segmentWatch.goneCount > 5, "segments went");
+      assert.ok(half.count > (perSecond * HALF_LOAD_MS) / 1000 / 2, "half of the load was written");
+      const overdueMs = segmentWatch.maxOverdueMs([...full.ends, ...half.ends]);
+      note(
+        `${segmentWatch.deletedCount} segments went; the last to go was ${overdueMs} ms over its time.`,
+      );
+      assert.ok(segmentWatch.deletedCount > 5, "segments went");
       assert.ok(
-        late <= 2 * CHECK_INTERVAL_MS + OBSERVATION_TOLERANCE_MS,
-        `${late} ms after its retention`,
+        overdueMs <= 2 * CHECK_INTERVAL_MS + OBSERVATION_TOLERANCE_MS,
+        `${overdueMs} ms after its retention`,
       );
     });
     await check("the cleaner kept compacting during the load", () => {
@@ -87,9 +89,9 @@ async function write(
     let timestamp = 0;
     let batch: Uint8Array = new Uint8Array();
     for (;;) {
-      const sinceMs = performance.now() - startMs;
-      if (sinceMs > forMs) return;
-      if (count > (perSecond * sinceMs) / 1000) {
+      const elapsedMs = performance.now() - startMs;
+      if (elapsedMs > forMs) return;
+      if (count > (perSecond * elapsedMs) / 1000) {
         await timers.setTimeout(2);
         continue;
       }
@@ -98,9 +100,10 @@ async function write(
         timestamp = Date.now();
         batch = someRecords(timestamp);
       }
-      const taken = await produce(connection, { topic, partition: 0 }, batch, { acks: 1 });
-      assert.equal(taken?.error, "NONE");
-      if (topic === "expiring") ends.push({ offset: taken.baseOffset + BATCH_RECORDS, timestamp });
+      const appended = await produce(connection, { topic, partition: 0 }, batch, { acks: 1 });
+      assert.equal(appended?.error, "NONE");
+      if (topic === "expiring")
+        ends.push({ offset: appended.baseOffset + BATCH_RECORDS, timestamp });
     }
   };
   const topics = ["expiring", "compacted", "expiring", "compacted"];
@@ -130,7 +133,7 @@ class SegmentWatch {
     this.#directory = directory;
   }
 
-  get goneCount(): number {
+  get deletedCount(): number {
     return this.#closed.size - this.#present.size;
   }
 
@@ -152,12 +155,12 @@ class SegmentWatch {
   }
 
   /** Returns the longest time that any segment remained after its last record had expired. */
-  latestMs(ends: readonly BatchEnd[]): number {
+  maxOverdueMs(ends: readonly BatchEnd[]): number {
     const sorted = ends.toSorted((a, b) => a.offset - b.offset);
-    const late = [...this.#closed.values()].map(({ end, seenAt }) => {
+    const overdueMs = [...this.#closed.values()].map(({ end, seenAt }) => {
       const last = sorted.findLast(({ offset }) => offset <= end);
       return last === undefined ? -Infinity : seenAt - last.timestamp - RETENTION_MS;
     });
-    return Math.max(...late);
+    return Math.max(...overdueMs);
   }
 }

@@ -13,7 +13,7 @@ import {
 } from "@naru/harness/wire/topic";
 
 /** A record that has not been assigned an offset. */
-type RecordToFill = Omit<LogRecord, "offset">;
+type RecordWithoutOffset = Omit<LogRecord, "offset">;
 
 const codecs: readonly CompressionType[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 const BATCH_RECORDS = 20;
@@ -23,7 +23,7 @@ const EARLIEST = -2;
 const TIMEOUT_MS = 10_000;
 
 const mixed: PartitionName = { topic: "mixed", partition: 0 };
-const once: PartitionName = { topic: "once", partition: 1 };
+const idempotentPartition: PartitionName = { topic: "once", partition: 1 };
 const trimmed: PartitionName = { topic: "trimmed", partition: 0 };
 const TRIMMED_TO = 30;
 
@@ -64,7 +64,7 @@ export async function fill(
   const contents: ExpectedContents = { lines: new Map(), producer, trimmedTo };
   await append(connection, contents, "first");
   const records = recordsOf("trimmed", 40);
-  remember(contents, trimmed, records, await appendBatch(connection, trimmed, batchOf(records)));
+  addExpected(contents, trimmed, records, await appendBatch(connection, trimmed, batchOf(records)));
   const topics = [{ name: trimmed.topic, partitions: [{ partitionIndex: 0, offset: trimmedTo }] }];
   await connection.response(calls.deleteRecords, 2, { topics, timeoutMs: TIMEOUT_MS });
   contents.lines.get(partitionName(trimmed))!.splice(0, trimmedTo);
@@ -84,7 +84,7 @@ export async function append(
       mixed,
       batchOf(records, { compression: codec }),
     );
-    remember(contents, mixed, records, baseOffset);
+    addExpected(contents, mixed, records, baseOffset);
   }
   for (let i = 0; i < 3; i += 1) {
     const records = recordsOf(`${name} once ${i}`);
@@ -95,8 +95,8 @@ export async function append(
       baseSequence: producer.nextSequence,
       compression: codecs[i]!,
     });
-    const baseOffset = await appendBatch(connection, once, batch);
-    remember(contents, once, records, baseOffset);
+    const baseOffset = await appendBatch(connection, idempotentPartition, batch);
+    addExpected(contents, idempotentPartition, records, baseOffset);
     producer.nextSequence += records.length;
     producer.last = { batch, baseOffset };
   }
@@ -115,18 +115,18 @@ async function appendBatch(
 /**
  * Verifies the records, the log start offset, the deduplication of a retry, and a topic setting.
  */
-export async function checkFilling(
+export async function verifyContents(
   connection: WireConnection,
   contents: ExpectedContents,
 ): Promise<void> {
-  for (const at of [mixed, once, trimmed]) {
+  for (const at of [mixed, idempotentPartition, trimmed]) {
     const start = await offsetAt(connection, at, EARLIEST);
     const records = await readAll(connection, at, start);
     assert.deepEqual(records.map(lineOf), contents.lines.get(partitionName(at)), partitionName(at));
   }
   assert.equal(await offsetAt(connection, trimmed, EARLIEST), contents.trimmedTo);
   const { batch, baseOffset } = contents.producer.last;
-  const repeated = await produce(connection, once, batch);
+  const repeated = await produce(connection, idempotentPartition, batch);
   assert.deepEqual([repeated?.error, repeated?.baseOffset], ["NONE", baseOffset], "a retry");
   const described = await connection.response(calls.describeConfigs, 4, {
     resources: [{ resourceType: 2, resourceName: "mixed", configurationKeys: ["segment.bytes"] }],
@@ -134,7 +134,7 @@ export async function checkFilling(
   assert.equal(described.results[0]!.configs[0]!.value, "1048576");
 }
 
-function recordsOf(name: string, count = BATCH_RECORDS): RecordToFill[] {
+function recordsOf(name: string, count = BATCH_RECORDS): RecordWithoutOffset[] {
   const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
   return Array.from({ length: count }, (_, i) => ({
     timestamp: START_MS + i,
@@ -150,10 +150,10 @@ function recordsOf(name: string, count = BATCH_RECORDS): RecordToFill[] {
   }));
 }
 
-function remember(
+function addExpected(
   contents: ExpectedContents,
   at: PartitionName,
-  records: readonly RecordToFill[],
+  records: readonly RecordWithoutOffset[],
   baseOffset: number,
 ): void {
   const lines = contents.lines.get(partitionName(at)) ?? [];

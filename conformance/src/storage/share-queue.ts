@@ -41,7 +41,7 @@ export class ShareQueue {
   }
 
   /** Produces three records to each partition, and checks what each group receives. */
-  async round(kafka: Kafka): Promise<void> {
+  async runRound(kafka: Kafka): Promise<void> {
     const records = this.#partitions.flatMap((partition) =>
       ["release", "accept", "reject"].map((value) => ({ topic: this.#topic, partition, value })),
     );

@@ -24,12 +24,12 @@ export async function makeDirectories(): Promise<void> {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) throw new Error(`golden folders: ${missing}.`);
   for (const directory of goldenDirectories) {
-    const lines = await make(directory);
+    const lines = await writeGoldenDirectory(directory);
     console.log(`${pathOf(directory)}: ${lines} lines`);
   }
 }
 
-async function make(directory: GoldenDirectory): Promise<number> {
+async function writeGoldenDirectory(directory: GoldenDirectory): Promise<number> {
   const data = newDirectory("golden");
   await using broker = await startKafka({ directory: data, format: directory.format });
   using connection = await WireConnection.open(broker);
@@ -51,13 +51,13 @@ async function make(directory: GoldenDirectory): Promise<number> {
   fs.rmSync(pathOf(directory), { recursive: true, force: true });
   fs.cpSync(data, pathOf(directory), { recursive: true });
   for (const name of fs.readdirSync(pathOf(directory), { recursive: true, encoding: "utf8" })) {
-    if (/\.(time|txn)?index$/.test(name)) cutZeros(path.join(pathOf(directory), name));
+    if (/\.(time|txn)?index$/.test(name)) trimTrailingZeros(path.join(pathOf(directory), name));
   }
   fs.writeFileSync(expectedFileOf(directory), `${lines.join("\n")}\n`);
   return lines.length;
 }
 
-function cutZeros(file: string): void {
+function trimTrailingZeros(file: string): void {
   const bytes = fs.readFileSync(file);
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end -= 1;

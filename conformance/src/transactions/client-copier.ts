@@ -11,7 +11,7 @@ const [bootstrapServers = "", source = "", target = "", transactionalId = "", ti
   process.argv.slice(2);
 const random = new SeededRandom(Number(seed));
 
-class OnPurpose extends Error {}
+class InjectedFailure extends Error {}
 
 await using kafka = new Kafka({ bootstrapServers });
 const producer = kafka.producer({ transactionalId, transactionTimeoutMs: Number(timeout) });
@@ -30,7 +30,7 @@ async function copy(): Promise<void> {
     await producer.transaction(batch, async (tx) => {
       const { partition, records } = batch;
       await tx.send(records.map(({ value }) => ({ topic: target, partition, value })));
-      if (random.chance(0.1)) throw new OnPurpose();
+      if (random.chance(0.1)) throw new InjectedFailure();
     });
   }
 }
@@ -41,6 +41,6 @@ for (let isCopied = false; !isCopied;) {
     isCopied = true;
   } catch (error) {
     // Records of the failed batch are read again by the next loop.
-    if (!(error instanceof OnPurpose)) throw error;
+    if (!(error instanceof InjectedFailure)) throw error;
   }
 }

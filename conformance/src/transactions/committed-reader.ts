@@ -15,8 +15,9 @@ export class CommittedReader implements Disposable {
   constructor(bootstrap: string, topic: string, partitions: number) {
     this.#topic = topic;
     this.#counts = Array<number>(partitions).fill(0);
-    const quick = "-X reconnect.backoff.max.ms=500 -X topic.metadata.refresh.interval.ms=2000";
-    const flags = `-X isolation.level=read_committed -E -q -u ${quick}`;
+    const fastReconnectFlags =
+      "-X reconnect.backoff.max.ms=500 -X topic.metadata.refresh.interval.ms=2000";
+    const flags = `-X isolation.level=read_committed -E -q -u ${fastReconnectFlags}`;
     const args = `-b ${bootstrap} -C -t ${topic} -o beginning ${flags} -f`.split(" ");
     this.#process = new RunningProcess("kcat", [...args, "%p %o %s\n"], {
       onLine: (line, stream) => {

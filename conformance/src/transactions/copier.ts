@@ -4,7 +4,7 @@ import { lastLines, RunningProcess } from "@naru/harness/processes";
 import { pythonCommand } from "../runner/toolchains.ts";
 
 /** The parameters of a copy job. */
-export interface CopyWork {
+export interface CopyJob {
   readonly bootstrap: string;
   readonly source: string;
   readonly target: string;
@@ -34,10 +34,10 @@ export class Copier {
   /** Descriptions of the failures that `kill` did not cause. */
   readonly failures: string[] = [];
   readonly #command: string;
-  readonly #argsFor: (start: number) => string[];
+  readonly #argsFor: (restartCount: number) => string[];
   #process: RunningProcess | undefined;
 
-  constructor(name: string, command: string, argsFor: (start: number) => string[]) {
+  constructor(name: string, command: string, argsFor: (restartCount: number) => string[]) {
     this.name = name;
     this.#command = command;
     this.#argsFor = argsFor;
@@ -75,16 +75,16 @@ export class Copier {
 }
 
 /** Runs Apache Kafka's TransactionalMessageCopier on one partition, with transaction version 2. */
-export function javaCopier(work: CopyWork, partition: number): Copier {
+export function javaCopier(job: CopyJob, partition: number): Copier {
   const options = {
-    "broker-list": work.bootstrap,
-    "input-topic": work.source,
+    "broker-list": job.bootstrap,
+    "input-topic": job.source,
     "input-partition": partition,
-    "output-topic": work.target,
-    "consumer-group": `${work.target}-${partition}`,
-    "transactional-id": `${work.target}-${partition}`,
+    "output-topic": job.target,
+    "consumer-group": `${job.target}-${partition}`,
+    "transactional-id": `${job.target}-${partition}`,
     "transaction-size": JAVA_RECORDS,
-    "transaction-timeout": work.transactionTimeoutMs,
+    "transaction-timeout": job.transactionTimeoutMs,
   };
   const args = Object.entries(options).flatMap(([key, value]) => [`--${key}`, String(value)]);
   const main = ["org.apache.kafka.tools.TransactionalMessageCopier", ...args];
@@ -96,9 +96,9 @@ export function javaCopier(work: CopyWork, partition: number): Copier {
 }
 
 /** Copies all partitions with librdkafka, which uses transaction version 1. */
-export function librdkafkaCopier(work: CopyWork): Copier {
-  const { bootstrap, source, target, transactionTimeoutMs, seed } = work;
-  return new Copier("the copier of librdkafka", pythonCommand, (start) => [
+export function librdkafkaCopier(job: CopyJob): Copier {
+  const { bootstrap, source, target, transactionTimeoutMs, seed } = job;
+  return new Copier("the copier of librdkafka", pythonCommand, (restartCount) => [
     pythonProgram,
     bootstrap,
     source,
@@ -107,14 +107,14 @@ export function librdkafkaCopier(work: CopyWork): Copier {
     target,
     String(LIBRDKAFKA_RECORDS),
     String(transactionTimeoutMs),
-    String(seed + start),
+    String(seed + restartCount),
   ]);
 }
 
 /** Runs one member of a group of copiers that use Naru's client and share the partitions. */
-export function clientCopier(work: CopyWork, member: number): Copier {
-  const { bootstrap, source, target, transactionTimeoutMs, seed } = work;
-  return new Copier(`member ${member} of our client`, process.execPath, (start) => [
+export function clientCopier(job: CopyJob, member: number): Copier {
+  const { bootstrap, source, target, transactionTimeoutMs, seed } = job;
+  return new Copier(`member ${member} of our client`, process.execPath, (restartCount) => [
     "--conditions=@naru/source",
     clientProgram,
     bootstrap,
@@ -122,7 +122,7 @@ export function clientCopier(work: CopyWork, member: number): Copier {
     target,
     `${target}-${member}`,
     String(transactionTimeoutMs),
-    String(seed + start),
+    String(seed + restartCount),
   ]);
 }
 
@@ -132,7 +132,7 @@ export function kafkaJsCopier({
   source,
   target,
   transactionTimeoutMs,
-}: CopyWork): Copier {
+}: CopyJob): Copier {
   const program = path.join(import.meta.dirname, "kafkajs-copier.ts");
   const args = [program, bootstrap, source, target, String(transactionTimeoutMs)];
   return new Copier("the copier of KafkaJS", process.execPath, () => args);

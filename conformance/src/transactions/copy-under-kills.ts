@@ -27,7 +27,7 @@ export interface Restartable {
   killAndStart(): Promise<void>;
 }
 
-export interface KillingPlan {
+export interface KillPlan {
   readonly seed: number;
   /** Total number of records in `SOURCE`. Each partition holds consecutive numbers from 0. */
   readonly records: number;
@@ -44,7 +44,7 @@ export interface KillingPlan {
 export async function copyUnderKills(
   { note }: Pick<SuiteContext, "note">,
   broker: Restartable,
-  { seed, records, killsMax, transactionTimeoutMs, kafkaJsTarget }: KillingPlan,
+  { seed, records, killsMax, transactionTimeoutMs, kafkaJsTarget }: KillPlan,
 ): Promise<void> {
   const work = { bootstrap: broker.bootstrap, source: SOURCE, transactionTimeoutMs, seed };
   using readers = new DisposableStack();
@@ -60,7 +60,7 @@ export async function copyUnderKills(
     clientCopier({ ...work, target: "by-naru" }, 1),
     ...extraTargets.map((target) => kafkaJsCopier({ ...work, target })),
   ];
-  await killAround(broker, copiers, { kills: killsMax, random: new SeededRandom(seed) });
+  await killRandomly(broker, copiers, { kills: killsMax, random: new SeededRandom(seed) });
   for (const reader of outputs) {
     await until("all records, read_committed", READ_LIMIT_MS, () =>
       reader.count >= records || reader.violation !== undefined ? true : undefined,
@@ -68,14 +68,14 @@ export async function copyUnderKills(
     assert.equal(reader.violation, undefined);
     assert.equal(reader.count, records);
   }
-  const bounced = copiers.reduce((sum, { kills }) => sum + kills, 0);
-  note(`brokers were killed ${broker.kills} times, copiers ${bounced} times`);
+  const copierKills = copiers.reduce((sum, { kills }) => sum + kills, 0);
+  note(`brokers were killed ${broker.kills} times, copiers ${copierKills} times`);
   for (const copier of copiers) copier.failures.forEach((failure) => note(failure));
   assert.ok(broker.kills >= KILLS_MIN, `${broker.kills} kills say little, expected ${KILLS_MIN}`);
 }
 
 /** Randomly kills a broker, a copier or both, then waits until all copies are complete. */
-async function killAround(
+async function killRandomly(
   broker: Restartable,
   copiers: readonly Copier[],
   { kills, random }: { kills: number; random: SeededRandom },
@@ -91,7 +91,7 @@ async function killAround(
 }
 
 /** Creates the topics, and fills each input partition with consecutive numbers from 0. */
-export async function makeNumbers(
+export async function createNumberTopics(
   bootstrapServers: string,
   count: number,
   moreTargets: readonly string[] = [],

@@ -16,19 +16,19 @@ const RECORD = /(keySize: \S+ valueSize: \S+) .*headerKeys: \[\] ?(.*)$/;
 /** Dumps logs as comparable text, with producer ids numbered in order of first appearance. */
 export class DumpedLogs {
   readonly #tools: KafkaTools;
-  readonly #data: string;
+  readonly #dataDir: string;
   readonly #producers = new Map<string, string>();
 
-  constructor(tools: KafkaTools, data: string) {
+  constructor(tools: KafkaTools, dataDir: string) {
     this.#tools = tools;
-    this.#data = data;
+    this.#dataDir = dataDir;
   }
 
   /**
    * Returns the batches and records of the first segment from kafka-dump-log, without timestamps.
    */
   async lines(partition: DumpedPartition): Promise<string[]> {
-    const log = path.join(this.#data, partition, "00000000000000000000.log");
+    const log = path.join(this.#dataDir, partition, "00000000000000000000.log");
     const args = [...decoders[partition], "--files", log];
     const dumped = await this.#tools.output("kafka-dump-log", args);
     const lines = dumped.split("\n").filter((line) => /^(baseOffset|\|)/.test(line));
@@ -41,15 +41,15 @@ export class DumpedLogs {
     const batch = new Map(
       [...line.matchAll(/(\w+): (\S+)/g)].map(([, key, value]) => [key, value!]),
     );
-    const of = (key: string): string => batch.get(key) ?? `no ${key}`;
+    const field = (key: string): string => batch.get(key) ?? `no ${key}`;
     return [
-      `  offset ${of("baseOffset")} to ${of("lastOffset")}`,
-      ...(of("isTransactional") === "true" ? ["transactional"] : []),
-      ...(of("isControl") === "true" ? ["control"] : []),
-      `by ${this.#producerOf(of("producerId"))} epoch ${of("producerEpoch")}`,
-      `sequence ${of("baseSequence")} to ${of("lastSequence")}`,
-      `leader epoch ${of("partitionLeaderEpoch")} ${of("compresscodec")}`,
-      ...(of("isvalid") === "true" ? [] : ["not valid"]),
+      `  offset ${field("baseOffset")} to ${field("lastOffset")}`,
+      ...(field("isTransactional") === "true" ? ["transactional"] : []),
+      ...(field("isControl") === "true" ? ["control"] : []),
+      `by ${this.#producerOf(field("producerId"))} epoch ${field("producerEpoch")}`,
+      `sequence ${field("baseSequence")} to ${field("lastSequence")}`,
+      `leader epoch ${field("partitionLeaderEpoch")} ${field("compresscodec")}`,
+      ...(field("isvalid") === "true" ? [] : ["not valid"]),
     ].join(" ");
   }
 

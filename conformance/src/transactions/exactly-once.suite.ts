@@ -9,7 +9,7 @@ import { copyUnderKills, PARTITIONS, SOURCE, TARGETS } from "./copy-under-kills.
 import { confluentKafka } from "../runner/toolchains.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
-const recordsOf = { some: 100_000, all: 500_000 } as const;
+const recordCounts = { some: 100_000, all: 500_000 } as const;
 const BATCH_RECORDS = 1_000;
 /** Apache Kafka takes 12 s to restart after a kill, because its old session must expire first. */
 const killsMax = { naru: { some: 7, all: 60 }, "apache-kafka": { some: 2, all: 6 } } as const;
@@ -34,14 +34,14 @@ export const exactlyOnce: Suite = {
   checkLimitMs: LIMIT_MS.all,
   async run(context) {
     const { check, directory, isLong, note, target } = context;
-    const records = recordsOf[isLong ? "all" : "some"];
+    const records = recordCounts[isLong ? "all" : "some"];
     const seed = seedOfRun();
     note(`seed ${seed}`);
     await using broker = await RestartableBroker.start(target, {
       directory: path.join(directory, "data"),
       settings,
     });
-    await makeNumbers(broker, records);
+    await createNumberTopics(broker, records);
     await check("Java, librdkafka and Naru copy each record exactly once, in order", async () => {
       const size = isLong ? "all" : "some";
       await copyUnderKills(context, broker, {
@@ -63,7 +63,7 @@ export const exactlyOnce: Suite = {
 };
 
 /** Creates the topics, and fills each input partition with consecutive numbers from 0. */
-async function makeNumbers(broker: RestartableBroker, records: number): Promise<void> {
+async function createNumberTopics(broker: RestartableBroker, records: number): Promise<void> {
   using connection = await WireConnection.open(broker.current);
   for (const topic of [SOURCE, ...TARGETS]) {
     await createTopic(connection, topic, { partitions: PARTITIONS });

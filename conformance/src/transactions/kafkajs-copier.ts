@@ -37,34 +37,35 @@ process.on("uncaughtException", fail);
 await Promise.all([producer.connect(), consumer.connect(), admin.connect()]);
 // KafkaJS cannot request stable offsets, so first end any open transaction of the previous run.
 await (await producer.transaction()).abort();
-const ends = await admin.fetchTopicOffsets(source);
+const endOffsets = await admin.fetchTopicOffsets(source);
 const [committed] = await admin.fetchOffsets({ groupId: target, topics: [source] });
-const next = new Map(
+const nextOffsets = new Map(
   committed!.partitions.map(({ partition, offset }) => [partition, Number(offset)]),
 );
 
-function endWhenCopied(): void {
-  if (ends.every(({ partition, high }) => next.get(partition) === Number(high))) process.exit(0);
+function exitIfCopied(): void {
+  if (endOffsets.every(({ partition, high }) => nextOffsets.get(partition) === Number(high)))
+    process.exit(0);
 }
 
 async function copy({ partition, messages }: Batch): Promise<void> {
   // After a rebalance, KafkaJS may resume from an old offset while the latest commit is pending.
-  const fresh = messages.filter(({ offset }) => Number(offset) >= next.get(partition)!);
-  if (fresh.length === 0) return;
-  const offset = Number(fresh.at(-1)!.offset) + 1;
+  const uncopied = messages.filter(({ offset }) => Number(offset) >= nextOffsets.get(partition)!);
+  if (uncopied.length === 0) return;
+  const offset = Number(uncopied.at(-1)!.offset) + 1;
   const transaction = await producer.transaction();
   await transaction.send({
     topic: target,
-    messages: fresh.map(({ value }) => ({ partition, value })),
+    messages: uncopied.map(({ value }) => ({ partition, value })),
   });
   const topics = [{ topic: source, partitions: [{ partition, offset: String(offset) }] }];
   await transaction.sendOffsets({ consumerGroupId: target, topics });
   await transaction.commit();
-  next.set(partition, offset);
-  endWhenCopied();
+  nextOffsets.set(partition, offset);
+  exitIfCopied();
 }
 
-endWhenCopied();
+exitIfCopied();
 consumer.on(consumer.events.CRASH, ({ payload }) => fail(payload.error));
 await consumer.subscribe({ topics: [source], fromBeginning: true });
 await consumer.run({ autoCommit: false, eachBatch: ({ batch }) => copy(batch).catch(fail) });

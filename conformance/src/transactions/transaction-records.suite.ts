@@ -15,7 +15,7 @@ import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const golden = path.join(import.meta.dirname, "../..", "golden", "transaction-records.txt");
-const paid = { topic: "paid", partition: 0 };
+const paidPartition = { topic: "paid", partition: 0 };
 const LATEST = -1;
 const ABORT_LIMIT_MS = 20_000;
 const TIMEOUT_MS = { short: 2_000, long: 60_000 } as const;
@@ -57,7 +57,7 @@ export const transactionRecords: Suite = {
     const data = path.join(directory, "data");
     await using broker = await target.start({ directory: data, settings });
     using connection = await WireConnection.open(broker);
-    await createTopic(connection, paid.topic);
+    await createTopic(connection, paidPartition.topic);
     for (const client of ["librdkafka", "java"] as const) {
       await runSession(new Session(broker, connection, client), tools, check);
     }
@@ -107,8 +107,8 @@ async function runSession(
   await check(`${client}: leaves an open transaction, which is terminated by force`, async () => {
     await session.run("forced", ["open:1"]);
     const args = ["forceTerminateTransaction", "--transactionalId", session.idOf("forced")];
-    const at = ["--bootstrap-server", session.broker.bootstrap];
-    assert.equal(await tools.output("kafka-transactions", [...at, ...args]), "");
+    const serverArgs = ["--bootstrap-server", session.broker.bootstrap];
+    assert.equal(await tools.output("kafka-transactions", [...serverArgs, ...args]), "");
     await session.untilAborted();
   });
 }
@@ -134,14 +134,16 @@ class Session {
     args: readonly string[],
     timeoutMs: number = TIMEOUT_MS.long,
   ): Promise<void> {
-    const sessionArgs = [this.broker.bootstrap, paid.topic, `billing-${this.client}`];
+    const sessionArgs = [this.broker.bootstrap, paidPartition.topic, `billing-${this.client}`];
     await clients[this.client]([...sessionArgs, this.idOf(name), String(timeoutMs), ...args]);
   }
 
   async untilAborted(): Promise<void> {
     await until("the abort", ABORT_LIMIT_MS, async () => {
-      const stable = await lastStableOffset(this.#connection, paid);
-      return stable === (await offsetAt(this.#connection, paid, LATEST)) ? true : undefined;
+      const stable = await lastStableOffset(this.#connection, paidPartition);
+      return stable === (await offsetAt(this.#connection, paidPartition, LATEST))
+        ? true
+        : undefined;
     });
   }
 }

@@ -50,8 +50,8 @@ export const transactionSwap: Suite = {
       await check(`${name}: ends inherited transactions, and leaves new ones open`, async () => {
         await using broker = await start({ directory: data, settings });
         using connection = await WireConnection.open(broker);
-        if (index > 0) await checkLeft(broker, connection, index - 1);
-        await leave(connection, index);
+        if (index > 0) await checkInheritedTransactions(broker, connection, index - 1);
+        await leaveTransactions(connection, index);
         await broker.stop();
       });
     }
@@ -59,7 +59,7 @@ export const transactionSwap: Suite = {
 };
 
 /** Leaves an open transaction, one that will time out, and a committed one. */
-async function leave(connection: WireConnection, generation: number): Promise<void> {
+async function leaveTransactions(connection: WireConnection, generation: number): Promise<void> {
   for (const kind of ["open", "timed", "decided"]) {
     await createTopic(connection, topicOf(kind, generation), { partitions: 2 });
     const writer = new TransactionalWriter(connection, topicOf(kind, generation));
@@ -71,11 +71,11 @@ async function leave(connection: WireConnection, generation: number): Promise<vo
     await writer.commitOffset(GROUP, topicPartition, generation + 10);
     if (kind !== "decided") continue;
     await writer.commit();
-    await untilIn(connection, topicOf(kind, generation), /^CompleteCommit$/);
+    await untilState(connection, topicOf(kind, generation), /^CompleteCommit$/);
   }
 }
 
-async function checkLeft(
+async function checkInheritedTransactions(
   broker: RunningBroker,
   connection: WireConnection,
   generation: number,
@@ -84,8 +84,8 @@ async function checkLeft(
   const [open, timed, decided] = ["open", "timed", "decided"].map((kind) =>
     topicOf(kind, generation),
   );
-  await untilIn(connection, decided!, /^CompleteCommit$/);
-  await untilIn(connection, timed!, /^CompleteAbort$/);
+  await untilState(connection, decided!, /^CompleteCommit$/);
+  await untilState(connection, timed!, /^CompleteAbort$/);
   assert.equal(await transactionState(connection, open!), "Ongoing");
   assert.equal(await lastStableOffset(connection, { topic: open!, partition: 0 }), 0);
   await new TransactionalWriter(connection, open!).init(LONG_MS);
@@ -93,7 +93,7 @@ async function checkLeft(
     for (const partition of [0, 1]) await untilStable(connection, { topic, partition });
     const isCommitted = topic === decided;
     const expected = isCommitted ? ["decided 0", "decided 1"] : [];
-    assert.deepEqual(await committedIn(broker, topic), expected);
+    assert.deepEqual(await committedValues(broker, topic), expected);
     const offset = await until(`the offset in ${topic}`, END_LIMIT_MS, () =>
       stableOffset(connection, GROUP, { topic, partition: 0 }),
     );
@@ -101,7 +101,7 @@ async function checkLeft(
   }
 }
 
-async function untilIn(connection: WireConnection, id: string, state: RegExp): Promise<void> {
+async function untilState(connection: WireConnection, id: string, state: RegExp): Promise<void> {
   await until(`${id} is in ${state.source}`, END_LIMIT_MS, async () =>
     state.test(await transactionState(connection, id)) ? true : undefined,
   );
@@ -115,7 +115,7 @@ async function untilStable(connection: WireConnection, at: PartitionName): Promi
   });
 }
 
-async function committedIn(broker: RunningBroker, topic: string): Promise<string[]> {
+async function committedValues(broker: RunningBroker, topic: string): Promise<string[]> {
   const args = `-b ${broker.bootstrap} -C -t ${topic} -o beginning -e -q`.split(" ");
   const values = await output("kcat", [...args, "-X", "isolation.level=read_committed"]);
   return values

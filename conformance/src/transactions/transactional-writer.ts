@@ -5,8 +5,8 @@ import type { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, textRecord, type PartitionName } from "@naru/harness/wire/topic";
 import { transactionCalls } from "../protocol/differential/transaction-calls.ts";
 
-const GROUP = 0;
-const TRANSACTION = 1;
+const GROUP_KEY_TYPE = 0;
+const TRANSACTION_KEY_TYPE = 1;
 const READY_LIMIT_MS = 30_000;
 const TIMEOUT_MS = 10_000;
 
@@ -25,7 +25,7 @@ export class TransactionalWriter {
   /** Obtains a producer id and epoch, which aborts any open transaction of this id. */
   async init(transactionTimeoutMs: number): Promise<void> {
     const { transactionalId } = this;
-    await findCoordinator(this.#connection, TRANSACTION, transactionalId);
+    await findCoordinator(this.#connection, TRANSACTION_KEY_TYPE, transactionalId);
     const request = { transactionalId, transactionTimeoutMs };
     this.#identity = await until(`a producer for ${transactionalId}`, READY_LIMIT_MS, async () => {
       const response = await this.#connection.response(calls.initProducerId, 5, request);
@@ -55,7 +55,7 @@ export class TransactionalWriter {
     { topic, partition }: PartitionName,
     committedOffset: number,
   ): Promise<void> {
-    await findCoordinator(this.#connection, GROUP, groupId);
+    await findCoordinator(this.#connection, GROUP_KEY_TYPE, groupId);
     const { transactionalId } = this;
     await until(`an offset of ${groupId} is written`, READY_LIMIT_MS, async () => {
       const partitions = [{ partitionIndex: partition, committedOffset, committedMetadata: "" }];

@@ -37,13 +37,13 @@ export function librariesDirectory(version = kafkaVersion): string {
 const classArchive = path.join(librariesDirectory(), "classes.jsa");
 const ARCHIVE_LIMIT_MS = 180_000;
 
-const responses = new Map<string, Promise<string | undefined>>();
+const installResults = new Map<string, Promise<string | undefined>>();
 
 /** Downloads a version's jars once. Returns the reason if they are unavailable. */
 export function apacheKafkaMissing(version = kafkaVersion): Promise<string | undefined> {
-  const response = responses.get(version) ?? install(version);
-  responses.set(version, response);
-  return response;
+  const result = installResults.get(version) ?? install(version);
+  installResults.set(version, result);
+  return result;
 }
 
 async function install(version: string): Promise<string | undefined> {

@@ -25,10 +25,10 @@ export async function downloadJars({
   options = [],
 }: Jars): Promise<string | undefined> {
   if (!(await hasCommand("java"))) return "there is no java (17 or newer)";
-  const complete = path.join(path.dirname(libraries), "complete");
+  const markerFile = path.join(path.dirname(libraries), "complete");
   // Downloads the jars again if the POM has changed.
   const stamp = fs.readFileSync(pom, "utf8");
-  if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
+  if (fs.existsSync(markerFile) && fs.readFileSync(markerFile, "utf8") === stamp) return undefined;
   if (!(await hasCommand("mvn"))) return `there is no mvn to bring ${name}`;
   console.log(`  bringing ${name} to ${libraries}`);
   fs.rmSync(libraries, { recursive: true, force: true });
@@ -41,6 +41,6 @@ export async function downloadJars({
   if (download.code !== 0) {
     return `Maven could not bring ${name}: ${lastLines(download.stdout, 3).trim()}`;
   }
-  fs.writeFileSync(complete, stamp);
+  fs.writeFileSync(markerFile, stamp);
   return undefined;
 }

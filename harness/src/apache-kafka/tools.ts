@@ -1,4 +1,4 @@
-import { type Finished, run, RunningProcess } from "../processes.ts";
+import { type ProcessResult, run, RunningProcess } from "../processes.ts";
 import { within } from "../waiting.ts";
 import { driverFile, javaArgs } from "./installation.ts";
 
@@ -43,23 +43,23 @@ const TOOL_LIMIT_MS = 45_000;
 export class KafkaTools implements Disposable {
   #driver: RunningProcess | undefined;
   #responsesRead = 0;
-  #last: Promise<unknown> = Promise.resolve();
+  #lastCall: Promise<unknown> = Promise.resolve();
 
   /** Runs a tool to completion. Does not throw if the tool fails. */
-  async run(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+  async run(tool: ToolName, args: readonly string[], input = ""): Promise<ProcessResult> {
     return this.runClass(toolClasses[tool], args, input);
   }
 
   /** Runs a tool in a separate Java process, for tools that call System.exit. */
-  async runAlone(tool: ToolName, args: readonly string[]): Promise<Finished> {
+  async runInNewJvm(tool: ToolName, args: readonly string[]): Promise<ProcessResult> {
     return run("java", javaArgs([toolClasses[tool], ...args], { logLevel: "ERROR" }));
   }
 
   /** Runs any class that has a main method. */
-  async runClass(name: string, args: readonly string[], input = ""): Promise<Finished> {
-    const turn = this.#last.then(() => this.#call(name, args, input));
-    this.#last = turn.catch(() => undefined);
-    return turn;
+  async runClass(name: string, args: readonly string[], input = ""): Promise<ProcessResult> {
+    const result = this.#lastCall.then(() => this.#call(name, args, input));
+    this.#lastCall = result.catch(() => undefined);
+    return result;
   }
 
   /** Runs a tool and returns its standard output. Throws if the tool fails. */
@@ -71,7 +71,7 @@ export class KafkaTools implements Disposable {
     );
   }
 
-  async #call(name: string, args: readonly string[], input: string): Promise<Finished> {
+  async #call(name: string, args: readonly string[], input: string): Promise<ProcessResult> {
     const driver = this.#ensureDriver();
     driver.write(`${[name, input, ...args].map(encodeArgument).join(" ")}\n`);
     try {
@@ -92,9 +92,9 @@ export class KafkaTools implements Disposable {
     return this.#driver;
   }
 
-  async #response(driver: RunningProcess): Promise<Finished> {
-    const wanted = this.#responsesRead;
-    const line = await driver.line(wanted);
+  async #response(driver: RunningProcess): Promise<ProcessResult> {
+    const lineIndex = this.#responsesRead;
+    const line = await driver.line(lineIndex);
     this.#responsesRead += 1;
     const [code, out, err] = line.split(" ");
     return {

@@ -3,7 +3,7 @@ import { startBrokerProcess } from "../brokers/broker-process.ts";
 import { serverProperties, type Settings } from "../brokers/settings.ts";
 import type { RunningBroker } from "../brokers/target.ts";
 import { freePort } from "../ports.ts";
-import type { Need } from "../prerequisites.ts";
+import type { Prerequisite } from "../prerequisites.ts";
 import { RunningProcess } from "../processes.ts";
 import { newDirectory } from "../temp-directories.ts";
 import { until } from "../waiting.ts";
@@ -19,7 +19,7 @@ const BROKER_IDS = [1, 2];
 const TIMEOUT_MS = 40_000;
 
 /** Requires the jars of an Apache Kafka 2.x version. */
-export function zooKeeperKafka(version: string): Need {
+export function zooKeeperKafka(version: string): Prerequisite {
   const jars = {
     name: `Apache Kafka ${version}`,
     pom: path.join(resources, "pom.xml"),
@@ -43,7 +43,7 @@ export async function startZooKeeperCluster(
     BROKER_IDS.map(async (id) => stack.use(await startBroker(version, id, shared))),
   );
 
-  const [controllerId] = await Promise.all(brokers.map((broker) => untilComplete(broker)));
+  const [controllerId] = await Promise.all(brokers.map((broker) => untilClusterFormed(broker)));
   const { bootstrap } = brokers[BROKER_IDS.findIndex((id) => id !== controllerId)]!;
   return Object.assign(stack.move(), { bootstrap });
 }
@@ -78,10 +78,12 @@ async function startBroker(
 }
 
 /** Waits until a broker's metadata has all brokers and a controller. Returns the controller ID. */
-function untilComplete(broker: RunningBroker): Promise<number> {
+function untilClusterFormed(broker: RunningBroker): Promise<number> {
   return until("all brokers and a controller", TIMEOUT_MS, async () => {
     using connection = await WireConnection.open(broker);
-    const { brokers, controllerId } = (await connection.ask(calls.metadata, 7, { topics: [] }))!;
+    const { brokers, controllerId } = (await connection.tryRequest(calls.metadata, 7, {
+      topics: [],
+    }))!;
     return brokers.length === BROKER_IDS.length && controllerId >= 0 ? controllerId : undefined;
   });
 }

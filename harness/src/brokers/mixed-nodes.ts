@@ -14,15 +14,15 @@ import { PermanentError, until, untilPasses, within } from "../waiting.ts";
 /** Timeout of every wait. It is long because many Java processes share the machine. */
 export const WAIT_TIMEOUT_MS = 180_000;
 /** Flags of `kafka-storage format` for a cluster that Naru brokers can join. */
-const JOINABLE = ["--feature", "streams.version=0"];
+const JOINABLE_FORMAT_FLAGS = ["--feature", "streams.version=0"];
 
-export type Kind = "java" | "naru";
+export type NodeKind = "java" | "naru";
 
 export interface NodesOptions {
   /** Number of controllers. Their ids start at 100. */
   readonly controllers: number;
   /** "naru" runs Naru's controller, which must be the only one. Default: "java". */
-  readonly controllerKind?: Kind;
+  readonly controllerKind?: NodeKind;
   /** Number of brokers. Their ids start at 1, and each has its own rack. */
   readonly brokers: number;
   readonly version?: string;
@@ -47,7 +47,7 @@ const commonSettings: Settings = {
 export class MixedNodes implements AsyncDisposable {
   readonly controllerIds: readonly number[];
   readonly brokerIds: readonly number[];
-  readonly kinds = new Map<number, Kind>();
+  readonly kinds = new Map<number, NodeKind>();
   readonly #options: NodesOptions;
   readonly #directory = newDirectory("nodes");
   readonly #ports = new Map<number, number>();
@@ -126,7 +126,7 @@ export class MixedNodes implements AsyncDisposable {
   }
 
   /** Launches a broker and waits until it serves requests. */
-  async start(id: number, kind?: Kind, flags?: readonly string[]): Promise<void> {
+  async start(id: number, kind?: NodeKind, flags?: readonly string[]): Promise<void> {
     const child = this.launch(id, kind, flags);
     await using client = new Kafka({ bootstrapServers: this.address(id), logger: silentLogger });
     await until(`broker ${id}`, WAIT_TIMEOUT_MS, async () => {
@@ -153,7 +153,7 @@ export class MixedNodes implements AsyncDisposable {
 
   /** Formats the first controller with Kafka's tool, and derives the other directories from it. */
   async #format(): Promise<void> {
-    const { version, isStatic = false, format = JOINABLE } = this.#options;
+    const { version, isStatic = false, format = JOINABLE_FORMAT_FLAGS } = this.#options;
     const clusterId = randomUuid();
     const directories = new Map(Array.from(this.#ports.keys(), (id) => [id, randomUuid()]));
     for (const id of directories.keys()) this.configure(id, {});
@@ -212,10 +212,10 @@ export async function untilInSync(admin: Admin): Promise<void> {
   await eventually("all replicas in sync", async () => {
     const names = (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
     for (const { name, partitions } of await admin.describeTopics(names)) {
-      const behind = partitions.find(
+      const outOfSync = partitions.find(
         ({ leader, isr, replicas }) => leader === undefined || isr.length < replicas.length,
       );
-      if (behind !== undefined) throw new Error(`${name}: ${JSON.stringify(behind)}`);
+      if (outOfSync !== undefined) throw new Error(`${name}: ${JSON.stringify(outOfSync)}`);
     }
   });
 }
@@ -234,7 +234,7 @@ export async function valuesOf({ kafka }: MixedNodes, topic: string): Promise<st
 }
 
 /** Creates a topic and waits until every broker has its metadata. */
-export async function createEverywhere(
+export async function createTopicAndWait(
   nodes: MixedNodes,
   name: string,
   replicasAssignments: readonly (readonly number[])[],

@@ -22,8 +22,8 @@ export class RestartableBroker implements AsyncDisposable {
     target: Target,
     options: StartOptions & { readonly directory: string },
   ): Promise<RestartableBroker> {
-    const fixed = { ...options, port: await freePort() };
-    return new RestartableBroker(target, fixed, await target.start(fixed));
+    const optionsWithPort = { ...options, port: await freePort() };
+    return new RestartableBroker(target, optionsWithPort, await target.start(optionsWithPort));
   }
 
   /** The running broker process. */

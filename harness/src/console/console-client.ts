@@ -46,7 +46,7 @@ export class ConsoleClient {
     });
   }
 
-  async ask<Name extends keyof QueryTypes>(
+  async query<Name extends keyof QueryTypes>(
     name: Name,
     input: Partial<QueryTypes[Name][0]> = {},
   ): Promise<QueryTypes[Name][1]> {

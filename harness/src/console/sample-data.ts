@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 
-const AT_ONCE = 250;
+const TOPICS_PER_REQUEST = 250;
 
 /** Creates the topics `topic-0`, `topic-1` and so on. */
 export async function createManyTopics(
@@ -12,7 +12,7 @@ export async function createManyTopics(
     numPartitions,
   }));
   while (topics.length > 0)
-    await kafka.admin().createTopics(topics.splice(0, AT_ONCE), { timeoutMs: 300_000 });
+    await kafka.admin().createTopics(topics.splice(0, TOPICS_PER_REQUEST), { timeoutMs: 300_000 });
 }
 
 /** Fills the topic `visits` with 110-byte JSON records. Only record 777 is from Seoul. */

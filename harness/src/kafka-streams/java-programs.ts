@@ -2,19 +2,19 @@ import * as path from "node:path";
 import { cacheDirectory } from "../apache-kafka/installation.ts";
 import { downloadJars } from "../apache-kafka/maven.ts";
 import { output } from "../processes.ts";
-import type { Need } from "../prerequisites.ts";
+import type { Prerequisite } from "../prerequisites.ts";
 
 const sources = path.join(import.meta.dirname, "..", "..", "kafka-streams");
 const libraries = path.join(cacheDirectory, "kafka-streams", "libs");
 
 /** Requires Kafka Streams and its test driver, which Maven downloads on first use. */
-export const javaStreams: Need = {
+export const javaStreams: Prerequisite = {
   missing: () =>
     downloadJars({ name: "Kafka Streams", pom: path.join(sources, "pom.xml"), libraries }),
 };
 
 /** Compiles a program in `harness/kafka-streams`, and returns the arguments of `java` for it. */
-export async function compiledProgram(
+export async function compileProgram(
   name: "Topologies" | "Shop" | "Stateful",
   directory: string,
 ): Promise<string[]> {

@@ -16,7 +16,7 @@ export function wordCount(): StreamsBuilder {
   return builder;
 }
 
-export function wholeShop(): StreamsBuilder {
+export function shopTopology(): StreamsBuilder {
   const builder = wordCount();
   const clicks = builder.stream(topic("clicks", text)).groupByKey();
   clicks

@@ -23,7 +23,7 @@ export class RawSession implements Disposable {
   }
 
   /** Sends a request. Rejects if the broker closes the connection. */
-  ask<Response = object>(name: ApiName, request: object, version?: number): Promise<Response> {
+  send<Response = object>(name: ApiName, request: object, version?: number): Promise<Response> {
     const [requestSchema, responseSchema] = ["Request", "Response"].map((kind) =>
       allMessages.find((message) => message.name === name + kind)!,
     );
@@ -38,7 +38,7 @@ export class RawSession implements Disposable {
 
   /** Returns the distinct error names in the response, "NONE" if there are none, or "closed". */
   async errorsOf(name: ApiName, request: object, version?: number): Promise<string> {
-    const response = await this.ask(name, request, version).catch(() => undefined);
+    const response = await this.send(name, request, version).catch(() => undefined);
     if (response === undefined) return "closed";
     const codes = JSON.stringify(response).matchAll(/rrorCode":(-?[1-9]\d*)/g);
     return (
@@ -51,8 +51,8 @@ export class RawSession implements Disposable {
   }
 
   /** Sends one SASL message. Returns the server's message, its error, or "closed". */
-  say(message: string): Promise<string> {
-    return this.ask<SaslAuthenticateResponse>("SaslAuthenticate", {
+  sendSasl(message: string): Promise<string> {
+    return this.send<SaslAuthenticateResponse>("SaslAuthenticate", {
       authBytes: Buffer.from(message),
     }).then(
       ({ errorCode, errorMessage, authBytes }) =>
@@ -66,7 +66,7 @@ export class RawSession implements Disposable {
   /** Authenticates with PLAIN. Returns "" on success. */
   async plain(user: string, password: string): Promise<string> {
     const error = await this.handshake("PLAIN");
-    return error === "NONE" ? this.say(`\0${user}\0${password}`) : error;
+    return error === "NONE" ? this.sendSasl(`\0${user}\0${password}`) : error;
   }
 
   /**
@@ -78,17 +78,17 @@ export class RawSession implements Disposable {
     {
       header = "n,,",
       extensions = "",
-      nonceOf = (whole: string) => whole,
-      meanwhile = async () => {},
+      nonceOf = (fullNonce: string) => fullNonce,
+      beforeFinalMessage = async () => {},
     } = {},
   ): Promise<{ first: string; challenge: string; last: string; outcome: string }> {
     await this.handshake("SCRAM-SHA-256");
     const bare = `n=${user},r=client${extensions}`;
     const first = header + bare;
-    const challenge = await this.say(first);
+    const challenge = await this.sendSasl(first);
     const [, nonce, salt = "", iterations] = /^r=(.*),s=(.*),i=(\d+)$/.exec(challenge) ?? [];
     if (nonce === undefined) return { first, challenge, last: "", outcome: `at once ${challenge}` };
-    await meanwhile();
+    await beforeFinalMessage();
     const salted = pbkdf2Sync(
       password,
       Buffer.from(salt, "base64"),
@@ -97,12 +97,12 @@ export class RawSession implements Disposable {
       "sha256",
     );
     const key = createHmac("sha256", salted).update("Client Key").digest();
-    const unproven = `c=${btoa(header)},r=${nonceOf(nonce)}`;
+    const withoutProof = `c=${btoa(header)},r=${nonceOf(nonce)}`;
     const signature = createHmac("sha256", createHash("sha256").update(key).digest())
-      .update(`${bare},${challenge},${unproven}`)
+      .update(`${bare},${challenge},${withoutProof}`)
       .digest();
-    const last = `${unproven},p=${Buffer.from(key.map((byte, at) => byte ^ signature[at]!)).toString("base64")}`;
-    return { first, challenge, last, outcome: (await this.say(last)).replace(/^v=.*/, "in") };
+    const last = `${withoutProof},p=${Buffer.from(key.map((byte, at) => byte ^ signature[at]!)).toString("base64")}`;
+    return { first, challenge, last, outcome: (await this.sendSasl(last)).replace(/^v=.*/, "in") };
   }
 
   /** Returns "NONE" if the broker still serves this connection, or "closed". */

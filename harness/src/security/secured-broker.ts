@@ -12,7 +12,7 @@ import type { TestKeys } from "./test-keys.ts";
 /** Contains characters that clients mishandle. SCRAM escapes `,` and `=` only in user names. */
 export const PASSWORD = "won,der=land^`<@%*$";
 /** A user name that SCRAM must escape. */
-export const ODD_NAME = "a,b=c";
+export const ESCAPED_USER_NAME = "a,b=c";
 
 const protocols = ["PLAINTEXT", "SASL_PLAINTEXT", "SASL_SSL", "SSL"] as const;
 const modules = "org.apache.kafka.common.security";
@@ -54,11 +54,13 @@ export async function startSecured(
     : startKafka({ port, directory, settings }));
   const kafka = new Kafka({ bootstrapServers: broker.bootstrap });
   for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
-    await kafka
-      .admin()
-      .alterUserScramCredentials(
-        [...options.users, ODD_NAME].map((user) => ({ user, mechanism, password: PASSWORD })),
-      );
+    await kafka.admin().alterUserScramCredentials(
+      [...options.users, ESCAPED_USER_NAME].map((user) => ({
+        user,
+        mechanism,
+        password: PASSWORD,
+      })),
+    );
   }
   const addresses = Object.fromEntries(endpoints) as SecuredBroker["addresses"];
   return {
@@ -77,7 +79,7 @@ export function grant(
   user: string,
   operations: readonly AclBinding["operation"][],
   resources: Partial<Record<AclBinding["resourceType"], string>>,
-  other: Partial<AclBinding> = {},
+  overrides: Partial<AclBinding> = {},
 ): AclBinding[] {
   return Object.entries(resources).flatMap(([type, resourceName]) =>
     operations.map((operation) => ({
@@ -88,16 +90,16 @@ export function grant(
       host: "*",
       operation,
       permissionType: "allow",
-      ...other,
+      ...overrides,
     })),
   );
 }
 
 function securitySettings({ keys, users, settings }: SecuredOptions): Record<string, string> {
   const scram = `${modules}.scram.ScramLoginModule required;`;
-  const known = users.map((user) => `user_${user}="${PASSWORD}"`).join(" ");
-  const logins = Object.entries({
-    plain: `${modules}.plain.PlainLoginModule required ${known};`,
+  const plainUsers = users.map((user) => `user_${user}="${PASSWORD}"`).join(" ");
+  const jaasConfigs = Object.entries({
+    plain: `${modules}.plain.PlainLoginModule required ${plainUsers};`,
     "scram-sha-256": scram,
     "scram-sha-512": scram,
     oauthbearer: `${modules}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="x";`,
@@ -108,7 +110,7 @@ function securitySettings({ keys, users, settings }: SecuredOptions): Record<str
   );
   return {
     ...keys.settings,
-    ...Object.fromEntries(logins),
+    ...Object.fromEntries(jaasConfigs),
     "listener.security.protocol.map": [
       ...protocols.map((name) => `${name}:${name}`),
       "CONTROLLER:PLAINTEXT",

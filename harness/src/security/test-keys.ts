@@ -65,19 +65,19 @@ export class TestKeys {
   }
 
   /** Returns a private key and its loopback certificate in one PEM text. */
-  async identity(subject: string, other: Partial<CertificateRequest> = {}): Promise<string> {
+  async identity(subject: string, overrides: Partial<CertificateRequest> = {}): Promise<string> {
     const { key, certificate } = await makeCertificate({
       subject,
       issuer: this.authority,
       names: ["localhost", "127.0.0.1"],
       nowMs: Date.now(),
-      ...other,
+      ...overrides,
     });
     return key + certificate;
   }
 
-  async renewServer(other: Partial<CertificateRequest> = {}): Promise<void> {
-    this.write("server.pem", await this.identity("CN=naru", other));
+  async renewServer(overrides: Partial<CertificateRequest> = {}): Promise<void> {
+    this.write("server.pem", await this.identity("CN=naru", overrides));
   }
 
   /** Returns a token for alice that is valid for an hour, unless `claims` override that. */
@@ -94,13 +94,13 @@ export class TestKeys {
         ...claims,
       },
     ];
-    const signed = parts
+    const signingInput = parts
       .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
       .join(".");
-    const signature = sign("sha256", Buffer.from(signed), {
+    const signature = sign("sha256", Buffer.from(signingInput), {
       key: this.signer.privateKey,
       dsaEncoding: "ieee-p1363",
     });
-    return `${signed}.${signature.toString("base64url")}`;
+    return `${signingInput}.${signature.toString("base64url")}`;
   }
 }

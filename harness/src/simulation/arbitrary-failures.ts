@@ -40,12 +40,12 @@ export const thrownValues: fc.Arbitrary<() => unknown> = fc.oneof(
     () => Symbol("thrown"),
     () => ({ toString: fail, toJSON: fail }),
     () => Object.setPrototypeOf(new Error("x"), null),
-    () => new Error(noise(1_500_000).toString("latin1")),
+    () => new Error(incompressibleBytes(1_500_000).toString("latin1")),
   ),
 );
 
 /** Returns incompressible bytes. */
-export function noise(length: number): Buffer {
+export function incompressibleBytes(length: number): Buffer {
   return createHash("shake256", { outputLength: length }).update("seed").digest();
 }
 
@@ -53,12 +53,12 @@ export function noise(length: number): Buffer {
 export const SOURCE_LIMIT = 1_200_000;
 
 export const values: fc.Arbitrary<() => Buffer> = fc.oneof(
-  fc.nat(2_000).map((length) => () => noise(length)),
+  fc.nat(2_000).map((length) => () => incompressibleBytes(length)),
   // Larger than the default limit, and too close to the source topic's limit to add a header.
-  fc.nat(300).map((spare) => () => noise(SOURCE_LIMIT - 150 - spare)),
+  fc.nat(300).map((spare) => () => incompressibleBytes(SOURCE_LIMIT - 150 - spare)),
   fc
     .integer({ min: 1_400_000, max: 3_000_000 })
     .map((length) => () => Buffer.alloc(length, "text")),
   // Repeats at a distance that only zstd's window covers, so other codecs cannot compress it.
-  fc.constant(() => Buffer.alloc(1_600_000, noise(100_000))),
+  fc.constant(() => Buffer.alloc(1_600_000, incompressibleBytes(100_000))),
 );

@@ -9,9 +9,9 @@ import {
 import { BROKER, clientOn, startBrokerOn } from "./simulated-broker.ts";
 
 /** Probabilities of a broker power loss and a client outage. Other faults close connections. */
-const POWER_LOSS_SHARE = 0.1;
-const NETWORK_PARTITION_SHARE = 0.4;
-const OFF_MS_MAX = 500;
+const POWER_LOSS_PROBABILITY = 0.1;
+const PARTITION_PROBABILITY = 0.4;
+const DOWNTIME_MS_MAX = 500;
 const NETWORK_PARTITION_MS_MAX = 6_000;
 
 export interface FaultyWorldOptions {
@@ -23,7 +23,7 @@ export interface FaultyWorldOptions {
   /** Maximum lifetime of a client process. */
   readonly lifetimeMsMax: number;
   /** Disables faults and process kills. */
-  readonly isPeaceful?: boolean;
+  readonly isFaultFree?: boolean;
 }
 
 /** A broker and its clients on simulated machines, with randomly injected faults. */
@@ -56,7 +56,7 @@ export class FaultyWorld {
     readonly work: () => Promise<unknown>;
     readonly check: () => Promise<void>;
   }): Promise<void> {
-    const all = async (): Promise<void> => {
+    const runPhases = async (): Promise<void> => {
       await startBrokerOn(this.#broker, settings);
       const { level } = this.#options;
       const update = { name: "transaction.version", level, type: "safe-downgrade" } as const;
@@ -68,19 +68,19 @@ export class FaultyWorld {
       await injecting;
       await phases.check();
     };
-    return this.#sim.run(all());
+    return this.#sim.run(runPhases());
   }
 
   /** Runs a program, and restarts it after each kill until it returns true. */
-  async repeat(program: (kafka: Kafka) => Promise<boolean>): Promise<void> {
+  async runWithRestarts(program: (kafka: Kafka) => Promise<boolean>): Promise<void> {
     const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
 
     for (let isDone = false; !isDone;) {
       this.processCount += 1;
       const machine = this.#sim.node(`client ${this.processCount}`);
       this.#clients.add(machine.name);
-      const { isPeaceful, lifetimeMsMax } = this.#options;
-      const lifetimeMs = isPeaceful === true ? Infinity : this.random.integer(lifetimeMsMax);
+      const { isFaultFree, lifetimeMsMax } = this.#options;
+      const lifetimeMs = isFaultFree === true ? Infinity : this.random.integer(lifetimeMsMax);
       const killed = this.#sim.clock.after(lifetimeMs).then(() => false);
       isDone = await Promise.race([program(clientOn(machine, logger)), killed]);
       machine.crash();
@@ -90,16 +90,16 @@ export class FaultyWorld {
 
   async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
-    while (this.#options.isPeaceful !== true) {
+    while (this.#options.isFaultFree !== true) {
       await clock.after(this.random.integer(this.#options.pauseMsMax));
       if (this.#isWorkDone) return;
       const kind = this.random.next();
-      if (kind < POWER_LOSS_SHARE) {
+      if (kind < POWER_LOSS_PROBABILITY) {
         this.#broker = this.#broker.crash();
         this.powerLosses += 1;
-        await clock.after(this.random.integer(OFF_MS_MAX));
+        await clock.after(this.random.integer(DOWNTIME_MS_MAX));
         await startBrokerOn(this.#broker, settings);
-      } else if (kind < POWER_LOSS_SHARE + NETWORK_PARTITION_SHARE) {
+      } else if (kind < POWER_LOSS_PROBABILITY + PARTITION_PROBABILITY) {
         const clients = [...this.#clients];
         links.partition([clients[this.random.integer(clients.length)]!], [BROKER]);
         await clock.after(this.random.integer(NETWORK_PARTITION_MS_MAX));

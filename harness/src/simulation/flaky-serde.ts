@@ -11,7 +11,7 @@ export function flakySerde(isDown: (text: string) => boolean): Serde<string> {
 }
 
 /** Returns true for the first `count` calls with this text. */
-export function failing(text: string, count: number): (text: string) => boolean {
+export function failFirstCalls(text: string, count: number): (text: string) => boolean {
   let left = count;
   return (each) => each === text && (left -= 1) >= 0;
 }

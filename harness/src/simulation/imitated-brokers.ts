@@ -7,7 +7,7 @@ import type { CreateTopicsRequest } from "@naru/protocol/messages/create-topics"
 export type Imitation = (request: InterceptedRequest) => unknown;
 
 /** Returns the options that make a broker pass all requests to an imitation. */
-export function imitating(intercept: Imitation): Pick<HookedBrokerOptions, "testHooks"> {
+export function imitationOptions(intercept: Imitation): Pick<HookedBrokerOptions, "testHooks"> {
   return { testHooks: { rejectsUnknownKeys: true, starting() {}, intercept } };
 }
 

@@ -6,7 +6,7 @@ import {
   type SimulatedNode,
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
-import { imitating, type Imitation } from "./imitated-brokers.ts";
+import { imitationOptions, type Imitation } from "./imitated-brokers.ts";
 
 /** Host name of the broker's simulated machine. */
 export const BROKER = "broker";
@@ -19,7 +19,7 @@ export function startBrokerOn(
   imitation?: Imitation,
 ): Promise<Broker> {
   return startBroker({
-    ...(imitation && imitating(imitation)),
+    ...(imitation && imitationOptions(imitation)),
     runtime: machine,
     dataDir: "/data",
     host: BROKER,

@@ -30,7 +30,7 @@ export class WireConnection implements Disposable {
   /** Resolves when the broker has closed the connection. */
   readonly closed: Promise<void>;
   #received: Buffer = Buffer.alloc(0);
-  #waiting: (() => void) | undefined;
+  #wakeReader: (() => void) | undefined;
   #isClosed = false;
   #correlationId = 0;
 
@@ -40,12 +40,12 @@ export class WireConnection implements Disposable {
     this.closed = promise;
     socket.on("data", (chunk) => {
       this.#received = Buffer.concat([this.#received, chunk]);
-      this.#waiting?.();
+      this.#wakeReader?.();
     });
     socket.on("error", () => undefined);
     socket.on("close", () => {
       this.#isClosed = true;
-      this.#waiting?.();
+      this.#wakeReader?.();
       resolve();
     });
   }
@@ -77,13 +77,13 @@ export class WireConnection implements Disposable {
       }
       if (this.#isClosed) return undefined;
       await new Promise<void>((resolve) => {
-        this.#waiting = resolve;
+        this.#wakeReader = resolve;
       });
     }
   }
 
   /** Sends a request. Returns the response, or undefined if the broker closes the connection. */
-  async ask<Draft, Response>(
+  async tryRequest<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
     draft: Draft,
@@ -103,13 +103,13 @@ export class WireConnection implements Disposable {
     return call.decode(reader, version);
   }
 
-  /** Sends a request like `ask`, but throws if the broker closes the connection. */
+  /** Sends a request like `tryRequest`, but throws if the broker closes the connection. */
   async response<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
     draft: Draft,
   ): Promise<Response> {
-    const response = await this.ask(call, version, draft);
+    const response = await this.tryRequest(call, version, draft);
     if (response === undefined) {
       throw new Error(
         `${call.api.name} ${version}: the connection was closed, expected an answer.`,

@@ -22,8 +22,8 @@ export async function requestFromLeader<Response extends { readonly error: strin
   const leader = brokers.find(({ nodeId }) => nodeId === partition?.leaderId);
   if (leader === undefined) return response;
   if (brokers.length > 1) {
-    using other = await WireConnection.open(leader);
-    return await send(other);
+    using leaderConnection = await WireConnection.open(leader);
+    return await send(leaderConnection);
   }
   // Apache Kafka reports itself as the leader of a new partition before it has created the log.
   for (let retry = 0; retry < RETRIES_MAX; retry += 1) {

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { until } from "../waiting.ts";
 import { adminCalls } from "./admin-calls.ts";
 import type { WireConnection } from "./connection.ts";
-import { nameOf } from "./topic.ts";
+import { errorName } from "./topic.ts";
 
 const TIMEOUT_MS = 30_000;
 const EXACT_MATCH = 0;
@@ -32,7 +32,7 @@ async function alterQuotaAndWait(
     validateOnly: false,
   });
   const { errorCode } = altered.entries[0]!;
-  if (errorCode !== 0) throw new Error(`The metadata barrier failed with ${nameOf(errorCode)}.`);
+  if (errorCode !== 0) throw new Error(`The metadata barrier failed with ${errorName(errorCode)}.`);
 
   await until("the metadata barrier", TIMEOUT_MS, async () => {
     const { entries } = await connection.response(adminCalls.describeClientQuotas, 1, {

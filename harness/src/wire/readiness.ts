@@ -12,7 +12,9 @@ export async function untilServing(address: Address, child: RunningProcess): Pro
     await until("an answering broker", START_LIMIT_MS, async () => {
       if (!child.isRunning) throw new PermanentError("the broker ended before it answered.");
       using connection = await WireConnection.open(address);
-      const metadata = await connection.ask(calls.metadata, METADATA_VERSION, { topics: [] });
+      const metadata = await connection.tryRequest(calls.metadata, METADATA_VERSION, {
+        topics: [],
+      });
       return metadata !== undefined && metadata.brokers.length > 0 ? true : undefined;
     });
   } catch (cause) {

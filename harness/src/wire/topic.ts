@@ -19,7 +19,7 @@ export interface PartitionName {
 }
 
 /** The result of producing one batch. */
-export interface Appended {
+export interface AppendResult {
   readonly error: string;
   readonly baseOffset: number;
   readonly errorMessage: string | null;
@@ -58,20 +58,20 @@ export async function createTopic(
     timeoutMs: TIMEOUT_MS,
   });
   const { errorCode, errorMessage } = response.topics[0]!;
-  if (errorCode !== 0) throw new Error(`topic ${name}: ${nameOf(errorCode)} ${errorMessage}`);
-  await untilLed(connection, name, topic.numPartitions);
+  if (errorCode !== 0) throw new Error(`topic ${name}: ${errorName(errorCode)} ${errorMessage}`);
+  await untilLeadersElected(connection, name, topic.numPartitions);
 }
 
 /** Waits until every partition has a leader, which can be after the controller's response. */
-export async function untilLed(
+export async function untilLeadersElected(
   connection: WireConnection,
   name: string,
   partitions: number,
 ): Promise<void> {
   await until(`the leaders of ${name}`, TIMEOUT_MS, async () => {
     const metadata = await connection.response(calls.metadata, 8, { topics: [{ name }] });
-    const led = metadata.topics[0]!.partitions.filter(({ leaderId }) => leaderId >= 0);
-    return led.length >= partitions ? true : undefined;
+    const withLeader = metadata.topics[0]!.partitions.filter(({ leaderId }) => leaderId >= 0);
+    return withLeader.length >= partitions ? true : undefined;
   });
 }
 
@@ -101,10 +101,10 @@ export async function produce(
   at: PartitionName,
   records: Uint8Array | null,
   options: { acks?: number; version?: number; transactionalId?: string } = {},
-): Promise<Appended | undefined> {
+): Promise<AppendResult | undefined> {
   const version = options.version ?? PRODUCE_VERSION;
   return requestFromLeader(connection, at, async (leader) => {
-    const response = await leader.ask(calls.produce, version, {
+    const response = await leader.tryRequest(calls.produce, version, {
       transactionalId: options.transactionalId ?? null,
       acks: options.acks ?? -1,
       timeoutMs: TIMEOUT_MS,
@@ -113,12 +113,12 @@ export async function produce(
     const partition = response?.responses[0]?.partitionResponses[0];
     if (partition === undefined) return undefined;
     const { errorCode, baseOffset, errorMessage } = partition;
-    return { error: nameOf(errorCode), baseOffset, errorMessage };
+    return { error: errorName(errorCode), baseOffset, errorMessage };
   });
 }
 
 /** Returns Kafka's name for an error code. */
-export function nameOf(code: number): string {
+export function errorName(code: number): string {
   return errorByCode(code);
 }
 
@@ -165,7 +165,7 @@ export async function fetchBytes(
   });
   const partition = response.responses[0]!.partitions[0]!;
   return {
-    error: nameOf(partition.errorCode),
+    error: errorName(partition.errorCode),
     bytes: partition.records ?? new Uint8Array(0),
     highWatermark: partition.highWatermark,
     logStartOffset: partition.logStartOffset,
@@ -197,7 +197,7 @@ export function offsetAt(
         topics: [{ name: at.topic, partitions }],
       });
       const { errorCode, offset } = response.topics[0]!.partitions[0]!;
-      return { error: nameOf(errorCode), offset };
+      return { error: errorName(errorCode), offset };
     });
     return found.error === "NONE" ? found.offset : undefined;
   });

@@ -31,7 +31,7 @@ export {
   readNodes,
   writeIdentity,
 } from "./server/metadata-log/controller-directory.ts";
-export { LOST_MAJORITY } from "./server/data-directory/data-folder-error.ts";
+export { LOST_MAJORITY } from "./server/data-directory/data-directory-error.ts";
 export { rebuildQuorum } from "./server/quorum-rebuild/quorum-rebuild.ts";
 export {
   planRebuild,

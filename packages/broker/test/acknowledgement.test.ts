@@ -3,13 +3,16 @@ import { describe, test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { connect, orders } from "./crash-workload.ts";
 import { batchOf } from "./test-client.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 /**
  * Returns the disk calls on the segments of `orders-0` during `work`: "append", "sync" and "sync
  * done".
  */
-async function callsDuring({ trace }: World, work: () => Promise<unknown>): Promise<string[]> {
+async function callsDuring(
+  { trace }: BrokerFixture,
+  work: () => Promise<unknown>,
+): Promise<string[]> {
   const from = trace.length;
   await work();
   return trace.slice(from).flatMap((event) => {
@@ -21,7 +24,7 @@ async function callsDuring({ trace }: World, work: () => Promise<unknown>): Prom
 describe("produce acknowledgements", () => {
   test("acks=all is acknowledged only after the batch is synced", async () => {
     for (let seed = 0; seed < 10; seed += 1) {
-      await inWorld(
+      await withSimulatedBroker(
         async (world) => {
           await world.client.createTopic("orders");
           for (const value of ["a", "b", "c"]) {
@@ -36,7 +39,7 @@ describe("produce acknowledgements", () => {
   });
 
   test("acks=1 does not wait for a sync", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       await world.client.createTopic("orders");
       const calls = await callsDuring(world, () => world.send(orders, "a", 1));
       assert.deepEqual(calls, ["append"]);
@@ -45,7 +48,7 @@ describe("produce acknowledgements", () => {
   });
 
   test("acks=all does not wait for a sync with naru.acks.all.flush=page-cache", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         await world.client.createTopic("orders");
         const calls = await callsDuring(world, () => world.send(orders, "a"));
@@ -57,7 +60,7 @@ describe("produce acknowledgements", () => {
   });
 
   test("a duplicate batch is acknowledged with its original offset, after a sync", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, sim } = world;
       await client.createTopic("orders");
       const producerId = await client.initProducerId();
@@ -78,7 +81,7 @@ describe("produce acknowledgements", () => {
 
   test("a waiting fetch completes as soon as a record becomes durable", async () => {
     for (let seed = 0; seed < 10; seed += 1) {
-      await inWorld(
+      await withSimulatedBroker(
         async ({ client, sim, broker, send }) => {
           await client.createTopic("orders");
           const sent = send(orders, "a");
@@ -103,7 +106,7 @@ describe("produce acknowledgements", () => {
 
 describe("a clean shutdown", () => {
   test("completes a waiting fetch before closing the connections", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, broker, send, sim } = world;
       await client.createTopic("orders");
       await client.createTopic("payments");
@@ -127,7 +130,7 @@ describe("a clean shutdown", () => {
 
   test("keeps all acknowledged records when writes are in flight", async () => {
     for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
-      await inWorld(
+      await withSimulatedBroker(
         async (world) => {
           const { client, broker, sim } = world;
           await client.createTopic("orders");
@@ -157,7 +160,7 @@ describe("a clean shutdown", () => {
 
   test("leaves all topics writable when topic creations and deletions are in flight", async () => {
     for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
-      await inWorld(
+      await withSimulatedBroker(
         async (world) => {
           const { client, broker, sim } = world;
           const make = async (index: number): Promise<void> => {

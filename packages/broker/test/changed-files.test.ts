@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Disk } from "@naru/runtime";
 import { offsetFileName } from "../src/log/file-names.ts";
 import { orders } from "./crash-workload.ts";
-import { afterKill, fillSegments, inWorld, valuesOf } from "./world.ts";
+import { killAndRestart, fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
 
 const segment = (offset: number): string => `/data/orders-0/${offsetFileName(offset, ".log")}`;
 
@@ -33,7 +33,7 @@ for (const [verb, change] of [
 ] as const) {
   for (const waitMs of [0, 1_000]) {
     test(`a ${verb} segment is reported ${waitMs > 0 ? "within a second" : "at shutdown"}`, () =>
-      inWorld(async ({ client, send, machine, sim, broker, lines }) => {
+      withSimulatedBroker(async ({ client, send, machine, sim, broker, lines }) => {
         await client.createTopic(orders.topic);
         await send(orders, "before");
         change(machine.disk);
@@ -49,7 +49,7 @@ for (const [verb, change] of [
 }
 
 test("a truncated segment of an idle partition is detected within a minute", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     world.machine.disk.open(segment(6), { mode: "existing" }).truncate(10);
     await world.sim.clock.after(60_000);
@@ -58,7 +58,7 @@ test("a truncated segment of an idle partition is detected within a minute", () 
   }));
 
 test("a file system that reports stale sizes does not stop the broker", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     const { disk } = world.machine;
     const stat = disk.stat.bind(disk);
     disk.stat = (path) => {
@@ -73,10 +73,12 @@ test("a file system that reports stale sizes does not stop the broker", () =>
 
 for (const baseOffset of [3, 6]) {
   test(`a fetch of a hole in segment ${baseOffset} fails, and is logged once`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await fillSegments(world, orders);
       await world.broker.close();
-      const again = await afterKill(world, (disk) => punchHole(disk, segment(baseOffset), 2 / 3));
+      const again = await killAndRestart(world, (disk) =>
+        punchHole(disk, segment(baseOffset), 2 / 3),
+      );
 
       const errors: string[] = [];
       for (const offset of [baseOffset, baseOffset + 1, baseOffset + 2]) {
@@ -89,11 +91,11 @@ for (const baseOffset of [3, 6]) {
 }
 
 test("recovery saves the valid batches after a hole", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
     const bytes = world.machine.disk.readWhole(segment(6), 1_000);
-    const again = await afterKill(world, async (disk) => {
+    const again = await killAndRestart(world, async (disk) => {
       punchHole(disk, segment(6), 1 / 3);
       await disk.unlink("/data/recovery-point-offset-checkpoint");
       await disk.unlink("/data/.kafka_cleanshutdown");

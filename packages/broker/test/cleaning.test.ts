@@ -7,7 +7,7 @@ import { RecordBatchBuilder } from "@naru/protocol";
 import { produceCall } from "@naru/protocol/messages/produce";
 
 import { DATA_DIR } from "./crash-workload.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const topicPartition = { topic: "balances", partition: 0 };
 const compacted = {
@@ -17,7 +17,7 @@ const compacted = {
 };
 const config = { "log.cleaner.backoff.ms": "1000", "log.retention.check.interval.ms": "5000" };
 
-async function put(world: World, key: string | null, value: string): Promise<void> {
+async function put(world: BrokerFixture, key: string | null, value: string): Promise<void> {
   const builder = new RecordBatchBuilder().begin();
   builder.append({
     timestamp: world.sim.clock.nowMs(),
@@ -29,7 +29,7 @@ async function put(world: World, key: string | null, value: string): Promise<voi
 }
 
 /** Returns the name and size of each closed segment, sorted by base offset. */
-function segments({ machine }: World): { name: string; bytes: number }[] {
+function segments({ machine }: BrokerFixture): { name: string; bytes: number }[] {
   return machine.disk
     .list(`${DATA_DIR}/balances-0`)
     .filter(({ name }) => name.endsWith(".log"))
@@ -38,7 +38,7 @@ function segments({ machine }: World): { name: string; bytes: number }[] {
 
 suite("the log cleaner in a broker", () => {
   test("compacts a topic during writes, and resumes from its checkpoint after a crash", () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         assert.equal(await world.client.createTopic("balances", { configs: compacted }), "NONE");
         for (let count = 0; count < 200; count += 1) await put(world, `k${count % 5}`, `${count}`);
@@ -63,7 +63,7 @@ suite("the log cleaner in a broker", () => {
     ));
 
   test("starts compacting when a topic's cleanup.policy changes to compact", () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         const configs = { ...compacted, "cleanup.policy": "delete" };
         await world.client.createTopic("balances", { configs });
@@ -83,7 +83,7 @@ suite("the log cleaner in a broker", () => {
     ));
 
   test("a compacted topic rejects a record without a key, with Kafka's error message", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await world.client.createTopic("balances", { configs: compacted });
       const builder = new RecordBatchBuilder().begin();
       builder.append({ timestamp: 0, key: null, value: Buffer.from("v") });
@@ -105,7 +105,7 @@ suite("the log cleaner in a broker", () => {
   // Goal: while compaction runs, an expired closed segment is deleted within two retention check
   // intervals. Method: throttle the cleaner so that it never finishes, and produce continuously.
   test("does not delay retention", slow, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         const configs = {
           ...compacted,

@@ -6,7 +6,7 @@ import { createPartitionsCall } from "@naru/protocol/messages/create-partitions"
 import { connect } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import type { WireClient } from "./wire-client.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const config = {
   "offsets.topic.num.partitions": 3,
@@ -46,16 +46,16 @@ class Member {
   }
 }
 
-async function memberOf(world: World, memberId: string): Promise<Member> {
+async function memberOf(world: BrokerFixture, memberId: string): Promise<Member> {
   const { wire } = await connect(world.sim, world.broker);
   const client = new GroupClient(wire);
-  assert.equal((await client.find("g")).error, "NONE");
+  assert.equal((await client.findCoordinator("g")).error, "NONE");
   return new Member(wire, memberId);
 }
 
 describe("consumer groups (KIP-848) in a broker", () => {
   test("assignments follow topic creation, added partitions and topic deletion", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const a = await memberOf(world, "a");
         assert.equal(await a.beat({ topics: ["orders"] }), "epoch 2 has nothing");
@@ -78,7 +78,7 @@ describe("consumer groups (KIP-848) in a broker", () => {
   });
 
   test("members subscribe by name or pattern, and the group epoch survives a restart", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         await world.client.createTopic("orders");
         const a = await memberOf(world, "a");

@@ -5,7 +5,7 @@ import { errorByCode } from "@naru/protocol";
 import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
 import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
 import { TransactionalClient } from "./transactional-client.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 const TRANSACTIONS = 1;
 const KEYS_SINCE_VERSION = 4;
@@ -13,7 +13,7 @@ const few = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.part
 
 describe("FindCoordinator", () => {
   test("returns no coordinators for an empty list of keys", () =>
-    inWorld(async ({ client }) => {
+    withSimulatedBroker(async ({ client }) => {
       for (let version = KEYS_SINCE_VERSION; version <= 6; version += 1) {
         const request = { keyType: TRANSACTIONS, coordinatorKeys: [] };
         const response = await client.wire.call(findCoordinatorCall, request, version);
@@ -22,13 +22,13 @@ describe("FindCoordinator", () => {
     }));
 
   test("sets errorMessage to NONE in a successful single-key response", () =>
-    inWorld(async ({ client }) => {
+    withSimulatedBroker(async ({ client }) => {
       const response = await client.wire.call(findCoordinatorCall, { key: "g", keyType: 0 }, 2);
       assert.deepEqual([response.errorCode, response.errorMessage], [0, "NONE"]);
     }));
 
   test("rejects an unknown key type with INVALID_REQUEST", () =>
-    inWorld(async ({ client }) => {
+    withSimulatedBroker(async ({ client }) => {
       const response = await client.wire.call(findCoordinatorCall, {
         keyType: 7,
         coordinatorKeys: ["k"],
@@ -42,7 +42,7 @@ describe("FindCoordinator", () => {
 describe("AddPartitionsToTxn", () => {
   // Otherwise a client could cause transaction markers to be written into a coordinator's log.
   test("rejects a client's request to add a partition of __transaction_state", () =>
-    inWorld(
+    withSimulatedBroker(
       async ({ client }) => {
         await client.createTopic("orders");
         const producer = new TransactionalClient(client.wire, "t");

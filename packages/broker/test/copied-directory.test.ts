@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { sample } from "@naru/harness/test-size";
 import { pairs } from "../src/log/cleaner/cleaner.fixture.ts";
 import { backUp, extract, type Backup } from "./backup.fixture.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const MARKER = "/data/.kafka_cleanshutdown";
 const compacted = {
@@ -14,7 +14,7 @@ const compacted = {
   "min.cleanable.dirty.ratio": "0",
 };
 
-const copy = ({ machine }: World): Backup => backUp(machine.disk, "/data");
+const copy = ({ machine }: BrokerFixture): Backup => backUp(machine.disk, "/data");
 const only = (backup: Backup, names: RegExp): Backup =>
   backup.filter(({ path }) => names.test(path));
 const without = (backup: Backup, names: RegExp): Backup =>
@@ -22,7 +22,7 @@ const without = (backup: Backup, names: RegExp): Backup =>
 
 /** Writes to two partitions at once, which makes both use the journal. */
 async function write(
-  { client, sim }: World,
+  { client, sim }: BrokerFixture,
   { count = 6, topic = "t", value = "v" } = {},
 ): Promise<void> {
   for (let index = 0; index < count; index += 1) {
@@ -38,7 +38,7 @@ async function write(
 }
 
 async function create(
-  world: World,
+  world: BrokerFixture,
   configs: Record<string, string> = {},
   topic = "t",
 ): Promise<void> {
@@ -49,34 +49,34 @@ async function create(
   );
 }
 
-async function recreate(world: World): Promise<void> {
+async function recreate(world: BrokerFixture): Promise<void> {
   await world.client.deleteTopic("t");
   await world.client.createTopic("t", { partitions: 2 });
   await write(world, { value: "recreated" });
 }
 
-async function roll(world: World): Promise<void> {
+async function roll(world: BrokerFixture): Promise<void> {
   await world.sim.clock.after(1_500);
   await write(world, { count: 2 });
 }
 
-async function compact(world: World): Promise<void> {
+async function compact(world: BrokerFixture): Promise<void> {
   await roll(world);
   await world.sim.clock.after(16_000);
   assert.match(world.lines.join(), /t-0: compacted offsets/);
 }
 
-async function recordsOf({ client }: World): Promise<[number, string][]> {
+async function recordsOf({ client }: BrokerFixture): Promise<[number, string][]> {
   return [...(await client.fetchAll({ topic: "t", partition: 0 })).records];
 }
 
-async function stop(world: World): Promise<Backup> {
+async function stop(world: BrokerFixture): Promise<Backup> {
   await world.broker.close();
   return copy(world);
 }
 
 /** Replaces the data directory with these copies, one over another, and starts a broker. */
-async function startOn(world: World, ...copies: Backup[]): Promise<World> {
+async function startOn(world: BrokerFixture, ...copies: Backup[]): Promise<BrokerFixture> {
   const { disk } = world.machine.kill();
   await disk.removeFolder("/data");
   for (const each of copies) {
@@ -96,7 +96,7 @@ suite("a copy in two passes", () => {
   const changes = {
     writes: write,
     compaction: compact,
-    "the deletion of another topic": (world: World) => world.client.deleteTopic("other"),
+    "the deletion of another topic": (world: BrokerFixture) => world.client.deleteTopic("other"),
     "a recreation of the topic": recreate,
   };
 
@@ -108,7 +108,7 @@ suite("a copy in two passes", () => {
     ["a recreation of the topic", false],
   ] as const) {
     test(`${hasMarker ? "with" : "without"} hidden files has the final records after ${change}`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await create(world, compacted);
         if (change.includes("another")) await create(world, {}, "other");
         const first = copy(world);
@@ -126,7 +126,7 @@ suite("a copy in two passes", () => {
 
   for (const count of sample([3, 0, 1, 2, 4, 5])) {
     test(`replays nothing into a recreated topic with ${count} records of the same size`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await create(world);
         const first = copy(world);
         await world.client.deleteTopic("t");
@@ -141,7 +141,7 @@ suite("a copy in two passes", () => {
   }
 
   test("does not replay an earlier generation after a kill", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       const first = copy(world);
       await compact(world);
@@ -157,7 +157,7 @@ suite("a copy in two passes", () => {
     }));
 
   test("does not serve the segments that retention has deleted", () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await create(world, { "segment.ms": "1000", "retention.bytes": "1" });
         const first = copy(world);
@@ -176,7 +176,7 @@ suite("a copy in two passes", () => {
     ));
 
   test("is rejected if compaction has merged a segment, even without a journal or a marker", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       await roll(world);
       const first = without(copy(world), /naru-journal/);
@@ -187,7 +187,7 @@ suite("a copy in two passes", () => {
     }));
 
   test("is rejected if a replaced segment overlaps no other", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       await roll(world);
       const first = copy(world);
@@ -200,7 +200,7 @@ suite("a copy in two passes", () => {
     }));
 
   test("is rejected if the first pass has left a swap file", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       const swap = { path: `/data/t-0/${"0".repeat(20)}.log.swap`, content: new Uint8Array() };
 
@@ -214,13 +214,13 @@ suite("a copy in two passes", () => {
 suite("a backup over a crashed broker that rolled no segment is rejected", () => {
   for (const [name, change] of Object.entries({
     "after writes": write,
-    "after a checkpoint of the journal": (world: World) =>
+    "after a checkpoint of the journal": (world: BrokerFixture) =>
       write(world).then(() => world.sim.clock.after(100_000)),
     "after a recreation of the topic": recreate,
-    "after writes to a new topic": (world: World) => create(world, {}, "other"),
+    "after writes to a new topic": (world: BrokerFixture) => create(world, {}, "other"),
   })) {
     test(name, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await create(world);
         const backup = await stop(world);
         const newer = await world.restart();
@@ -235,7 +235,7 @@ suite("a backup over a crashed broker that rolled no segment is rejected", () =>
   }
 
   test("by its age, if it no longer has the offsets of the journal", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       await compact(world);
       const backup = await stop(world);
@@ -251,7 +251,7 @@ suite("a backup over a crashed broker that rolled no segment is rejected", () =>
 
 suite("a leftover clean shutdown marker", () => {
   test("is ignored in an emptied directory", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world);
 
       const fresh = await startOn(world, only(await stop(world), /\/\./));
@@ -261,7 +261,7 @@ suite("a leftover clean shutdown marker", () => {
 
   for (const hasJournal of [true, false]) {
     test(`is ignored beside a snapshot ${hasJournal ? "with" : "without"} a journal`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await create(world);
         const snapshot = hasJournal ? copy(world) : without(copy(world), /naru-journal/);
         const records = await recordsOf(world);
@@ -274,7 +274,7 @@ suite("a leftover clean shutdown marker", () => {
   }
 
   test("is not assumed for an interrupted second pass after only metadata changes", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world);
       const running = copy(world);
 
@@ -297,7 +297,7 @@ suite("a leftover clean shutdown marker", () => {
   };
   for (const [name, mix] of Object.entries(mixes)) {
     test(`is not assumed for ${name}`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await create(world);
         const running = copy(world);
         await write(world);

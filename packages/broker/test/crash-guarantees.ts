@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { Logger } from "@naru/runtime";
 import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
-import { connect, nameOf, orders, startAt, type Guarantees } from "./crash-workload.ts";
+import { connect, nameOf, orders, startBrokerOn, type Guarantees } from "./crash-workload.ts";
 import { batchOf, type FetchedLog, type TopicPartition, type TestClient } from "./test-client.ts";
 
 /**
@@ -15,7 +15,7 @@ export async function checkGuarantees(
   guarantees: Guarantees,
 ): Promise<void> {
   const lines: string[] = [];
-  const broker = await startAt(machine, loggerInto(lines));
+  const broker = await startBrokerOn(machine, loggerInto(lines));
   const client = await connect(sim, broker);
   const topics = await client.topics();
   for (const [name, count] of guarantees.topics) {
@@ -29,9 +29,10 @@ export async function checkGuarantees(
       await checkLog(client, { topic, partition }, guarantees);
     }
   }
-  if (guarantees.isClean) assert.deepEqual(recoveries(lines), [], "a clean stop needs no recovery");
+  if (guarantees.isClean)
+    assert.deepEqual(recoveryLogLines(lines), [], "a clean stop needs no recovery");
   else if (!guarantees.mayBeClean && hasRecords(topics, guarantees)) {
-    assert.notDeepEqual(recoveries(lines), [], "the startup logs the recovery");
+    assert.notDeepEqual(recoveryLogLines(lines), [], "the startup logs the recovery");
   }
   await checkProducer(client, guarantees, sim.clock.nowMs());
   assert.ok(!guarantees.producerIds.has(await client.initProducerId()), "a producer id was reused");
@@ -55,24 +56,27 @@ async function checkLog(
     `${name} starts at ${log.logStartOffset}`,
   );
   // Records that retention may have deleted can be missing. The remaining records must be correct.
-  const isKept = (guarantees.requestedLogStarts.get(name) ?? 0) < Number.MAX_SAFE_INTEGER;
+  const isFullyRetained = (guarantees.requestedLogStarts.get(name) ?? 0) < Number.MAX_SAFE_INTEGER;
   // An offset that was visible to consumers must never be reused for another record.
   const seenEnd = Math.max(-1, ...(guarantees.durable.get(name)?.keys() ?? [])) + 1;
   assert.ok(log.highWatermark >= seenEnd, `${name} ends at ${log.highWatermark}, not ${seenEnd}`);
-  checkRecords(log, guarantees.durable.get(name), { what: `${name}, acks=all`, isKept });
+  checkRecords(log, guarantees.durable.get(name), { label: `${name}, acks=all`, isFullyRetained });
   if (!guarantees.isClean) return;
-  checkRecords(log, guarantees.written.get(name), { what: `${name}, clean stop`, isKept });
+  checkRecords(log, guarantees.written.get(name), {
+    label: `${name}, clean stop`,
+    isFullyRetained,
+  });
 }
 
 function checkRecords(
   log: FetchedLog,
-  promised: ReadonlyMap<number, string> | undefined,
-  { what, isKept }: { what: string; isKept: boolean },
+  acknowledged: ReadonlyMap<number, string> | undefined,
+  { label, isFullyRetained }: { label: string; isFullyRetained: boolean },
 ): void {
-  for (const [offset, value] of promised ?? []) {
-    if (offset < log.logStartOffset || (!isKept && !log.records.has(offset))) continue;
-    assert.equal(log.records.get(offset), value, `${what}: the record at ${offset}`);
-    assert.ok(log.highWatermark > offset, `${what}: the high watermark went back`);
+  for (const [offset, value] of acknowledged ?? []) {
+    if (offset < log.logStartOffset || (!isFullyRetained && !log.records.has(offset))) continue;
+    assert.equal(log.records.get(offset), value, `${label}: the record at ${offset}`);
+    assert.ok(log.highWatermark > offset, `${label}: the high watermark went back`);
   }
 }
 
@@ -94,7 +98,7 @@ async function checkProducer(
   }
 }
 
-function recoveries(lines: readonly string[]): string[] {
+function recoveryLogLines(lines: readonly string[]): string[] {
   return lines.filter((line) => line.includes("opened after"));
 }
 

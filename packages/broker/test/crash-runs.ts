@@ -2,7 +2,7 @@
 // data.
 import type { DiskErrorCode } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
-import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
+import { Guarantees, runWorkload, machineOf, startBrokerOn } from "./crash-workload.ts";
 import { checkGuarantees } from "./crash-guarantees.ts";
 
 /**
@@ -17,36 +17,36 @@ export async function crashAt(
   const machine = machineOf(sim, sim.node("broker").disk, "first life");
   const guarantees = new Guarantees();
   machine.disk.crashAt(call);
-  let hasLived = true;
+  let hasCompleted = true;
   await sim.run(runWorkload(sim, machine, guarantees)).catch((error: unknown) => {
-    hasLived = false;
+    hasCompleted = false;
     if (!machine.disk.isCrashed) throw error;
   });
   machine.crash();
   for (let outcome = 0; outcome < outcomes; outcome += 1) {
     const seed = `${call}/${outcome}`;
-    let after = turnedOn(machine, seed);
+    let rebootedMachine = reboot(machine, seed);
     try {
       if (crashAgainAt !== undefined) {
         // Cuts the power again during recovery.
-        after.disk.crashAt(crashAgainAt);
-        await sim.run(checkGuarantees(sim, after, guarantees)).catch((error: unknown) => {
-          if (!after.disk.isCrashed) throw error;
+        rebootedMachine.disk.crashAt(crashAgainAt);
+        await sim.run(checkGuarantees(sim, rebootedMachine, guarantees)).catch((error: unknown) => {
+          if (!rebootedMachine.disk.isCrashed) throw error;
         });
-        after.crash();
+        rebootedMachine.crash();
         guarantees.isClean = false;
-        after = turnedOn(after, `${seed} again`);
+        rebootedMachine = reboot(rebootedMachine, `${seed} again`);
       }
-      await sim.run(checkGuarantees(sim, after, guarantees));
+      await sim.run(checkGuarantees(sim, rebootedMachine, guarantees));
     } catch (error) {
       throw new Error(`crash at disk call ${call}, outcome ${outcome}`, { cause: error });
     }
-    after.crash();
+    rebootedMachine.crash();
   }
-  return hasLived ? "lived on" : "crashed";
+  return hasCompleted ? "lived on" : "crashed";
 
-  function turnedOn(off: SimulatedNode, seed: string): SimulatedNode {
-    return machineOf(sim, off.disk.crash(new SimulatedRandom(seed)), seed);
+  function reboot(crashedMachine: SimulatedNode, seed: string): SimulatedNode {
+    return machineOf(sim, crashedMachine.disk.crash(new SimulatedRandom(seed)), seed);
   }
 }
 
@@ -59,18 +59,18 @@ export async function failAt(
   const machine = machineOf(sim, sim.node("broker").disk, "first life");
   const guarantees = new Guarantees();
   machine.disk.failAt(call, code);
-  let hasLived = true;
+  let hasCompleted = true;
   await sim.run(runWorkload(sim, machine, guarantees)).catch(() => {
-    hasLived = false;
+    hasCompleted = false;
   });
   const wasReached = machine.disk.callCount >= call;
   machine.crash();
-  const after = machineOf(sim, machine.disk.crash(new SimulatedRandom(call)), "after");
-  await sim.run(checkGuarantees(sim, after, guarantees)).catch((error: unknown) => {
+  const rebootedMachine = machineOf(sim, machine.disk.crash(new SimulatedRandom(call)), "after");
+  await sim.run(checkGuarantees(sim, rebootedMachine, guarantees)).catch((error: unknown) => {
     throw new Error(`${code} at disk call ${call}`, { cause: error });
   });
   if (!wasReached) return "not reached";
-  return hasLived ? "lived on" : "failed";
+  return hasCompleted ? "lived on" : "failed";
 }
 
 /** Fails one sync of the workload, restarts without a reboot, and then cuts the power. */
@@ -86,7 +86,7 @@ export async function failSync(syncNumber: number): Promise<"failed" | "not reac
   if (syncCount < syncNumber) return "not reached";
   const restarted = machine.kill();
   try {
-    await sim.run(startAt(restarted).then((broker) => broker.close()));
+    await sim.run(startBrokerOn(restarted).then((broker) => broker.close()));
     // The clean shutdown has declared everything durable, including the acks=1 records.
     guarantees.isClean = true;
     await sim.run(checkGuarantees(sim, restarted.crash(), guarantees));

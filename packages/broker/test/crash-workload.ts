@@ -7,9 +7,9 @@ import { TestClient, batchOf, type TopicPartition } from "./test-client.ts";
 
 export const DATA_DIR = "/data";
 export const orders: TopicPartition = { topic: "orders", partition: 0 };
-const ordersToo: TopicPartition = { topic: "orders", partition: 1 };
+const orders1: TopicPartition = { topic: "orders", partition: 1 };
 const payments: TopicPartition = { topic: "payments", partition: 0 };
-const short: TopicPartition = { topic: "short", partition: 0 };
+const shortRetention: TopicPartition = { topic: "short", partition: 0 };
 
 /**
  * The guarantees given by the broker's responses, which must hold after any crash. Also tracks
@@ -33,17 +33,17 @@ export class Guarantees {
   /** Whether the clean shutdown marker may exist on disk. */
   mayBeClean = false;
 
-  keep(
+  recordAcknowledged(
     topicPartition: TopicPartition,
     records: { offset: number; values: readonly string[]; acks: -1 | 1 },
   ): void {
-    const kinds = records.acks === -1 ? [this.durable, this.written] : [this.written];
-    for (const kind of kinds) {
-      const known = kind.get(nameOf(topicPartition)) ?? new Map<number, string>();
+    const recordMaps = records.acks === -1 ? [this.durable, this.written] : [this.written];
+    for (const recordMap of recordMaps) {
+      const valuesByOffset = recordMap.get(nameOf(topicPartition)) ?? new Map<number, string>();
       for (const [index, value] of records.values.entries()) {
-        known.set(records.offset + index, value);
+        valuesByOffset.set(records.offset + index, value);
       }
-      kind.set(nameOf(topicPartition), known);
+      recordMap.set(nameOf(topicPartition), valuesByOffset);
     }
   }
 }
@@ -59,7 +59,7 @@ export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-export function startAt(machine: SimulatedNode, logger?: Logger): Promise<Broker> {
+export function startBrokerOn(machine: SimulatedNode, logger?: Logger): Promise<Broker> {
   return startBroker({
     runtime: machine,
     dataDir: DATA_DIR,
@@ -94,11 +94,11 @@ export async function runWorkload(
   machine: SimulatedNode,
   guarantees: Guarantees,
 ): Promise<void> {
-  await firstRun(sim, await startAt(machine), guarantees);
+  await firstRun(sim, await startBrokerOn(machine), guarantees);
   // The second process needs a different random seed, or it would repeat topic ids.
-  const again = startAt(machineOf(sim, machine.disk, "second life"));
+  const secondStartup = startBrokerOn(machineOf(sim, machine.disk, "second life"));
   guarantees.isClean = false;
-  const broker = await again;
+  const broker = await secondStartup;
   guarantees.mayBeClean = false;
   await secondRun(sim, broker, guarantees);
 }
@@ -108,43 +108,51 @@ async function firstRun(
   broker: Broker,
   guarantees: Guarantees,
 ): Promise<void> {
-  const [one, two] = await Promise.all([connect(runtime, broker), connect(runtime, broker)]);
+  const [clientA, clientB] = await Promise.all([
+    connect(runtime, broker),
+    connect(runtime, broker),
+  ]);
   const now = (): number => runtime.clock.nowMs();
-  await create(one, guarantees, { name: "orders", partitions: 2 });
+  await create(clientA, guarantees, { name: "orders", partitions: 2 });
   await Promise.all([
-    create(one, guarantees, { name: "payments", configs: { "segment.ms": "1000" } }),
-    create(two, guarantees, {
+    create(clientA, guarantees, { name: "payments", configs: { "segment.ms": "1000" } }),
+    create(clientB, guarantees, {
       name: "short",
       configs: { "segment.ms": "400", "retention.ms": "3000" },
     }),
   ]);
-  await startProducer(one, guarantees);
+  await startProducer(clientA, guarantees);
   // Concurrent idempotent, acks=all and acks=1 writes over two connections.
   await Promise.all([
-    sendIdempotent(one, guarantees, { values: ["i0", "i1"], timestamp: now() }),
-    send(two, guarantees, ordersToo, { values: ["a0", "a1", "a2"], timestamp: now() }),
-    send(two, guarantees, short, { values: ["s0"], timestamp: now(), acks: 1 }),
-    send(two, guarantees, ordersToo, { values: ["a3"], timestamp: now(), acks: 1 }),
-    send(two, guarantees, ordersToo, { values: ["a4"], timestamp: now() }),
+    sendIdempotent(clientA, guarantees, { values: ["i0", "i1"], timestamp: now() }),
+    send(clientB, guarantees, orders1, { values: ["a0", "a1", "a2"], timestamp: now() }),
+    send(clientB, guarantees, shortRetention, { values: ["s0"], timestamp: now(), acks: 1 }),
+    send(clientB, guarantees, orders1, { values: ["a3"], timestamp: now(), acks: 1 }),
+    send(clientB, guarantees, orders1, { values: ["a4"], timestamp: now() }),
   ]);
-  await sendIdempotent(one, guarantees, { values: ["i2"], timestamp: now() });
-  await send(one, guarantees, payments, { values: ["p0", "p1"], timestamp: now() });
-  await one.setTopicConfig("orders", "segment.ms", "900");
+  await sendIdempotent(clientA, guarantees, { values: ["i2"], timestamp: now() });
+  await send(clientA, guarantees, payments, { values: ["p0", "p1"], timestamp: now() });
+  await clientA.setTopicConfig("orders", "segment.ms", "900");
   await runtime.clock.after(1_700);
   // Both partitions roll a segment now.
-  await send(one, guarantees, payments, { values: ["p2"], timestamp: now() });
-  await sendIdempotent(one, guarantees, { values: ["i3", "i4"], timestamp: now() });
-  await send(two, guarantees, short, { values: ["s1"], timestamp: now() });
-  guarantees.requestedLogStarts.set(nameOf(ordersToo), 2);
-  await two.deleteRecords(ordersToo, 2);
-  await create(two, guarantees, { name: "gone" });
-  await send(two, guarantees, { topic: "gone", partition: 0 }, { values: ["g"], timestamp: now() });
-  await remove(two, guarantees, "gone");
-  // Retention deletes the first segment of `short`, and checkpoints are written.
-  guarantees.requestedLogStarts.set(nameOf(short), Number.MAX_SAFE_INTEGER);
+  await send(clientA, guarantees, payments, { values: ["p2"], timestamp: now() });
+  await sendIdempotent(clientA, guarantees, { values: ["i3", "i4"], timestamp: now() });
+  await send(clientB, guarantees, shortRetention, { values: ["s1"], timestamp: now() });
+  guarantees.requestedLogStarts.set(nameOf(orders1), 2);
+  await clientB.deleteRecords(orders1, 2);
+  await create(clientB, guarantees, { name: "gone" });
+  await send(
+    clientB,
+    guarantees,
+    { topic: "gone", partition: 0 },
+    { values: ["g"], timestamp: now() },
+  );
+  await remove(clientB, guarantees, "gone");
+  // Retention deletes the first segment of `shortRetention`, and checkpoints are written.
+  guarantees.requestedLogStarts.set(nameOf(shortRetention), Number.MAX_SAFE_INTEGER);
   await runtime.clock.after(5_000);
-  await send(two, guarantees, short, { values: ["s2"], timestamp: now() });
-  await sendIdempotent(one, guarantees, { values: ["i5"], timestamp: now() });
+  await send(clientB, guarantees, shortRetention, { values: ["s2"], timestamp: now() });
+  await sendIdempotent(clientA, guarantees, { values: ["i5"], timestamp: now() });
   await close(broker, guarantees);
 }
 
@@ -158,11 +166,11 @@ async function secondRun(
   await sendIdempotent(client, guarantees, { values: ["i6"], timestamp });
   // Recreates a deleted topic. None of its old records may reappear.
   await create(client, guarantees, { name: "gone" });
-  const gone = { topic: "gone", partition: 0 };
-  await send(client, guarantees, gone, { values: ["new g"], timestamp });
-  await send(client, guarantees, ordersToo, { values: ["a5"], timestamp, acks: 1 });
+  const recreatedPartition = { topic: "gone", partition: 0 };
+  await send(client, guarantees, recreatedPartition, { values: ["new g"], timestamp });
+  await send(client, guarantees, orders1, { values: ["a5"], timestamp, acks: 1 });
   await runtime.clock.after(1_600);
-  await send(client, guarantees, ordersToo, { values: ["a6"], timestamp });
+  await send(client, guarantees, orders1, { values: ["a6"], timestamp });
   await close(broker, guarantees);
 }
 
@@ -211,7 +219,7 @@ async function send(
     acks,
   );
   if (error !== "NONE") throw new Error(`Produce to ${nameOf(topicPartition)}: ${error}`);
-  guarantees.keep(topicPartition, { offset: baseOffset, values, acks });
+  guarantees.recordAcknowledged(topicPartition, { offset: baseOffset, values, acks });
 }
 
 async function startProducer(client: TestClient, guarantees: Guarantees): Promise<void> {
@@ -235,5 +243,5 @@ async function sendIdempotent(
   const response = await client.produce(orders, batchOf(values, { timestamp, sequence }));
   if (response.error !== "NONE") throw new Error(`Produce to orders-0: ${response.error}`);
   sent.offset = response.baseOffset;
-  guarantees.keep(orders, { offset: response.baseOffset, values, acks: -1 });
+  guarantees.recordAcknowledged(orders, { offset: response.baseOffset, values, acks: -1 });
 }

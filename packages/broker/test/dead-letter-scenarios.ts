@@ -5,9 +5,9 @@ import type { Kafka, NewTopic } from "@naru/client";
 import { growTopic } from "@naru/harness/grow-topic";
 import { take, type ShareQueue, type ShareScenario } from "@naru/harness/share-queue";
 
-export const TOPIC_NAME = "errors.deadletterqueue.topic.name";
-const COPY = "errors.deadletterqueue.copy.record.enable";
-export const ENABLE = "errors.deadletterqueue.group.enable";
+export const DLQ_TOPIC_KEY = "errors.deadletterqueue.topic.name";
+const DLQ_COPY_KEY = "errors.deadletterqueue.copy.record.enable";
+export const DLQ_ENABLE_KEY = "errors.deadletterqueue.group.enable";
 const REJECTED = "Offset rejected by client.";
 const EXHAUSTED = "Offset delivery count exceeded the threshold.";
 
@@ -17,9 +17,17 @@ export async function createQueue(
   values: readonly string[],
   options: { topic?: Partial<NewTopic>; group?: Record<string, string> } = {},
 ): Promise<void> {
-  const topic = { name: `dlq.${queue.name}`, configs: { [ENABLE]: "true" }, ...options.topic };
+  const topic = {
+    name: `dlq.${queue.name}`,
+    configs: { [DLQ_ENABLE_KEY]: "true" },
+    ...options.topic,
+  };
   await queue.kafka.admin().createTopic(topic);
-  await queue.create(values, { [TOPIC_NAME]: topic.name, [COPY]: "true", ...options.group });
+  await queue.create(values, {
+    [DLQ_TOPIC_KEY]: topic.name,
+    [DLQ_COPY_KEY]: "true",
+    ...options.group,
+  });
 }
 
 /** Rejects the next records, and leaves the group. */
@@ -35,8 +43,8 @@ export async function deadLetters(
 ): Promise<string[]> {
   const [described] = await kafka.admin().describeTopics([topic]);
   const partitions = described!.partitions.map(({ partition }) => ({ topic, partition }));
-  const ends = await kafka.admin().listOffsets(partitions);
-  const count = ends.reduce((sum, { offset }) => sum + offset, 0);
+  const endOffsets = await kafka.admin().listOffsets(partitions);
+  const count = endOffsets.reduce((sum, { offset }) => sum + offset, 0);
   await using consumer = kafka.consumer({ autoOffsetReset: "earliest" });
   await consumer.assign(partitions);
   const lines: string[] = [];
@@ -52,15 +60,15 @@ export async function deadLetters(
   return lines.toSorted();
 }
 
-/** Returns a line of `deadLetters`. `start` is its partition, key and value. */
-export function letter(
+/** Returns a line of `deadLetters`. `recordText` is its partition, key and value. */
+export function deadLetterLine(
   { name }: ShareQueue,
-  start: string,
+  recordText: string,
   { partition = 0, offset = 0, count = 1, message = REJECTED } = {},
 ): string {
   const headers = { topic: name, partition, offset, group: name, "delivery.count": count, message };
   const texts = Object.entries(headers).map(([key, value]) => `__dlq.errors.${key}=${value}`);
-  return `${start} ${texts.join("|")}`;
+  return `${recordText} ${texts.join("|")}`;
 }
 
 /** Sets a cluster-wide default of a broker setting. */
@@ -72,7 +80,7 @@ function setBrokerDefault(kafka: Kafka, key: string, value: string): Promise<unk
 
 async function rejectsWithoutDeadLetter(queue: ShareQueue, topic?: string): Promise<void> {
   await reject(queue, 1);
-  await queue.drained();
+  await queue.untilDrained();
   assert.deepEqual(await deadLetters(queue, topic), []);
 }
 
@@ -86,18 +94,18 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
     const consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
     const [a, ...rest] = await take(consumer, 3);
     await Promise.all([consumer.accept(a!), consumer.reject(rest)]);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(await deadLetters(queue), [
-      letter(queue, "0 k=b", { offset: 1 }),
-      letter(queue, "0 k=null", { offset: 2 }),
+      deadLetterLine(queue, "0 k=b", { offset: 1 }),
+      deadLetterLine(queue, "0 k=null", { offset: 2 }),
     ]);
   },
 
   async "without copying, a dead letter has only headers"(queue) {
-    await createQueue(queue, ["a"], { group: { [COPY]: "false" } });
+    await createQueue(queue, ["a"], { group: { [DLQ_COPY_KEY]: "false" } });
     await reject(queue, 1);
-    await queue.drained();
-    assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=null")]);
+    await queue.untilDrained();
+    assert.deepEqual(await deadLetters(queue), [deadLetterLine(queue, "0 null=null")]);
   },
 
   async "the last delivery ends with a release, a reject, or a closed session"(queue) {
@@ -107,11 +115,11 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
     const [a, b] = await take(consumer, 3);
     await Promise.all([consumer.release(a!), consumer.reject(b!)]);
     await consumer.close();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(await deadLetters(queue), [
-      letter(queue, "0 null=a", { offset: 0, count: 2, message: EXHAUSTED }),
-      letter(queue, "0 null=b", { offset: 1, count: 2 }),
-      letter(queue, "0 null=c", { offset: 2, count: 2, message: EXHAUSTED }),
+      deadLetterLine(queue, "0 null=a", { offset: 0, count: 2, message: EXHAUSTED }),
+      deadLetterLine(queue, "0 null=b", { offset: 1, count: 2 }),
+      deadLetterLine(queue, "0 null=c", { offset: 2, count: 2, message: EXHAUSTED }),
     ]);
   },
 
@@ -120,9 +128,9 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
     await createQueue(queue, ["a"], { group });
     const consumer = queue.explicitConsumer({ maxLockRenewalMs: 0 });
     await take(consumer, 2);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(await deadLetters(queue), [
-      letter(queue, "0 null=a", { count: 2, message: EXHAUSTED }),
+      deadLetterLine(queue, "0 null=a", { count: 2, message: EXHAUSTED }),
     ]);
   },
 
@@ -135,8 +143,8 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
     await reject(queue, 2);
     await queue.until(async () => (await deadLetters(queue)).length === 2);
     assert.deepEqual(await deadLetters(queue), [
-      letter(queue, "0 null=a", { partition: 2 }),
-      letter(queue, "1 null=a", { partition: 3 }),
+      deadLetterLine(queue, "0 null=a", { partition: 2 }),
+      deadLetterLine(queue, "1 null=a", { partition: 3 }),
     ]);
   },
 
@@ -151,9 +159,9 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
   },
 
   async "a missing topic is not created"(queue) {
-    await queue.create(["a"], { [TOPIC_NAME]: `dlq.${queue.name}` });
+    await queue.create(["a"], { [DLQ_TOPIC_KEY]: `dlq.${queue.name}` });
     await reject(queue, 1);
-    await queue.drained();
+    await queue.untilDrained();
     await assert.rejects(queue.kafka.admin().describeTopics([`dlq.${queue.name}`]), {
       code: "UNKNOWN_TOPIC_OR_PARTITION",
     });
@@ -164,14 +172,17 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
     const alter = (set: Record<string, string>) =>
       admin.incrementalAlterConfigs([{ type: "group", name, set }]);
     const notBoolean = /Invalid value yes for configuration errors.*: Expected value to be either/;
-    await assert.rejects(alter({ [TOPIC_NAME]: "__dlq" }), {
+    await assert.rejects(alter({ [DLQ_TOPIC_KEY]: "__dlq" }), {
       code: "INVALID_CONFIG",
       message: /errors.deadletterqueue.topic.name: DLQ topic name must not start with '__'/,
     });
-    await assert.rejects(alter({ [COPY]: "yes" }), notBoolean);
-    await assert.rejects(admin.createTopic({ name, configs: { [ENABLE]: "yes" } }), notBoolean);
+    await assert.rejects(alter({ [DLQ_COPY_KEY]: "yes" }), notBoolean);
+    await assert.rejects(
+      admin.createTopic({ name, configs: { [DLQ_ENABLE_KEY]: "yes" } }),
+      notBoolean,
+    );
     const [group] = await admin.describeConfigs([{ type: "group", name }]);
-    const values = [TOPIC_NAME, COPY].map((key) => group!.entries.get(key)?.value);
+    const values = [DLQ_TOPIC_KEY, DLQ_COPY_KEY].map((key) => group!.entries.get(key)?.value);
     assert.deepEqual(values, ["", "false"]);
   },
 };
@@ -181,14 +192,14 @@ export const createsTopic: ShareScenario = async (queue) => {
   const name = `dead.${queue.name}`;
   await setBrokerDefault(queue.kafka, "errors.deadletterqueue.auto.create.topics.enable", "true");
   await setBrokerDefault(queue.kafka, "errors.deadletterqueue.topic.name.prefix", "");
-  await queue.create(["a"], { [TOPIC_NAME]: name });
+  await queue.create(["a"], { [DLQ_TOPIC_KEY]: name });
   await reject(queue, 1);
-  await queue.drained();
-  assert.deepEqual(await deadLetters(queue, name), [letter(queue, "0 null=null")]);
+  await queue.untilDrained();
+  assert.deepEqual(await deadLetters(queue, name), [deadLetterLine(queue, "0 null=null")]);
   const [topic] = await queue.kafka.admin().describeConfigs([{ type: "topic", name }]);
-  const own = [...topic!.entries.values()].filter(({ source }) => source === "topicConfig");
-  assert.deepEqual(own.map((each) => `${each.name}=${each.value}`).toSorted(), [
-    `${ENABLE}=true`,
+  const overrides = [...topic!.entries.values()].filter(({ source }) => source === "topicConfig");
+  assert.deepEqual(overrides.map((each) => `${each.name}=${each.value}`).toSorted(), [
+    `${DLQ_ENABLE_KEY}=true`,
     "message.timestamp.type=CreateTime",
   ]);
 };

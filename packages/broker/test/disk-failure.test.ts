@@ -3,20 +3,20 @@ import { describe, test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { orders } from "./crash-workload.ts";
 import { failAt } from "./crash-runs.ts";
-import { inWorld, isOfLog, type World } from "./world.ts";
+import { withSimulatedBroker, matchesSegmentCall, type BrokerFixture } from "./world.ts";
 
 /** Only a sample of the disk calls fails, because failing each call would be too slow. */
 const STRIDE = bySize({ small: 203, medium: 29 });
 
 describe("disk I/O errors", () => {
   test("a failed sync stops the broker, and nothing is acknowledged after it", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, machine, broker, send } = world;
       await client.createTopic("orders");
       assert.deepEqual(await send(orders, "kept"), { error: "NONE", baseOffset: 0 });
       const syncs: number[] = [];
       machine.disk.failAt((call) => {
-        const isSync = isOfLog("orders-0", "sync")(call);
+        const isSync = matchesSegmentCall("orders-0", "sync")(call);
         if (isSync) syncs.push(call.number);
         return isSync;
       }, "EIO");
@@ -31,11 +31,11 @@ describe("disk I/O errors", () => {
   });
 
   test("a failed sync of the metadata log stops the broker", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, machine, broker, send } = world;
       await client.createTopic("orders");
       await send(orders, "kept");
-      machine.disk.failAt(isOfLog("__cluster_metadata-0", "sync"), "EIO");
+      machine.disk.failAt(matchesSegmentCall("__cluster_metadata-0", "sync"), "EIO");
       await assert.rejects(client.createTopic("more"), /connection ended/);
       await assert.rejects(broker.closed, /__cluster_metadata-0/);
       await assertServesAgain(world, "kept");
@@ -43,7 +43,7 @@ describe("disk I/O errors", () => {
   });
 
   test("a failed checkpoint write after a segment roll stops the broker", async () => {
-    await inWorld(async ({ client, machine, broker, send, sim }) => {
+    await withSimulatedBroker(async ({ client, machine, broker, send, sim }) => {
       await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
       await send(orders, "old segment");
       await sim.clock.after(1_500);
@@ -57,13 +57,13 @@ describe("disk I/O errors", () => {
 
   test("a failed segment read stops the broker", async () => {
     const config = { "naru.hot.tail.bytes": 0 };
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const { client, machine, broker, send } = world;
         await client.createTopic("orders");
         await send(orders, "kept");
         const again = await endAndRestart(world);
-        again.machine.disk.failAt(isOfLog("orders-0", "readAt"), "EIO");
+        again.machine.disk.failAt(matchesSegmentCall("orders-0", "readAt"), "EIO");
         const response = await again.client.fetch(orders, 0).catch(() => undefined);
         assert.ok(
           response === undefined || response.error === "KAFKA_STORAGE_ERROR",
@@ -86,10 +86,10 @@ describe("disk I/O errors", () => {
 
 describe("a full disk", () => {
   test("produce returns KAFKA_STORAGE_ERROR while fetches still succeed", async () => {
-    await inWorld(async ({ client, machine, send, lines }) => {
+    await withSimulatedBroker(async ({ client, machine, send, lines }) => {
       await client.createTopic("orders");
       await send(orders, "before");
-      const freeSpace = machine.disk.failAt(isOfLog("orders-0", "append"), "ENOSPC");
+      const freeSpace = machine.disk.failAt(matchesSegmentCall("orders-0", "append"), "ENOSPC");
       assert.equal((await send(orders, "no room")).error, "KAFKA_STORAGE_ERROR");
       assert.equal((await send(orders, "no room", 1)).error, "KAFKA_STORAGE_ERROR");
       const { records, highWatermark } = await client.fetchAll(orders);
@@ -103,12 +103,12 @@ describe("a full disk", () => {
   });
 
   test("a failed segment roll rejects only the batch that needs the new segment", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, machine, send, sim } = world;
       await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
       await send(orders, "old segment");
       await sim.clock.after(1_500);
-      const freeSpace = machine.disk.failAt(isOfLog("orders-0", "open"), "ENOSPC");
+      const freeSpace = machine.disk.failAt(matchesSegmentCall("orders-0", "open"), "ENOSPC");
       assert.equal((await send(orders, "no room")).error, "KAFKA_STORAGE_ERROR");
       freeSpace();
       assert.deepEqual(await send(orders, "new segment"), { error: "NONE", baseOffset: 1 });
@@ -120,8 +120,11 @@ describe("a full disk", () => {
   });
 
   test("topic creation fails if the metadata log cannot be appended to", async () => {
-    await inWorld(async ({ client, machine, broker }) => {
-      const freeSpace = machine.disk.failAt(isOfLog("__cluster_metadata-0", "append"), "ENOSPC");
+    await withSimulatedBroker(async ({ client, machine, broker }) => {
+      const freeSpace = machine.disk.failAt(
+        matchesSegmentCall("__cluster_metadata-0", "append"),
+        "ENOSPC",
+      );
       assert.equal(await client.createTopic("orders"), "KAFKA_STORAGE_ERROR");
       freeSpace();
       assert.equal(await client.createTopic("orders"), "NONE");
@@ -130,7 +133,7 @@ describe("a full disk", () => {
   });
 
   test("a partition whose directory cannot be created comes online once space is free", async () => {
-    await inWorld(async (world) => {
+    await withSimulatedBroker(async (world) => {
       const { client, machine, send, sim } = world;
       const inDirectory = ({ path, kind }: { path: string; kind: string }): boolean =>
         path.endsWith("/orders-0") && kind === "makeFolder";
@@ -152,7 +155,7 @@ describe("a full disk", () => {
   test("a failed checkpoint write is retried once space is free", async () => {
     const name = "log-start-offset-checkpoint";
     const config = { "log.flush.start.offset.checkpoint.interval.ms": 1_000 };
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const { client, machine, send, sim, lines } = world;
         await client.createTopic("orders");
@@ -180,12 +183,12 @@ describe("a full disk", () => {
   });
 });
 
-async function endAndRestart(world: World): Promise<World> {
+async function endAndRestart(world: BrokerFixture): Promise<BrokerFixture> {
   await world.broker.close();
   return world.restart();
 }
 
-async function assertServesAgain(world: World, ...values: string[]): Promise<void> {
+async function assertServesAgain(world: BrokerFixture, ...values: string[]): Promise<void> {
   // Also cuts the power, so that only durable data remains.
   const disk = world.machine.disk.crash();
   world.machine.crash();

@@ -4,7 +4,14 @@ import { test } from "node:test";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import { segmentsIn } from "../src/log/segment-files.ts";
 import { orders } from "./crash-workload.ts";
-import { afterKill, fillSegments, inWorld, isOfLog, valuesOf, type World } from "./world.ts";
+import {
+  killAndRestart,
+  fillSegments,
+  withSimulatedBroker,
+  matchesSegmentCall,
+  valuesOf,
+  type BrokerFixture,
+} from "./world.ts";
 
 const config = { "log.retention.check.interval.ms": 1_000, "log.segment.delete.delay.ms": 0 };
 
@@ -19,19 +26,19 @@ function fill(disk: SimulatedDisk) {
   );
 }
 
-function assertNoDamage({ lines }: World) {
+function assertNoDamage({ lines }: BrokerFixture) {
   assert.deepEqual(
     lines.filter((line) => line.includes("records are lost")),
     [],
   );
 }
 
-const baseOffsets = ({ machine }: World) =>
+const baseOffsets = ({ machine }: BrokerFixture) =>
   segmentsIn(machine.disk, "/data/orders-0").map(({ baseOffset }) => baseOffset);
 
 for (const isFull of [false, true]) {
   test(`DeleteRecords survives two power losses${isFull ? " on a full disk" : ""}`, () =>
-    inWorld(async (first) => {
+    withSimulatedBroker(async (first) => {
       await fillSegments(first, orders);
       if (isFull) fill(first.machine.disk);
       for (const offset of [1, 4])
@@ -43,18 +50,22 @@ for (const isFull of [false, true]) {
 }
 
 const deletions = [
-  ["DeleteRecords", 6, ({ client }: World) => client.deleteRecords(orders, 6)],
-  ["DeleteRecords of all records", 9, ({ client }: World) => client.deleteRecords(orders, 9)],
+  ["DeleteRecords", 6, ({ client }: BrokerFixture) => client.deleteRecords(orders, 6)],
+  [
+    "DeleteRecords of all records",
+    9,
+    ({ client }: BrokerFixture) => client.deleteRecords(orders, 9),
+  ],
   [
     "retention of all records",
     9,
-    ({ client }: World) => client.setTopicConfig("orders", "retention.ms", "1"),
+    ({ client }: BrokerFixture) => client.setTopicConfig("orders", "retention.ms", "1"),
   ],
 ] as const;
 
 for (const [name, startOffset, run] of deletions) {
   test(`${name} frees space on a full disk, and is not reported as data loss`, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await fillSegments(world, orders);
         fill(world.machine.disk);
@@ -63,7 +74,7 @@ for (const [name, startOffset, run] of deletions) {
         await world.sim.clock.after(3_000);
         assert.deepEqual(baseOffsets(world), [startOffset]);
         assert.ok(world.machine.disk.usedBytes < usedBytes);
-        const again = await afterKill(world);
+        const again = await killAndRestart(world);
         assertNoDamage(again);
         assert.equal((await again.send(orders, "new")).baseOffset, 9);
       },
@@ -72,7 +83,7 @@ for (const [name, startOffset, run] of deletions) {
 }
 
 test("DeleteRecords fails but frees space if not even an empty file can be created", () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       await fillSegments(world, orders);
       world.machine.disk.failAt(
@@ -88,7 +99,7 @@ test("DeleteRecords fails but frees space if not even an empty file can be creat
 
 for (const isKilledWhileFull of [false, true]) {
   test(`a recreated topic does not inherit checkpointed offsets${isKilledWhileFull ? ", even after a kill" : ""}`, () =>
-    inWorld(
+    withSimulatedBroker(
       async (first) => {
         await fillSegments(first, orders);
         await first.client.deleteRecords(orders, 8);
@@ -103,9 +114,9 @@ for (const isKilledWhileFull of [false, true]) {
         );
         if (!isKilledWhileFull) freeSpace();
         await first.client.createTopic("orders");
-        const second = isKilledWhileFull ? await afterKill(first) : first;
+        const second = isKilledWhileFull ? await killAndRestart(first) : first;
         assert.deepEqual(await second.send(orders, "new"), { error: "NONE", baseOffset: 0 });
-        const third = await afterKill(second);
+        const third = await killAndRestart(second);
         assert.deepEqual(await valuesOf(third, orders), ["new"]);
         for (const each of [second, third]) assertNoDamage(each);
       },
@@ -114,10 +125,10 @@ for (const isKilledWhileFull of [false, true]) {
 }
 
 test("a topic whose log could not be recovered on a full disk can be deleted and recreated", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
-    const again = await afterKill(world, (disk) =>
-      disk.failAt(isOfLog("orders-0", "writeAt"), "ENOSPC"),
+    const again = await killAndRestart(world, (disk) =>
+      disk.failAt(matchesSegmentCall("orders-0", "writeAt"), "ENOSPC"),
     );
     assert.equal((await again.send(orders, "offline")).error, "NOT_LEADER_OR_FOLLOWER");
     await again.client.deleteTopic("orders");

@@ -6,7 +6,7 @@ import { errorByCode } from "@naru/protocol";
 import { apiVersionsCall } from "@naru/protocol/messages/api-versions";
 import { updateFeaturesCall } from "@naru/protocol/messages/update-features";
 import type { TestClient } from "./test-client.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 async function raise(client: TestClient, feature: string, level: number): Promise<string> {
   const featureUpdates = [{ feature, maxVersionLevel: level }];
@@ -31,7 +31,7 @@ async function finalized(
 
 describe("feature levels", () => {
   test("are reported by ApiVersions immediately after an update, and survive a restart", () =>
-    inWorld(async ({ client, broker, restart }) => {
+    withSimulatedBroker(async ({ client, broker, restart }) => {
       const before = await finalized(client);
       assert.deepEqual(before.levels["metadata.version"], 25);
       assert.equal(await raise(client, "metadata.version", 30), "NONE");
@@ -48,7 +48,7 @@ describe("feature levels", () => {
     }));
 
   test("allow a metadata.version downgrade only if no record type is lost", () =>
-    inWorld(async ({ client }) => {
+    withSimulatedBroker(async ({ client }) => {
       const lower = async (maxVersionLevel: number) => {
         const featureUpdates = [{ feature: "metadata.version", maxVersionLevel, upgradeType: 2 }];
         return errorByCode(
@@ -65,7 +65,7 @@ describe("feature levels", () => {
     }));
 
   test("survive a crash once the update is acknowledged", () =>
-    inWorld(async ({ client, machine, restart }) => {
+    withSimulatedBroker(async ({ client, machine, restart }) => {
       assert.equal(await raise(client, "metadata.version", 30), "NONE");
       const later = await restart(machine.disk.crash());
       assert.equal((await finalized(later.client)).levels["metadata.version"], 30);

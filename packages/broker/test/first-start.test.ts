@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { DataDirectory } from "../src/server/data-directory/data-directory.ts";
-import { afterKill, inWorld } from "./world.ts";
+import { killAndRestart, withSimulatedBroker } from "./world.ts";
 
 test("the first start on a formatted directory reports no unclean shutdown", () =>
-  inWorld(async ({ broker, machine, restart }) => {
+  withSimulatedBroker(async ({ broker, machine, restart }) => {
     await broker.close();
     await machine.disk.removeFolder("/data");
     const options = {
@@ -18,5 +18,5 @@ test("the first start on a formatted directory reports no unclean shutdown", () 
 
     const first = await restart();
     assert.doesNotMatch(first.lines.join(), /unclean shutdown/);
-    assert.match((await afterKill(first)).lines.join(), /unclean shutdown/);
+    assert.match((await killAndRestart(first)).lines.join(), /unclean shutdown/);
   }));

@@ -3,11 +3,11 @@ import { test } from "node:test";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
 import { StoppedLogs } from "../src/server/data-directory/stopped-logs.ts";
-import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
+import { connect, machineOf, orders, startBrokerOn } from "./crash-workload.ts";
 import { JournalRig } from "./journal.fixture.ts";
 import { loggerInto } from "./crash-guarantees.ts";
 import { batchOf } from "./test-client.ts";
-import { fillSegments, inWorld, valuesOf } from "./world.ts";
+import { fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
 
 for (const [bytes, left] of [
   [1, [1, 2, 3]],
@@ -19,7 +19,7 @@ for (const [bytes, left] of [
     await sim.run(async () => {
       const disk = new SimulatedDisk({ clock: sim.clock, capacityBytes: 100_000 });
       const first = machineOf(sim, disk, "first");
-      const client = await connect(sim, await startAt(first));
+      const client = await connect(sim, await startBrokerOn(first));
       await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
       for (let count = 0; count < 3; count += 1) {
         await client.produce(orders, batch());
@@ -27,12 +27,12 @@ for (const [bytes, left] of [
       }
       disk.open("/other", { mode: "new" }).append([new Uint8Array(disk.space("/").usableBytes)]);
       const second = first.kill();
-      await assert.rejects(startAt(second), /run: naru free-space --data-dir \/data/);
+      await assert.rejects(startBrokerOn(second), /run: naru free-space --data-dir \/data/);
 
       const logs = new StoppedLogs(second, "/data");
       for (const deletion of await logs.plan("orders", bytes)) await logs.delete(deletion);
       const lines: string[] = [];
-      const again = await connect(sim, await startAt(second.crash(), loggerInto(lines)));
+      const again = await connect(sim, await startBrokerOn(second.crash(), loggerInto(lines)));
       await again.produce(orders, batchOf(["new"], { timestamp: sim.clock.nowMs() }));
       assert.deepEqual([...(await again.fetchAll(orders)).records.keys()], left);
       assert.doesNotMatch(lines.join(), /missing/);
@@ -59,7 +59,7 @@ test("emptying a stopped log does not reuse journaled offsets, and keeps other l
 });
 
 test("removeDeleted frees the files of deleted topics and segments, and returns their size", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await fillSegments(world, { topic: "bills", partition: 0 });
     await world.client.deleteTopic("bills");

@@ -12,13 +12,13 @@ import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
 import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import type { WireClient } from "./wire-client.ts";
 
-const text = new TextEncoder();
+const encoder = new TextEncoder();
 const KEYS_SINCE_VERSION = 4;
-const NAMED_LEAVERS_SINCE_VERSION = 3;
+const BATCH_LEAVE_SINCE_VERSION = 3;
 const GROUPS_SINCE_VERSION = 8;
 
 /** The result of a JoinGroup request. */
-export interface Joined {
+export interface JoinResult {
   readonly error: ErrorName;
   readonly memberId: string;
   readonly generationId: number;
@@ -31,7 +31,10 @@ export class GroupClient {
     this.#wire = wire;
   }
 
-  async find(groupId: string, version = 6): Promise<{ error: ErrorName; nodeId: number }> {
+  async findCoordinator(
+    groupId: string,
+    version = 6,
+  ): Promise<{ error: ErrorName; nodeId: number }> {
     const isBatch = version >= KEYS_SINCE_VERSION;
     const request = isBatch ? { keyType: 0, coordinatorKeys: [groupId] } : { key: groupId };
     const response = await this.#wire.call(findCoordinatorCall, request, version);
@@ -39,8 +42,8 @@ export class GroupClient {
     return { error: errorByCode(errorCode), nodeId };
   }
 
-  async join(groupId: string, memberId = "", version = 9): Promise<Joined> {
-    const protocols = [{ name: "range", metadata: text.encode("m") }];
+  async join(groupId: string, memberId = "", version = 9): Promise<JoinResult> {
+    const protocols = [{ name: "range", metadata: encoder.encode("m") }];
     const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 20_000 };
     const request = { groupId, memberId, protocolType: "consumer", protocols, ...timeouts };
     const response = await this.#wire.call(joinGroupCall, request, version);
@@ -48,8 +51,12 @@ export class GroupClient {
     return { error: errorByCode(response.errorCode), memberId: response.memberId, generationId };
   }
 
-  async sync(groupId: string, { memberId, generationId }: Joined, version = 5): Promise<string> {
-    const assignments = [{ memberId, assignment: text.encode(`all of ${generationId}`) }];
+  async sync(
+    groupId: string,
+    { memberId, generationId }: JoinResult,
+    version = 5,
+  ): Promise<string> {
+    const assignments = [{ memberId, assignment: encoder.encode(`all of ${generationId}`) }];
     const protocol = { protocolType: "consumer", protocolName: "range" };
     const request = { groupId, memberId, generationId, assignments, ...protocol };
     const response = await this.#wire.call(syncGroupCall, request, version);
@@ -57,15 +64,15 @@ export class GroupClient {
     return new TextDecoder().decode(response.assignment);
   }
 
-  async heartbeat(groupId: string, who: Joined, version = 4): Promise<ErrorName> {
-    const { memberId, generationId } = who;
+  async heartbeat(groupId: string, member: JoinResult, version = 4): Promise<ErrorName> {
+    const { memberId, generationId } = member;
     const request = { groupId, memberId, generationId };
     return errorByCode((await this.#wire.call(heartbeatCall, request, version)).errorCode);
   }
 
-  async leave(groupId: string, { memberId }: Joined, version = 5): Promise<ErrorName> {
-    const isNamed = version >= NAMED_LEAVERS_SINCE_VERSION;
-    const request = isNamed ? { groupId, members: [{ memberId }] } : { groupId, memberId };
+  async leave(groupId: string, { memberId }: JoinResult, version = 5): Promise<ErrorName> {
+    const isBatch = version >= BATCH_LEAVE_SINCE_VERSION;
+    const request = isBatch ? { groupId, members: [{ memberId }] } : { groupId, memberId };
     const response = await this.#wire.call(leaveGroupCall, request, version);
     return errorByCode(response.members[0]?.errorCode ?? response.errorCode);
   }
@@ -73,13 +80,18 @@ export class GroupClient {
   /** Commits an offset for partition 0 of a topic. Without `member`, acts as an admin client. */
   async commit(
     groupId: string,
-    what: { topic: string; offset: number; topicId?: string; member?: Joined },
+    options: { topic: string; offset: number; topicId?: string; member?: JoinResult },
     version = 9,
   ): Promise<ErrorName> {
-    const { memberId = "", generationId = -1 } = what.member ?? {};
-    const partition = { partitionIndex: 0, committedOffset: what.offset, committedMetadata: "m" };
-    const named = what.topicId === undefined ? { name: what.topic } : { topicId: what.topicId };
-    const topics = [{ ...named, partitions: [partition] }];
+    const { memberId = "", generationId = -1 } = options.member ?? {};
+    const partition = {
+      partitionIndex: 0,
+      committedOffset: options.offset,
+      committedMetadata: "m",
+    };
+    const topicRef =
+      options.topicId === undefined ? { name: options.topic } : { topicId: options.topicId };
+    const topics = [{ ...topicRef, partitions: [partition] }];
     const request = { groupId, memberId, generationIdOrMemberEpoch: generationId, topics };
     const response = await this.#wire.call(offsetCommitCall, request, version);
     return errorByCode(response.topics[0]!.partitions[0]!.errorCode);
@@ -90,8 +102,8 @@ export class GroupClient {
     { topic, topicId }: { topic: string; topicId?: string },
     version = 9,
   ): Promise<number | ErrorName> {
-    const named = topicId === undefined ? { name: topic } : { topicId };
-    const topics = [{ ...named, partitionIndexes: [0] }];
+    const topicRef = topicId === undefined ? { name: topic } : { topicId };
+    const topics = [{ ...topicRef, partitionIndexes: [0] }];
     const isBatch = version >= GROUPS_SINCE_VERSION;
     const request = isBatch
       ? { groups: [{ groupId, topics }] }

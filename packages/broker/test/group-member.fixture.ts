@@ -100,7 +100,9 @@ export abstract class GroupMember implements Owner {
   async #connected(): Promise<TestClient> {
     if (this.#client !== undefined) return this.#client;
     const client = await this.world.connect();
-    const { error } = await this.world.withTimeout(new GroupClient(client.wire).find(GROUP));
+    const { error } = await this.world.withTimeout(
+      new GroupClient(client.wire).findCoordinator(GROUP),
+    );
     if (error !== "NONE") throw new RetriableError(error);
     this.#client = client;
     return client;

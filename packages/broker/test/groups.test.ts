@@ -8,24 +8,28 @@ import { metadataCall } from "@naru/protocol/messages/metadata";
 import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
 import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
 import { connect } from "./crash-workload.ts";
-import { GroupClient, type Joined } from "./group-client.ts";
-import { inWorld, type World } from "./world.ts";
+import { GroupClient, type JoinResult } from "./group-client.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const quick = { "group.initial.rebalance.delay.ms": 10, "offsets.topic.num.partitions": 3 };
 
-async function clientOf(world: World): Promise<GroupClient> {
+async function clientOf(world: BrokerFixture): Promise<GroupClient> {
   const { wire } = await connect(world.sim, world.broker);
   return new GroupClient(wire);
 }
 
 /** Joins a group as its only member, and retries after MEMBER_ID_REQUIRED. */
-async function joinAlone(client: GroupClient, groupId: string, version?: number): Promise<Joined> {
+async function joinAlone(
+  client: GroupClient,
+  groupId: string,
+  version?: number,
+): Promise<JoinResult> {
   const first = await client.join(groupId, "", version);
   if (first.error !== "MEMBER_ID_REQUIRED") return first;
   return await client.join(groupId, first.memberId, version);
 }
 
-async function topicIdOf(world: World, topic: string): Promise<string> {
+async function topicIdOf(world: BrokerFixture, topic: string): Promise<string> {
   const { wire } = await connect(world.sim, world.broker);
   const response = await wire.call(metadataCall, { topics: [{ name: topic }] });
   return response.topics[0]!.topicId;
@@ -38,10 +42,10 @@ function versionsOf({ api }: { api: { minVersion: number; maxVersion: number } }
 
 describe("classic groups in a broker", () => {
   test("join, sync, heartbeat and leave work in every API version", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
-        assert.deepEqual(await client.find("g"), { error: "NONE", nodeId: 1 });
+        assert.deepEqual(await client.findCoordinator("g"), { error: "NONE", nodeId: 1 });
         for (const version of versionsOf(joinGroupCall)) {
           const groupId = `join ${version}`;
           const joined = await joinAlone(client, groupId, version);
@@ -63,7 +67,10 @@ describe("classic groups in a broker", () => {
           assert.equal(await client.delete(names[version]!, version), "NONE");
         }
         for (const version of versionsOf(findCoordinatorCall)) {
-          assert.deepEqual(await client.find("g", version), { error: "NONE", nodeId: 1 });
+          assert.deepEqual(await client.findCoordinator("g", version), {
+            error: "NONE",
+            nodeId: 1,
+          });
         }
         await world.broker.close();
       },
@@ -72,12 +79,12 @@ describe("classic groups in a broker", () => {
   });
 
   test("offset commit and fetch work in every API version", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
         await world.client.createTopic("orders");
         const topicId = await topicIdOf(world, "orders");
-        await client.find("g");
+        await client.findCoordinator("g");
         for (const version of versionsOf(offsetCommitCall)) {
           const named = version >= 10 ? { topic: "orders", topicId } : { topic: "orders" };
           const offset = version * 100;
@@ -102,11 +109,11 @@ describe("classic groups in a broker", () => {
 
   test("acknowledged offset commits survive a power loss", async () => {
     for (let seed = 0; seed < 5; seed += 1) {
-      await inWorld(
+      await withSimulatedBroker(
         async (world) => {
           const client = await clientOf(world);
           await world.client.createTopic("orders");
-          await client.find("g");
+          await client.findCoordinator("g");
           const joined = await joinAlone(client, "g");
           assert.equal(await client.sync("g", joined), "all of 1");
           const what = { topic: "orders", offset: 42 + seed, member: joined };
@@ -126,11 +133,11 @@ describe("classic groups in a broker", () => {
   });
 
   test("deleting a topic deletes its committed offsets", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
         await world.client.createTopic("orders");
-        await client.find("g");
+        await client.findCoordinator("g");
         await client.commit("g", { topic: "orders", offset: 5 });
         const topicId = await topicIdOf(world, "orders");
         await world.client.deleteTopic("orders");
@@ -144,10 +151,10 @@ describe("classic groups in a broker", () => {
   });
 
   test("a shutdown completes a waiting JoinGroup with NOT_COORDINATOR", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
-        await client.find("g");
+        await client.findCoordinator("g");
         const waiting = client.join("g", "", 3);
         await world.sim.clock.after(100);
         await world.broker.close();
@@ -158,10 +165,10 @@ describe("classic groups in a broker", () => {
   });
 
   test("the coordinator is unavailable with fewer brokers than offsets.topic.replication.factor", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
-        assert.equal((await client.find("g")).error, "COORDINATOR_NOT_AVAILABLE");
+        assert.equal((await client.findCoordinator("g")).error, "COORDINATOR_NOT_AVAILABLE");
         assert.match(
           world.lines.join("\n"),
           /__consumer_offsets could not be created: INVALID_REP/,
@@ -173,10 +180,10 @@ describe("classic groups in a broker", () => {
   });
 
   test("JoinGroup rejects a session timeout below the minimum, and an empty group id", async () => {
-    await inWorld(
+    await withSimulatedBroker(
       async (world) => {
         const client = await clientOf(world);
-        await client.find("g");
+        await client.findCoordinator("g");
         assert.equal((await client.join("g")).error, "INVALID_SESSION_TIMEOUT");
         assert.equal((await client.join("")).error, "INVALID_GROUP_ID");
         await world.broker.close();

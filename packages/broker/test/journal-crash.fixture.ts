@@ -94,7 +94,7 @@ for (const [what, config, isByOffset] of [
       await rig.removing(
         0,
         () => true,
-        () => log.retain(0),
+        () => log.applyRetention(0),
       );
       await rig.rounds(2);
     },

@@ -14,7 +14,13 @@ import {
 import { pairs } from "../src/log/cleaner/cleaner.fixture.ts";
 import { Throttle } from "../src/log/cleaner/throttle.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
-import { HotTail, WriteTurn, defaultLogConfig, type Log, type LogConfig } from "../src/log/log.ts";
+import {
+  HotTail,
+  WriteScheduler,
+  defaultLogConfig,
+  type Log,
+  type LogConfig,
+} from "../src/log/log.ts";
 import { SavedRecords } from "../src/log/saved-records.ts";
 import { DataDirectory } from "../src/server/data-directory/data-directory.ts";
 import { Logs } from "../src/server/logs.ts";
@@ -81,12 +87,12 @@ export class JournalRig {
       directory: this.#directory,
       // The tail fits two of the three logs, so that entries come from both the tail and the files.
       tail: new HotTail(32_768),
-      turn: new WriteTurn(runtime.clock),
+      writeScheduler: new WriteScheduler(runtime.clock),
       recoveryThreads: 1,
       decompressedBatchBytesMax: 1_048_576,
-      countsSynced: true,
+      flushesToDisk: true,
       journalBytes,
-      saved: new SavedRecords({ runtime, path: "/data", bytesMax: 0, retentionMs: 0 }),
+      savedRecords: new SavedRecords({ runtime, path: "/data", bytesMax: 0, retentionMs: 0 }),
       onDiskFailure: (error) => failures.push(error),
       onUnwritable: (_, reason) => failures.push(reason),
     });
@@ -181,7 +187,9 @@ export class JournalRig {
       partition,
       (each) => each >= offset,
       (log) =>
-        this.logs.checkpoints.shorten(`t-${partition}`, offset, () => log.truncateTo(offset)),
+        this.logs.checkpoints.capWhileTruncating(`t-${partition}`, offset, () =>
+          log.truncateTo(offset),
+        ),
     );
   }
 

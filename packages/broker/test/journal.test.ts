@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { tidyLeftovers } from "../src/log/leftovers.ts";
+import { cleanUpLeftovers } from "../src/log/leftovers.ts";
 import { BLOCK_BYTES, encodeHeader } from "../src/log/journal/journal-format.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
 import { JOURNAL, JournalRig, isJournalSync, type RigOptions } from "./journal.fixture.ts";
@@ -192,7 +192,7 @@ describe("journal replay", () => {
   rigTest("skips logs that another program has loaded, and keeps the journal", async (rig) => {
     await rig.startJournaling();
     rig.losePower();
-    for (const partition of [0, 1, 2]) await tidyLeftovers(rig.disk, `/data/t-${partition}`);
+    for (const partition of [0, 1, 2]) await cleanUpLeftovers(rig.disk, `/data/t-${partition}`);
     const before = rig.disk.readWhole(SEGMENT, 65_536);
     await rig.start();
     assert.deepEqual(rig.disk.readWhole(SEGMENT, 65_536), before);

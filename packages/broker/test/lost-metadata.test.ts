@@ -3,14 +3,14 @@ import { test } from "node:test";
 import { replaceFile } from "../src/log/checkpoint-file.ts";
 import { segmentsIn } from "../src/log/segment-files.ts";
 import { orders } from "./crash-workload.ts";
-import { afterKill, fillSegments, inWorld, valuesOf } from "./world.ts";
+import { killAndRestart, fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
 
 const METADATA = "/data/__cluster_metadata-0";
 const config = { "metadata.log.max.snapshot.interval.ms": 60_000 };
 
 for (const end of ["a clean shutdown", "a kill"]) {
   test(`after ${end}, a node without its metadata log starts only once the log is back`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await fillSegments(world, orders);
       if (end === "a clean shutdown") await world.broker.close();
       const { disk } = world.machine.kill();
@@ -31,7 +31,7 @@ for (const [lost, from] of [
   ["its later segment", -1],
 ] as const) {
   test(`a snapshot without ${lost} is used only on request`, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await fillSegments(world, orders);
         await world.sim.clock.after(61_000);
@@ -58,16 +58,16 @@ for (const [lost, from] of [
 }
 
 test("a stray directory of a current partition is reported, and can be attached", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     const stray = `/data/orders-0.${"0".repeat(32)}-stray`;
     await fillSegments(world, orders);
     await world.broker.close();
 
-    const second = await afterKill(world, (disk) => disk.rename("/data/orders-0", stray));
+    const second = await killAndRestart(world, (disk) => disk.rename("/data/orders-0", stray));
     assert.match(second.lines.join(), /-stray has the topic ID of orders-0/);
     await second.broker.close();
 
-    const third = await afterKill(second, async (disk) => {
+    const third = await killAndRestart(second, async (disk) => {
       await disk.removeFolder("/data/orders-0");
       disk.rename(stray, "/data/orders-0");
       await disk.unlink("/data/.kafka_cleanshutdown");
@@ -80,7 +80,7 @@ for (const [location, extraBytes] of [
   ["inside a batch", 30],
 ] as const) {
   test(`a cleanly closed metadata log that was truncated ${location} is rejected unchanged`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       const { disk } = world.machine;
       await fillSegments(world, orders);
       const { path, bytes } = segmentsIn(disk, METADATA)[0]!;

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Disk } from "@naru/runtime";
 
 import { replaceFile } from "../src/log/checkpoint-file.ts";
-import { inWorld, valuesOf, type World } from "./world.ts";
+import { withSimulatedBroker, valuesOf, type BrokerFixture } from "./world.ts";
 
 const PARTITION = { topic: "orders", partition: 0 };
 const DIRECTORY = "/data/orders-0";
@@ -16,13 +16,13 @@ const damages = {
   overwritten: (disk: Disk) => replaceFile(disk, FILE, Buffer.alloc(10_000, "x")),
 };
 
-async function end({ broker, machine, sim }: World, ending: string) {
+async function end({ broker, machine, sim }: BrokerFixture, ending: string) {
   await sim.clock.after(61_000);
   if (ending === "stop") await broker.close();
   return machine.kill().disk;
 }
 
-async function recreate({ client }: World, partitions: number): Promise<void> {
+async function recreate({ client }: BrokerFixture, partitions: number): Promise<void> {
   await client.deleteTopic("orders");
   await client.createTopic("orders", { partitions });
 }
@@ -34,7 +34,7 @@ for (const [state, damage] of Object.entries(damages)) {
     "a clean shutdown": { isRecreated: true, partitions: 1, ending: "stop" },
   })) {
     test(`${proof} proves a topic ID whose file is ${state}`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await world.client.createTopic("orders", { partitions });
         if (isRecreated) await recreate(world, partitions);
         await world.send(PARTITION, "book");
@@ -51,7 +51,7 @@ for (const [state, damage] of Object.entries(damages)) {
 
 for (const isExpired of [false, true]) {
   test(`without proof, a log ${isExpired ? "whose records expired" : "with records"} stops every start until it is repaired`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await world.client.createTopic("orders");
       await recreate(world, 1);
       await world.send(PARTITION, "book");
@@ -73,7 +73,7 @@ for (const isExpired of [false, true]) {
 for (const ending of ["stop", "kill"]) {
   for (const partitions of [0, 1, 2]) {
     test(`after a ${ending}, a deleted topic is not revived if its name now has ${partitions} partitions`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         const segment = `${DIRECTORY}/00000000000000000000.log`;
         await world.client.createTopic("orders");
         await world.send(PARTITION, "deleted");

@@ -6,7 +6,7 @@ import { slow } from "@naru/harness/test-size";
 import { produceCall } from "@naru/protocol/messages/produce";
 import type { DiskCall, SimulatedDisk } from "@naru/runtime/simulated";
 import { batchOf } from "./test-client.ts";
-import { inWorld, valuesOf, type World } from "./world.ts";
+import { withSimulatedBroker, valuesOf, type BrokerFixture } from "./world.ts";
 
 const COUNT = 200;
 const DAY_MS = 86_400_000;
@@ -14,12 +14,16 @@ const indexes = Array.from({ length: COUNT }, (_, index) => index);
 const config = { "log.retention.check.interval.ms": 5_000, "log.retention.ms": -1 };
 
 /** Creates a topic, and gives each partition a record old enough to trigger a segment roll. */
-async function fill(world: World): Promise<void> {
+async function fill(world: BrokerFixture): Promise<void> {
   await world.client.createTopic("orders", { partitions: COUNT });
   await sendToAll(world, "old", world.sim.clock.nowMs() - 8 * DAY_MS);
 }
 
-async function sendToAll({ client }: World, value: string, timestamp: number): Promise<void> {
+async function sendToAll(
+  { client }: BrokerFixture,
+  value: string,
+  timestamp: number,
+): Promise<void> {
   const records = batchOf([value], { timestamp });
   const topic = { name: "orders", partitionData: indexes.map((index) => ({ index, records })) };
   const request = { acks: -1, timeoutMs: 30_000, topicData: [topic] };
@@ -54,7 +58,7 @@ test(
   "operations on all partitions use one file descriptor per partition, plus at most 160",
   slow,
   () =>
-    inWorld(
+    withSimulatedBroker(
       async (first) => {
         const { clock } = first.sim;
         const peak = watchDescriptors(first.machine.disk);
@@ -81,7 +85,7 @@ test(
 );
 
 test("segments that were closed before their sync survive a power loss", slow, () =>
-  inWorld(
+  withSimulatedBroker(
     async (first) => {
       const { clock } = first.sim;
       await first.client.createTopic("orders", { partitions: COUNT });
@@ -98,7 +102,7 @@ test("segments that were closed before their sync survive a power loss", slow, (
 );
 
 test("with enough descriptors, a rolled segment stays open until its sync", () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       await fill(world);
       let reopenCount = 0;
@@ -112,7 +116,7 @@ test("with enough descriptors, a rolled segment stays open until its sync", () =
   ));
 
 test("a retention pass writes the log start offsets once, before it deletes a segment", slow, () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       await fill(world);
       const renamed: string[] = [];
@@ -129,7 +133,7 @@ test("a retention pass writes the log start offsets once, before it deletes a se
 );
 
 test("a power loss during a retention pass is not reported as data loss", slow, () =>
-  inWorld(
+  withSimulatedBroker(
     async (first) => {
       await fill(first);
       await first.sim.clock.after(61_000);
@@ -147,7 +151,7 @@ test("a power loss during a retention pass is not reported as data loss", slow, 
 );
 
 test("partitions that roll together share the writes of the recovery point checkpoint", () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       const path = "/data/recovery-point-offset-checkpoint";
       const { disk } = world.machine;
@@ -166,7 +170,7 @@ test("partitions that roll together share the writes of the recovery point check
   ));
 
 test("a broker warns at topic creation and at startup when descriptors become scarce", () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       const warning = /hosts 170 replicas.* only 256 files.*ulimit -n/;
       await world.client.createTopic("few", { partitions: 100 });
@@ -180,7 +184,7 @@ test("a broker warns at topic creation and at startup when descriptors become sc
   ));
 
 test("the event loop runs while a broker creates or loads many logs", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     let [count, countMax] = [0, 0];
     onCall(world.machine.disk, ({ kind, path }) => {
       if (kind !== "open" || !path.endsWith(".log")) return;

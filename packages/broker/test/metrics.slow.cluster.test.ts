@@ -14,7 +14,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { orders } from "./crash-workload.ts";
 import { batchOf, TestClient } from "./test-client.ts";
-import { isOfLog } from "./world.ts";
+import { matchesSegmentCall } from "./world.ts";
 
 const WAIT_MS = 60_000;
 const config = { "naru.metrics.port": 0 };
@@ -173,7 +173,7 @@ test("a full disk marks the log directory as offline for a minute", async () => 
   const broker = await sim.run(starting);
   const client = await sim.run(TestClient.connect(machine.network, broker.bootstrapServers));
   await sim.run(client.createTopic("orders"));
-  const freeSpace = machine.disk.failAt(isOfLog("orders-0", "append"), "ENOSPC");
+  const freeSpace = machine.disk.failAt(matchesSegmentCall("orders-0", "append"), "ENOSPC");
   await sim.run(client.produce(orders, batchOf(["a"], { timestamp: sim.clock.nowMs() })));
   await assertMetrics(broker, { kafka_log_logmanager_offlinelogdirectorycount: 1 });
   freeSpace();

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
 import { readTopicId } from "../src/log/partition-metadata.ts";
-import { afterKill, inWorld, valuesOf, type World } from "./world.ts";
+import { killAndRestart, withSimulatedBroker, valuesOf, type BrokerFixture } from "./world.ts";
 
 const OUTCOME_COUNT = 8;
 const PARTITION = { topic: "orders", partition: 1 };
@@ -21,10 +21,10 @@ const steps = {
     disk.syncFolder = (path) =>
       sim.clock.after(path === "/data" ? 1_000 : 0).then(() => syncFolder(path));
   },
-  kill: (world) => afterKill(world),
+  kill: (world) => killAndRestart(world),
   stop: (world) => world.broker.close(),
   start: (world) => world.restart(),
-} satisfies Record<string, (world: World) => Promise<World | void>>;
+} satisfies Record<string, (world: BrokerFixture) => Promise<BrokerFixture | void>>;
 
 const histories: (keyof typeof steps)[][] = [
   ["slow down the data directory", "write"],
@@ -38,7 +38,7 @@ const histories: (keyof typeof steps)[][] = [
 
 for (const history of histories) {
   test(`a power loss does no damage after: create, ${history.join(", ")}`, () =>
-    inWorld(async (first) => {
+    withSimulatedBroker(async (first) => {
       await first.client.createTopic("orders", { partitions: 2 });
       let world = first;
       for (const step of history) world = (await steps[step](world)) ?? world;

@@ -7,10 +7,17 @@ import { offsetFileName } from "../src/log/file-names.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
 import { orders } from "./crash-workload.ts";
 import { JOURNAL, JournalRig } from "./journal.fixture.ts";
-import { afterKill, fillSegments, inWorld, valuesOf, type World } from "./world.ts";
+import {
+  killAndRestart,
+  fillSegments,
+  withSimulatedBroker,
+  valuesOf,
+  type BrokerFixture,
+} from "./world.ts";
 
 const segment = (offset: number) => `/data/orders-0/${offsetFileName(offset, ".log")}`;
-const losses = ({ lines }: World) => lines.filter((line) => line.includes("records are lost"));
+const losses = ({ lines }: BrokerFixture) =>
+  lines.filter((line) => line.includes("records are lost"));
 const remove = (offset: number) => (disk: Disk) => disk.unlink(segment(offset));
 const shorten = (offset: number, keptBatches: number) => (disk: Disk) => {
   const file = disk.open(segment(offset), { mode: "existing" });
@@ -21,7 +28,7 @@ const setRecoveryPoint = (disk: Disk, offset: number) => {
   file.truncate(0);
   file.append([Buffer.from(`0\n1\norders 0 ${offset}\n`)]);
 };
-const clientOf = ({ broker, sim }: World) =>
+const clientOf = ({ broker, sim }: BrokerFixture) =>
   new Kafka({ ...broker.clientOptions(), runtime: sim, logger: silentLogger });
 
 const damages = [
@@ -35,40 +42,40 @@ const damages = [
 for (const [name, damage, left, message] of damages) {
   for (const end of ["a clean shutdown", "a kill", "a kill with an old recovery point"]) {
     test(`${name} is reported after ${end}, and the remaining records are readable`, () =>
-      inWorld(async (world) => {
+      withSimulatedBroker(async (world) => {
         await fillSegments(world, orders);
         if (end === "a clean shutdown") await world.broker.close();
-        const second = await afterKill(world, (disk) => {
+        const second = await killAndRestart(world, (disk) => {
           if (end.endsWith("point")) setRecoveryPoint(disk, 6);
           return damage(disk);
         });
         assert.match(losses(second).join(), message);
         assert.deepEqual(await second.send(orders, "9"), { error: "NONE", baseOffset: 9 });
-        assert.equal((await valuesOf(await afterKill(second), orders)).join(""), `${left}9`);
+        assert.equal((await valuesOf(await killAndRestart(second), orders)).join(""), `${left}9`);
       }));
   }
 }
 
 for (const [name, damage, left, message] of damages.slice(1)) {
   test(`committed records after ${name} above the recovery point are served`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await fillSegments(world, orders);
       await world.sim.clock.after(5_000);
-      const second = await afterKill(world, (disk) => {
+      const second = await killAndRestart(world, (disk) => {
         setRecoveryPoint(disk, 3);
         return damage(disk);
       });
 
       assert.match(losses(second).join(), message);
-      assert.equal((await valuesOf(await afterKill(second), orders)).join(""), left);
+      assert.equal((await valuesOf(await killAndRestart(second), orders)).join(""), left);
     }));
 
   test(`the segment after ${name} above all checkpoints is reported, and never deleted`, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await fillSegments(world, orders);
         const bytes = world.machine.disk.readWhole(segment(6), 1_000);
-        const second = await afterKill(world, (disk) => {
+        const second = await killAndRestart(world, (disk) => {
           setRecoveryPoint(disk, 3);
           return damage(disk);
         });
@@ -90,19 +97,19 @@ for (const [name, damage, left, message] of damages.slice(1)) {
 }
 
 test("a last segment that ends inside a durable batch does not prevent startup", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
-    const again = await afterKill(world, shorten(6, 1.95));
+    const again = await killAndRestart(world, shorten(6, 1.95));
     assert.match(losses(again).join(), /ends at offset 7, but was durable up to offset 9/);
     assert.equal((await valuesOf(again, orders)).join(""), "0123456");
   }));
 
 for (const batchIndex of [0, 2]) {
   test(`a corrupt length in batch ${batchIndex} is not mistaken for a truncated file`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await fillSegments(world, orders);
-      const restart = afterKill(world, (disk) => {
+      const restart = killAndRestart(world, (disk) => {
         setRecoveryPoint(disk, 9);
         const file = disk.open(segment(6), { mode: "existing" });
         file.writeAt(Uint8Array.of(1), (file.bytes / 3) * batchIndex + 9);
@@ -112,7 +119,7 @@ for (const batchIndex of [0, 2]) {
 }
 
 test("a transaction does not stay open after the segment with its commit marker is lost", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await world.client.createTopic("orders", { configs: { "segment.ms": "1000" } });
     await clientOf(world)
       .producer({ transactionalId: "t" })
@@ -122,7 +129,7 @@ test("a transaction does not stay open after the segment with its commit marker 
       });
     await world.sim.clock.after(1_500);
     await world.send(orders, "last");
-    const again = await afterKill(world, (disk) => {
+    const again = await killAndRestart(world, (disk) => {
       setRecoveryPoint(disk, 2);
       return remove(1)(disk);
     });
@@ -137,7 +144,7 @@ test("a transaction does not stay open after the segment with its commit marker 
   }));
 
 test("a group coordinator loads a log with a truncated segment", () =>
-  inWorld(
+  withSimulatedBroker(
     async (world) => {
       await world.client.createTopic("orders");
       const admin = clientOf(world).admin();
@@ -145,7 +152,7 @@ test("a group coordinator loads a log with a truncated segment", () =>
         await admin.alterConsumerGroupOffsets("billing", [{ ...orders, offset }]);
         await world.sim.clock.after(1_500);
       }
-      const again = await afterKill(world, (disk) => {
+      const again = await killAndRestart(world, (disk) => {
         const path = segment(1).replace("orders", "__consumer_offsets");
         disk.open(path, { mode: "existing" }).truncate(70);
       });
@@ -159,7 +166,7 @@ test("a group coordinator loads a log with a truncated segment", () =>
 
 for (const policy of ["compact", "delete"]) {
   test(`gaps from compaction are not reported as data loss, with cleanup.policy=${policy} afterwards`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       const configs = {
         "cleanup.policy": "compact",
         "segment.ms": "1000",
@@ -172,7 +179,7 @@ for (const policy of ["compact", "delete"]) {
       }
       await world.sim.clock.after(20_000);
       await world.client.setTopicConfig("orders", "cleanup.policy", policy);
-      const again = await afterKill(world);
+      const again = await killAndRestart(world);
       assert.deepEqual([...(await again.client.fetchAll(orders)).records.keys()], [2, 3]);
       assert.deepEqual(losses(again), []);
     }));
@@ -193,10 +200,10 @@ for (const keptBytes of [26, 4_096, 10_000, 1_048_576]) {
 }
 
 test("the records of a directory with another topic ID are not reported as lost", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
-    const again = await afterKill(world, (disk) => {
+    const again = await killAndRestart(world, (disk) => {
       const file = disk.open("/data/orders-0/partition.metadata", { mode: "existing" });
       file.truncate(0);
       file.append([Buffer.from("version: 0\ntopic_id: rs0qX5o5RCS7TOnx9kv9iw")]);

@@ -5,11 +5,11 @@ import { errorByCode } from "@naru/protocol";
 import { describeClientQuotasCall } from "@naru/protocol/messages/describe-client-quotas";
 import { controllerCalls } from "../src/controller/controller-calls.ts";
 import { orders } from "./crash-workload.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 describe("administrative operations", () => {
   test("a broker that is unregistered while running registers again at once", async () => {
-    await inWorld(async ({ broker, client, send, lines }) => {
+    await withSimulatedBroker(async ({ broker, client, send, lines }) => {
       await client.createTopic("orders");
       await send(orders, "before");
       const { errorCode } = await client.wire.call(controllerCalls.unregisterBroker, {
@@ -26,7 +26,7 @@ describe("administrative operations", () => {
   });
 
   test("client quotas survive a restart", async () => {
-    await inWorld(async ({ broker, client, restart }) => {
+    await withSimulatedBroker(async ({ broker, client, restart }) => {
       const entity = [{ entityType: "user", entityName: "ann" }];
       const ops = [{ key: "producer_byte_rate", value: 1_024, remove: false }];
       const request = { entries: [{ entity, ops }], validateOnly: false };

@@ -8,7 +8,7 @@ import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 
 import { readOffsetCheckpoint } from "../src/log/checkpoint-file.ts";
 import { DATA_DIR, Guarantees, runWorkload, machineOf } from "./crash-workload.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const ORDERS = { topic: "orders", partition: 0 };
 
@@ -17,8 +17,8 @@ function windowsDisk(clock: Clock, scanMsMax = 0): SimulatedDisk {
 }
 
 /** Runs `script` against a broker on Windows that has the topic `orders`. */
-function onWindows(script: (world: World) => Promise<void>): Promise<void> {
-  return inWorld(async (first) => {
+function onWindows(script: (world: BrokerFixture) => Promise<void>): Promise<void> {
+  return withSimulatedBroker(async (first) => {
     await first.broker.close();
     const world = await first.restart(windowsDisk(first.sim.clock));
     await world.client.createTopic("orders");
@@ -45,7 +45,7 @@ test("retention, topic deletion and a restart obey the rules of Windows for open
 });
 
 test("compaction obeys the rules of Windows for open files", () =>
-  inWorld(
+  withSimulatedBroker(
     async (first) => {
       await first.broker.close();
       const disk = windowsDisk(first.sim.clock, 500);
@@ -102,7 +102,7 @@ for (const { heldMs, warningCount } of [
 }
 
 test("topics that would share a directory on a case-insensitive disk are rejected", () =>
-  inWorld(async (first) => {
+  withSimulatedBroker(async (first) => {
     assert.equal(await first.client.createTopic("orders"), "NONE");
     assert.equal(await first.client.createTopic("Orders"), "NONE");
     await first.broker.close();

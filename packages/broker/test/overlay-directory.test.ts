@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import { backUp } from "./backup.fixture.ts";
 import { orders } from "./crash-workload.ts";
-import { afterKill, fillSegments, inWorld, valuesOf } from "./world.ts";
+import { killAndRestart, fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
 
 const LOG = "/data/orders-0";
 
@@ -13,7 +13,7 @@ function preventRename(disk: SimulatedDisk): void {
 }
 
 test("a topic whose directory cannot be renamed is deleted and recreated", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     preventRename(world.machine.disk);
 
@@ -26,7 +26,7 @@ test("a topic whose directory cannot be renamed is deleted and recreated", () =>
   }));
 
 test("the remains of an interrupted deletion are moved to a stray directory", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     const { disk } = world.machine;
     await fillSegments(world, orders);
     preventRename(disk);
@@ -35,7 +35,7 @@ test("the remains of an interrupted deletion are moved to a stray directory", ()
     await assert.rejects(world.broker.closed, { code: "EIO" });
     const remains = backUp(disk, LOG).map(({ content }) => content);
 
-    const restarted = (await afterKill(world, preventRename)).machine.disk;
+    const restarted = (await killAndRestart(world, preventRename)).machine.disk;
     const stray = restarted.list("/data").find(({ name }) => name.endsWith("-stray"));
     assert.deepEqual(
       backUp(restarted, `/data/${stray?.name}`).map(({ content }) => content),

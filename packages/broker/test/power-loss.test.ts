@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
+import { Guarantees, runWorkload, machineOf, startBrokerOn } from "./crash-workload.ts";
 import { crashAt, failSync } from "./crash-runs.ts";
 
 const STRIDE = bySize({ small: 97, medium: 1 });
@@ -57,12 +57,12 @@ test("a crash loop leaves no extra files", { timeout: 60_000 }, async () => {
   for (let life = 0; life < 20; life += 1) {
     machine = machineOf(sim, machine.disk.crash(), `life ${life}`);
     machine.disk.crashAt(12 * life + 7);
-    const start = startAt(machine).then((broker) => broker.close());
+    const start = startBrokerOn(machine).then((broker) => broker.close());
     await sim.run(start).catch(() => {});
     machine.crash();
   }
   machine = machineOf(sim, machine.disk.crash(), "last life");
-  const broker = await sim.run(startAt(machine));
+  const broker = await sim.run(startBrokerOn(machine));
   await sim.run(broker.close());
   const after = filesOf(machine);
   // Recovery may have removed damaged files, but there must be no new files.

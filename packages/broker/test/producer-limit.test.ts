@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { batchOf } from "./test-client.ts";
-import { afterKill, inWorld, valuesOf, type World } from "./world.ts";
+import { killAndRestart, withSimulatedBroker, valuesOf, type BrokerFixture } from "./world.ts";
 
 const REJECTED = "NOT_ENOUGH_REPLICAS";
 const orders = { topic: "orders", partition: 0 };
@@ -12,7 +12,7 @@ const limits = {
 };
 
 async function send(
-  { client, sim }: World,
+  { client, sim }: BrokerFixture,
   producerId: number,
   { baseSequence = 0, topic = "orders" } = {},
 ): Promise<string> {
@@ -22,8 +22,8 @@ async function send(
 }
 
 /** Starts with producer 0 in `orders`, and producers 1 to 4 in `other`. */
-function atLimit(script: (world: World) => Promise<void>, config = limits): Promise<void> {
-  return inWorld(
+function atLimit(script: (world: BrokerFixture) => Promise<void>, config = limits): Promise<void> {
+  return withSimulatedBroker(
     async (world) => {
       for (const topic of ["orders", "other"]) await world.client.createTopic(topic);
       await send(world, 0);
@@ -79,7 +79,7 @@ test("a broker loads more producers than naru.producer.entries.max, and still de
   const config = { ...limits };
   return atLimit(async (first) => {
     config["naru.producer.entries.max"] = 2;
-    const world = await afterKill(first);
+    const world = await killAndRestart(first);
     assert.match(world.lines.join("\n"), /of at most 2 producer entries/);
     for (const id of [1, 2, 3, 4]) assert.equal(await send(world, id, { topic: "other" }), "NONE");
     assert.equal((await valuesOf(world, { topic: "other", partition: 0 })).length, 4);

@@ -6,7 +6,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker } from "../src/server/start-broker.ts";
 import { startController } from "../src/server/start-controller.ts";
 import { connect, orders } from "./crash-workload.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 for (const isRemote of [false, true]) {
   test(`each start of ${isRemote ? "a dedicated" : "an embedded"} controller issues other producer IDs`, () => {
@@ -38,7 +38,7 @@ for (const isRemote of [false, true]) {
 }
 
 test("the only broker completes a waiting fetch at shutdown, and sends no Metadata with a later epoch", () =>
-  inWorld(async ({ client, broker, machine, sim }) => {
+  withSimulatedBroker(async ({ client, broker, machine, sim }) => {
     await client.createTopic(orders.topic);
     const fetched = client.fetch(orders, 0, { maxWaitMs: 30_000 });
     await sim.clock.after(100);

@@ -4,11 +4,11 @@ import { replaceFile, writeOffsetCheckpoint } from "../src/log/checkpoint-file.t
 import { markerName } from "../src/log/journal/journal-marker.ts";
 import { backUp, extract } from "./backup.fixture.ts";
 import { orders } from "./crash-workload.ts";
-import { afterKill, fillSegments, inWorld, valuesOf } from "./world.ts";
+import { killAndRestart, fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
 
 for (const history of ["newer segments", "a recreated topic", "a crashed broker"]) {
   test(`a backup that was extracted over ${history} is rejected`, () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await fillSegments(world, orders);
       await world.broker.close();
       const backup = backUp(world.machine.disk, "/data");
@@ -34,7 +34,7 @@ for (const history of ["newer segments", "a recreated topic", "a crashed broker"
 }
 
 test("a journal marker in a cleanly closed log is rejected", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
 
@@ -44,11 +44,11 @@ test("a journal marker in a cleanly closed log is rejected", () =>
   }));
 
 test("a lowered recovery point is not mistaken for a restore over newer data", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
 
-    const second = await afterKill(world, (disk) =>
+    const second = await killAndRestart(world, (disk) =>
       writeOffsetCheckpoint(disk, "/data/recovery-point-offset-checkpoint", [
         { ...orders, offset: 3 },
       ]),

@@ -7,7 +7,7 @@ import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental
 import { metadataCall } from "@naru/protocol/messages/metadata";
 import { orders } from "./crash-workload.ts";
 import { batchOf, type TestClient } from "./test-client.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 const BROKER_RESOURCE = 4;
 const SET = 0;
@@ -30,7 +30,7 @@ async function producerCount(client: TestClient): Promise<number> {
 
 describe("broker settings", () => {
   test("producer.id.expiration.ms expires idle producers", () =>
-    inWorld(
+    withSimulatedBroker(
       async ({ client, sim, broker }) => {
         await client.createTopic("orders");
         const producerId = await client.initProducerId();
@@ -49,7 +49,7 @@ describe("broker settings", () => {
     ));
 
   test("a cluster-wide change of a topic default applies to open logs", () =>
-    inWorld(async ({ client, send, broker }) => {
+    withSimulatedBroker(async ({ client, send, broker }) => {
       await client.createTopic("orders");
       assert.equal((await send(orders, "x".repeat(500))).error, "NONE");
       assert.equal(await setForAllBrokers(client, "message.max.bytes", "200"), "NONE");
@@ -60,7 +60,7 @@ describe("broker settings", () => {
     }));
 
   test("topic deletion and automatic topic creation can be disabled", () =>
-    inWorld(
+    withSimulatedBroker(
       async ({ client, broker }) => {
         await client.createTopic("orders");
         assert.equal(await client.deleteTopic("orders"), "TOPIC_DELETION_DISABLED");
@@ -72,7 +72,7 @@ describe("broker settings", () => {
     ));
 
   test("fetch.max.bytes limits a Fetch response below the client's own limit", () =>
-    inWorld(
+    withSimulatedBroker(
       async ({ client, send, broker }) => {
         await client.createTopic("orders");
         for (const value of ["a", "b", "c"]) await send(orders, value.repeat(600));

@@ -29,14 +29,14 @@ async function inCluster(
       cluster.runtime("raw").network,
       cluster.bootstrapServers.split(",")[0]!,
     );
-    await raw.ask("FindCoordinator", { coordinatorKeys: [groupId] });
+    await raw.send("FindCoordinator", { coordinatorKeys: [groupId] });
     await script({ cluster, kafka, raw });
   });
 }
 
 async function isFinalized(raw: RawSession): Promise<boolean> {
   const software = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
-  const { finalizedFeatures } = await raw.ask<ApiVersionsResponse>("ApiVersions", software);
+  const { finalizedFeatures } = await raw.send<ApiVersionsResponse>("ApiVersions", software);
   return finalizedFeatures.some(({ name }) => name === "share.version");
 }
 
@@ -46,7 +46,7 @@ async function setLevel(raw: RawSession, level: 0 | 1): Promise<void> {
 }
 
 async function assigned(raw: RawSession): Promise<unknown> {
-  const { assignment } = await raw.ask<ShareGroupHeartbeatResponse>("ShareGroupHeartbeat", join);
+  const { assignment } = await raw.send<ShareGroupHeartbeatResponse>("ShareGroupHeartbeat", join);
   return assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
 }
 
@@ -73,7 +73,7 @@ test("a partition leader accepts a ShareFetch before it has seen the automatic s
 
 test("with naru.share.groups.auto.enable=false, a join fails and the error names the upgrade command", () =>
   inCluster({ config: { "naru.share.groups.auto.enable": false } }, async ({ raw }) => {
-    const { errorMessage } = await raw.ask<ShareGroupHeartbeatResponse>(
+    const { errorMessage } = await raw.send<ShareGroupHeartbeatResponse>(
       "ShareGroupHeartbeat",
       join,
     );
@@ -91,7 +91,7 @@ test("assignments and offsets follow a topic that gains partitions, is deleted a
         .filter((offset) => offset >= 0);
     await admin.alterShareGroupOffsets(groupId, fromStart);
     assert.deepEqual(await assigned(raw), [0]);
-    await raw.ask("CreatePartitions", {
+    await raw.send("CreatePartitions", {
       topics: [{ name: topic, count: 2, assignments: null }],
       timeoutMs: 5_000,
       validateOnly: false,
@@ -108,7 +108,7 @@ test("assignments and offsets follow a topic that gains partitions, is deleted a
     await admin.createTopic({ name: topic, numPartitions: 1 });
     assert.deepEqual([await assigned(raw), await starts()], [[0], [0]]);
     await admin.deleteTopics([topic]);
-    await raw.ask("ShareGroupHeartbeat", { ...join, memberEpoch: -1 });
+    await raw.send("ShareGroupHeartbeat", { ...join, memberEpoch: -1 });
     await admin.deleteShareGroups([groupId]);
     assert.deepEqual(await admin.listGroups(), []);
   }));

@@ -10,10 +10,10 @@ import {
   createsTopic,
   deadLetters,
   deadLetterScenarios,
-  ENABLE,
-  letter,
+  DLQ_ENABLE_KEY,
+  deadLetterLine,
   reject,
-  TOPIC_NAME,
+  DLQ_TOPIC_KEY,
 } from "./dead-letter-scenarios.ts";
 
 interface World {
@@ -52,9 +52,9 @@ async function withRemoteTopic({ queue, cluster }: World, values: readonly strin
   const source = await cluster.leader("jobs", 0);
   const target = cluster.brokers.find((each) => each !== source)!;
   const admin = queue.kafka.admin();
-  const configs = { [ENABLE]: "true" };
+  const configs = { [DLQ_ENABLE_KEY]: "true" };
   await admin.createTopic({ name: "dlq.jobs", replicasAssignments: [[target.id]], configs });
-  const set = { [TOPIC_NAME]: "dlq.jobs" };
+  const set = { [DLQ_TOPIC_KEY]: "dlq.jobs" };
   await admin.incrementalAlterConfigs([{ type: "group", name: "jobs", set }]);
   return { source, target };
 }
@@ -73,14 +73,14 @@ test("below share.version 2, no dead letter is written, and dead-letter configs 
     await setLevel(queue, 1, "safe-downgrade");
     await createQueue(queue, ["a"]);
     await reject(queue, 1);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(await deadLetters(queue), []);
     assert.match(logged.join("\n"), /naru feature upgrade share\.version=2/);
     const described = await queue.kafka
       .admin()
       .describeConfigs(["jobs", "dlq.jobs"].map((name) => ({ type: "topic", name })));
     assert.deepEqual(
-      described.map(({ entries }) => entries.has(ENABLE)),
+      described.map(({ entries }) => entries.has(DLQ_ENABLE_KEY)),
       [false, true],
     );
   }));
@@ -92,7 +92,7 @@ test(
     inCluster({}, async ({ queue, logged }) => {
       await createQueue(queue, ["a", "b"], { topic: { configs: {} } });
       await reject(queue, 2);
-      await queue.drained();
+      await queue.untilDrained();
       assert.match(
         logged.join("\n"),
         /without a dead letter in jobs-0, offsets 0-1.*group.enable=/,
@@ -102,15 +102,15 @@ test(
 
 test("a compacted dead-letter topic receives only the records that have a key", () =>
   inCluster({}, async ({ queue }) => {
-    const configs = { [ENABLE]: "true", "cleanup.policy": "compact" };
+    const configs = { [DLQ_ENABLE_KEY]: "true", "cleanup.policy": "compact" };
     await createQueue(queue, [], { topic: { configs } });
     await using producer = queue.kafka.producer();
     await producer.send(["a", null, "c"].map((key) => ({ topic: "jobs", key, value: "v" })));
     await reject(queue, 3);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(await deadLetters(queue), [
-      letter(queue, "0 a=v"),
-      letter(queue, "0 c=v", { offset: 2 }),
+      deadLetterLine(queue, "0 a=v"),
+      deadLetterLine(queue, "0 c=v", { offset: 2 }),
     ]);
   }));
 
@@ -118,8 +118,8 @@ test("dead letters reach another broker with authentication and ACLs enabled", s
   inCluster({ ...threeBrokers, security: { users: { app: "secret" } } }, async (world) => {
     await withRemoteTopic(world, ["a"]);
     await reject(world.queue, 1);
-    await world.queue.drained();
-    assert.deepEqual(await deadLetters(world.queue), [letter(world.queue, "0 null=a")]);
+    await world.queue.untilDrained();
+    assert.deepEqual(await deadLetters(world.queue), [deadLetterLine(world.queue, "0 null=a")]);
   }),
 );
 
@@ -135,10 +135,10 @@ test(
       await target.stop();
       await consumer.reject(records);
       await consumer.close();
-      await queue.after(60_000);
+      await queue.sleep(60_000);
       await target.start();
-      await queue.drained();
-      assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=a")]);
+      await queue.untilDrained();
+      assert.deepEqual(await deadLetters(queue), [deadLetterLine(queue, "0 null=a")]);
     }),
 );
 
@@ -164,8 +164,8 @@ for (const how of ["stop", "kill"] as const) {
         assert.deepEqual(await deadLetters(queue), []);
         const redelivered = queue.consumer().poll({ timeoutMs: 60_000 });
         assert.deepEqual(await redelivered, []);
-        await queue.drained();
-        assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=a")]);
+        await queue.untilDrained();
+        assert.deepEqual(await deadLetters(queue), [deadLetterLine(queue, "0 null=a")]);
       }),
   );
 }
@@ -179,11 +179,11 @@ test("a power loss after a confirmed reject loses no dead letter", slow, async (
       broker!.disk.slow(2);
       const consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
       await consumer.reject(await take(consumer, 3));
-      await queue.after(delayMs);
+      await queue.sleep(delayMs);
       await broker!.losePower();
       await broker!.start();
       assert.deepEqual(await consumer.poll({ timeoutMs: 20_000 }), []);
-      await queue.drained();
+      await queue.untilDrained();
       assert.equal(new Set(await deadLetters(queue)).size, 3, `after ${delayMs} ms`);
     });
   }

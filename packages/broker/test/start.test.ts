@@ -6,7 +6,7 @@ import { startBroker } from "../src/server/start-broker.ts";
 import { DATA_DIR, machineOf, orders } from "./crash-workload.ts";
 import { WireClient } from "./wire-client.ts";
 import { TestClient } from "./test-client.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 // Goal: a client never sees a cluster without brokers, or a topic without a leader.
 // Method: a client tries to connect throughout the startup, and requests metadata immediately.
@@ -71,7 +71,7 @@ test("a deleted and recreated topic starts at offset 0", async () => {
     "log.flush.offset.checkpoint.interval.ms": 500,
     "log.flush.start.offset.checkpoint.interval.ms": 500,
   };
-  await inWorld(
+  await withSimulatedBroker(
     async (world) => {
       const { client, send, sim, machine } = world;
       await client.createTopic("orders");
@@ -94,7 +94,7 @@ test("a deleted and recreated topic starts at offset 0", async () => {
 });
 
 test("directories left over from a crash are cleaned up and logged", async () => {
-  await inWorld(async (world) => {
+  await withSimulatedBroker(async (world) => {
     const { client, broker, machine } = world;
     await client.createTopic("orders");
     await broker.close();
@@ -121,7 +121,7 @@ test("directories left over from a crash are cleaned up and logged", async () =>
 
 test("corrupt checkpoint files cause no data loss", async () => {
   const config = { "log.flush.offset.checkpoint.interval.ms": 500 };
-  await inWorld(
+  await withSimulatedBroker(
     async (world) => {
       const { client, send, sim, machine } = world;
       await client.createTopic("orders");
@@ -151,7 +151,7 @@ test("corrupt checkpoint files cause no data loss", async () => {
 });
 
 test("a stopped broker does not remove the files of a deleted topic", async () => {
-  await inWorld(async (world) => {
+  await withSimulatedBroker(async (world) => {
     const { client, broker, sim, lines } = world;
     await client.createTopic("orders");
     await world.send(orders, "a");

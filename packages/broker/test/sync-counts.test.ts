@@ -5,13 +5,13 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const PARTITION_COUNT = 40;
 
 /** Runs `work`, and limits its syncs, including those that it leaves to the background. */
 async function withSyncsMax<Result>(
-  { sim, trace }: World,
+  { sim, trace }: BrokerFixture,
   syncsMax: number,
   work: () => Promise<Result>,
 ): Promise<Result> {
@@ -24,7 +24,7 @@ async function withSyncsMax<Result>(
   return result;
 }
 
-async function fillTopic({ client, send, sim }: World): Promise<void> {
+async function fillTopic({ client, send, sim }: BrokerFixture): Promise<void> {
   await client.createTopic("orders", { partitions: PARTITION_COUNT });
   for (let partition = 0; partition < PARTITION_COUNT; partition += 1) {
     await send({ topic: "orders", partition }, "book");
@@ -33,7 +33,7 @@ async function fillTopic({ client, send, sim }: World): Promise<void> {
 }
 
 test("creating a topic needs two syncs per partition", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     const options = { partitions: PARTITION_COUNT };
     await withSyncsMax(world, 2 * PARTITION_COUNT + 3, () =>
       world.client.createTopic("orders", options),
@@ -41,7 +41,7 @@ test("creating a topic needs two syncs per partition", () =>
   }));
 
 test("the first consumer group needs two syncs per partition of the offsets topic", () =>
-  inWorld(async (world) => {
+  withSimulatedBroker(async (world) => {
     await fillTopic(world);
     const { bootstrapServers } = world.broker;
     const kafka = new Kafka({ bootstrapServers, runtime: world.sim, logger: silentLogger });
@@ -55,7 +55,7 @@ test("the first consumer group needs two syncs per partition of the offsets topi
   }));
 
 test("a shutdown and a restart sync only the partitions that changed", () =>
-  inWorld(async (first) => {
+  withSimulatedBroker(async (first) => {
     await fillTopic(first);
     await withSyncsMax(first, 4 * PARTITION_COUNT + 10, () => first.broker.close());
 

@@ -94,19 +94,19 @@ export class TestClient {
       },
       VERSION_WITH_NAMES,
     );
-    const found = response.responses[0]!.partitions[0]!;
+    const partitionData = response.responses[0]!.partitions[0]!;
     const records = new Map<number, string>();
     let endOffset = fetchOffset;
-    for (const batch of batchesIn(found.records ?? new Uint8Array(0))) {
+    for (const batch of batchesIn(partitionData.records ?? new Uint8Array(0))) {
       for (const record of readRecords(batch)) {
         if (record.offset < fetchOffset) continue;
         records.set(record.offset, Buffer.from(record.value ?? []).toString());
       }
       endOffset = batch.nextOffset;
     }
-    const { logStartOffset, highWatermark } = found;
+    const { logStartOffset, highWatermark } = partitionData;
     return {
-      error: errorByCode(found.errorCode),
+      error: errorByCode(partitionData.errorCode),
       logStartOffset,
       highWatermark,
       records,

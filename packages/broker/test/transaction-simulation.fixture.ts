@@ -145,7 +145,7 @@ class Writer {
   async #next(): Promise<TransactionalClient> {
     const { sim, random, ledger } = this.#life;
     const { wire } = await connect(sim, this.#broker);
-    await new GroupClient(wire).find(this.#groupId);
+    await new GroupClient(wire).findCoordinator(this.#groupId);
     const versions = random.next() < 0.7 ? newVersions : oldVersions;
     const client = new TransactionalClient(wire, `t${this.#index}`, versions);
     ledger.fence(this.#index);
@@ -205,7 +205,7 @@ async function check(
   const broker = await start();
   const { wire } = await connect(sim, broker);
   for (let index = 0; index < PRODUCERS; index += 1) {
-    await new GroupClient(wire).find(groupOf(index));
+    await new GroupClient(wire).findCoordinator(groupOf(index));
     ledger.fence(index);
     // InitProducerId completes any open or prepared transaction.
     await new TransactionalClient(wire, `t${index}`).init();

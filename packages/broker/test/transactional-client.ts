@@ -29,7 +29,7 @@ export const newVersions: ClientVersions = { produce: 12, commitOffsets: 5, end:
 /** These clients add partitions to their transactions themselves. */
 export const oldVersions: ClientVersions = { produce: 7, commitOffsets: 2, end: 1 };
 
-const TRANSACTIONS = 1;
+const TRANSACTION_KEY_TYPE = 1;
 const READ_COMMITTED = 1;
 const ATTEMPTS_MAX = 50;
 
@@ -52,8 +52,8 @@ export class TransactionalClient {
 
   async init(transactionTimeoutMs = 60_000): Promise<void> {
     const transactionalId = this.#transactionalId;
-    await this.#find();
-    const response = await this.#untilReady(async () => {
+    await this.#findCoordinator();
+    const response = await this.#withRetries(async () => {
       const request = { transactionalId, transactionTimeoutMs };
       return await this.#wire.call(initProducerIdCall, request, 5);
     });
@@ -90,8 +90,8 @@ export class TransactionalClient {
 
   batch(values: readonly string[], { baseSequence }: { baseSequence: number }): Uint8Array {
     const { producerId, producerEpoch } = this;
-    const who = { producerId, producerEpoch, baseSequence, isTransactional: true };
-    const builder = new RecordBatchBuilder().begin(who);
+    const producerFields = { producerId, producerEpoch, baseSequence, isTransactional: true };
+    const builder = new RecordBatchBuilder().begin(producerFields);
     for (const value of values) {
       builder.append({ timestamp: 5, key: null, value: Buffer.from(value) });
     }
@@ -99,7 +99,7 @@ export class TransactionalClient {
   }
 
   async addPartition({ topic: name, partition }: TopicPartition): Promise<ErrorName> {
-    const response = await this.#untilReady(async () => {
+    const response = await this.#withRetries(async () => {
       const { resultsByTopicV3AndBelow } = await this.#wire.call(
         addPartitionsToTxnCall,
         {
@@ -143,7 +143,7 @@ export class TransactionalClient {
   }
 
   async end(outcome: "commit" | "abort"): Promise<ErrorName> {
-    const response = await this.#untilReady(async () => {
+    const response = await this.#withRetries(async () => {
       const { producerId, producerEpoch } = this;
       const transactionalId = this.#transactionalId;
       const committed = outcome === "commit";
@@ -158,19 +158,19 @@ export class TransactionalClient {
     return errorByCode(response.errorCode);
   }
 
-  async #find(): Promise<void> {
-    const request = { keyType: TRANSACTIONS, coordinatorKeys: [this.#transactionalId] };
-    await this.#untilReady(async () => {
+  async #findCoordinator(): Promise<void> {
+    const request = { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [this.#transactionalId] };
+    await this.#withRetries(async () => {
       const response = await this.#wire.call(findCoordinatorCall, request);
       return response.coordinators[0]!;
     });
   }
 
   /** Retries on retriable coordinator errors, as client libraries do. */
-  async #untilReady<Response extends { readonly errorCode: number }>(
+  async #withRetries<Response extends { readonly errorCode: number }>(
     send: () => Promise<Response>,
   ): Promise<Response> {
-    const passing = [
+    const retriableErrors = [
       "CONCURRENT_TRANSACTIONS",
       "COORDINATOR_LOAD_IN_PROGRESS",
       "COORDINATOR_NOT_AVAILABLE",
@@ -178,7 +178,7 @@ export class TransactionalClient {
     ];
     for (let attempts = 1; ; attempts += 1) {
       const response = await send();
-      if (attempts === ATTEMPTS_MAX || !passing.includes(errorByCode(response.errorCode)))
+      if (attempts === ATTEMPTS_MAX || !retriableErrors.includes(errorByCode(response.errorCode)))
         return response;
     }
   }
@@ -204,11 +204,11 @@ export async function readCommitted(
   const values: string[] = [];
   const aborted: CommittedRead["aborted"][number][] = [];
   for (let at = fetchOffset; ;) {
-    const found = await fetchCommitted(wire, { topic, partition }, { at, maxWaitMs });
-    const { lastStableOffset, highWatermark } = found;
-    values.push(...committedValues(found.bytes, found.aborted));
-    aborted.push(...found.aborted);
-    const end = [...batchesIn(found.bytes)].at(-1)?.nextOffset ?? at;
+    const fetched = await fetchCommitted(wire, { topic, partition }, { at, maxWaitMs });
+    const { lastStableOffset, highWatermark } = fetched;
+    values.push(...committedValues(fetched.bytes, fetched.aborted));
+    aborted.push(...fetched.aborted);
+    const end = [...batchesIn(fetched.bytes)].at(-1)?.nextOffset ?? at;
     if (end === at || end >= lastStableOffset) {
       return { values, lastStableOffset, highWatermark, aborted };
     }
@@ -219,11 +219,11 @@ export async function readCommitted(
 async function fetchCommitted(
   wire: WireClient,
   { topic, partition }: TopicPartition,
-  how: { at: number; maxWaitMs: number },
+  options: { at: number; maxWaitMs: number },
 ): Promise<Omit<CommittedRead, "values"> & { readonly bytes: Uint8Array }> {
-  const requested = { partition, fetchOffset: how.at, partitionMaxBytes: 1_048_576 };
+  const requested = { partition, fetchOffset: options.at, partitionMaxBytes: 1_048_576 };
   const topics = [{ topic, partitions: [requested] }];
-  const { maxWaitMs } = how;
+  const { maxWaitMs } = options;
   const request = { maxWaitMs, minBytes: 1, isolationLevel: READ_COMMITTED, topics };
   const response = await wire.call(fetchCall, request, 12);
   const { abortedTransactions, records, lastStableOffset, highWatermark } =
@@ -244,14 +244,14 @@ function committedValues(
   aborted: readonly { readonly producerId: number; readonly firstOffset: number }[],
 ): string[] {
   const values: string[] = [];
-  const passedOver = new Set<number>();
-  const waiting = [...aborted].toSorted((a, b) => a.firstOffset - b.firstOffset);
+  const abortedProducerIds = new Set<number>();
+  const pendingAborts = [...aborted].toSorted((a, b) => a.firstOffset - b.firstOffset);
   for (const batch of batchesIn(bytes)) {
-    while (waiting[0] !== undefined && waiting[0].firstOffset <= batch.lastOffset) {
-      passedOver.add(waiting.shift()!.producerId);
+    while (pendingAborts[0] !== undefined && pendingAborts[0].firstOffset <= batch.lastOffset) {
+      abortedProducerIds.add(pendingAborts.shift()!.producerId);
     }
-    if (batch.isControl) passedOver.delete(batch.producerId);
-    else if (!(batch.isTransactional && passedOver.has(batch.producerId))) {
+    if (batch.isControl) abortedProducerIds.delete(batch.producerId);
+    else if (!(batch.isTransactional && abortedProducerIds.has(batch.producerId))) {
       for (const { value } of readRecords(batch)) values.push(Buffer.from(value ?? []).toString());
     }
   }

@@ -6,19 +6,19 @@ import { metadataCall } from "@naru/protocol/messages/metadata";
 import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
 import { GroupClient } from "./group-client.ts";
 import { stableOffset, TransactionalClient } from "./transactional-client.ts";
-import { inWorld } from "./world.ts";
+import { withSimulatedBroker } from "./world.ts";
 
 const config = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.partitions": 1 };
 
 test("TxnOffsetCommit v6 identifies topics by id, and returns more specific group errors than v5", () =>
-  inWorld(
+  withSimulatedBroker(
     async ({ client }) => {
       const { wire } = client;
       await client.createTopic("orders");
       const { topics } = await wire.call(metadataCall, { topics: null });
       const producer = new TransactionalClient(wire);
       await producer.init();
-      await new GroupClient(wire).find("g");
+      await new GroupClient(wire).findCoordinator("g");
       const commit = async (version: number, member = {}, topicIds = [topics[0]!.topicId]) => {
         const partitions = [0, 1].map((partitionIndex) => ({
           partitionIndex,
@@ -60,7 +60,7 @@ test("TxnOffsetCommit v6 identifies topics by id, and returns more specific grou
         "UNKNOWN_TOPIC_OR_PARTITION",
       ]);
       assert.equal(await producer.end("commit"), "NONE");
-      await new GroupClient(wire).find("g");
+      await new GroupClient(wire).findCoordinator("g");
       assert.equal(await stableOffset(wire, "g"), 7);
     },
     { config },

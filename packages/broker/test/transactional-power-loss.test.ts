@@ -60,7 +60,7 @@ async function live(
   const broker = await startAt(machine);
   const client = await connect(sim, broker);
   for (const { topic } of [orders, payments]) await client.createTopic(topic);
-  await new GroupClient(client.wire).find(GROUP);
+  await new GroupClient(client.wire).findCoordinator(GROUP);
   const producer = new TransactionalClient(client.wire, "t");
   await producer.init();
   for (let number = 1; number <= TRANSACTIONS; number += 1) {
@@ -85,7 +85,7 @@ async function check(
   const broker = await startAt(machine);
   const { wire } = await connect(sim, broker);
   if (known.size === 0) return await broker.close();
-  await new GroupClient(wire).find(GROUP);
+  await new GroupClient(wire).findCoordinator(GROUP);
   // InitProducerId completes any open or prepared transaction.
   await new TransactionalClient(wire, "t").init();
   const seen: number[][] = [];

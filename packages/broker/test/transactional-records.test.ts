@@ -14,7 +14,7 @@ import {
   stableOffset,
 } from "./transactional-client.ts";
 import type { WireClient } from "./wire-client.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const orders = { topic: "orders", partition: 0 };
 const config = {
@@ -23,12 +23,12 @@ const config = {
   "group.initial.rebalance.delay.ms": 10,
 };
 
-async function wireOf(world: World): Promise<WireClient> {
+async function wireOf(world: BrokerFixture): Promise<WireClient> {
   return (await connect(world.sim, world.broker)).wire;
 }
 
 async function begun(
-  world: World,
+  world: BrokerFixture,
   transactionalId = "t",
   versions = newVersions,
 ): Promise<{ wire: WireClient; producer: TransactionalClient }> {
@@ -39,9 +39,13 @@ async function begun(
   return { wire, producer };
 }
 
-function transactionTest(name: string, script: (world: World) => Promise<void>, more = {}): void {
+function transactionTest(
+  name: string,
+  script: (world: BrokerFixture) => Promise<void>,
+  more = {},
+): void {
   test(name, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await script(world);
         await world.broker.close();
@@ -187,7 +191,7 @@ describe("transactional offsets", () => {
     const name = `TxnOffsetCommit ${versions.commitOffsets}`;
     transactionTest(`take effect only on commit (${name})`, async (world) => {
       const { wire, producer } = await begun(world, "t", versions);
-      await new GroupClient(wire).find("g");
+      await new GroupClient(wire).findCoordinator("g");
       const addOffsets = async (): Promise<void> => {
         if (versions === oldVersions) assert.equal(await producer.addOffsets("g"), "NONE");
       };
@@ -211,14 +215,14 @@ describe("transactional offsets", () => {
     "from an old client are rejected until the partition is added to the transaction",
     async (world) => {
       const { wire, producer } = await begun(world, "t", oldVersions);
-      await new GroupClient(wire).find("g");
+      await new GroupClient(wire).findCoordinator("g");
       assert.equal(await producer.commitOffset("g", 5), "INVALID_TXN_STATE");
     },
   );
 
   transactionTest("are rejected for an empty group id or a deleted topic", async (world) => {
     const { wire, producer } = await begun(world);
-    await new GroupClient(wire).find("g");
+    await new GroupClient(wire).findCoordinator("g");
     assert.equal(await producer.commitOffset("", 5), "INVALID_GROUP_ID");
     await world.client.deleteTopic("orders");
     assert.equal(await producer.commitOffset("g", 5), "UNKNOWN_TOPIC_OR_PARTITION");
@@ -226,7 +230,7 @@ describe("transactional offsets", () => {
 
   transactionTest("from a fenced producer cause no coordinator reload", async (world) => {
     const { wire, producer: old } = await begun(world);
-    await new GroupClient(wire).find("g");
+    await new GroupClient(wire).findCoordinator("g");
     await old.commitOffset("g", 5);
     const young = new TransactionalClient(wire, "t");
     await young.init();
@@ -237,12 +241,12 @@ describe("transactional offsets", () => {
 
   transactionTest("can be committed after a broker restart", async (world) => {
     const { wire: before, producer } = await begun(world);
-    await new GroupClient(before).find("g");
+    await new GroupClient(before).findCoordinator("g");
     await producer.commitOffset("g", 5);
     await world.broker.close();
     const again = await world.restart();
     const wire = await wireOf(again);
-    await new GroupClient(wire).find("g");
+    await new GroupClient(wire).findCoordinator("g");
     assert.equal(await stableOffset(wire, "g"), "UNSTABLE_OFFSET_COMMIT");
     const late = new TransactionalClient(wire, "t");
     late.producerId = producer.producerId;
@@ -301,7 +305,7 @@ describe("WriteTxnMarkers", () => {
 
   transactionTest("commits pending group offsets", async (world) => {
     const { wire, producer } = await begun(world);
-    await new GroupClient(wire).find("g");
+    await new GroupClient(wire).findCoordinator("g");
     await producer.commitOffset("g", 5);
     const marker = {
       producerId: producer.producerId,

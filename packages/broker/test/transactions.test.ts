@@ -18,7 +18,7 @@ import { metadataCall } from "@naru/protocol/messages/metadata";
 import { connect } from "./crash-workload.ts";
 import { TransactionalClient, oldVersions, readCommitted } from "./transactional-client.ts";
 import type { WireClient } from "./wire-client.ts";
-import { inWorld, type World } from "./world.ts";
+import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
 
 const orders = { topic: "orders", partition: 0 };
 const few = {
@@ -31,7 +31,7 @@ const TRANSACTIONS = 1;
 const KEYS_SINCE_VERSION = 4;
 const TOPIC_RESOURCE = 2;
 
-async function wireOf(world: World): Promise<WireClient> {
+async function wireOf(world: BrokerFixture): Promise<WireClient> {
   return (await connect(world.sim, world.broker)).wire;
 }
 
@@ -73,9 +73,13 @@ async function list(
   return [...response.transactionStates.map((each) => each.transactionalId).toSorted(), ...unknown];
 }
 
-function brokerTest(name: string, script: (world: World) => Promise<void>, config = {}): void {
+function brokerTest(
+  name: string,
+  script: (world: BrokerFixture) => Promise<void>,
+  config = {},
+): void {
   test(name, () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         await script(world);
         await world.broker.close();
@@ -253,7 +257,7 @@ describe("transactions", () => {
   });
 
   test("that are open during a broker crash are aborted when they time out", () =>
-    inWorld(
+    withSimulatedBroker(
       async (world) => {
         const wire = await wireOf(world);
         await world.client.createTopic("orders");

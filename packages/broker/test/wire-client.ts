@@ -10,15 +10,15 @@ import {
 } from "@naru/protocol";
 import type { Connection, Network, Receiver } from "@naru/runtime";
 
-interface Waiting {
+interface PendingRequest {
   onResponse(frame: Uint8Array): void;
-  failed(error: Error): void;
+  onFailure(error: Error): void;
 }
 
 export class WireClient implements Receiver {
   #connection: Connection | undefined;
   #bytes = Buffer.alloc(0);
-  readonly #waiting: Waiting[] = [];
+  readonly #pendingRequests: PendingRequest[] = [];
   #correlationId = 0;
   isClosed = false;
   /** Resolves when the broker has closed the connection. */
@@ -52,8 +52,8 @@ export class WireClient implements Receiver {
     this.#send(call.api, version, (writer) => call.encode(writer, request, version));
     return new Promise((resolve, reject) => {
       if (this.isClosed) reject(new Error("the connection is closed"));
-      this.#waiting.push({
-        failed: reject,
+      this.#pendingRequests.push({
+        onFailure: reject,
         onResponse: (frame) => {
           const reader = new Reader(frame);
           reader.int32("correlation id");
@@ -79,7 +79,7 @@ export class WireClient implements Receiver {
       if (end > this.#bytes.length) return;
       const frame = this.#bytes.subarray(4, end);
       this.#bytes = this.#bytes.subarray(end);
-      this.#waiting.shift()?.onResponse(frame);
+      this.#pendingRequests.shift()?.onResponse(frame);
     }
   }
 
@@ -87,13 +87,14 @@ export class WireClient implements Receiver {
 
   closed(): void {
     this.isClosed = true;
-    for (const call of this.#waiting.splice(0)) call.failed(new Error("the connection ended"));
+    for (const call of this.#pendingRequests.splice(0))
+      call.onFailure(new Error("the connection ended"));
     this.#resolveClosed();
   }
 
   #send(api: ApiDefinition, version: number, body: (writer: Writer) => void): void {
     const writer = new Writer();
-    const mark = writer.beginFrame();
+    const frameStart = writer.beginFrame();
     writer.int16(api.key);
     writer.int16(version);
     this.#correlationId += 1;
@@ -101,7 +102,7 @@ export class WireClient implements Receiver {
     writer.nullableString("test", false);
     if (requestHeaderVersion(api, version) === 2) writer.uvarint(0);
     body(writer);
-    writer.endFrame(mark);
+    writer.endFrame(frameStart);
     this.#connection?.write([writer.toBytes()]);
   }
 }

@@ -14,7 +14,7 @@ import { DATA_DIR, connect, machineOf } from "./crash-workload.ts";
 import { loggerInto } from "./crash-guarantees.ts";
 import { batchOf, type TopicPartition, type TestClient } from "./test-client.ts";
 
-export interface World {
+export interface BrokerFixture {
   readonly sim: SimulatedRuntime;
   readonly machine: SimulatedNode;
   readonly broker: Broker;
@@ -28,12 +28,12 @@ export interface World {
     acks?: -1 | 1,
   ) => Promise<{ error: ErrorName; baseOffset: number }>;
   /** Starts a new broker process on the same disk, or on the given post-crash disk. */
-  readonly restart: (disk?: SimulatedDisk) => Promise<World>;
+  readonly restart: (disk?: SimulatedDisk) => Promise<BrokerFixture>;
 }
 
 /** Runs `script` against a new simulated broker, in virtual time. */
-export function inWorld(
-  script: (world: World) => Promise<void>,
+export function withSimulatedBroker(
+  script: (fixture: BrokerFixture) => Promise<void>,
   options: {
     seed?: number;
     config?: NonNullable<BrokerOptions["config"]>;
@@ -44,18 +44,20 @@ export function inWorld(
   const sim = simulatedRuntime({ seed: options.seed ?? 1, onEvent: (event) => trace.push(event) });
   const machine = machineOf(sim, sim.node("broker").disk, "life 0");
   const config = options.config ?? {};
-  return sim.run(startWorld({ ...options, sim, machine, trace, config, lives: 0 }).then(script));
+  return sim.run(
+    startFixture({ ...options, sim, machine, trace, config, restartCount: 0 }).then(script),
+  );
 }
 
-async function startWorld(parts: {
+async function startFixture(parts: {
   sim: SimulatedRuntime;
   machine: SimulatedNode;
   trace: string[];
   config: NonNullable<BrokerOptions["config"]>;
   descriptorsMax?: number;
-  lives: number;
-}): Promise<World> {
-  const { sim, machine, trace, config, lives, descriptorsMax = Infinity } = parts;
+  restartCount: number;
+}): Promise<BrokerFixture> {
+  const { sim, machine, trace, config, restartCount, descriptorsMax = Infinity } = parts;
   Object.assign(machine.network, { descriptorsMax });
   const lines: string[] = [];
   const broker = await startBroker({
@@ -77,31 +79,34 @@ async function startWorld(parts: {
     send: (topicPartition, value, acks = -1) =>
       client.produce(topicPartition, batchOf([value], { timestamp: sim.clock.nowMs() }), acks),
     restart: (disk = machine.disk) => {
-      const again = machineOf(sim, disk, `life ${lives + 1}`);
-      return startWorld({ ...parts, machine: again, lives: lives + 1 });
+      const nextMachine = machineOf(sim, disk, `life ${restartCount + 1}`);
+      return startFixture({ ...parts, machine: nextMachine, restartCount: restartCount + 1 });
     },
   };
 }
 
 /** Returns a predicate that matches one kind of disk call on the segments of a partition. */
-export function isOfLog(name: string, kind: DiskCall["kind"]): (call: DiskCall) => boolean {
+export function matchesSegmentCall(
+  name: string,
+  kind: DiskCall["kind"],
+): (call: DiskCall) => boolean {
   return (call) =>
     call.kind === kind && call.path.includes(`/${name}/`) && call.path.endsWith(".log");
 }
 
 /** Kills the broker, lets `change` modify its files, and restarts it without a reboot. */
-export async function afterKill(
-  world: World,
+export async function killAndRestart(
+  fixture: BrokerFixture,
   change?: (disk: SimulatedDisk) => unknown,
-): Promise<World> {
-  const { disk } = world.machine.kill();
+): Promise<BrokerFixture> {
+  const { disk } = fixture.machine.kill();
   await change?.(disk);
-  return world.restart(disk);
+  return fixture.restart(disk);
 }
 
 /** Returns the values of a partition. */
 export async function valuesOf(
-  { client }: World,
+  { client }: BrokerFixture,
   topicPartition: TopicPartition,
 ): Promise<string[]> {
   return [...(await client.fetchAll(topicPartition)).records.values()];
@@ -109,12 +114,12 @@ export async function valuesOf(
 
 /** Writes three segments of three records to a new topic. Each value is its offset. */
 export async function fillSegments(
-  { client, send, sim }: World,
+  { client, send, sim }: BrokerFixture,
   topicPartition: TopicPartition,
   configs: Record<string, string> = {},
 ): Promise<void> {
-  const small = { "segment.ms": "1000", "index.interval.bytes": "1" };
-  await client.createTopic(topicPartition.topic, { configs: { ...small, ...configs } });
+  const smallSegments = { "segment.ms": "1000", "index.interval.bytes": "1" };
+  await client.createTopic(topicPartition.topic, { configs: { ...smallSegments, ...configs } });
   for (let offset = 0; offset < 9; offset += 1) {
     await send(topicPartition, String(offset));
     if (offset % 3 === 2) await sim.clock.after(1_500);

@@ -15,7 +15,7 @@ const { fileURLToPath } = process.getBuiltinModule("node:url");
 const { Script } = process.getBuiltinModule("node:vm");
 const { crc32 } = process.getBuiltinModule("node:zlib");
 
-const HEAD_BYTES = 8;
+const HEADER_BYTES = 8;
 /** Long enough for a broker to start, and often to handle its first requests. */
 const SAVE_AFTER_MS = 1_000;
 
@@ -49,8 +49,8 @@ function readCode(file, textCrc) {
     const isOwned = fs.fstatSync(descriptor).uid === (process.geteuid?.() ?? 0);
     const bytes = isOwned ? fs.readFileSync(descriptor) : Buffer.alloc(0);
     fs.closeSync(descriptor);
-    const code = bytes.subarray(HEAD_BYTES);
-    return headOf(textCrc, code).equals(bytes.subarray(0, HEAD_BYTES)) ? code : undefined;
+    const code = bytes.subarray(HEADER_BYTES);
+    return headerOf(textCrc, code).equals(bytes.subarray(0, HEADER_BYTES)) ? code : undefined;
   } catch {
     return undefined;
   }
@@ -60,19 +60,19 @@ function saveCode(file, textCrc, script) {
   const code = script.createCachedData();
   // Several brokers may start at once. Each writes its own temporary file, and the last rename
   // wins.
-  const own = `${file}.${process.pid}`;
+  const tempFile = `${file}.${process.pid}`;
   try {
-    fs.writeFileSync(own, Buffer.concat([headOf(textCrc, code), code]), {
+    fs.writeFileSync(tempFile, Buffer.concat([headerOf(textCrc, code), code]), {
       flag: "wx",
       mode: 0o600,
     });
-    fs.renameSync(own, file);
+    fs.renameSync(tempFile, file);
   } catch {
     // The cache is optional. The next start compiles the script again.
-    fs.rm(own, () => {});
+    fs.rm(tempFile, () => {});
   }
 }
 
-function headOf(textCrc, code) {
+function headerOf(textCrc, code) {
   return Buffer.from(Uint32Array.of(textCrc, crc32(code)).buffer);
 }

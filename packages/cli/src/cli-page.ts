@@ -76,9 +76,9 @@ function commandLines({ declaration }: Command): string[] {
 
 function optionLine({ name, value, choices, doc, ...option }: OptionDeclaration): string {
   const flag = value === undefined ? `--${name}` : `--${name} ${value}`;
-  const among = choices === undefined ? "" : ` One of ${choices.map(code).join(", ")}.`;
+  const choicesText = choices === undefined ? "" : ` One of ${choices.map(code).join(", ")}.`;
   const fallback = option.default === undefined ? "" : code(String(option.default));
-  return `| ${code(flag)} | ${cell(doc + among)} | ${fallback} |`;
+  return `| ${code(flag)} | ${cell(doc + choicesText)} | ${fallback} |`;
 }
 
 function kafkaTopicsLines(): string[] {
@@ -93,10 +93,10 @@ function kafkaTopicsLines(): string[] {
     "| Flag | Used with | Description |",
     "|---|---|---|",
     ...sorted.map(([name, { actions, doc }]) => {
-      const among = (actions ?? ["any"]).map((action) =>
+      const actionFlags = (actions ?? ["any"]).map((action) =>
         code(action === "any" ? action : `--${action}`),
       );
-      return `| ${code(`--${name}`)} | ${actions === undefined ? "any" : among.join(", ")} | ${cell(doc)} |`;
+      return `| ${code(`--${name}`)} | ${actions === undefined ? "any" : actionFlags.join(", ")} | ${cell(doc)} |`;
     }),
     "",
     "```sh",

@@ -25,7 +25,7 @@ export function settingsOfEntries(
 ): CommandConfig {
   const notes: string[] = [];
   const logger = { ...silentLogger, warn: (note: string) => void notes.push(note) };
-  const read = kafkaOptionsOf({ common, producer: [], consumer: [] }, { side, logger });
-  const { logger: _, ...settings } = read;
+  const options = kafkaOptionsOf({ common, producer: [], consumer: [] }, { side, logger });
+  const { logger: _, ...settings } = options;
   return { settings, notes };
 }

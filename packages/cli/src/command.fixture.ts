@@ -6,7 +6,7 @@ import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { clusterOf, Kafka, PublicAdmin } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import { plainLine, plainLines, type Io } from "./io.ts";
+import { escapeLine, escapeLines, type Io } from "./io.ts";
 import { commands } from "./commands.ts";
 import { kafkaTools } from "./kafka-tools/tool-table.ts";
 import { parseArguments } from "./program.ts";
@@ -176,11 +176,11 @@ class Terminal implements Io {
   }
 
   out(line: string): void {
-    this.written.push(Buffer.from(`${plainLine(line)}\n`));
+    this.written.push(Buffer.from(`${escapeLine(line)}\n`));
   }
 
   err(line: string): void {
-    this.errors.push(plainLines(line));
+    this.errors.push(escapeLines(line));
   }
 
   write(bytes: Uint8Array): Promise<void> {

@@ -22,13 +22,13 @@ export interface Io {
 }
 
 /** Escapes control characters, because Kafka clients choose many of the names that are printed. */
-export function plainLine(line: string): string {
+export function escapeLine(line: string): string {
   return line.split("\t").map(escapeControls).join("\t");
 }
 
-/** Like `plainLine`, but preserves line feeds. */
-export function plainLines(text: string): string {
-  return text.split("\n").map(plainLine).join("\n");
+/** Like `escapeLine`, but preserves line feeds. */
+export function escapeLines(text: string): string {
+  return text.split("\n").map(escapeLine).join("\n");
 }
 
 /** Prints multi-line text without escaping its line feeds. Do not use it for untrusted names. */
@@ -39,8 +39,8 @@ export function printText(io: Pick<Io, "out">, text: string): void {
 /** Creates an `Io` for the standard streams of this process. */
 export function processIo(): Io {
   const { stdout, stderr } = process;
-  const end = new AbortController();
-  const { signal: outputEnded } = end;
+  const outputAbort = new AbortController();
+  const { signal: outputEnded } = outputAbort;
   const fail = (error: unknown): void => {
     stderr.write(`naru: the output is incomplete. ${messageOf(error)}\n`);
     process.exit(1);
@@ -48,7 +48,7 @@ export function processIo(): Io {
 
   // Do not exit on a closed pipe. The command may need to finish a change or leave a group.
   stdout.on("error", (error: NodeJS.ErrnoException) => {
-    if (error.code === "EPIPE" || (error.code === "EIO" && stdout.isTTY)) end.abort();
+    if (error.code === "EPIPE" || (error.code === "EIO" && stdout.isTTY)) outputAbort.abort();
     else if (!outputEnded.aborted) fail(error);
   });
 
@@ -66,25 +66,25 @@ export function processIo(): Io {
 
   let progressLength = 0;
   // Progress is suppressed once records go to the terminal, because the two would interleave.
-  let isMixed = false;
+  let hasWrittenToTerminal = false;
   const clearProgress = (): void => {
     if (progressLength > 0) stderr.write(`\r${" ".repeat(progressLength)}\r`);
     progressLength = 0;
   };
   return {
-    out: (line) => void write(`${plainLine(line)}\n`),
+    out: (line) => void write(`${escapeLine(line)}\n`),
     err: (line) => {
       clearProgress();
-      stderr.write(`${plainLines(line)}\n`);
+      stderr.write(`${escapeLines(line)}\n`);
     },
     write: async (bytes) => {
-      isMixed ||= stdout.isTTY;
+      hasWrittenToTerminal ||= stdout.isTTY;
       if (write(bytes)) return;
       // The listener above handles errors.
       await once(stdout, "drain", { signal: outputEnded }).catch(() => {});
     },
     progress: (text) => {
-      if (!stderr.isTTY || isMixed) return;
+      if (!stderr.isTTY || hasWrittenToTerminal) return;
       stderr.write(`\r${text.padEnd(progressLength)}`);
       progressLength = text.length;
     },

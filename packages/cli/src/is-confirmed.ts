@@ -5,8 +5,8 @@ import { lines } from "./produce/lines.ts";
 export async function isConfirmed(question: string, io: Io): Promise<boolean> {
   io.err(`${question} Type yes to confirm.`);
   for await (const [first] of lines(io.input)) {
-    const answer = Buffer.from(first ?? []).toString();
-    return answer.trim().toLowerCase() === "yes";
+    const reply = Buffer.from(first ?? []).toString();
+    return reply.trim().toLowerCase() === "yes";
   }
   return false;
 }

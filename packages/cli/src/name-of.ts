@@ -17,7 +17,7 @@ export function addressText({
 }
 
 /** Parses a node ID argument. Throws if it is not a non-negative integer. */
-export function nodeIdOf(word: string): number {
-  if (/^\d{1,10}$/.test(word)) return Number(word);
-  throw new Error(`node id: found '${word}', expected a whole number, such as 3.`);
+export function nodeIdOf(text: string): number {
+  if (/^\d{1,10}$/.test(text)) return Number(text);
+  throw new Error(`node id: found '${text}', expected a whole number, such as 3.`);
 }

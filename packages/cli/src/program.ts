@@ -58,8 +58,10 @@ export function parseArguments(
     });
   }
 
-  for (const each of [program, ...groups.values(), ...program.commands]) silence(each, outputs);
-  for (const group of groups.values()) for (const each of group.commands) silence(each, outputs);
+  for (const each of [program, ...groups.values(), ...program.commands])
+    redirectOutput(each, outputs);
+  for (const group of groups.values())
+    for (const each of group.commands) redirectOutput(each, outputs);
 
   try {
     program.parse([...args], { from: "user" });
@@ -138,7 +140,7 @@ function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaratio
     option.env(rest.variable);
   if (kind === "integer") option.argParser(integer);
   if (kind === "list") {
-    option.argParser((arg: string, before?: readonly string[]) => [...(before ?? []), arg]);
+    option.argParser((arg: string, previous?: readonly string[]) => [...(previous ?? []), arg]);
   }
   return option;
 }
@@ -160,15 +162,15 @@ function optionsFrom(
   const values: Record<string, unknown> = {};
   for (const option of declaration.options) {
     const name = optionOf(option).attributeName();
-    values[name] = options[name] ?? absent[option.kind];
+    values[name] = options[name] ?? omittedValues[option.kind];
   }
   for (const [index, { name }] of declaration.arguments.entries()) values[name] = args[index];
   return values;
 }
 
-const absent = { switch: false, list: [], text: undefined, integer: undefined } as const;
+const omittedValues = { switch: false, list: [], text: undefined, integer: undefined } as const;
 
-function silence(program: Program, { out, err }: Outputs): void {
+function redirectOutput(program: Program, { out, err }: Outputs): void {
   program.exitOverride().configureOutput({ writeOut: out, writeErr: err });
 }
 

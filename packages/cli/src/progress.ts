@@ -2,9 +2,9 @@ import type { Clock } from "@naru/runtime";
 import { countText } from "@naru/monitor/words";
 import type { Io } from "./io.ts";
 
-const EVERY_MS = 250;
+const REPORT_INTERVAL_MS = 250;
 /** Number of records between clock reads. */
-const EVERY_COUNT = 256;
+const RECORDS_PER_CLOCK_READ = 256;
 
 /** Counts the records that a command reads or writes, and shows progress on a terminal. */
 export class Progress {
@@ -29,9 +29,9 @@ export class Progress {
     this.records += 1;
     this.bytes += bytes;
     this.byPartition.set(partition, (this.byPartition.get(partition) ?? 0) + 1);
-    if (!this.#io.isStderrTty || this.records % EVERY_COUNT !== 0) return;
+    if (!this.#io.isStderrTty || this.records % RECORDS_PER_CLOCK_READ !== 0) return;
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs - this.#reportedMs < EVERY_MS) return;
+    if (nowMs - this.#reportedMs < REPORT_INTERVAL_MS) return;
     this.#reportedMs = nowMs;
     this.#io.progress(`${this.#verb} ${this.#summary()}`);
   }
@@ -40,11 +40,12 @@ export class Progress {
   finish(topic: string): void {
     if (!this.#io.isStderrTty) return;
     const partitionCounts = [...this.byPartition].toSorted(([a], [b]) => a - b);
-    const shares = partitionCounts.map(
+    const partitionTexts = partitionCounts.map(
       ([partition, records]) => `${partition}: ${countText(records)}`,
     );
     this.#io.err(`${this.#verb} ${this.#summary()}.`);
-    if (partitionCounts.length > 1) this.#io.err(`${topic}, by partition: ${shares.join(", ")}`);
+    if (partitionCounts.length > 1)
+      this.#io.err(`${topic}, by partition: ${partitionTexts.join(", ")}`);
   }
 
   /** Returns the totals for JSON output. */
@@ -65,12 +66,12 @@ export class Progress {
   #summary(): string {
     const perSecond = Math.round((this.records * 1_000) / Math.max(1, this.#elapsedMs()));
     const records = `${countText(this.records)} record${this.records === 1 ? "" : "s"}`;
-    return `${records}, ${inUnits(this.bytes)}, ${countText(perSecond)} a second`;
+    return `${records}, ${formatBinaryBytes(this.bytes)}, ${countText(perSecond)} a second`;
   }
 }
 
 /** Formats a byte count with a binary unit, such as `1.5 MiB`. */
-export function inUnits(bytes: number): string {
+export function formatBinaryBytes(bytes: number): string {
   const units = ["bytes", "KiB", "MiB", "GiB", "TiB"];
   let amount = bytes;
   let unit = 0;

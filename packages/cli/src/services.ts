@@ -42,7 +42,7 @@ export async function withCluster<T>(
   options: ClusterFlags,
   use: (cluster: Cluster, settings: KafkaOptions) => Promise<T>,
 ): Promise<T> {
-  const { settings, notes } = await settingsIn(options.commandConfig, services);
+  const { settings, notes } = await readCommandConfig(options.commandConfig, services);
   const cluster = await services.connect(serverOf(options, settings), settings);
   for (const note of notes) cluster.logger.warn(note);
   try {
@@ -58,7 +58,7 @@ export async function withKafka<T>(
   options: ClusterFlags,
   use: (kafka: Kafka, settings: KafkaOptions) => Promise<T>,
 ): Promise<T> {
-  const { settings, notes } = await settingsIn(options.commandConfig, services);
+  const { settings, notes } = await readCommandConfig(options.commandConfig, services);
   const kafka = await services.kafka(serverOf(options, settings), settings);
   for (const note of notes) kafka.logger.warn(note);
   try {
@@ -76,7 +76,7 @@ function serverOf(
 }
 
 /** Reads the --command-config file into client options and warnings about ignored properties. */
-export async function settingsIn(
+export async function readCommandConfig(
   file: string | undefined,
   services: Services,
 ): Promise<CommandConfig> {

@@ -6,7 +6,7 @@ import { Kafka } from "@naru/client";
 import { cliOutput } from "@naru/harness/cli-process";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { silentLogger as logger } from "@naru/runtime";
-import { ownerWarning } from "../src/keeping-owner.ts";
+import { ownerWarning } from "../src/preserve-file-owner.ts";
 
 const OWNER = 1_000;
 const skip = process.geteuid?.() !== 0 && "needs root";

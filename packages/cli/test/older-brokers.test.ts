@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Admin } from "@naru/client";
 import {
-  imitating,
+  imitationOptions,
   withMaxVersions,
   type Imitation,
 } from "@naru/harness/simulation/imitated-brokers";
@@ -37,7 +37,7 @@ const kafka21 = withMaxVersions({
 
 /** Starts the brokers, with a topic "t" on both. */
 async function start(imitation: Imitation): Promise<{ rig: CommandRig; admin: Admin }> {
-  const rig = await CommandRig.startCluster("ab", imitating(imitation));
+  const rig = await CommandRig.startCluster("ab", imitationOptions(imitation));
   const admin = new Kafka({
     bootstrapServers: "localhost:9092",
     runtime: rig.sim,

@@ -5,13 +5,13 @@ import * as net from "node:net";
 import { after, test } from "node:test";
 import { cliOutput, runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
-import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
+import { killAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { PermanentError, until } from "@naru/harness/waiting";
 
 after(() => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 

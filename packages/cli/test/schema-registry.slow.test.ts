@@ -4,7 +4,7 @@ import * as path from "node:path";
 import { after, test } from "node:test";
 import { runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { RestClient } from "@naru/schema-registry/tools";
@@ -16,7 +16,7 @@ const write = (name: string, text: string | Buffer): void =>
   fs.writeFileSync(path.join(cwd, name), text);
 
 after(() => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 

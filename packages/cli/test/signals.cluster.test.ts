@@ -5,9 +5,9 @@ import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { after, test } from "node:test";
 import { spawnCli } from "@naru/harness/cli-process";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 
-after(endAllProcesses);
+after(killAllProcesses);
 
 for (const line of ["group list", "topic delete orders", "kafka-topics --list"]) {
   test(`the first SIGINT ends '${line}'`, async () => {

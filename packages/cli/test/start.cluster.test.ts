@@ -5,7 +5,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { after, test } from "node:test";
 import { spawnCli } from "@naru/harness/cli-process";
-import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
+import { killAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
@@ -17,7 +17,7 @@ import { start } from "../src/start/start.ts";
 const directory = newDirectory("start");
 
 after(() => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 

@@ -65,7 +65,7 @@ export class Kafka {
    * ```
    */
   producer(options: ProducerOptions = {}): Producer {
-    return this.#keep(
+    return this.#register(
       new KafkaProducer(this.#cluster, withDefaults(options, this.#defaultsOf("producer"))),
     );
   }
@@ -88,7 +88,7 @@ export class Kafka {
     options: ConsumerOptions<T>,
   ): Consumer<RecordOf<T>> {
     const all = withDefaults(options, this.#defaultsOf("consumer"));
-    return this.#keep(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
+    return this.#register(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
   }
 
   /**
@@ -108,7 +108,7 @@ export class Kafka {
     options: ShareConsumerOptions<T>,
   ): ShareConsumer<ShareRecord<T>> {
     const all = withDefaults(options, shareDefaults(this.#defaultsOf("consumer")));
-    return this.#keep(
+    return this.#register(
       new ShareConsumer<ShareRecord<T>>(this.#cluster, all, this.#defaults.consumer),
     );
   }
@@ -158,7 +158,7 @@ export class Kafka {
     return withDefaults(this.#defaults[client] ?? {}, this.#inherited[client]);
   }
 
-  #keep<Client extends Closable>(client: Client): Client {
+  #register<Client extends Closable>(client: Client): Client {
     if (this.#isClosed) void client.close();
     this.#cluster.clients.add(client);
     return client;
@@ -179,6 +179,6 @@ export function clusterBehind(kafka: Kafka): Cluster {
 
 /** Merges options with defaults. An undefined option is treated as omitted. */
 function withDefaults<Options extends object>(options: Options, defaults: object = {}): Options {
-  const set = Object.entries(options).filter(([, value]) => value !== undefined);
-  return { ...defaults, ...Object.fromEntries(set) } as Options;
+  const definedEntries = Object.entries(options).filter(([, value]) => value !== undefined);
+  return { ...defaults, ...Object.fromEntries(definedEntries) } as Options;
 }

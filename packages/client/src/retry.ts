@@ -51,10 +51,10 @@ export async function withRetries<T>(
       // Full jitter, so that clients that failed together do not retry together.
       const waitMs = random.next() * exponentialBackoffMs(attempts - 1, backoff);
       if (clock.monotonicMs() + waitMs >= deadlineMs) {
-        const last = isError(error) ? error.message : error.code;
+        const lastErrorText = isError(error) ? error.message : error.code;
         throw new TimeoutError(
           `${operation}: timed out after ${Math.round(policy.timeoutMs)} ms and ${attempts} ` +
-            `attempts. Last error: ${last}`,
+            `attempts. Last error: ${lastErrorText}`,
           { cause: error },
         );
       }

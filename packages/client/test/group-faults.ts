@@ -39,7 +39,7 @@ export class GroupUnderFaults {
   readonly #options: ConsumerOptions;
   readonly #seed: number;
   /** The processed records, as "partition-offset". */
-  readonly #done = new Set<string>();
+  readonly #processed = new Set<string>();
   readonly #members: Member[] = [];
   #broker: SimulatedNode;
   readonly #counts = { members: 0, killed: 0, powerLosses: 0 };
@@ -53,11 +53,11 @@ export class GroupUnderFaults {
   }
 
   async run(): Promise<GroupOutcome> {
-    await this.#sim.run(this.#all());
+    await this.#sim.run(this.#runScenario());
     return this.#counts;
   }
 
-  async #all(): Promise<void> {
+  async #runScenario(): Promise<void> {
     const kafka = clientOn(this.#sim.node("writer"));
     await startBrokerOn(this.#broker);
     await kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS });
@@ -70,7 +70,7 @@ export class GroupUnderFaults {
     }
     if (this.#members.length === 0) this.#join();
     await writing;
-    while (this.#done.size < RECORDS) await this.#sim.clock.after(100);
+    while (this.#processed.size < RECORDS) await this.#sim.clock.after(100);
     // A killed member's uncommitted records are committed after another member reprocesses them.
     const mayReprocess = this.#counts.killed > 0 || this.#options.enableAutoCommit === false;
     if (mayReprocess) await this.#sim.clock.after(TAKE_OVER_MS);
@@ -90,16 +90,16 @@ export class GroupUnderFaults {
   #join(): void {
     this.#counts.members += 1;
     const machine = this.#sim.node(`member ${this.#counts.members}`);
-    const unprepared = new Set<number>();
+    const uninitialized = new Set<number>();
     const consumer = clientOn(machine).consumer({
       groupId: GROUP,
       topics: ["numbers"],
       autoOffsetReset: "earliest",
       autoCommitIntervalMs: 500,
       onPartitionsAssigned: (partitions) => {
-        for (const { partition } of partitions) unprepared.add(partition);
+        for (const { partition } of partitions) uninitialized.add(partition);
         if (this.#random.next() < 0.2) throw CALLBACK_FAILURE;
-        for (const { partition } of partitions) unprepared.delete(partition);
+        for (const { partition } of partitions) uninitialized.delete(partition);
       },
       ...this.#options,
     });
@@ -109,14 +109,17 @@ export class GroupUnderFaults {
     let worker = Promise.resolve();
     const handle = async (record: ConsumerRecord): Promise<void> => {
       await machine.clock.after(this.#random.integer(isManual ? 200 : 20));
-      this.#done.add(`${record.partition}-${record.offset}`);
+      this.#processed.add(`${record.partition}-${record.offset}`);
       if (isManual) await Promise.allSettled([consumer.commit(record)]);
     };
 
     const read = async (): Promise<void> => {
       try {
         for await (const record of consumer) {
-          assert.ok(!unprepared.has(record.partition), `seed ${this.#seed}: unprepared partition`);
+          assert.ok(
+            !uninitialized.has(record.partition),
+            `seed ${this.#seed}: unprepared partition`,
+          );
           worker = worker.then(() => handle(record));
           if (!isManual) await worker;
         }
@@ -162,10 +165,13 @@ export class GroupUnderFaults {
     let count = 0;
     for (const { partition, offset } of await kafka.admin().listConsumerGroupOffsets(GROUP)) {
       count += offset;
-      for (let before = 0; before < offset; before += 1) {
-        const isDone = this.#done.has(`${partition}-${before}`);
-        const where = `seed ${this.#seed}: numbers-${partition}`;
-        assert.ok(isDone, `${where}: ${offset} is committed, and ${before} was not processed`);
+      for (let earlierOffset = 0; earlierOffset < offset; earlierOffset += 1) {
+        const isProcessed = this.#processed.has(`${partition}-${earlierOffset}`);
+        const label = `seed ${this.#seed}: numbers-${partition}`;
+        assert.ok(
+          isProcessed,
+          `${label}: ${offset} is committed, and ${earlierOffset} was not processed`,
+        );
       }
     }
     return count;

@@ -14,15 +14,15 @@ const PARTITION_COUNT = 3;
 const RECORD_COUNT = 240;
 const BOOTSTRAP = "broker:9092";
 /** A timeout long enough for clients to recover from any injected fault. */
-const LIMIT_MS = 600_000;
+const RECOVERY_TIMEOUT_MS = 600_000;
 
 /**
  * Runs one seed. Throws if a record is lost, duplicated or reordered, or the run does not finish.
  */
 export async function runUnderNetworkFaults(seed: number): Promise<void> {
   const sim = simulatedRuntime({ seed });
-  const life = new NetworkFaultRun(sim);
-  await sim.run(life.run());
+  const faultRun = new NetworkFaultRun(sim);
+  await sim.run(faultRun.run());
 }
 
 class NetworkFaultRun {
@@ -40,7 +40,7 @@ class NetworkFaultRun {
 
   async run(): Promise<void> {
     await this.#startBroker();
-    const kafka = this.#kafka("writer");
+    const kafka = this.#createClient("writer");
     for (const name of ["numbers", "copies"]) {
       await kafka.admin().createTopic({ name, numPartitions: PARTITION_COUNT });
     }
@@ -65,14 +65,14 @@ class NetworkFaultRun {
     this.#broker = await startBroker({ ...options, insecureListen: true, config: settings });
   }
 
-  #kafka(machine: string): Kafka {
+  #createClient(machine: string): Kafka {
     const logger = { error: () => {}, warn: () => {}, info: () => {}, debug: () => {} };
     return new Kafka({
       bootstrapServers: BOOTSTRAP,
       runtime: this.#sim.node(machine),
       logger,
       requestTimeoutMs: 3_000,
-      defaultApiTimeoutMs: LIMIT_MS,
+      defaultApiTimeoutMs: RECOVERY_TIMEOUT_MS,
     });
   }
 
@@ -99,7 +99,10 @@ class NetworkFaultRun {
   }
 
   async #produce(kafka: Kafka): Promise<void> {
-    const producer = kafka.producer({ deliveryTimeoutMs: LIMIT_MS, maxBlockMs: LIMIT_MS });
+    const producer = kafka.producer({
+      deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
+      maxBlockMs: RECOVERY_TIMEOUT_MS,
+    });
     const sends: Promise<unknown>[] = [];
     for (let number = 0; number < RECORD_COUNT; number += 1) {
       const partition = number % PARTITION_COUNT;
@@ -113,7 +116,7 @@ class NetworkFaultRun {
   /** Runs a group member whose handler sometimes throws, after which it restarts. */
   async #readInGroup(machine: string, seen: Set<string>): Promise<void> {
     while (seen.size < RECORD_COUNT) {
-      const kafka = this.#kafka(machine);
+      const kafka = this.#createClient(machine);
       const consumer = kafka.consumer({
         groupId: "readers",
         groupProtocol: this.#sim.random.integer(2) === 0 ? "classic" : "consumer",
@@ -121,12 +124,12 @@ class NetworkFaultRun {
         autoOffsetReset: "earliest",
         autoCommitIntervalMs: 200,
       });
-      await this.#work(consumer, seen);
+      await this.#consumeWithFailures(consumer, seen);
       await kafka.close({ timeoutMs: 5_000 });
     }
   }
 
-  async #work(consumer: Consumer, seen: Set<string>): Promise<void> {
+  async #consumeWithFailures(consumer: Consumer, seen: Set<string>): Promise<void> {
     const { clock } = this.#sim;
     // Another member may consume the last records, so stop the loop once all have been seen.
     const stop = async (): Promise<void> => {
@@ -149,10 +152,13 @@ class NetworkFaultRun {
   async #copy(): Promise<void> {
     let copied = 0;
     while (copied < RECORD_COUNT) {
-      const kafka = this.#kafka("copier");
+      const kafka = this.#createClient("copier");
       const options = { enableAutoCommit: false, autoOffsetReset: "earliest" } as const;
       const consumer = kafka.consumer({ ...options, groupId: "copier", topics: ["numbers"] });
-      const producer = kafka.producer({ transactionalId: "copier", maxBlockMs: LIMIT_MS });
+      const producer = kafka.producer({
+        transactionalId: "copier",
+        maxBlockMs: RECOVERY_TIMEOUT_MS,
+      });
       try {
         for await (const batch of consumer.batches()) {
           const records = batch.records.map(({ partition, value }) => {

@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
-import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { failFirstCalls, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const unavailable = { message: "the registry returned 503", retriable: true };
 
 test("producers and consumers retry a serde that fails temporarily, and keep the order", () =>
   withSimulatedBroker(1, async (_sim, kafka) => {
-    const written = topic("t", { value: flakySerde(failing("b", 5)) });
+    const written = topic("t", { value: flakySerde(failFirstCalls("b", 5)) });
     await kafka.producer().send(["a", "b", "c"].map((value) => ({ topic: written, value })));
-    const topics = [topic("t", { value: flakySerde(failing("b", 5)) })];
+    const topics = [topic("t", { value: flakySerde(failFirstCalls("b", 5)) })];
     const values: unknown[] = [];
     await using consumer = kafka.consumer({ topics, autoOffsetReset: "earliest" });
     for await (const { value } of consumer.records({ until: "end" })) values.push(value);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { onShareCluster } from "./share-cluster.ts";
-import { deliveries, numbers, take } from "@naru/harness/share-queue";
+import { formatDeliveries, numbers, take } from "@naru/harness/share-queue";
 import { sample, slow } from "@naru/harness/test-size";
 import { shareScenarios } from "./share-scenarios.ts";
 
@@ -15,11 +15,11 @@ test("slow members share one producer batch evenly", slow, () =>
     await queue.create([]);
     const consumers = numbers(20).map(() => queue.consumer());
     const loops = consumers.map(async (consumer) => {
-      for await (const _ of consumer) await queue.after(500);
+      for await (const _ of consumer) await queue.sleep(500);
     });
     await queue.until(() => consumers.every((each) => each.assignment().length === 1));
     await queue.send(numbers(100));
-    await queue.drained();
+    await queue.untilDrained();
     await Promise.all([...consumers.map((each) => each.close()), ...loops]);
     for (const each of consumers) assert.equal(each.metrics()["records-consumed-total"], 5);
   }),
@@ -32,9 +32,9 @@ test("an acknowledgement that is made during a fetch is sent after it", () =>
     const consumer = queue.explicitConsumer();
     const [a, b] = await take(consumer, 2);
     const first = [consumer.accept(a!), consumer.poll()];
-    await queue.after(20);
+    await queue.sleep(20);
     await Promise.all([...first, consumer.accept(b!)]);
-    await queue.drained();
+    await queue.untilDrained();
   }));
 
 // Covers the scenarios of KAFKA-18164, KAFKA-19485 and KAFKA-20330.
@@ -52,7 +52,7 @@ test("a broker restart fails the acknowledgements of the old session, and consum
     );
     await assert.rejects(consumer.accept(old), { code: "CONNECTION_FAILED" });
     await consumer.accept(again);
-    await queue.drained();
+    await queue.untilDrained();
   }));
 
 // Covers the scenario of KAFKA-18769.
@@ -69,7 +69,7 @@ test("a new leader redelivers the records that were locked at the old one", () =
       .alterPartitionReassignments([{ topic: "jobs", partition: 0, targetReplicas: replicas }]);
     await queue.until(async () => (await cluster.leader("jobs", 0)).id !== id);
     await assert.rejects(consumer.accept(b!), { code: "NOT_LEADER_OR_FOLLOWER" });
-    assert.equal(deliveries(await take(consumer, 1)), "b#1");
+    assert.equal(formatDeliveries(await take(consumer, 1)), "b#1");
   }));
 
 test("a member rejoins after an outage that outlasts its session", () =>
@@ -79,7 +79,7 @@ test("a member rejoins after an outage that outlasts its session", () =>
     const records = await take(consumer, 1);
     cluster.disconnect(["clients"], [cluster.brokers[0]!.id]);
     await assert.rejects(consumer.accept(records));
-    await queue.after(60_000);
+    await queue.sleep(60_000);
     await cluster.heal();
     await queue.send(["b"]);
     await consumer.accept(await take(consumer, 1));
@@ -97,7 +97,7 @@ test("close returns within its timeout when the broker does not respond", () =>
     cluster.brokers[0]!.pause();
     const accepted = consumer.accept(records);
     const closed = consumer.close({ timeoutMs: 1_000 }).then(() => "closed");
-    assert.equal(await Promise.race([closed, queue.after(1_010)]), "closed");
+    assert.equal(await Promise.race([closed, queue.sleep(1_010)]), "closed");
     await assert.rejects(accepted, { code: "CLOSED" });
     await cluster.heal();
   }));
@@ -109,7 +109,7 @@ test("a topic that is deleted and recreated is consumed from its new start", () 
     const old = await take(consumer, 1);
     await queue.kafka.admin().deleteTopics(["jobs"]);
     await queue.create(["new"]);
-    assert.equal(deliveries(await take(consumer, 1)), "new#1");
+    assert.equal(formatDeliveries(await take(consumer, 1)), "new#1");
     await assert.rejects(consumer.accept(old));
   }));
 
@@ -131,7 +131,7 @@ for (const seed of sample([1, 2])) {
             const value = String(record.value);
             assert.ok(!confirmed.has(value), value);
             seen.add(value);
-            await queue.after(1_000);
+            await queue.sleep(1_000);
             consumer.accept(record).then(
               () => confirmed.add(value),
               () => {},
@@ -139,13 +139,13 @@ for (const seed of sample([1, 2])) {
           }
         });
         for (const broker of cluster.brokers) {
-          await queue.after(5_000);
+          await queue.sleep(5_000);
           await broker.kill();
-          await queue.after(12_000);
+          await queue.sleep(12_000);
           await broker.start();
         }
         await queue.until(() => seen.size === 150);
-        await queue.drained();
+        await queue.untilDrained();
         await Promise.all([...consumers.map((each) => each.close()), ...loops]);
         assert.ok(consumers.some((each) => each.metrics()["locks-lost-total"] > 0));
       },

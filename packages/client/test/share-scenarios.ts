@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { topic, type ShareRecord } from "@naru/client";
 import {
   collect,
-  deliveries,
+  formatDeliveries,
   numbers,
   SHORT_LOCK_MS,
   shortLocks,
@@ -23,7 +23,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     assert.deepEqual(values, numbers(3_000));
     assert.equal(consumer.metrics()["acknowledgements-send-total"], 3_000);
     assert.ok(consumer.metrics()["fetch-total"] < values.length);
-    await queue.drained();
+    await queue.untilDrained();
   },
 
   async "a loop that throws releases its record"(queue) {
@@ -33,7 +33,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
       for await (const record of consumer) if (record.offset === 1) throw new Error("failed");
     }, /failed/);
     await consumer.commit();
-    assert.equal(deliveries(await take(queue.consumer(), 1)), "b#2");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 1)), "b#2");
   },
 
   async "only the released record is redelivered after accept, release and reject"(queue) {
@@ -42,10 +42,10 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     const [a, b, c] = await take(consumer, 3);
     await Promise.all([consumer.reject(c!), consumer.release(b!), consumer.accept(a!)]);
     assert.throws(() => consumer.accept(b!), /already acknowledged with release/);
-    const again = await take(consumer, 1);
-    assert.equal(deliveries(again), "b#2");
-    await consumer.accept(again);
-    await queue.drained();
+    const redelivered = await take(consumer, 1);
+    assert.equal(formatDeliveries(redelivered), "b#2");
+    await consumer.accept(redelivered);
+    await queue.untilDrained();
   },
 
   async "a record that is always released is archived at the delivery limit"(queue) {
@@ -56,28 +56,28 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
       void consumer.release(record);
       if (seen.push(record) === 3) break;
     }
-    assert.equal(deliveries(seen), "a#1 a#2 a#3");
-    await queue.drained();
+    assert.equal(formatDeliveries(seen), "a#1 a#2 a#3");
+    await queue.untilDrained();
   },
 
   async "record_limit splits a producer batch among members"(queue) {
     await queue.create(["a", "b", "c", "d"]);
-    assert.equal(deliveries(await take(queue.consumer(), 2)), "a#1 b#1");
-    assert.equal(deliveries(await take(queue.consumer(), 2)), "c#1 d#1");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 2)), "a#1 b#1");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 2)), "c#1 d#1");
   },
 
   async "batch_optimized acquires a whole batch, and close releases the unprocessed part"(queue) {
     await queue.create(["a", "b", "c", "d"]);
     const consumer = queue.consumer({ shareAcquireMode: "batch_optimized", maxPollRecords: 2 });
     for await (const batch of consumer.batches()) {
-      assert.equal(deliveries(batch), "a#1 b#1");
+      assert.equal(formatDeliveries(batch), "a#1 b#1");
       void consumer.close();
-      await queue.after(100);
+      await queue.sleep(100);
     }
     await consumer.close();
     const [group] = await queue.kafka.admin().describeShareGroups([queue.name]);
     assert.deepEqual(group?.members, []);
-    assert.equal(deliveries(await take(queue.consumer(), 2)), "c#2 d#2");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 2)), "c#2 d#2");
   },
 
   async "a record cannot be accepted after close"(queue) {
@@ -87,7 +87,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     await consumer.close();
     await assert.rejects(consumer.accept(records), { code: "CLOSED" });
     await assert.rejects(consumer.poll(), { code: "CLOSED" });
-    assert.equal(deliveries(await take(queue.consumer(), 1)), "a#2");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 1)), "a#2");
   },
 
   async "renewal keeps a lock beyond its duration, even during a long poll"(queue) {
@@ -103,7 +103,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     await queue.create(["a"], shortLocks);
     const slow = queue.consumer({ maxLockRenewalMs: SHORT_LOCK_MS / 2 });
     const [record] = await take(slow, 1);
-    assert.equal(deliveries(await take(queue.consumer(), 1)), "a#2");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 1)), "a#2");
     await queue.until(() => record!.lock.signal.aborted);
     await assert.rejects(slow.commit(), { code: "INVALID_RECORD_STATE" });
     await assert.rejects(slow.accept(record!), { code: "INVALID_RECORD_STATE" });
@@ -115,7 +115,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     const consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
     const [first] = await take(consumer, 1);
     await queue.until(() => !first!.lock.isHeld);
-    assert.equal(deliveries(await take(consumer, 2)), "a#2 b#2");
+    assert.equal(formatDeliveries(await take(consumer, 2)), "a#2 b#2");
   },
 
   async "transaction markers and aborted records do not hold up the group"(queue) {
@@ -136,9 +136,9 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
       seen,
       queue.until(() => consumer.metrics()["records-consumed-total"] >= 2),
     ]);
-    await queue.drained();
+    await queue.untilDrained();
     consumer.stop();
-    assert.equal(deliveries(await seen), "a#1 b#1");
+    assert.equal(formatDeliveries(await seen), "a#1 b#1");
   },
 
   async "the error of an asynchronous serde affects only its record"(queue) {
@@ -158,17 +158,20 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
       } else if (values.push(record.value) === 2) consumer.stop();
     }
     assert.deepEqual(values, [1, 3]);
-    await queue.drained();
+    await queue.untilDrained();
   },
 
   async "a topic that is created after the member has joined is consumed"(queue) {
     await queue.create(["a"]);
-    const late = `${queue.name}.late`;
-    const consumer = queue.consumer({ topics: [queue.name, late], allowAutoCreateTopics: false });
+    const lateTopic = `${queue.name}.late`;
+    const consumer = queue.consumer({
+      topics: [queue.name, lateTopic],
+      allowAutoCreateTopics: false,
+    });
     await take(consumer, 1);
-    await queue.kafka.admin().createTopic({ name: late });
-    await queue.kafka.producer().send({ topic: late, value: "b" });
-    assert.equal(deliveries(await take(consumer, 1)), "b#1");
+    await queue.kafka.admin().createTopic({ name: lateTopic });
+    await queue.kafka.producer().send({ topic: lateTopic, value: "b" });
+    assert.equal(formatDeliveries(await take(consumer, 1)), "b#1");
   },
 
   async "the id of a consumer group is rejected with a reason"(queue) {

@@ -18,20 +18,25 @@ const copiers = [
 ] as const;
 
 /** Writes numbers in transactions under faults, and checks that each appears exactly once. */
-export async function writeUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
-  const world = new FaultyWorld({ seed, level, pauseMsMax: 250, lifetimeMsMax: 5_000 });
+export async function writeUnderFaults(seed: number, txnVersion: 1 | 2): Promise<FaultyWorld> {
+  const world = new FaultyWorld({ seed, level: txnVersion, pauseMsMax: 250, lifetimeMsMax: 5_000 });
   const { kafka } = world;
   await world.run({
     prepare: () => kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS }),
-    work: () => world.repeat((client) => write(client, world.random)),
+    work: () => world.runWithRestarts((client) => write(client, world.random)),
     check: () => checkNumbers(kafka, "numbers"),
   });
   return world;
 }
 
 /** Copies numbers with a group of two members, using one transaction per consumed batch. */
-export async function copyUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
-  const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifetimeMsMax: 40_000 });
+export async function copyUnderFaults(seed: number, txnVersion: 1 | 2): Promise<FaultyWorld> {
+  const world = new FaultyWorld({
+    seed,
+    level: txnVersion,
+    pauseMsMax: 1_000,
+    lifetimeMsMax: 40_000,
+  });
   const { kafka } = world;
   await world.run({
     prepare: async () => {
@@ -40,7 +45,8 @@ export async function copyUnderFaults(seed: number, level: 1 | 2): Promise<Fault
       }
       await kafka.producer().send(numbers.map((number) => recordOf("numbers", number)));
     },
-    work: () => Promise.all(copiers.map((each) => world.repeat((client) => copy(client, each)))),
+    work: () =>
+      Promise.all(copiers.map((each) => world.runWithRestarts((client) => copy(client, each)))),
     check: () => checkNumbers(kafka, "copies"),
   });
   return world;
@@ -96,18 +102,22 @@ async function write(kafka: Kafka, random: Random): Promise<boolean> {
   const producer = kafka.producer({ transactionalId: "t", requestTimeoutMs: 2_000 });
   // An empty transaction initializes the producer, which ends any earlier open transaction.
   await producer.transaction(() => {});
-  const [reached] = await kafka.admin().listConsumerGroupOffsets(group.groupId);
-  let next = reached?.offset ?? 0;
+  const [committed] = await kafka.admin().listConsumerGroupOffsets(group.groupId);
+  let next = committed?.offset ?? 0;
   while (next < RECORDS) {
     const count = Math.min(1 + random.integer(8), RECORDS - next);
-    const outcome = await writeSome(producer, { next, count, isAborted: random.next() < 0.2 });
+    const outcome = await writeTransaction(producer, {
+      next,
+      count,
+      isAborted: random.next() < 0.2,
+    });
     if (outcome === "unknown") return false;
     if (outcome === "committed") next += count;
   }
   return true;
 }
 
-async function writeSome(
+async function writeTransaction(
   producer: Producer,
   { next, count, isAborted }: { next: number; count: number; isAborted: boolean },
 ): Promise<"committed" | "aborted" | "unknown"> {

@@ -2,13 +2,13 @@
 export function nearestKey(key: string, knownKeys: Iterable<string>): string | undefined {
   let nearest: string | undefined;
   // Up to one wrong letter in five counts as a typo.
-  let allowed = Math.min(4, Math.floor(key.length / 5)) + 1;
+  let distanceLimit = Math.min(4, Math.floor(key.length / 5)) + 1;
   for (const candidate of knownKeys) {
-    if (Math.abs(candidate.length - key.length) >= allowed) continue;
+    if (Math.abs(candidate.length - key.length) >= distanceLimit) continue;
     const distance = editDistance(key.toLowerCase(), candidate.toLowerCase());
-    if (distance >= allowed) continue;
+    if (distance >= distanceLimit) continue;
     nearest = candidate;
-    allowed = distance;
+    distanceLimit = distance;
   }
   return nearest;
 }
@@ -19,18 +19,18 @@ export function nearestKey(key: string, knownKeys: Iterable<string>): string | u
  */
 export function suggestKey(key: string, knownKeys: Iterable<string>): string | undefined {
   const candidates = [...knownKeys];
-  const words = wordsOf(key);
+  const keyParts = splitKey(key);
   const find = (matches: (other: string[]) => boolean): string | undefined =>
-    candidates.find((candidate) => matches(wordsOf(candidate)));
+    candidates.find((candidate) => matches(splitKey(candidate)));
   return (
     nearestKey(key, candidates) ??
-    find((other) => other.toSorted().join() === words.toSorted().join()) ??
-    find((other) => other.join() === `${words.join()}s`) ??
-    find((other) => other.slice(0, -1).join() === words.join())
+    find((other) => other.toSorted().join() === keyParts.toSorted().join()) ??
+    find((other) => other.join() === `${keyParts.join()}s`) ??
+    find((other) => other.slice(0, -1).join() === keyParts.join())
   );
 }
 
-function wordsOf(key: string): string[] {
+function splitKey(key: string): string[] {
   return key.split(/[._-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
 }
 
@@ -40,8 +40,8 @@ function editDistance(from: string, to: string): number {
   for (let row = 1; row <= from.length; row += 1) {
     const current = [row];
     for (let column = 1; column <= to.length; column += 1) {
-      const same = from[row - 1] === to[column - 1] ? 0 : 1;
-      const replaced = (previous[column - 1] ?? 0) + same;
+      const substitutionCost = from[row - 1] === to[column - 1] ? 0 : 1;
+      const replaced = (previous[column - 1] ?? 0) + substitutionCost;
       const removed = (previous[column] ?? 0) + 1;
       const added = (current[column - 1] ?? 0) + 1;
       current.push(Math.min(replaced, removed, added));

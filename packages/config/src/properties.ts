@@ -43,19 +43,19 @@ interface LogicalLine {
 function logicalLines(text: string): LogicalLine[] {
   const lines: LogicalLine[] = [];
   // `line` is 0 unless a line is being continued.
-  let begun: LogicalLine = { content: "", line: 0 };
+  let current: LogicalLine = { content: "", line: 0 };
   for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
     const content = raw.replace(/^[ \t\f]+/, "");
     // A continuation line is never a comment, even if it starts with # or !.
-    if (begun.line === 0 && /^(?:$|[#!])/.test(content)) continue;
+    if (current.line === 0 && /^(?:$|[#!])/.test(content)) continue;
     const isContinued = endsInBackslash(content);
-    const joined = begun.content + (isContinued ? content.slice(0, -1) : content);
-    begun = { content: joined, line: begun.line === 0 ? index + 1 : begun.line };
+    const joined = current.content + (isContinued ? content.slice(0, -1) : content);
+    current = { content: joined, line: current.line === 0 ? index + 1 : current.line };
     if (isContinued) continue;
-    lines.push(begun);
-    begun = { content: "", line: 0 };
+    lines.push(current);
+    current = { content: "", line: 0 };
   }
-  lines.push(begun);
+  lines.push(current);
   return lines.filter(({ content }) => content !== "");
 }
 

@@ -39,20 +39,22 @@ export interface ReadOptions<Values> {
 export function readOptions<const Table extends ConfigTable>(
   table: Table,
   options: object,
-  { place, checks = [] }: OptionsReader<ConfigValues<Table>>,
+  { place: source, checks = [] }: OptionsReader<ConfigValues<Table>>,
 ): ReadOptions<ConfigValues<Table>> {
   const keys = new Map(Object.keys(table).map((key) => [camelCase(key), key]));
-  const set = Object.entries(options).filter(([, value]) => value !== undefined);
-  const findings = set.map(([name, value]) => {
+  const definedEntries = Object.entries(options).filter(([, value]) => value !== undefined);
+  const findings = definedEntries.map(([name, value]) => {
     const definition = table[keys.get(name) ?? ""];
-    if (definition !== undefined) return checkOption({ name, value, place }, definition);
-    return { problem: { key: name, source: place, problem: unknownOption(name, keys.keys()) } };
+    if (definition !== undefined) return checkOption({ name, value, source }, definition);
+    return { problem: { key: name, source, problem: unknownOptionMessage(name, keys.keys()) } };
   });
   const problems = findings.flatMap(({ problem }) => problem ?? []);
 
   const invalidKeys = new Set(problems.map(({ key }) => key));
   const texts = new Map(
-    set.filter(([name]) => !invalidKeys.has(name)).map(([name, value]) => [name, textOf(value)]),
+    definedEntries
+      .filter(([name]) => !invalidKeys.has(name))
+      .map(([name, value]) => [name, textOf(value)]),
   );
   const values = toConfigValues(
     table,
@@ -62,7 +64,7 @@ export function readOptions<const Table extends ConfigTable>(
   for (const { options: names, broken } of checks) {
     // An invalid value was replaced by its default, so rules that involve it are skipped.
     const problem = names.some((name) => invalidKeys.has(name)) ? undefined : broken(values);
-    if (problem !== undefined) problems.push({ key: names[0], source: place, problem });
+    if (problem !== undefined) problems.push({ key: names[0], source, problem });
   }
   if (problems.length > 0) throw new ConfigError(problems);
 
@@ -75,14 +77,13 @@ export function readOptions<const Table extends ConfigTable>(
 }
 
 function checkOption(
-  { name, value, place }: { name: string; value: unknown; place: string },
+  { name, value, source }: { name: string; value: unknown; source: string },
   definition: ConfigDefinition,
 ): SettingFinding {
   const text = textOf(value);
-  if (text !== undefined)
-    return judgeSetting({ key: name, value: text, source: place }, definition);
+  if (text !== undefined) return judgeSetting({ key: name, value: text, source }, definition);
   const problem = `${name}: found ${kindOf(value)}, expected a value of type ${definition.type}.`;
-  return { problem: { key: name, source: place, problem } };
+  return { problem: { key: name, source, problem } };
 }
 
 /** Formats a value as in a properties file. Returns undefined if it has no such form. */
@@ -100,7 +101,7 @@ function kindOf(value: unknown): string {
   return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }
 
-function unknownOption(name: string, known: Iterable<string>): string {
+function unknownOptionMessage(name: string, known: Iterable<string>): string {
   const nearest = suggestKey(name, known);
   return `${name} is not a known option.${nearest === undefined ? "" : ` Did you mean ${nearest}?`}`;
 }

@@ -16,17 +16,17 @@ export function notServed(
     const found = type === "password" ? "a value" : `'${text}'`;
     return `Configuration ${key} is not supported yet: found ${found}, expected it unset. ${doc}`;
   }
-  const refused = text.split(",").find((item) => notYetValues?.includes(item));
-  if (refused === undefined) return undefined;
-  const served = servedValues(definition).filter((value) => !notYetValues?.includes(value));
+  const unsupported = text.split(",").find((item) => notYetValues?.includes(item));
+  if (unsupported === undefined) return undefined;
+  const supported = listedValues(definition).filter((value) => !notYetValues?.includes(value));
   return (
-    `Invalid value ${refused} for configuration ${key}: It is not supported yet. ` +
-    `Supported values: ${served.join(", ")}`
+    `Invalid value ${unsupported} for configuration ${key}: It is not supported yet. ` +
+    `Supported values: ${supported.join(", ")}`
   );
 }
 
 /** Returns all listed values. For a number, returns only the default. */
-function servedValues({ valid, default: text }: ConfigDefinition): readonly string[] {
+function listedValues({ valid, default: text }: ConfigDefinition): readonly string[] {
   if (valid?.kind === "one-of" || valid?.kind === "list-of") return valid.values;
   return text === null ? [] : [text];
 }

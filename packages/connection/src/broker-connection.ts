@@ -90,7 +90,7 @@ export interface RequestMessage {
   readonly error: Error | undefined;
 }
 
-const requests = diagnosticsChannel<RequestMessage>("naru:connection:request");
+const channel = diagnosticsChannel<RequestMessage>("naru:connection:request");
 
 interface PendingRequest {
   readonly name: string;
@@ -119,9 +119,9 @@ export class BrokerConnection implements Receiver {
   readonly #frames = new FrameCollector(
     (frame) => this.#onResponse(frame),
     undefined,
-    (bytes) => this.#waiting.values().next().value?.allocate?.(bytes),
+    (bytes) => this.#inFlight.values().next().value?.allocate?.(bytes),
   );
-  readonly #waiting = new Map<number, PendingRequest>();
+  readonly #inFlight = new Map<number, PendingRequest>();
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
   #correlationId = 0;
@@ -132,7 +132,7 @@ export class BrokerConnection implements Receiver {
   /** Whether the broker has responded to any request other than ApiVersions. */
   #hasResponded = false;
   #hasAuthenticated = false;
-  #hasSentUnanswered = false;
+  #hasSentWithoutAcks = false;
   /** When the last request completed. */
   #idleSinceMs: number;
   #renewAtMs = Number.POSITIVE_INFINITY;
@@ -174,8 +174,8 @@ export class BrokerConnection implements Receiver {
       );
     } catch (error) {
       signal?.throwIfAborted();
-      const expected = "could not connect. Check that a Kafka broker is listening at this address.";
-      throw connectionFailure(error, connection.#name, `${expected} ${messageOf(error)}`);
+      const advice = "could not connect. Check that a Kafka broker is listening at this address.";
+      throw connectionFailure(error, connection.#name, `${advice} ${messageOf(error)}`);
     }
 
     return connection;
@@ -193,7 +193,7 @@ export class BrokerConnection implements Receiver {
 
   /** Whether no request is waiting for a response. */
   get isIdle(): boolean {
-    return this.#waiting.size === 0;
+    return this.#inFlight.size === 0;
   }
 
   /** Time since the last request completed, or 0 while one is in flight. */
@@ -229,7 +229,7 @@ export class BrokerConnection implements Receiver {
     this.#correlationId = (this.#correlationId + 1) & 0x7fff_ffff;
     let chunks: Uint8Array[];
     try {
-      chunks = this.#frame(call, { correlationId, version, request });
+      chunks = this.#encodeFrame(call, { correlationId, version, request });
     } catch (error) {
       writer.reset();
       return Promise.reject(encodingError(this.#name, call.api, version, error));
@@ -241,7 +241,7 @@ export class BrokerConnection implements Receiver {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
       const { clock } = this.#options.runtime;
       const sentMs = clock.monotonicMs();
-      this.#waiting.set(correlationId, {
+      this.#inFlight.set(correlationId, {
         name: call.api.name,
         sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
@@ -258,7 +258,7 @@ export class BrokerConnection implements Receiver {
         fail: reject,
       });
     });
-    if (requests.hasSubscribers) this.#publishDiagnostics(response, call.api.name, version);
+    if (channel.hasSubscribers) this.#publishDiagnostics(response, call.api.name, version);
     return response;
   }
 
@@ -290,11 +290,11 @@ export class BrokerConnection implements Receiver {
         authenticate(sasl, runtime, send, this.address, logger).then(resolve, reject);
       });
       const lifetimeFraction = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
-      const usedMs =
+      const renewAfterMs =
         renewLoginBeforeMs >= sessionMs
           ? sessionMs * lifetimeFraction
           : sessionMs - renewLoginBeforeMs;
-      if (sessionMs > 0) this.#renewAtMs = beganMs + usedMs;
+      if (sessionMs > 0) this.#renewAtMs = beganMs + renewAfterMs;
     } catch (error) {
       this.#fail(this.#authenticationError(error));
       throw this.#error;
@@ -345,7 +345,7 @@ export class BrokerConnection implements Receiver {
     const beganMs = clock.monotonicMs();
     const broker = this.#name;
     const end = (error: Error | undefined): void =>
-      requests.publish({ broker, api, version, durationMs: clock.monotonicMs() - beganMs, error });
+      channel.publish({ broker, api, version, durationMs: clock.monotonicMs() - beganMs, error });
     response.then(
       () => end(undefined),
       (error: unknown) => end(toError(error)),
@@ -370,10 +370,10 @@ export class BrokerConnection implements Receiver {
   }
 
   drained(): void {
-    for (const [correlationId, { onSent, timer, sent }] of this.#waiting) {
+    for (const [correlationId, { onSent, timer, sent }] of this.#inFlight) {
       if (onSent === undefined) continue;
-      this.#waiting.delete(correlationId);
-      this.#hasSentUnanswered = true;
+      this.#inFlight.delete(correlationId);
+      this.#hasSentWithoutAcks = true;
       this.#idleSinceMs = this.#options.runtime.clock.monotonicMs();
       timer.cancel();
       onSent();
@@ -389,7 +389,7 @@ export class BrokerConnection implements Receiver {
 
   /** Describes the disconnect. Kafka disconnects an unauthenticated client without a response. */
   #disconnectReason(): string {
-    const [first] = this.#waiting.values();
+    const [first] = this.#inFlight.values();
     if (first === undefined || this.#hasResponded || this.#options.sasl !== undefined) {
       return "the broker closed the connection.";
     }
@@ -403,7 +403,7 @@ export class BrokerConnection implements Receiver {
     return `${this.address.host}:${this.address.port}`;
   }
 
-  #frame<RequestDraft>(
+  #encodeFrame<RequestDraft>(
     call: ApiCall<RequestDraft, unknown>,
     {
       correlationId,
@@ -411,7 +411,7 @@ export class BrokerConnection implements Receiver {
       request,
     }: { correlationId: number; version: number; request: RequestDraft },
   ): Uint8Array[] {
-    const mark = writer.beginFrame();
+    const frameStart = writer.beginFrame();
     encodeRequestHeader(
       writer,
       {
@@ -424,7 +424,7 @@ export class BrokerConnection implements Receiver {
     );
     call.encode(writer, request, version);
 
-    writer.endFrame(mark);
+    writer.endFrame(frameStart);
     return writer.finish();
   }
 
@@ -432,23 +432,23 @@ export class BrokerConnection implements Receiver {
     const reader = new Reader(frame);
     // The correlation id is first in every header version. Its request gives the actual version.
     const correlationId = decodeResponseHeader(new Reader(frame), 0).correlationId;
-    const waiting = this.#waiting.get(correlationId);
-    if (waiting === undefined) {
+    const pending = this.#inFlight.get(correlationId);
+    if (pending === undefined) {
       // Azure Event Hubs responds to Produce even with acks=0.
-      if (this.#hasSentUnanswered) return;
+      if (this.#hasSentWithoutAcks) return;
       throw new RangeError(`a response to request ${correlationId}, which is not in flight`);
     }
-    decodeResponseHeader(reader, waiting.headerVersion);
-    this.#waiting.delete(correlationId);
-    waiting.timer.cancel();
-    this.#hasResponded ||= waiting.name !== apis.ApiVersions.name;
+    decodeResponseHeader(reader, pending.headerVersion);
+    this.#inFlight.delete(correlationId);
+    pending.timer.cancel();
+    this.#hasResponded ||= pending.name !== apis.ApiVersions.name;
 
     try {
-      waiting.onResponse(reader);
+      pending.onResponse(reader);
     } catch (error) {
-      waiting.fail(toError(error));
+      pending.fail(toError(error));
     }
-    if (waiting.sent !== undefined) this.#options.watch?.answered(waiting.sent, frame.length);
+    if (pending.sent !== undefined) this.#options.watch?.answered(pending.sent, frame.length);
   }
 
   #recordThrottle(response: unknown): void {
@@ -463,22 +463,22 @@ export class BrokerConnection implements Receiver {
    * throttle instead.
    */
   #onTimeout(correlationId: number, timeoutMs: number): void {
-    const waiting = this.#waiting.get(correlationId);
-    if (waiting === undefined) return;
+    const pending = this.#inFlight.get(correlationId);
+    if (pending === undefined) return;
     const { clock } = this.#options.runtime;
-    const restMs = this.#throttledUntilMs + timeoutMs - clock.monotonicMs();
-    if (restMs > 0) {
-      waiting.timer = scheduleExpiry(clock, restMs, () =>
+    const remainingMs = this.#throttledUntilMs + timeoutMs - clock.monotonicMs();
+    if (remainingMs > 0) {
+      pending.timer = scheduleExpiry(clock, remainingMs, () =>
         this.#onTimeout(correlationId, timeoutMs),
       );
       return;
     }
 
     const error = new TimeoutError(
-      `${this.#name}: ${waiting.name} timed out after ${timeoutMs} ms. Closing the connection.`,
+      `${this.#name}: ${pending.name} timed out after ${timeoutMs} ms. Closing the connection.`,
       { broker: this.#name },
     );
-    const { sent: request } = waiting;
+    const { sent: request } = pending;
     this.#fail(request === undefined ? error : Object.assign(error, { request }));
     if (request !== undefined) this.#options.watch?.timedOut(request);
     this.#options.onRequestTimeout?.(this.address);
@@ -489,10 +489,10 @@ export class BrokerConnection implements Receiver {
     this.#error = error;
     this.#connection?.destroy();
     this.#abortLogin?.(error);
-    for (const waiting of this.#waiting.values()) {
-      waiting.timer.cancel();
-      waiting.fail(error);
+    for (const pending of this.#inFlight.values()) {
+      pending.timer.cancel();
+      pending.fail(error);
     }
-    this.#waiting.clear();
+    this.#inFlight.clear();
   }
 }

@@ -16,10 +16,10 @@ const TRUSTED_BYTES_MAX = 64 * 1024 * 1024;
 export class FrameCollector {
   readonly #onFrame: (frame: Uint8Array) => void;
   readonly #trustedBytesMax: number;
-  readonly #size = new Uint8Array(SIZE_BYTES);
+  readonly #sizePrefix = new Uint8Array(SIZE_BYTES);
   readonly #allocate: (bytes: number) => Uint8Array | undefined;
   #sizeBytes = 0;
-  #hasBegun = false;
+  #hasReadFirstSize = false;
   /** The buffer of the incomplete frame. For a large frame, it may be shorter than the frame. */
   #frame: Uint8Array | undefined;
   #frameBytes = 0;
@@ -53,17 +53,17 @@ export class FrameCollector {
 
   #addSize(bytes: Uint8Array, at: number): number {
     const count = Math.min(SIZE_BYTES - this.#sizeBytes, bytes.length - at);
-    this.#size.set(bytes.subarray(at, at + count), this.#sizeBytes);
+    this.#sizePrefix.set(bytes.subarray(at, at + count), this.#sizeBytes);
     this.#sizeBytes += count;
     if (this.#sizeBytes === SIZE_BYTES) {
-      const [a = 0, b = 0, c = 0, d = 0] = this.#size;
+      const [a = 0, b = 0, c = 0, d = 0] = this.#sizePrefix;
       const size = (a << 24) | (b << 16) | (c << 8) | d;
-      if (!this.#hasBegun && isTlsAlert(size)) {
+      if (!this.#hasReadFirstSize && isTlsAlert(size)) {
         throw new NetworkError("this port uses TLS. Enable TLS, or use another port.", {
           code: "TLS",
         });
       }
-      this.#hasBegun = true;
+      this.#hasReadFirstSize = true;
 
       if (size < 0 || size > FRAME_BYTES_MAX) {
         throw new RangeError(

@@ -22,8 +22,11 @@ export const apiVersionsCall = apiCall(
   encodeApiVersionsRequest,
   // A broker that does not support the request's version responds with version 0.
   (reader, version): ApiVersionsResponse => {
-    const isOld = version > 0 && reader.peekInt16("errorCode") === codeOf("UNSUPPORTED_VERSION");
-    return isOld ? decodeVersionError(reader) : decodeApiVersionsResponse(reader, version);
+    const isVersionRejected =
+      version > 0 && reader.peekInt16("errorCode") === codeOf("UNSUPPORTED_VERSION");
+    return isVersionRejected
+      ? decodeVersionError(reader)
+      : decodeApiVersionsResponse(reader, version);
   },
 );
 
@@ -46,8 +49,8 @@ export async function negotiate(
 ): Promise<ApiVersionsResponse> {
   let response = await connection.request(apiVersionsCall, SOFTWARE, { version: maxVersion });
   if (response.errorCode === codeOf("UNSUPPORTED_VERSION")) {
-    const served = response.apiKeys.find(({ apiKey }) => apiKey === apis.ApiVersions.key);
-    const version = Math.min(served?.maxVersion ?? 0, maxVersion);
+    const supported = response.apiKeys.find(({ apiKey }) => apiKey === apis.ApiVersions.key);
+    const version = Math.min(supported?.maxVersion ?? 0, maxVersion);
     response = await connection.request(apiVersionsCall, SOFTWARE, { version });
   }
   connection.versions = versionsOf(response);

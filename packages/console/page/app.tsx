@@ -2,9 +2,9 @@ import type { VNode } from "preact";
 import { warningTexts } from "@naru/monitor/words";
 import type { Session } from "../src/api.ts";
 import { duration, lagMessages, t } from "./language/language.ts";
-import { Field, Form, MayChange } from "./parts/forms.tsx";
+import { Field, Form, CanWriteContext } from "./parts/forms.tsx";
 import { Icon } from "./parts/icon.tsx";
-import { Failure } from "./parts/layout.tsx";
+import { ErrorMessage } from "./parts/layout.tsx";
 import { link, routeSegments, useRoute } from "./route.ts";
 import { logIn, logOut, useQuery } from "./server.ts";
 import { Broker, Brokers } from "./views/brokers.tsx";
@@ -28,48 +28,48 @@ const sections = [
 export function App(): VNode {
   useRoute();
   const { data: session, error } = useQuery("session", {});
-  if (session === undefined) return <Failure error={error} />;
+  if (session === undefined) return <ErrorMessage error={error} />;
 
   const { inside, login } = session;
-  if (inside === null) return <Login asksForUser={login === "user"} />;
+  if (inside === null) return <Login needsUsername={login === "user"} />;
 
   const [path, name] = routeSegments();
   const section = sections.find((each) => each.path === path) ?? sections[0];
-  const listed = sections.filter((each) => each.path !== "schemas" || inside.hasRegistry);
+  const visibleSections = sections.filter((each) => each.path !== "schemas" || inside.hasRegistry);
 
   return (
-    <MayChange.Provider value={!inside.readOnly}>
+    <CanWriteContext.Provider value={!inside.readOnly}>
       <header class="side">
         <a class="brand" href="#/">
           <img src="icon.svg" alt="" width="30" height="30" />
           Naru
         </a>
         <nav aria-label={t("Sections")}>
-          {listed.map((each) => (
+          {visibleSections.map((each) => (
             <a href={link(each.path)} aria-current={each === section && "page"}>
               <Icon name={each.icon} />
               {t(each.title)}
             </a>
           ))}
         </nav>
-        <Connection
+        <ConnectionStatus
           inside={inside}
           isUp={inside.status.isUp && error === undefined}
           mayLogOut={login !== "none"}
         />
       </header>
       <main>
-        <Outage {...inside} />
+        <OutageBanner {...inside} />
         {name === "" ? <section.All /> : <section.One key={name} name={name} />}
         {warningTexts(inside.status, lagMessages).map((text) => (
           <p class="hint">{text}</p>
         ))}
       </main>
-    </MayChange.Provider>
+    </CanWriteContext.Provider>
   );
 }
 
-function Connection({
+function ConnectionStatus({
   inside,
   isUp,
   mayLogOut,
@@ -91,7 +91,7 @@ function Connection({
   );
 }
 
-function Outage({ status, nowMs }: ActiveSession): VNode | null {
+function OutageBanner({ status, nowMs }: ActiveSession): VNode | null {
   if (status.isUp) return null;
   return (
     <div class="note bad">
@@ -102,7 +102,7 @@ function Outage({ status, nowMs }: ActiveSession): VNode | null {
   );
 }
 
-function Login({ asksForUser }: { asksForUser: boolean }): VNode {
+function Login({ needsUsername }: { needsUsername: boolean }): VNode {
   return (
     <main class="login">
       <div class="card">
@@ -112,12 +112,12 @@ function Login({ asksForUser }: { asksForUser: boolean }): VNode {
           action="Log in"
           onSubmit={(field) => logIn({ user: field("user"), password: field("password") })}
         >
-          {asksForUser && (
+          {needsUsername && (
             <Field label="Kafka user">
               <input name="user" autocomplete="username" required />
             </Field>
           )}
-          <Field label={asksForUser ? "Password" : "Token"}>
+          <Field label={needsUsername ? "Password" : "Token"}>
             <input name="password" type="password" autocomplete="current-password" required />
           </Field>
         </Form>

@@ -2,7 +2,7 @@
 // server, so the page works under any reverse proxy path.
 import { useEffect, useState } from "preact/hooks";
 
-type Settings = Readonly<Record<string, string | number>>;
+type QueryParams = Readonly<Record<string, string | number>>;
 
 /** Returns the route's segments, such as `["topics", "orders"]`. Missing segments are empty. */
 export function routeSegments(): [section: string, name: string] {
@@ -14,13 +14,13 @@ export function routeSegments(): [section: string, name: string] {
   }
 }
 
-function settings(): URLSearchParams {
+function currentParams(): URLSearchParams {
   return new URLSearchParams(location.hash.replace(/^[^?]*/, ""));
 }
 
 /** Returns a query parameter of the route, or an empty string if it is not set. */
 export function queryParam(name: string): string {
-  return settings().get(name) ?? "";
+  return currentParams().get(name) ?? "";
 }
 
 /** Returns a query parameter if it is one of `choices`, and otherwise the first choice. */
@@ -31,7 +31,11 @@ export function choiceParam<Choice extends string>(
   return choices.find((choice) => choice === queryParam(name)) ?? choices[0]!;
 }
 
-export function link(section: string, name: string | number = "", params: Settings = {}): string {
+export function link(
+  section: string,
+  name: string | number = "",
+  params: QueryParams = {},
+): string {
   const pairs = Object.entries(params).flatMap(([key, value]) =>
     value === "" ? [] : [[key, String(value)]],
   );
@@ -40,12 +44,12 @@ export function link(section: string, name: string | number = "", params: Settin
 }
 
 /** Returns a link to the current view with some query parameters changed. */
-export function linkWith(changed: Settings): string {
-  return link(...routeSegments(), { ...Object.fromEntries(settings()), ...changed });
+export function linkWith(changed: QueryParams): string {
+  return link(...routeSegments(), { ...Object.fromEntries(currentParams()), ...changed });
 }
 
 /** Updates query parameters without adding a browser history entry. */
-export function setQueryParams(changed: Settings): void {
+export function setQueryParams(changed: QueryParams): void {
   history.replaceState(null, "", linkWith(changed));
   dispatchEvent(new Event("hashchange"));
 }

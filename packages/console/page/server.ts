@@ -1,11 +1,11 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { Changes, QueryTypes, Search, SearchEvent, Session } from "../src/api.ts";
+import type { MutationTypes, QueryTypes, Search, SearchEvent, Session } from "../src/api.ts";
 import { t } from "./language/language.ts";
 
 const SESSION_KEY = "naru-session";
 const POLL_INTERVAL_MS = 3_000;
 /** An event on `document` that refetches all active queries. */
-const CHANGED = "naru-changed";
+const REFETCH_EVENT = "naru-changed";
 
 async function request(
   path: string,
@@ -17,9 +17,9 @@ async function request(
     "x-naru-console": "1",
     ...(session === null ? {} : { authorization: `Bearer ${session}` }),
   };
-  const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
+  const postOptions = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
 
-  const response = await fetch(`api/${path}`, { headers, signal, ...sent }).catch(
+  const response = await fetch(`api/${path}`, { headers, signal, ...postOptions }).catch(
     (cause: unknown) => {
       throw new Error(t("The console server is not responding."), { cause });
     },
@@ -43,23 +43,23 @@ export async function runQuery<Name extends keyof Queries>(
   ).json();
 }
 
-export async function change<Name extends keyof Changes>(
+export async function runMutation<Name extends keyof MutationTypes>(
   name: Name,
-  input: Changes[Name][0],
-): Promise<Changes[Name][1]> {
+  input: MutationTypes[Name][0],
+): Promise<MutationTypes[Name][1]> {
   const response = await request(name, input);
-  document.dispatchEvent(new Event(CHANGED));
+  document.dispatchEvent(new Event(REFETCH_EVENT));
   return response.json();
 }
 
 export async function logIn(login: { user: string; password: string }): Promise<void> {
   localStorage.setItem(SESSION_KEY, await (await request("logIn", login)).json());
-  document.dispatchEvent(new Event(CHANGED));
+  document.dispatchEvent(new Event(REFETCH_EVENT));
 }
 
 export async function logOut(): Promise<void> {
   await request("logOut", {}).finally(() => localStorage.removeItem(SESSION_KEY));
-  document.dispatchEvent(new Event(CHANGED));
+  document.dispatchEvent(new Event(REFETCH_EVENT));
 }
 
 export async function* searchEvents(
@@ -69,10 +69,10 @@ export async function* searchEvents(
   const reader = (await request("records", search, signal))
     .body!.pipeThrough(new TextDecoderStream())
     .getReader();
-  let rest = "";
+  let partialLine = "";
   for (let read = await reader.read(); !read.done; read = await reader.read()) {
-    const lines = (rest + read.value).split("\n");
-    rest = lines.pop()!;
+    const lines = (partialLine + read.value).split("\n");
+    partialLine = lines.pop()!;
     for (const line of lines) yield JSON.parse(line) as SearchEvent;
   }
 }
@@ -94,29 +94,29 @@ export function useQuery<Name extends keyof Queries>(
 ): QueryState<Queries[Name][1]> {
   const [query, setQuery] = useState<QueryState<Queries[Name][1]>>({});
   useLayoutEffect(() => {
-    const left = new AbortController();
+    const unmount = new AbortController();
     let timer = 0;
-    let latest = 0;
+    let latestRequestId = 0;
 
     const refresh = async (): Promise<void> => {
       window.clearTimeout(timer);
-      const requestId = (latest += 1);
+      const requestId = (latestRequestId += 1);
       const next: typeof query = await runQuery(name, input).then(
         (data) => ({ data }),
         (error: Error) => ({ error: error.message }),
       );
-      if (left.signal.aborted || requestId !== latest) return;
+      if (unmount.signal.aborted || requestId !== latestRequestId) return;
 
       setQuery((before) => ("data" in next ? next : { ...before, ...next }));
       if (!document.hidden && (!once || "error" in next))
         timer = window.setTimeout(() => void refresh(), POLL_INTERVAL_MS);
     };
 
-    for (const event of [CHANGED, "visibilitychange"])
-      document.addEventListener(event, () => void refresh(), { signal: left.signal });
+    for (const event of [REFETCH_EVENT, "visibilitychange"])
+      document.addEventListener(event, () => void refresh(), { signal: unmount.signal });
     void refresh();
     return () => {
-      left.abort();
+      unmount.abort();
       window.clearTimeout(timer);
     };
   }, [name, JSON.stringify(input)]);

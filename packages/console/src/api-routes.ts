@@ -1,7 +1,7 @@
 import type { Monitor } from "@naru/monitor";
 import { Hono, type Context } from "hono";
 import { bodyLimit } from "hono/body-limit";
-import type { Changes, QueryTypes, SearchEvent, Session } from "./api.ts";
+import type { MutationTypes, QueryTypes, SearchEvent, Session } from "./api.ts";
 import type { HandlerContext } from "./handler-context.ts";
 import { errorResponse } from "./error-response.ts";
 import { brokerMetrics, brokers, configs } from "./handlers/brokers.ts";
@@ -25,10 +25,10 @@ import type { Sessions } from "./sessions.ts";
 const LOGIN_BYTES_MAX = 4_096;
 const SEARCHES_MAX = 16;
 /** While a page is open, the monitor polls more often, but for at most 2% of the time. */
-const EAGER = { afterMs: 2_500, pollFactor: 50 };
+const ACTIVE_POLLING = { afterMs: 2_500, pollFactor: 50 };
 
 /** Maps each route name to its handler and required ACL. `$topic` refers to that input field. */
-type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
+type RouteTable<Api extends Record<keyof Api, [unknown, unknown]>> = {
   readonly [Name in keyof Api]: readonly [
     (call: HandlerContext) => Api[Name][1] | Promise<Api[Name][1]>,
     string?,
@@ -37,7 +37,7 @@ type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
 
 const READ_TOPIC = "READ on topic $topic";
 
-const queries: Table<QueryTypes> = {
+const queries: RouteTable<QueryTypes> = {
   overview: [overview],
   topics: [topics],
   topic: [topic],
@@ -54,7 +54,7 @@ const queries: Table<QueryTypes> = {
   subject: [subject],
 };
 
-const mutations: Table<Changes> = {
+const mutations: RouteTable<MutationTypes> = {
   createTopic: [createTopic, "CREATE on topic $topic"],
   addPartitions: [addPartitions, "ALTER on topic $topic"],
   configureTopic: [configureTopic, "ALTER_CONFIGS on topic $topic"],
@@ -66,49 +66,52 @@ const mutations: Table<Changes> = {
   resetOffsets: [resetOffsets, "READ on group $group and its topics"],
 };
 
-export interface ApiParts extends Pick<HandlerContext, "filterWorkers" | "registry"> {
+export interface ApiDependencies extends Pick<HandlerContext, "filterWorkers" | "registry"> {
   readonly monitor: Monitor;
-  readonly logins: Sessions;
+  readonly sessions: Sessions;
   readonly readOnly: boolean;
 }
 
 /** Creates the routes under `/api`. Responses are JSON, with an `error` message on failure. */
-export function apiRoutes(parts: ApiParts): Hono {
+export function apiRoutes(deps: ApiDependencies): Hono {
   const app = new Hono();
   app.onError((error, c) => sendError(c, errorResponse(error)));
-  addSessions(app, parts);
+  addSessions(app, deps);
   // Authenticate before reading the request body.
   app.use(
-    (c, next) => (parts.logins.callerOf(c) === undefined ? Promise.reject(noLogin()) : next()),
-    limitTo(RECORD_BYTES_MAX),
+    (c, next) =>
+      deps.sessions.callerOf(c) === undefined ? Promise.reject(unauthenticatedError()) : next(),
+    limitBodySize(RECORD_BYTES_MAX),
   );
 
   for (const [name, [handle, requiredAcl]] of Object.entries(queries)) {
-    app.get(`/${name}`, async (c) => respond(c, await callOf(c, parts), requiredAcl, handle));
+    app.get(`/${name}`, async (c) =>
+      respond(c, await handlerContextOf(c, deps), requiredAcl, handle),
+    );
   }
   for (const [name, [handle, requiredAcl]] of Object.entries(mutations)) {
     app.post(`/${name}`, async (c) => {
-      if (parts.readOnly)
+      if (deps.readOnly)
         throw httpError(403, "This console was started with --read-only and cannot make changes.");
-      return respond(c, await callOf(c, parts), requiredAcl, async (call) => {
+      return respond(c, await handlerContextOf(c, deps), requiredAcl, async (call) => {
         const result = await handle(call);
         // Refresh the caches, so that the page's next query reflects this change.
         call.caller.invalidatePermissions();
-        await parts.monitor.refresh();
+        await deps.monitor.refresh();
         return result;
       });
     });
   }
 
-  addSearch(app, parts);
+  addSearch(app, deps);
   return app;
 }
 
-function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiParts): void {
+function addSessions(app: Hono, { sessions, monitor, readOnly, registry }: ApiDependencies): void {
   let refreshing: Promise<void> | undefined;
   app.get("/session", (c) => {
-    const caller = logins.callerOf(c);
-    if (caller === undefined) return c.json<Session>({ login: logins.kind, inside: null });
+    const caller = sessions.callerOf(c);
+    if (caller === undefined) return c.json<Session>({ login: sessions.kind, inside: null });
 
     const { user } = caller;
     const nowMs = monitor.clock.nowMs();
@@ -116,13 +119,13 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
     const status = user === null ? monitor.status : { ...monitor.status, notices: [] };
     if (
       nowMs - (status.updatedMs ?? 0) >
-      Math.max(EAGER.afterMs, EAGER.pollFactor * status.lookMs)
+      Math.max(ACTIVE_POLLING.afterMs, ACTIVE_POLLING.pollFactor * status.lookMs)
     ) {
       refreshing ??= monitor.refresh().finally(() => (refreshing = undefined));
     }
 
     return c.json<Session>({
-      login: logins.kind,
+      login: sessions.kind,
       inside: {
         user,
         clusterName: monitor.settings.clusterName,
@@ -134,16 +137,16 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
     });
   });
 
-  app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
+  app.post("/logIn", limitBodySize(LOGIN_BYTES_MAX), async (c) => {
     const input = await inputOf(c);
-    const id = await logins.logIn({ user: input.text("user"), password: input.text("password") });
+    const id = await sessions.logIn({ user: input.text("user"), password: input.text("password") });
     if (id === undefined) throw httpError(401, "Invalid credentials.");
     return c.json(id);
   });
-  app.post("/logOut", async (c) => c.json(await logins.logOut(c).then(() => null)));
+  app.post("/logOut", async (c) => c.json(await sessions.logOut(c).then(() => null)));
 }
 
-function addSearch(app: Hono, parts: ApiParts): void {
+function addSearch(app: Hono, deps: ApiDependencies): void {
   let searchCount = 0;
   const lineOf = (event: SearchEvent): Buffer => Buffer.from(`${JSON.stringify(event)}\n`);
 
@@ -165,7 +168,7 @@ function addSearch(app: Hono, parts: ApiParts): void {
   }
 
   app.post("/records", async (c) => {
-    const call = await callOf(c, parts);
+    const call = await handlerContextOf(c, deps);
     const lines = linesOf(call);
     call.signal.addEventListener("abort", () => void lines.return(undefined));
     // Disable nginx's response buffering, which would delay the streamed lines.
@@ -176,13 +179,13 @@ function addSearch(app: Hono, parts: ApiParts): void {
   });
 }
 
-async function callOf(
+async function handlerContextOf(
   c: Context,
-  { logins, monitor, filterWorkers, registry }: ApiParts,
+  { sessions, monitor, filterWorkers, registry }: ApiDependencies,
 ): Promise<HandlerContext> {
   const { signal } = c.req.raw;
-  const admitted = await logins.admit(c);
-  if (admitted === undefined) throw noLogin();
+  const admitted = await sessions.authenticate(c);
+  if (admitted === undefined) throw unauthenticatedError();
   return {
     input: await inputOf(c),
     caller: admitted.caller,
@@ -219,7 +222,7 @@ function sendError(c: Context, { status, message }: ReturnType<typeof errorRespo
   return c.json({ error: message }, status);
 }
 
-function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
+function limitBodySize(maxSize: number): ReturnType<typeof bodyLimit> {
   return bodyLimit({
     maxSize,
     onError: (c) =>
@@ -227,6 +230,6 @@ function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
   });
 }
 
-function noLogin(): Error {
+function unauthenticatedError(): Error {
   return httpError(401, "Authentication is required.");
 }

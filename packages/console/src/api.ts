@@ -35,7 +35,7 @@ export interface QueryTypes {
 }
 
 /** The `POST /api/NAME` routes, each as a pair of JSON request and response types. */
-export interface Changes {
+export interface MutationTypes {
   createTopic: [{ topic: string; partitions: string; replicas: string; configs: Pair[] }, null];
   addPartitions: [{ topic: string; partitions: string }, null];
   /** A null value resets the key to its default. */
@@ -199,7 +199,7 @@ export interface Formats {
   readonly valueFormat: Format;
 }
 
-export const beginnings = ["newest", "oldest", "offset", "time", "live"] as const;
+export const startPositions = ["newest", "oldest", "offset", "time", "live"] as const;
 
 /** A range of offsets in a partition, from `low` (inclusive) to `high` (exclusive). */
 export interface OffsetRange {
@@ -213,7 +213,7 @@ export interface Search extends Formats {
   readonly topic: string;
   /** The partition number, or an empty string for all partitions. */
   readonly partition: string;
-  readonly from: (typeof beginnings)[number];
+  readonly from: (typeof startPositions)[number];
   /** The start offset, or the start time in epoch milliseconds, depending on `from`. */
   readonly at: number;
   readonly mode: "text" | "cel";

@@ -3,7 +3,7 @@ import { download } from "@naru/runtime/node";
 import { HTTPException } from "hono/http-exception";
 import type { BrokerMetrics } from "./api.ts";
 
-const names = {
+const metricNames = {
   requestCount: "kafka_network_requestmetrics_totaltimems_count_total",
   requestMs: "kafka_network_requestmetrics_totaltimems",
   bytesIn: "kafka_server_brokertopicmetrics_bytesin_total",
@@ -13,7 +13,7 @@ const names = {
   syncSeconds: "naru_disk_sync_seconds",
   startTime: "process_start_time_seconds",
 } as const;
-const QUERY = Object.values(names)
+const QUERY = Object.values(metricNames)
   .map((name) => `name[]=${name}`)
   .join("&");
 const LIMITS = { maxBytes: 16 * 1024 * 1024, timeoutMs: 10_000 };
@@ -73,7 +73,7 @@ export class BrokerScraper {
     const isComparable =
       last !== undefined &&
       scrape.atMs - last.atMs < RATE_WINDOW_MS_MAX &&
-      last.values.get(names.startTime) === values.get(names.startTime);
+      last.values.get(metricNames.startTime) === values.get(metricNames.startTime);
     const metrics = metricsOf(scrape, isComparable ? last : undefined);
     this.#last.set(nodeId, { ...scrape, metrics });
     return metrics;
@@ -91,18 +91,23 @@ function metricsOf({ atMs, values }: Scrape, before: Scrape | undefined): Broker
     const request = /_count_total\{request="(\w+)"\}$/.exec(series)?.[1];
     // FetchConsumer and FetchFollower add up to Fetch.
     if (request === undefined || request === "Fetch") return [];
-    const at = (quantile: string): number | null =>
-      values.get(`${names.requestMs}{request="${request}",quantile="${quantile}"}`) ?? null;
-    return { request, perSecond: rate(series), medianMs: at("0.50"), p99Ms: at("0.99") };
+    const latencyAt = (quantile: string): number | null =>
+      values.get(`${metricNames.requestMs}{request="${request}",quantile="${quantile}"}`) ?? null;
+    return {
+      request,
+      perSecond: rate(series),
+      medianMs: latencyAt("0.50"),
+      p99Ms: latencyAt("0.99"),
+    };
   });
   const syncs = ["segment", "journal"].flatMap(
-    (file) => values.get(`${names.syncSeconds}{file="${file}",quantile="0.99"}`) ?? [],
+    (file) => values.get(`${metricNames.syncSeconds}{file="${file}",quantile="0.99"}`) ?? [],
   );
-  const [free, size] = [values.get(names.freeBytes), values.get(names.sizeBytes)];
+  const [free, size] = [values.get(metricNames.freeBytes), values.get(metricNames.sizeBytes)];
 
   return {
-    bytesInPerSecond: rate(names.bytesIn),
-    bytesOutPerSecond: rate(names.bytesOut),
+    bytesInPerSecond: rate(metricNames.bytesIn),
+    bytesOutPerSecond: rate(metricNames.bytesOut),
     diskUsedFraction: free === undefined || size === undefined ? null : 1 - free / size,
     syncP99Ms: syncs.length === 0 ? null : 1_000 * Math.max(...syncs),
     requests: requests.filter(({ medianMs }) => medianMs !== null),

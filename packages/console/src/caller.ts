@@ -20,7 +20,7 @@ export class Caller {
   readonly scraper: BrokerScraper;
   /** The Kafka user name, or null if the caller uses the console's own credentials. */
   readonly user: string | null;
-  #permissions: { readonly untilMs: number; readonly found: Promise<Sight> } | undefined;
+  #permissions: { readonly untilMs: number; readonly resources: Promise<Sight> } | undefined;
 
   constructor(kafka: Kafka, user: string | null) {
     this.kafka = kafka;
@@ -31,12 +31,15 @@ export class Caller {
   }
 
   /** Returns the topics and groups that the caller may describe, or undefined if unrestricted. */
-  async sight(): Promise<Sight | undefined> {
+  async visibleResources(): Promise<Sight | undefined> {
     if (this.user === null) return undefined;
     const nowMs = this.kafka.runtime.clock.monotonicMs();
     if (this.#permissions === undefined || nowMs > this.#permissions.untilMs)
-      this.#permissions = { untilMs: nowMs + PERMISSIONS_TTL_MS, found: this.#fetchPermissions() };
-    return this.#permissions.found;
+      this.#permissions = {
+        untilMs: nowMs + PERMISSIONS_TTL_MS,
+        resources: this.#fetchPermissions(),
+      };
+    return this.#permissions.resources;
   }
 
   /** Clears the cached permissions after the caller makes a change, such as creating a topic. */

@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import { waitAtMost } from "@naru/runtime";
 import { errorResponse } from "./error-response.ts";
 
-const FRESH_MS = 10_000;
+const CACHE_TTL_MS = 10_000;
 /** Maximum time that a request waits for sizes. Later results appear in the page's next poll. */
 const WAIT_MS = 300;
 
@@ -38,7 +38,7 @@ export class DiskUsage {
   async update(nodeIds: Iterable<number>): Promise<void> {
     const { clock } = this.#kafka.runtime;
     if (clock.monotonicMs() < this.#freshUntilMs) return;
-    this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
+    this.#freshUntilMs = clock.monotonicMs() + CACHE_TTL_MS;
     const requests = Array.from(nodeIds, async (nodeId) => {
       const disk = await this.#fetch(nodeId).catch((error: unknown) => ({
         ...UNKNOWN,
@@ -51,7 +51,7 @@ export class DiskUsage {
 
   async #fetch(nodeId: number): Promise<BrokerDisk> {
     const { logDirs } = (
-      await this.#kafka.admin().describeLogDirs([nodeId], { timeoutMs: FRESH_MS })
+      await this.#kafka.admin().describeLogDirs([nodeId], { timeoutMs: CACHE_TTL_MS })
     )[0]!;
     const replicas = logDirs.flatMap((directory) => directory.replicas);
     const usable = logDirs.flatMap(({ usableBytes }) => usableBytes ?? []);

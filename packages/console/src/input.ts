@@ -61,7 +61,7 @@ export class Input {
   }
 
   /** Returns the name of a topic or group, if the user has typed it as a confirmation. */
-  confirmed(field: "topic" | "group"): string {
+  confirmedName(field: "topic" | "group"): string {
     const name = this.text(field);
     if (this.textOrNull("typed") === name) return name;
     throw httpError(400, `The confirmation does not match the ${field} name '${name}'.`);

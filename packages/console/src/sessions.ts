@@ -13,7 +13,7 @@ import type { LoginOptions } from "./login-options.ts";
 const SESSION_MS = 12 * HOUR_MS;
 /** Maximum number of sessions. The oldest is closed first. */
 const SESSIONS_MAX = 200;
-const LOGINS_AT_ONCE_MAX = 8;
+const CONCURRENT_LOGINS_MAX = 8;
 
 /**
  * Authenticates requests. A session is a bearer token rather than a cookie, because a browser sends
@@ -44,13 +44,15 @@ export class Sessions {
   /**
    * Returns the caller and the resources it may see. Scrapers may use HTTP basic authentication.
    */
-  async admit(c: Context): Promise<{ caller: Caller; sight: Sight | undefined } | undefined> {
-    const basic = basicOf(c);
+  async authenticate(
+    c: Context,
+  ): Promise<{ caller: Caller; sight: Sight | undefined } | undefined> {
+    const basic = basicCredentialsOf(c);
     if (basic !== undefined && this.callerOf(c) === undefined)
       await this.logIn(basic, this.#idOf(c));
     const caller = this.callerOf(c);
     try {
-      return caller && { caller, sight: await caller.sight() };
+      return caller && { caller, sight: await caller.visibleResources() };
     } catch (error) {
       if (!isAuthenticationFailure(error)) throw error;
       // The user was deleted, or the password was changed.
@@ -65,26 +67,27 @@ export class Sessions {
     id = randomBytes(32).toString("base64url"),
   ): Promise<string | undefined> {
     const byToken = this.#isToken(login.password) ? this.#defaultCaller : undefined;
-    const caller = this.kind === "user" ? await this.#asUser(login) : byToken;
+    const caller = this.kind === "user" ? await this.#authenticateUser(login) : byToken;
     if (caller === undefined) return undefined;
-    void this.#end(id);
+    void this.#endSession(id);
     this.#sessions.set(id, {
       caller,
-      expiry: caller.kafka.runtime.clock.schedule(SESSION_MS, () => void this.#end(id)),
+      expiry: caller.kafka.runtime.clock.schedule(SESSION_MS, () => void this.#endSession(id)),
     });
-    if (this.#sessions.size > SESSIONS_MAX) await this.#end(this.#sessions.keys().next().value!);
+    if (this.#sessions.size > SESSIONS_MAX)
+      await this.#endSession(this.#sessions.keys().next().value!);
     return id;
   }
 
   logOut(c: Context): Promise<void> {
-    return this.#end(this.#idOf(c));
+    return this.#endSession(this.#idOf(c));
   }
 
   async close(): Promise<void> {
-    await Promise.all(Array.from(this.#sessions.keys(), (id) => this.#end(id)));
+    await Promise.all(Array.from(this.#sessions.keys(), (id) => this.#endSession(id)));
   }
 
-  async #asUser({
+  async #authenticateUser({
     user,
     password,
   }: {
@@ -92,7 +95,7 @@ export class Sessions {
     password: string;
   }): Promise<Caller | undefined> {
     if (user === "" || password === "") return undefined;
-    if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
+    if (this.#loginCount >= CONCURRENT_LOGINS_MAX)
       throw httpError(429, "Too many logins are in progress. Try again in a moment.");
 
     const { runtime, logger } = this.#defaultCaller.kafka;
@@ -108,7 +111,7 @@ export class Sessions {
 
     this.#loginCount += 1;
     try {
-      await caller.sight();
+      await caller.visibleResources();
       return caller;
     } catch (error) {
       await caller.kafka.close();
@@ -119,7 +122,7 @@ export class Sessions {
     }
   }
 
-  async #end(id: string): Promise<void> {
+  async #endSession(id: string): Promise<void> {
     const session = this.#sessions.get(id);
     this.#sessions.delete(id);
     session?.expiry.cancel();
@@ -140,7 +143,7 @@ export class Sessions {
   }
 }
 
-function basicOf({ req }: Context): { user: string; password: string } | undefined {
+function basicCredentialsOf({ req }: Context): { user: string; password: string } | undefined {
   const encoded = /^Basic +(.+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
   const [, user, password = ""] =
     /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, "base64").toString()) ?? [];

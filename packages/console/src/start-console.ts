@@ -64,25 +64,26 @@ export async function startConsole(
     readOnly = false,
     logIn,
     schemaRegistry,
-    ...watching
+    ...monitorOptions
   } = options;
-  const serving = { listen, token, insecureListen, readOnly };
-  const connection = typeof schemaRegistry === "string" ? { url: schemaRegistry } : schemaRegistry;
+  const serverOptions = { listen, token, insecureListen, readOnly };
+  const registryOptions =
+    typeof schemaRegistry === "string" ? { url: schemaRegistry } : schemaRegistry;
   const problems = [
-    ...serverProblemsOf(serving),
+    ...serverProblemsOf(serverOptions),
     ...registryProblemsOf(typeof schemaRegistry === "string" ? schemaRegistry : undefined),
   ];
   if (problems.length > 0) throw new ConfigError(problems);
 
   // Do not retry, because a user is waiting and the page retries failed queries itself.
   const registry =
-    connection && new SchemaLookups(new RestClient({ maxRetries: 0, ...connection }));
+    registryOptions && new SchemaLookups(new RestClient({ maxRetries: 0, ...registryOptions }));
   const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-console", ...client });
-  const logins = new Sessions(kafka, { token, logIn });
+  const sessions = new Sessions(kafka, { token, logIn });
 
-  const started: { close(): Promise<void> }[] = kafka === client ? [logins] : [kafka, logins];
+  const closables: { close(): Promise<void> }[] = kafka === client ? [sessions] : [kafka, sessions];
   const close = async (): Promise<void> => {
-    while (started.length > 0) await started.pop()!.close();
+    while (closables.length > 0) await closables.pop()!.close();
   };
   let loading: Promise<FilterWorkers> | undefined;
   const filterWorkers = (): Promise<FilterWorkers> =>
@@ -91,13 +92,16 @@ export async function startConsole(
     ));
 
   try {
-    const monitor = await startMonitor(kafka, watching);
-    started.push(monitor, { close: async () => (await loading)?.close() });
+    const monitor = await startMonitor(kafka, monitorOptions);
+    closables.push(monitor, { close: async () => (await loading)?.close() });
     const routes = new Hono()
       .route("/", pageRoutes())
-      .route("/api", apiRoutes({ monitor, logins, readOnly, filterWorkers, registry }));
-    const server = await serveMonitor(monitor, serving, { routes, admit: (c) => logins.admit(c) });
-    started.push(server);
+      .route("/api", apiRoutes({ monitor, sessions, readOnly, filterWorkers, registry }));
+    const server = await serveMonitor(monitor, serverOptions, {
+      routes,
+      admit: (c) => sessions.authenticate(c),
+    });
+    closables.push(server);
     return { url: server.url, monitor, close, [Symbol.asyncDispose]: close };
   } catch (error) {
     await close();

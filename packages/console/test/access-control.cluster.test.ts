@@ -153,7 +153,7 @@ test(
         `${response.url}: ${text}`,
       );
     }
-    assert.equal((await page.ask("group", { group: "billing" })).lag, 2);
+    assert.equal((await page.query("group", { group: "billing" })).lag, 2);
     const histories = {
       "billing&topic=orders": 200,
       billing: 403,
@@ -197,7 +197,7 @@ test("a Kafka user sees only the subjects of topics that they may describe", asy
     logIn: () => broker.clientOptions("alice"),
   });
   const page = await new ConsoleClient(running.url).logIn("alice", "wonderland");
-  assert.deepEqual(await page.ask("subjects"), ["orders-value"]);
-  assert.equal((await page.ask("subject", { subject: "orders-value" })).shown.schema, '"int"');
+  assert.deepEqual(await page.query("subjects"), ["orders-value"]);
+  assert.equal((await page.query("subject", { subject: "orders-value" })).shown.schema, '"int"');
   assert.equal((await page.get("/api/subject?subject=secret-topic-value")).status, 403);
 });

@@ -24,7 +24,7 @@ test(
     const producer = kafka.producer();
     const { requests, diskUsedFraction, syncP99Ms } = await until("a rate", 60_000, async () => {
       await producer.send({ topic: "orders", value: "order" });
-      const found = await new ConsoleClient(running.url).ask("brokerMetrics", { name: "1" });
+      const found = await new ConsoleClient(running.url).query("brokerMetrics", { name: "1" });
       return found?.bytesInPerSecond ? found : undefined;
     });
     const produce = requests.find(({ request }) => request === "Produce")!;
@@ -37,8 +37,8 @@ test("a broker without metrics is not an error", async () => {
   await using broker = await startBroker();
   await using running = await startConsole(broker.clientOptions(), { listen: "localhost:0" });
   const page = new ConsoleClient(running.url);
-  await until("the broker", 60_000, async () => (await page.ask("brokers", {}))[0]);
-  assert.equal(await page.ask("brokerMetrics", { name: "1" }), null);
+  await until("the broker", 60_000, async () => (await page.query("brokers", {}))[0]);
+  assert.equal(await page.query("brokerMetrics", { name: "1" }), null);
 });
 
 test("metrics are scraped from a remote broker's advertised host, never from its metrics bind address", () => {

@@ -31,7 +31,7 @@ test("a shift that includes a partition without a committed offset is rejected",
 });
 
 test("a shift is accepted if it is limited to the partition that has a committed offset", async () => {
-  const plan = await page.ask("resetPlan", {
+  const plan = await page.query("resetPlan", {
     group: "shop",
     partition: "0",
     to: "shift",
@@ -45,7 +45,7 @@ test("a shift is accepted if it is limited to the partition that has a committed
 test("shifting a share group moves its start offset", async () => {
   const topicPartition = { topic: "orders", partition: 0 };
   await admin.alterShareGroupOffsets("workers", [{ ...topicPartition, startOffset: 2 }]);
-  const offsets = await page.ask("resetPlan", {
+  const offsets = await page.query("resetPlan", {
     group: "workers",
     partition: "0",
     to: "shift",
@@ -65,7 +65,7 @@ test("a reset preview counts the records that a share group has accepted beyond 
   await using member = queue.explicitConsumer();
   const [first, ...others] = await take(member, 7);
   const shift = async () => {
-    const plan = await page.ask("resetPlan", { group: "jobs", to: "shift", value: -1 });
+    const plan = await page.query("resetPlan", { group: "jobs", to: "shift", value: -1 });
     return plan.map(({ committed, offset }) => ({ committed, offset }));
   };
   await member.accept(others);
@@ -84,7 +84,7 @@ for (const [to, value, expected] of [
   ["time", -1, 1],
 ] as const) {
   test(`a reset to ${to} ${value} stays within each partition`, async () => {
-    const plan = await page.ask("resetPlan", { group: "shop", to, value });
+    const plan = await page.query("resetPlan", { group: "shop", to, value });
     assert.deepEqual(
       plan.map(({ offset }) => offset),
       [expected, 0],

@@ -226,7 +226,12 @@ test("records of aborted and open transactions are marked, and internal topics a
     (await page.search({ topic: "__transaction_state", filter: "dealer" })).values[0]!,
     /"deals"/,
   );
-  const plan = await page.ask("resetPlan", { group: "g", partition: "0", to: "shift", value: -9 });
+  const plan = await page.query("resetPlan", {
+    group: "g",
+    partition: "0",
+    to: "shift",
+    value: -9,
+  });
   assert.deepEqual(plan, [{ topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 }]);
 });
 
@@ -256,9 +261,9 @@ test(
         headers: Array.from({ length: 1_000_000 }, () => ["h", ""] as const),
       },
     ]);
-    const large = (await page.ask("record", { topic: "large", partition: 0, offset: 0 })).value!;
+    const large = (await page.query("record", { topic: "large", partition: 0, offset: 0 })).value!;
     assert.deepEqual([large.bytes, large.text.length, large.isCut], [value.length, 262_144, true]);
-    const { headers, headerCount } = await page.ask("record", {
+    const { headers, headerCount } = await page.query("record", {
       topic: "large",
       partition: 1,
       offset: 0,

@@ -45,9 +45,9 @@ function codecOf(type: CompressionType): Codec {
   return {
     compress: async ({ buffer }) => Buffer.from(compress(type, buffer)),
     decompress: async (bytes) => {
-      const opened = decompress(type, bytes, DECOMPRESSED_BYTES_MAX);
-      if (opened.ok) return asBuffer(opened.bytes);
-      throw new KafkaJSNonRetriableError(`Failed to decompress ${type}: ${opened.reason}`);
+      const decompressed = decompress(type, bytes, DECOMPRESSED_BYTES_MAX);
+      if (decompressed.ok) return asBuffer(decompressed.bytes);
+      throw new KafkaJSNonRetriableError(`Failed to decompress ${type}: ${decompressed.reason}`);
     },
   };
 }

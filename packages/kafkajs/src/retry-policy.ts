@@ -57,7 +57,7 @@ export class RetryPolicy {
   };
 
   /** Returns the error to throw after the last attempt. */
-  exceeded(cause: Error): KafkaJSNumberOfRetriesExceeded {
+  retriesExceededError(cause: Error): KafkaJSNumberOfRetriesExceeded {
     const retryCount = this.options.retries;
     return new KafkaJSNumberOfRetriesExceeded(cause, {
       retryCount,
@@ -75,7 +75,7 @@ export class RetryPolicy {
       } catch (thrown) {
         const error = translate(thrown);
         if (!shouldRetry(error)) throw error;
-        if (retryCount >= this.options.retries) throw this.exceeded(error);
+        if (retryCount >= this.options.retries) throw this.retriesExceededError(error);
       }
       // Use a derived signal, because Node warns about more than ten listeners on one signal.
       const backoff = new LinkedAbortController(signal);

@@ -8,7 +8,7 @@ export function rootLogger(
   config: Pick<KafkaConfig, "logLevel" | "logCreator">,
   clock: Pick<Clock, "nowMs">,
 ): Logger {
-  let sharedLevel = forcedLevel() ?? config.logLevel ?? logLevel.INFO;
+  let sharedLevel = levelFromEnvironment() ?? config.logLevel ?? logLevel.INFO;
   const write = config.logCreator?.(sharedLevel) ?? printEntry;
 
   function loggerOf(namespace: string | undefined, ownLevel: Level | undefined): Logger {
@@ -28,7 +28,7 @@ export function rootLogger(
       info: method("INFO"),
       warn: method("WARN"),
       error: method("ERROR"),
-      namespace: (name, level) => loggerOf(name, forcedLevel() ?? level),
+      namespace: (name, level) => loggerOf(name, levelFromEnvironment() ?? level),
       setLogLevel: (level) => {
         sharedLevel = level;
       },
@@ -38,6 +38,6 @@ export function rootLogger(
   return loggerOf(undefined, undefined);
 }
 
-function forcedLevel(): Level | undefined {
+function levelFromEnvironment(): Level | undefined {
   return logLevel[environment("KAFKAJS_LOG_LEVEL").toUpperCase() as keyof typeof logLevel];
 }

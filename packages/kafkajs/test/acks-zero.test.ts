@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slow } from "@naru/harness/test-size";
 import { logLevel } from "@naru/kafkajs";
-import { inWorld, type World } from "./test-cluster.ts";
+import { withTestCluster, type TestCluster } from "./test-cluster.ts";
 
 const topic = "small";
 const values = Array.from({ length: 300 }, (_, index) => String(index).padEnd(600));
 
-async function start(world: World, limitBytes: number) {
+async function start(world: TestCluster, limitBytes: number) {
   const configs = { "max.message.bytes": String(limitBytes) };
   await world.cluster.createTopic(topic, { numPartitions: 1, configs });
 
@@ -29,7 +29,7 @@ for (const limitBytes of [700, 2_000, 65_536]) {
     `concurrent acks=0 sends are written in order with max.message.bytes=${limitBytes}`,
     slow,
     () =>
-      inWorld(async (world) => {
+      withTestCluster(async (world) => {
         const { producer, send, lines } = await start(world, limitBytes);
         await send(values);
         await send(values);
@@ -44,7 +44,7 @@ for (const limitBytes of [700, 2_000, 65_536]) {
 }
 
 test("acks=0 sends wait for no response, even behind sends that do", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { producer, send } = await start(world, 2_000);
     await send(["a"]);
 
@@ -54,7 +54,7 @@ test("acks=0 sends wait for no response, even behind sends that do", () =>
       acknowledged.push(producer.send({ topic, messages: [{ value }] }));
       await world.clock.after(10);
     }
-    assert.ok((await world.timeOf(() => send(["i", "j"]))) < 100);
+    assert.ok((await world.measureMs(() => send(["i", "j"]))) < 100);
 
     await world.cluster.heal();
     await Promise.all(acknowledged);
@@ -63,7 +63,7 @@ test("acks=0 sends wait for no response, even behind sends that do", () =>
   }));
 
 test("a rejected acks=0 record loses neither earlier sends nor the rest of its send", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { producer, send } = await start(world, 2_000);
     const order = (value: string) => ({ topic: "orders", messages: [{ value, partition: 0 }] });
     const oversized = { topic, messages: [{ value: "x".repeat(1_100_000) }] };
@@ -80,7 +80,7 @@ test("a rejected acks=0 record loses neither earlier sends nor the rest of its s
   }));
 
 test("acks=0 sends that a full socket has blocked are retried in order", slow, () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { send } = await start(world, 100_000);
     const numbers = Array.from({ length: 40 }, (_, index) => index + 1);
     await send(["0"]);
@@ -103,7 +103,7 @@ test("acks=0 sends that a full socket has blocked are retried in order", slow, (
 );
 
 test("single acks=0 messages share a request only while none overtakes another", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { producer, send } = await start(world, 2_000);
     const order = (value: string) =>
       producer.send({ topic: "orders", acks: 0, messages: [{ value, partition: 0 }] });

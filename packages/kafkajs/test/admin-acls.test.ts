@@ -6,7 +6,7 @@ import {
   AclResourceTypes,
   ResourcePatternTypes,
 } from "@naru/kafkajs";
-import { inWorld } from "./test-cluster.ts";
+import { withTestCluster } from "./test-cluster.ts";
 
 const resource = {
   resourceType: AclResourceTypes.TOPIC,
@@ -37,7 +37,7 @@ const differences = [
 ];
 
 test("each field of a filter limits deleteAcls, and calls return once the change is visible", () =>
-  inWorld(
+  withTestCluster(
     async (world) => {
       const admin = world.kafka.admin();
       const requests: string[] = [];
@@ -65,7 +65,7 @@ test("each field of a filter limits deleteAcls, and calls return once the change
   ));
 
 test("ACL calls fail on a cluster without an authorizer", () =>
-  inWorld(async ({ kafka }) => {
+  withTestCluster(async ({ kafka }) => {
     const admin = kafka.admin();
     const error = { type: "SECURITY_DISABLED" };
     await assert.rejects(admin.createAcls({ acl: [acl] }), error);

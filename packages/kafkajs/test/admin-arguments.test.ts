@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Admin } from "@naru/kafkajs";
-import { groupId, inWorld, topic } from "./test-cluster.ts";
+import { groupId, withTestCluster, topic } from "./test-cluster.ts";
 
 const acl = {
   resourceType: 2,
@@ -66,7 +66,7 @@ const cases: [Exclude<keyof Admin, "events" | "on">, argument: unknown, RegExp][
 ];
 
 test("the admin client rejects invalid arguments before it sends a request", () =>
-  inWorld(async ({ kafka }) => {
+  withTestCluster(async ({ kafka }) => {
     const admin = kafka.admin();
     const requests: string[] = [];
     admin.on(admin.events.REQUEST, ({ payload }) => requests.push(payload.apiName));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AssignerProtocol, logLevel, type Admin } from "@naru/kafkajs";
-import { groupId, into, inWorld, topic, type World } from "./test-cluster.ts";
+import { groupId, collectInto, withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
 const at = (partition: number, offset: string) => ({ partition, offset });
 
@@ -10,14 +10,14 @@ async function rangesOf(admin: Admin): Promise<string[]> {
 }
 
 /** Leaves the partitions with the offset ranges 3-9, 7-7, 0-5 and 0-0. */
-async function fillAndDelete(world: World, admin: Admin): Promise<void> {
+async function fillAndDelete(world: TestCluster, admin: Admin): Promise<void> {
   for (const [partition, count] of [9, 7, 5].entries())
     await world.send("x".repeat(count), partition);
   await admin.deleteTopicRecords({ topic, partitions: [at(0, "3"), at(1, "-1")] });
 }
 
 test("deleteTopicRecords deletes only the requested records, at each leader", () =>
-  inWorld(
+  withTestCluster(
     async (world) => {
       const warned: unknown[] = [];
       const kafka = world.newKafka({
@@ -46,7 +46,7 @@ test("deleteTopicRecords deletes only the requested records, at each leader", ()
   ));
 
 test("fetchTopicOffsetsByTimestamp returns the first later record, or else the end", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
     await fillAndDelete(world, admin);
     await world.clock.after(1_000);
@@ -62,16 +62,16 @@ for (const [earliest, marker, resolved] of [
   [false, "-1", ["9", "7", "4", "0"]],
 ] as const) {
   test(`resetOffsets commits ${marker}, which resolveOffsets replaces`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const admin = world.kafka.admin();
       await fillAndDelete(world, admin);
       await admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] });
-      assert.deepEqual(await world.committed(), ["6", "-1", "-1", "-1"]);
+      assert.deepEqual(await world.committedOffsets(), ["6", "-1", "-1", "-1"]);
 
       await admin.resetOffsets({ groupId, topic, earliest });
       const noted = { ...at(2, "4"), metadata: "note" };
       await admin.setOffsets({ groupId, topic, partitions: [noted] });
-      assert.deepEqual(await world.committed(), [marker, marker, "4", marker]);
+      assert.deepEqual(await world.committedOffsets(), [marker, marker, "4", marker]);
 
       const partitions = resolved.map((offset, index) =>
         index === 2 ? noted : { ...at(index, offset), metadata: null },
@@ -79,32 +79,32 @@ for (const [earliest, marker, resolved] of [
       assert.deepEqual(await admin.fetchOffsets({ groupId, resolveOffsets: true }), [
         { topic, partitions },
       ]);
-      assert.deepEqual(await world.committed(), resolved);
+      assert.deepEqual(await world.committedOffsets(), resolved);
     }));
 }
 
 test("resetOffsets defaults to the latest offset", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
     await admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] });
 
     // @ts-expect-error The types require `earliest`, but JavaScript programs omit it.
     await admin.resetOffsets({ groupId, topic });
-    assert.deepEqual(await world.committed(), ["-1", "-1", "-1", "-1"]);
+    assert.deepEqual(await world.committedOffsets(), ["-1", "-1", "-1", "-1"]);
   }));
 
 test("fetchOffsets defaults to every topic, and neither resolves nor changes an offset", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
     await admin.setOffsets({ groupId, topic, partitions: [at(0, "-2")] });
 
     const partitions = [{ ...at(0, "-2"), metadata: null }];
     assert.deepEqual(await admin.fetchOffsets({ groupId }), [{ topic, partitions }]);
-    assert.deepEqual(await world.committed(), ["-2", "-1", "-1", "-1"]);
+    assert.deepEqual(await world.committedOffsets(), ["-2", "-1", "-1", "-1"]);
   }));
 
 test("offset calls follow a coordinator that moves, and report other errors", () =>
-  inWorld(async ({ kafka, cluster }) => {
+  withTestCluster(async ({ kafka, cluster }) => {
     const admin = kafka.admin();
     for (const [api, call] of [
       ["OffsetCommit", () => admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] })],
@@ -118,11 +118,11 @@ test("offset calls follow a coordinator that moves, and report other errors", ()
   }));
 
 test("a group is reset or deleted only without members, and other groups are kept", () =>
-  inWorld(
+  withTestCluster(
     async (world) => {
       const admin = world.kafka.admin();
       await admin.setOffsets({ groupId: "other", topic, partitions: [at(0, "6")] });
-      const consumer = await world.member(into([]));
+      const consumer = await world.startConsumer(collectInto([]));
       const { groups } = await admin.describeGroups([groupId, "other", "missing"]);
       assert.deepEqual(
         groups.map(({ state }) => state),
@@ -152,10 +152,10 @@ test("a group is reset or deleted only without members, and other groups are kep
   ));
 
 test("describeGroups returns the subscription and assignment of a KIP-848 group's member", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
     await world.send("a");
-    await world.member(into(values), { groupProtocol: "consumer" });
+    await world.startConsumer(collectInto(values), { groupProtocol: "consumer" });
     await world.until(() => values.length > 0);
 
     const { groups } = await world.kafka.admin().describeGroups([groupId]);
@@ -169,7 +169,7 @@ test("describeGroups returns the subscription and assignment of a KIP-848 group'
 
 for (const autoCommit of [true, false]) {
   test(`an offset of -2 overrides fromBeginning for its partition (autoCommit: ${autoCommit})`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       await world.send("ab", 0);
       await world.send("cd", 1);
       await world.kafka.admin().setOffsets({ groupId, topic, partitions: [at(0, "-2")] });
@@ -177,7 +177,7 @@ for (const autoCommit of [true, false]) {
       const values: string[] = [];
       const consumer = world.kafka.consumer({ groupId });
       await consumer.subscribe({ topic });
-      await consumer.run({ ...into(values), autoCommit });
+      await consumer.run({ ...collectInto(values), autoCommit });
       await world.clock.after(10_000);
 
       assert.deepEqual(values, ["a", "b"]);
@@ -185,7 +185,7 @@ for (const autoCommit of [true, false]) {
 }
 
 test("resetOffsets logs no warning", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const lines: string[] = [];
     const kafka = world.newKafka({
       logLevel: logLevel.WARN,

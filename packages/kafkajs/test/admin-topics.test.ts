@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ConfigResourceTypes, ConfigSource, type Admin } from "@naru/kafkajs";
-import { inWorld, topic, type World } from "./test-cluster.ts";
+import { withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
 const threeBrokers = { brokers: 3 };
 
@@ -27,14 +27,14 @@ async function failuresOf(call: Promise<unknown>): Promise<string[]> {
 }
 
 /** Cuts a broker off from the controller. It is not the one that receives the admin's requests. */
-async function lagOneBroker({ cluster }: World, admin: Admin): Promise<void> {
+async function lagOneBroker({ cluster }: TestCluster, admin: Admin): Promise<void> {
   const { controller } = await admin.describeCluster();
   const lagging = cluster.brokers.find(({ id }) => id !== controller)!;
   cluster.disconnect([lagging.id], ["controller"]);
 }
 
 test("topics are created, extended and deleted as requested, and validateOnly changes nothing", () =>
-  inWorld(async ({ kafka }) => {
+  withTestCluster(async ({ kafka }) => {
     const admin = kafka.admin();
     const configEntries = [{ name: "retention.ms", value: "7000" }];
     const topics = [
@@ -68,7 +68,7 @@ test("topics are created, extended and deleted as requested, and validateOnly ch
   }, threeBrokers));
 
 test("the errors of createTopics and deleteTopics have KafkaJS's classes", () =>
-  inWorld(async ({ kafka, cluster }) => {
+  withTestCluster(async ({ kafka, cluster }) => {
     const admin = kafka.admin();
     const topics = [{ topic: "wide", replicationFactor: 9 }, { topic: "fine" }, { topic }];
     assert.deepEqual(await failuresOf(admin.createTopics({ topics })), [
@@ -105,22 +105,22 @@ const waits: [string, seconds: number, (admin: Admin) => Promise<unknown>][] = [
 
 for (const [name, seconds, call] of waits) {
   test(`${name} waits ${seconds} s for a broker with stale metadata`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const admin = world.kafka.admin();
       await lagOneBroker(world, admin);
-      assert.equal(Math.round((await world.timeOf(() => call(admin))) / 1_000), seconds);
+      assert.equal(Math.round((await world.measureMs(() => call(admin))) / 1_000), seconds);
     }, threeBrokers));
 }
 
 test("a change returns promptly if no broker lags", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
-    assert.ok((await world.timeOf(() => admin.createPartitions({ topicPartitions }))) < 500);
-    assert.ok((await world.timeOf(() => admin.deleteTopics({ topics: [topic] }))) < 500);
+    assert.ok((await world.measureMs(() => admin.createPartitions({ topicPartitions }))) < 500);
+    assert.ok((await world.measureMs(() => admin.deleteTopics({ topics: [topic] }))) < 500);
   }, threeBrokers));
 
 test("a connected admin validates a topic with one request, which disconnect waits for", () =>
-  inWorld(async ({ kafka, cluster }) => {
+  withTestCluster(async ({ kafka, cluster }) => {
     const admin = kafka.admin();
     const seen: string[] = [];
     admin.on(admin.events.CONNECT, () => seen.push("connected"));
@@ -137,7 +137,7 @@ test("a connected admin validates a topic with one request, which disconnect wai
   }));
 
 test("a reassignment is listed until its new replica has caught up", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
     const move = (...partitionAssignment: { partition: number; replicas: number[] }[]) =>
       admin.alterPartitionReassignments({ topics: [{ topic: "moved", partitionAssignment }] });
@@ -166,7 +166,7 @@ test("a reassignment is listed until its new replica has caught up", () =>
   }, threeBrokers));
 
 test("alterConfigs replaces a topic's configuration, and each broker describes its own", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const admin = world.kafka.admin();
     const { TOPIC, BROKER } = ConfigResourceTypes;
     const alter = (name: string, value: string, options = { validateOnly: false }) => {
@@ -176,8 +176,8 @@ test("alterConfigs replaces a topic's configuration, and each broker describes i
     assert.partialDeepStrictEqual(await alter("retention.ms", "7000"), {
       resources: [{ errorCode: 0, resourceType: TOPIC, resourceName: topic }],
     });
-    assert.ok((await world.timeOf(() => alter("segment.ms", "8000"))) < 500);
-    assert.ok((await world.timeOf(() => alter("flush.ms", "9", { validateOnly: true }))) < 500);
+    assert.ok((await world.measureMs(() => alter("segment.ms", "8000"))) < 500);
+    assert.ok((await world.measureMs(() => alter("flush.ms", "9", { validateOnly: true }))) < 500);
     await assert.rejects(alter("segment.ms", "soon"), { type: "INVALID_CONFIG" });
     assert.deepEqual(await overridesOf(admin, topic), ["segment.ms=8000"]);
 

@@ -1,25 +1,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PartitionAssigners, type EachBatchPayload } from "@naru/kafkajs";
-import { payloads } from "./observations.ts";
-import { groupId, into, inWorld, topic } from "./test-cluster.ts";
+import { collectPayloads } from "./observations.ts";
+import { groupId, collectInto, withTestCluster, topic } from "./test-cluster.ts";
 
 test("a handler that outlasts sessionTimeout and rebalanceTimeout keeps its group membership", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     let calls = 0;
-    const consumer = await world.member(
+    const consumer = await world.startConsumer(
       { eachMessage: () => world.clock.after(20_000 * (calls += 1)) },
       { sessionTimeout: 6_000, rebalanceTimeout: 6_000 },
     );
-    const joins = payloads(consumer, "GROUP_JOIN");
+    const joins = collectPayloads(consumer, "GROUP_JOIN");
     await world.send("a");
     await world.until(() => calls);
     await consumer.stop();
-    assert.deepEqual([calls, joins, (await world.committed())[0]], [1, [], "1"]);
+    assert.deepEqual([calls, joins, (await world.committedOffsets())[0]], [1, [], "1"]);
   }));
 
 test("a handler that outlasts a rebalance is stale and cannot commit", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const config = { rebalanceTimeout: 10_000 };
     let stuck: EachBatchPayload | undefined;
     await world.send("abc");
@@ -27,20 +27,20 @@ test("a handler that outlasts a rebalance is stale and cannot commit", () =>
       (stuck = payload).resolveOffset("0");
       await new Promise(() => {});
     };
-    await world.member({ eachBatch }, config);
+    await world.startConsumer({ eachBatch }, config);
     await world.until(() => stuck);
-    await world.member({}, config);
+    await world.startConsumer({}, config);
     assert.equal(stuck!.isStale(), true);
     const all = { topics: [{ topic, partitions: [{ partition: 0, offset: "3" }] }] };
     await assert.rejects(stuck!.commitOffsetsIfNecessary(all), { type: "REBALANCE_IN_PROGRESS" });
-    assert.equal((await world.committed())[0], "1");
+    assert.equal((await world.committedOffsets())[0], "1");
   }));
 
 test("a disconnected member stops delivering when its session expires, and resumes after reconnecting", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.send("x".repeat(20));
     const offsets = new Set<string>();
-    await world.member(
+    await world.startConsumer(
       { eachMessage: ({ message }) => offsets.add(message.offset) && world.clock.after(1_000) },
       { sessionTimeout: 6_000 },
     );
@@ -53,9 +53,12 @@ test("a disconnected member stops delivering when its session expires, and resum
   }));
 
 test("a consumer emits CRASH with restart while the cluster is down, and resumes when it is back", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
-    const crashes = payloads(await world.member(into(values), { sessionTimeout: 6_000 }), "CRASH");
+    const crashes = collectPayloads(
+      await world.startConsumer(collectInto(values), { sessionTimeout: 6_000 }),
+      "CRASH",
+    );
     await world.cluster.brokers[0]!.kill();
     await world.until(() => crashes.length === 2);
     for (const { restart, error } of crashes)
@@ -66,10 +69,10 @@ test("a consumer emits CRASH with restart while the cluster is down, and resumes
   }));
 
 test("a consumer disconnects within seconds while its broker is unreachable", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     let isCut = false;
     await world.send("a");
-    const consumer = await world.member(
+    const consumer = await world.startConsumer(
       {
         async eachMessage() {
           world.cluster.disconnect(["clients"], [1]);
@@ -79,55 +82,59 @@ test("a consumer disconnects within seconds while its broker is unreachable", ()
       { retry: { retries: Infinity } },
     );
     await world.until(() => isCut);
-    assert.ok((await world.timeOf(() => consumer.disconnect())) < 9_000);
+    assert.ok((await world.measureMs(() => consumer.disconnect())) < 9_000);
   }));
 
 test("a consumer that is disconnected during a crash does not restart", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const restartOnFailure = (): Promise<boolean> => consumer.disconnect().then(() => true);
-    const consumer = await world.member(
+    const consumer = await world.startConsumer(
       { eachMessage: () => Promise.reject(null) },
       { retry: { retries: 0, restartOnFailure } },
     );
-    const [crashes, joins] = [payloads(consumer, "CRASH"), payloads(consumer, "GROUP_JOIN")];
+    const [crashes, joins] = [
+      collectPayloads(consumer, "CRASH"),
+      collectPayloads(consumer, "GROUP_JOIN"),
+    ];
     await world.send("a");
     await world.clock.after(3_000);
     assert.deepEqual([crashes.map(({ restart }) => restart), joins], [[false], []]);
   }));
 
 test("a busy or resumed partition is not delayed by the long poll of idle partitions", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     let count = 0;
-    const consumer = await world.member({
+    const consumer = await world.startConsumer({
       eachMessage: () => world.clock.after(10).then(() => void (count += 1)),
     });
     const sendAndRead = async (): Promise<void> => {
       const before = count;
       await Promise.all([world.send("a"), world.until(() => count > before)]);
     };
-    for (let round = 0; round < 3; round += 1) assert.ok((await world.timeOf(sendAndRead)) < 250);
+    for (let round = 0; round < 3; round += 1)
+      assert.ok((await world.measureMs(sendAndRead)) < 250);
     consumer.pause([{ topic, partitions: [0] }]);
     await world.clock.after(6_000);
     consumer.resume([{ topic }]);
-    assert.ok((await world.timeOf(sendAndRead)) < 250);
+    assert.ok((await world.measureMs(sendAndRead)) < 250);
   }));
 
 test("a seek to -1 goes to the log end, regardless of fromBeginning", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
     await world.send("ab");
-    (await world.member(into(values))).seek({ topic, partition: 0, offset: "-1" });
-    await world.until(async () => (await world.committed())[0] === "2");
+    (await world.startConsumer(collectInto(values))).seek({ topic, partition: 0, offset: "-1" });
+    await world.until(async () => (await world.committedOffsets())[0] === "2");
     await world.send("c");
     await world.until(() => values.length);
     assert.deepEqual(values, ["c"]);
   }));
 
 test("a topic that is recreated while a handler runs is read from its beginning", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
     await world.send("a");
-    await world.member(
+    await world.startConsumer(
       {
         async eachMessage({ message }) {
           if (values.push(String(message.value)) > 1) return;
@@ -144,10 +151,10 @@ test("a topic that is recreated while a handler runs is read from its beginning"
   }));
 
 test("a seek that waits for a handler does not apply to a recreated topic", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
     await world.send("ab");
-    const consumer = await world.member(
+    const consumer = await world.startConsumer(
       {
         eachMessage: ({ message }) => (
           values.push(String(message.value)),
@@ -168,7 +175,7 @@ test("a seek that waits for a handler does not apply to a recreated topic", () =
   }));
 
 test("subscribe waits for an auto-created topic, even with retries: 0", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const subscribe = (allowAutoTopicCreation: boolean) =>
       world.kafka
         .consumer({ groupId, allowAutoTopicCreation, retry: { retries: 0 } })
@@ -178,12 +185,12 @@ test("subscribe waits for an auto-created topic, even with retries: 0", () =>
   }));
 
 test("a static member rejoins without a rebalance", () =>
-  inWorld(async (world) => {
-    const first = await world.member({}, { groupInstanceId: "one" });
-    const second = await world.member({}, { groupInstanceId: "two" });
-    const rebalances = payloads(first, "REBALANCING");
+  withTestCluster(async (world) => {
+    const first = await world.startConsumer({}, { groupInstanceId: "one" });
+    const second = await world.startConsumer({}, { groupInstanceId: "two" });
+    const rebalances = collectPayloads(first, "REBALANCING");
     await second.disconnect();
-    await world.member({}, { groupInstanceId: "two" });
+    await world.startConsumer({}, { groupInstanceId: "two" });
     assert.deepEqual(rebalances, []);
   }));
 
@@ -193,7 +200,7 @@ for (const [protocol, config, interrupted] of [
   ["uniform", { groupProtocol: "consumer" as const }, 2],
 ] as const) {
   test(`when a second member joins a ${protocol} group, ${interrupted} of four handlers are interrupted`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const [running, ended] = [new Set<number>(), new Set<number>()];
       for (const partition of [0, 1, 2, 3]) await world.send("a", partition);
       const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
@@ -202,14 +209,14 @@ for (const [protocol, config, interrupted] of [
           .until(() => payload.heartbeat())
           .finally(() => ended.add(payload.batch.partition));
       };
-      const first = await world.member(
+      const first = await world.startConsumer(
         { partitionsConsumedConcurrently: 4, eachBatch },
         config as never,
       );
       await world.until(() => running.size === 4);
-      const joins = payloads(first, "GROUP_JOIN");
+      const joins = collectPayloads(first, "GROUP_JOIN");
       const values: string[] = [];
-      await world.member(into(values), config as never);
+      await world.startConsumer(collectInto(values), config as never);
       await world.until(() => values.length === 2);
       const group = await first.describeGroup();
       assert.deepEqual(
@@ -224,7 +231,7 @@ for (const [protocol, config, interrupted] of [
 }
 
 test("a new group's first record is redelivered after its handler crashes the consumer", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     let calls = 0;
     const consumer = world.kafka.consumer({ groupId, retry: { retries: 0 } });
     await consumer.subscribe({ topic });
@@ -234,10 +241,10 @@ test("a new group's first record is redelivered after its handler crashes the co
   }));
 
 test("batches being processed do not count against maxBytes for other partitions", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const running = new Set<number>();
     for (const partition of [0, 1, 2, 3]) await world.send("abcdefgh", partition);
-    await world.member(
+    await world.startConsumer(
       {
         partitionsConsumedConcurrently: 4,
         eachMessage: ({ partition }) => new Promise(() => void running.add(partition)),
@@ -248,10 +255,10 @@ test("batches being processed do not count against maxBytes for other partitions
   }));
 
 test("partitions with a backlog are fetched round-robin when two of them fill maxBytes", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const order: number[] = [];
     for (let index = 0; index < 20; index += 1) await world.send("abcdefgh", index % 4);
-    await world.member(
+    await world.startConsumer(
       {
         eachBatch: ({ batch }) =>
           world.clock.after(100).then(() => void order.push(batch.partition)),
@@ -263,7 +270,7 @@ test("partitions with a backlog are fetched round-robin when two of them fill ma
   }));
 
 test("a topic that is deleted while its handler runs does not block other topics", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const topics: string[] = [];
     await world.cluster.createTopic("other", { numPartitions: 1 });
     const producer = world.kafka.producer();
@@ -279,13 +286,13 @@ test("a topic that is deleted while its handler runs does not block other topics
       },
     });
     await world.send("a");
-    assert.ok((await world.timeOf(() => world.until(() => topics.includes("other")))) < 3_000);
+    assert.ok((await world.measureMs(() => world.until(() => topics.includes("other")))) < 3_000);
   }));
 
 test("heartbeats are at least heartbeatInterval apart", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const times: number[] = [];
-    const consumer = await world.member({}, { heartbeatInterval: 1_000 });
+    const consumer = await world.startConsumer({}, { heartbeatInterval: 1_000 });
     consumer.on(consumer.events.HEARTBEAT, ({ timestamp }) => times.push(timestamp));
     await world.until(() => times.length === 2);
     assert.ok(times[1]! - times[0]! >= 1_000, times.join());

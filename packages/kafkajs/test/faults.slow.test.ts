@@ -12,7 +12,7 @@ import {
   type KafkaMessage,
 } from "@naru/kafkajs";
 import { seedsOfTest } from "@naru/harness/seed";
-import { inWorld, topic, type World } from "./test-cluster.ts";
+import { withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
 const ROUNDS = 150;
 const partitions = [0, 1, 2, 3];
@@ -24,10 +24,10 @@ const protocols: Partial<ConsumerConfig>[] = [
 
 for (const seed of seedsOfTest({ first: 1, count: 3 })) {
   test(`no record is lost or skipped under faults, seed ${seed}`, () =>
-    inWorld((world) => live(world, seed), { seed, brokers: 3 }));
+    withTestCluster((world) => live(world, seed), { seed, brokers: 3 }));
 }
 
-async function live(world: World, seed: number): Promise<void> {
+async function live(world: TestCluster, seed: number): Promise<void> {
   const { cluster, clock } = world;
   const { random } = cluster.runtime("faults");
   const below = (count: number): number => Math.floor(random.next() * count);
@@ -71,7 +71,9 @@ async function live(world: World, seed: number): Promise<void> {
     rebalanceTimeout: 10_000,
     retry: { retries: 1 },
   };
-  const members: Consumer[] = await Promise.all([1, 2, 3].map(() => world.member(run(), config)));
+  const members: Consumer[] = await Promise.all(
+    [1, 2, 3].map(() => world.startConsumer(run(), config)),
+  );
   for (const member of members) {
     member.on(
       member.events.CRASH,
@@ -102,13 +104,13 @@ async function live(world: World, seed: number): Promise<void> {
   await world.until(() => faults.length > 0 || next.every((offset) => offset === ROUNDS));
   assert.deepEqual(faults, []);
   await world.until(async () =>
-    (await world.committed()).every((offset) => Number(offset) === ROUNDS),
+    (await world.committedOffsets()).every((offset) => Number(offset) === ROUNDS),
   );
   await Promise.all(members.map((member) => member.disconnect()));
 }
 
 /** Sends records without awaiting earlier sends. Each value is the record's expected offset. */
-async function write(world: World): Promise<void> {
+async function write(world: TestCluster): Promise<void> {
   const producer = world.kafka.producer({ idempotent: true });
   await producer.connect();
   const sends = [];

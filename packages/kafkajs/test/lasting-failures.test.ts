@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logLevel } from "@naru/kafkajs";
-import { groupId, into, inWorld, topic } from "./test-cluster.ts";
+import { groupId, collectInto, withTestCluster, topic } from "./test-cluster.ts";
 
 const failures = [
   ["Heartbeat", "UNKNOWN_SERVER_ERROR", 1, /^$/],
@@ -12,7 +12,7 @@ const failures = [
 
 for (const [api, error, times, expected] of failures) {
   test(`a consumer resumes after ${error} from ${api}, and does not repeat a warning`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const lines: string[] = [];
       const values: string[] = [];
       const kafka = world.newKafka({
@@ -21,14 +21,14 @@ for (const [api, error, times, expected] of failures) {
       });
       const consumer = kafka.consumer({ groupId });
       await consumer.subscribe({ topic, fromBeginning: true });
-      await consumer.run(into(values));
+      await consumer.run(collectInto(values));
 
       const fault = world.cluster.failNext({ api, error, times });
       await world.send("a");
       await world.clock.after(40_000);
       fault.clear();
       await world.send("b");
-      await world.until(async () => (await world.committed())[0] === "2");
+      await world.until(async () => (await world.committedOffsets())[0] === "2");
 
       assert.deepEqual(values, ["a", "b"]);
       assert.match(lines.filter((line) => !line.includes("coordinator of")).join("\n"), expected);
@@ -36,7 +36,7 @@ for (const [api, error, times, expected] of failures) {
 }
 
 test("a send with an unknown producer id logs how to recover", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const lines: string[] = [];
     const kafka = world.newKafka({
       logLevel: logLevel.WARN,

@@ -1,7 +1,7 @@
 import type * as KafkaJs from "@naru/kafkajs";
 
 /** Returns an array that collects the payloads of one consumer event. */
-export function payloads<Key extends keyof KafkaJs.ConsumerPayloads>(
+export function collectPayloads<Key extends keyof KafkaJs.ConsumerPayloads>(
   consumer: KafkaJs.Consumer,
   key: Key,
 ): KafkaJs.ConsumerPayloads[Key][] {
@@ -13,7 +13,7 @@ export function payloads<Key extends keyof KafkaJs.ConsumerPayloads>(
 }
 
 /** Returns the result of a call, or the error that it throws. */
-export async function outcome(call: () => unknown): Promise<unknown> {
+export async function resultOrError(call: () => unknown): Promise<unknown> {
   try {
     return await call();
   } catch (error) {

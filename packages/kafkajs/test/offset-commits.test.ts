@@ -1,28 +1,31 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { payloads } from "./observations.ts";
-import { inWorld } from "./test-cluster.ts";
+import { collectPayloads } from "./observations.ts";
+import { withTestCluster } from "./test-cluster.ts";
 
 test("a message that fails in the middle of a batch is retried, and no other is repeated", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.send("abcd");
     let calls = "";
-    await world.member({
+    await world.startConsumer({
       async eachMessage({ message }) {
         calls += String(message.value);
         if (calls === "ab") throw new Error("down");
       },
     });
-    await world.until(async () => (await world.committed())[0] === "4");
+    await world.until(async () => (await world.committedOffsets())[0] === "4");
     assert.equal(calls, "abbcd");
   }));
 
 test("autoCommitThreshold commits the offset after the last processed message", () =>
-  inWorld(async (world) => {
-    const consumer = await world.member({ autoCommitThreshold: 2, eachMessage: async () => {} });
-    const commits = payloads(consumer, "COMMIT_OFFSETS");
+  withTestCluster(async (world) => {
+    const consumer = await world.startConsumer({
+      autoCommitThreshold: 2,
+      eachMessage: async () => {},
+    });
+    const commits = collectPayloads(consumer, "COMMIT_OFFSETS");
     await world.send("abcde");
-    await world.until(async () => (await world.committed())[0] === "5");
+    await world.until(async () => (await world.committedOffsets())[0] === "5");
     await consumer.disconnect();
     assert.deepEqual(
       commits.map(({ topics }) => topics[0]!.partitions[0]!.offset),

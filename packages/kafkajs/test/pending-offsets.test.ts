@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logLevel } from "@naru/kafkajs";
-import { groupId, into, inWorld, topic } from "./test-cluster.ts";
+import { groupId, collectInto, withTestCluster, topic } from "./test-cluster.ts";
 
 test("a consumer that waits for an abandoned transaction logs a remedy that works", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.send("a");
     const abandoned = await world.kafka.producer({ transactionalId: "tx" }).transaction();
     const topics = [{ topic, partitions: [{ partition: 0, offset: "1" }] }];
@@ -18,7 +18,7 @@ test("a consumer that waits for an abandoned transaction logs a remedy that work
     });
     const consumer = kafka.consumer({ groupId });
     await consumer.subscribe({ topic, fromBeginning: true });
-    const running = consumer.run(into(values));
+    const running = consumer.run(collectInto(values));
     await world.clock.after(4_000);
     assert.equal(lines.length, 0);
 

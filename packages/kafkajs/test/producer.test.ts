@@ -6,12 +6,12 @@ import {
   type Producer,
   type ProducerConfig,
 } from "@naru/kafkajs";
-import { into, inWorld, topic, type World } from "./test-cluster.ts";
+import { collectInto, withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
 const one = (value: string) => ({ topic, messages: [{ value, partition: 0 }] });
 
 /** Returns a connected producer that has sent the value "first". */
-async function producerOf(world: World, config?: ProducerConfig): Promise<Producer> {
+async function producerOf(world: TestCluster, config?: ProducerConfig): Promise<Producer> {
   const producer = world.kafka.producer(config);
   await producer.connect();
   await producer.send(one("first"));
@@ -19,12 +19,12 @@ async function producerOf(world: World, config?: ProducerConfig): Promise<Produc
 }
 
 test("a send fails after its retries while the broker is down, and a send after recovery succeeds", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, {
       retry: { retries: 3, initialRetryTime: 1_000, factor: 0 },
     });
     await world.cluster.brokers[0]!.kill();
-    const tookMs = await world.timeOf(() =>
+    const tookMs = await world.measureMs(() =>
       assert.rejects(producer.send(one("lost")), {
         name: "KafkaJSNumberOfRetriesExceeded",
         retryCount: 3,
@@ -38,7 +38,7 @@ test("a send fails after its retries while the broker is down, and a send after 
   }));
 
 test("disconnect delivers pending sends, and rejects those that would be retried forever", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, { idempotent: true });
     await Promise.all([producer.send(one("open")), producer.disconnect()]);
     await producer.connect();
@@ -46,12 +46,12 @@ test("disconnect delivers pending sends, and rejects those that would be retried
     await world.cluster.brokers[0]!.kill();
     const sent = assert.rejects(producer.send(one("lost")), /disconnected before/);
     await world.clock.after(30_000);
-    assert.ok((await world.timeOf(() => producer.disconnect())) < 4_000);
+    assert.ok((await world.measureMs(() => producer.disconnect())) < 4_000);
     await sent;
   }));
 
 test("a send that the broker rejects does not fail the other sends in its batch", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.cluster.createTopic("latest", {
       numPartitions: 1,
       configs: { "cleanup.policy": "compact" },
@@ -70,7 +70,7 @@ test("a send that the broker rejects does not fail the other sends in its batch"
   }));
 
 test("sends keep their order behind a slow codec, and a codec error fails only its own send", (context) =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const builtIn = CompressionCodecs[CompressionTypes.LZ4]();
     context.mock.method(CompressionCodecs, String(CompressionTypes.LZ4) as never, () => ({
       async compress(encoder: { buffer: Buffer }) {
@@ -92,13 +92,13 @@ test("sends keep their order behind a slow codec, and a codec error fails only i
   }));
 
 test("the timeout of a send limits the leader's wait for its followers", () =>
-  inWorld(
+  withTestCluster(
     async (world) => {
       const producer = await producerOf(world, { retry: { retries: 0 } });
       const leader = await world.cluster.leader(topic, 0);
       for (const broker of world.cluster.brokers) if (broker !== leader) broker.pause();
       await producer.send({ ...one("leader alone"), acks: 1 });
-      const tookMs = await world.timeOf(() =>
+      const tookMs = await world.measureMs(() =>
         assert.rejects(producer.send({ ...one("all"), timeout: 700 }), /The request timed out/),
       );
       assert.ok(tookMs >= 700 && tookMs < 1_000, `${tookMs} ms`);
@@ -108,7 +108,7 @@ test("the timeout of a send limits the leader's wait for its followers", () =>
   ));
 
 test("a new transaction can begin after a commit has failed", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, { transactionalId: "t" });
     const failed = await producer.transaction();
     await failed.send(one("aborted"));
@@ -117,13 +117,13 @@ test("a new transaction can begin after a commit has failed", () =>
     const next = await producer.transaction();
     await Promise.all([next.send(one("committed")), next.commit()]);
     const values: string[] = [];
-    await world.member(into(values));
+    await world.startConsumer(collectInto(values));
     await world.until(() => values.includes("committed"));
     assert.deepEqual(values, ["first", "committed"]);
   }));
 
 test("a producer discovers new partitions after metadataMaxAge, and auto-creates a deleted topic", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, { idempotent: true, metadataMaxAge: 2_000 });
     const admin = world.kafka.admin();
     await admin.createPartitions({ topicPartitions: [{ topic, count: 5 }] });
@@ -135,7 +135,7 @@ test("a producer discovers new partitions after metadataMaxAge, and auto-creates
   }));
 
 test("sends to a newly added partition are delivered in order", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world);
     await world.clock.after(1_000);
     await world.kafka.admin().createPartitions({ topicPartitions: [{ topic, count: 5 }] });
@@ -151,12 +151,12 @@ test("sends to a newly added partition are delivered in order", () =>
 
 for (const allowAutoTopicCreation of [true, false]) {
   test(`an idempotent send to a deleted topic rejects, with allowAutoTopicCreation ${allowAutoTopicCreation}`, () =>
-    inWorld(
+    withTestCluster(
       async (world) => {
         const producer = await producerOf(world, { idempotent: true, allowAutoTopicCreation });
         await world.kafka.admin().deleteTopics({ topics: [topic] });
         const send = () => assert.rejects(producer.send(one("lost")), /does not host this topic/);
-        assert.ok((await world.timeOf(send)) < 12_000);
+        assert.ok((await world.measureMs(send)) < 12_000);
         await world.cluster.createTopic(topic);
         await producer.send(one("again"));
         assert.deepEqual(await world.cluster.values(topic), ["again"]);
@@ -166,7 +166,7 @@ for (const allowAutoTopicCreation of [true, false]) {
 }
 
 test("an idempotent send rejects when its topic was recreated without its partition", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, { idempotent: true });
     await world.kafka.admin().deleteTopics({ topics: [topic] });
     await world.cluster.createTopic(topic, { numPartitions: 1 });
@@ -175,7 +175,7 @@ test("an idempotent send rejects when its topic was recreated without its partit
   }));
 
 test("the error of a send reports whether any message may have been written", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const producer = await producerOf(world, { transactionalId: "tx", retry: { retries: 0 } });
     const [unwritten, inDoubt] = [{ mayHaveBeenWritten: false }, { mayHaveBeenWritten: true }];
     const transaction = await producer.transaction();
@@ -200,7 +200,7 @@ test("the error of a send reports whether any message may have been written", ()
   }));
 
 test("connect requests a producer id again after each failure", () =>
-  inWorld(async ({ cluster, kafka }) => {
+  withTestCluster(async ({ cluster, kafka }) => {
     const producer = kafka.producer({ idempotent: true });
     cluster.failNext({ api: "InitProducerId", error: "UNKNOWN_SERVER_ERROR", times: 2 });
 
@@ -212,7 +212,7 @@ test("connect requests a producer id again after each failure", () =>
 
 for (const stallMs of [10_000, 100_000]) {
   test(`disconnect waits a limited time for a backlog behind a response that takes ${stallMs} ms`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const producer = await producerOf(world);
       world.cluster.brokers[0]!.pause();
       const healed = world.clock.after(stallMs).then(() => world.cluster.heal());
@@ -220,7 +220,7 @@ for (const stallMs of [10_000, 100_000]) {
         Array.from({ length: 12 }, () => producer.send(one("x".repeat(70_000)))),
       );
 
-      assert.ok((await world.timeOf(() => producer.disconnect())) < 34_000);
+      assert.ok((await world.measureMs(() => producer.disconnect())) < 34_000);
       const delivered = (await sends).filter(({ status }) => status === "fulfilled");
       assert.equal(delivered.length, stallMs < 30_000 ? 12 : 0);
       await healed;
@@ -228,7 +228,7 @@ for (const stallMs of [10_000, 100_000]) {
 }
 
 test("disconnect waits as long as sends are being delivered", (context) =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const compression = CompressionTypes.LZ4;
     const builtIn = CompressionCodecs[compression]();
     context.mock.method(CompressionCodecs, String(compression) as never, () => ({
@@ -244,7 +244,7 @@ test("disconnect waits as long as sends are being delivered", (context) =>
 
 for (const end of ["commit", "abort"] as const) {
   test(`after ${end}, a transaction reports that it has ended before it validates arguments`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const producer = await producerOf(world, { transactionalId: "t" });
       const transaction = await producer.transaction();
       await transaction[end]();

@@ -8,10 +8,10 @@ import {
   type ConsumerRunConfig,
   type Mechanism,
 } from "@naru/kafkajs";
-import { payloads } from "./observations.ts";
-import { groupId, into, inWorld, topic, type World } from "./test-cluster.ts";
+import { collectPayloads } from "./observations.ts";
+import { groupId, collectInto, withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
-async function memberAtEnd(world: World, run: ConsumerRunConfig): Promise<Consumer> {
+async function memberAtEnd(world: TestCluster, run: ConsumerRunConfig): Promise<Consumer> {
   const consumer = world.kafka.consumer({ groupId });
   await consumer.subscribe({ topic });
   await consumer.run(run);
@@ -19,34 +19,34 @@ async function memberAtEnd(world: World, run: ConsumerRunConfig): Promise<Consum
 }
 
 test("a record produced while the group is empty is delivered, even if the group never processed one", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.send("a");
-    await (await memberAtEnd(world, into([]))).disconnect();
+    await (await memberAtEnd(world, collectInto([]))).disconnect();
     await world.send("b");
     const values: string[] = [];
-    await memberAtEnd(world, into(values));
+    await memberAtEnd(world, collectInto(values));
     await world.until(() => values.length);
     assert.deepEqual(values, ["b"]);
   }));
 
 test("with autoCommit only, starting offsets are committed on join, without a COMMIT_OFFSETS event", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.send("a");
-    await (await memberAtEnd(world, { ...into([]), autoCommit: false })).disconnect();
-    assert.deepEqual(await world.committed(), ["-1", "-1", "-1", "-1"]);
-    const commits = payloads(await memberAtEnd(world, into([])), "COMMIT_OFFSETS");
+    await (await memberAtEnd(world, { ...collectInto([]), autoCommit: false })).disconnect();
+    assert.deepEqual(await world.committedOffsets(), ["-1", "-1", "-1", "-1"]);
+    const commits = collectPayloads(await memberAtEnd(world, collectInto([])), "COMMIT_OFFSETS");
     await world.clock.after(1_000);
-    assert.deepEqual([await world.committed(), commits], [["1", "0", "0", "0"], []]);
+    assert.deepEqual([await world.committedOffsets(), commits], [["1", "0", "0", "0"], []]);
   }));
 
 test("a topic that the group leader does not subscribe to is assigned, as are its new partitions", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     await world.cluster.createTopic("refunds", { numPartitions: 1 });
-    await world.member(into([]), { metadataMaxAge: 1_000 });
+    await world.startConsumer(collectInto([]), { metadataMaxAge: 1_000 });
     const follower = world.kafka.consumer({ groupId });
-    const joins = payloads(follower, "GROUP_JOIN");
+    const joins = collectPayloads(follower, "GROUP_JOIN");
     await follower.subscribe({ topics: [topic, "refunds"] });
-    await follower.run(into([]));
+    await follower.run(collectInto([]));
     assert.deepEqual([joins[0]!.isLeader, joins[0]!.memberAssignment["refunds"]], [false, [0]]);
     await world.kafka
       .admin()
@@ -63,14 +63,14 @@ const reactions = {
 };
 for (const [calls, expectedCount] of Object.entries(reactions)) {
   test(`when a CRASH listener calls ${calls}, the record's delivery count is ${expectedCount}`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       let count = 0;
       const run = {
         async eachMessage() {
           if ((count += 1) === 1) throw new Error("the database is down");
         },
       };
-      const consumer = await world.member(run, { retry: { retries: 0 } });
+      const consumer = await world.startConsumer(run, { retry: { retries: 0 } });
       const steps: Record<string, () => Promise<void>> = {
         stop: () => consumer.stop(),
         disconnect: () => consumer.disconnect(),
@@ -78,7 +78,7 @@ for (const [calls, expectedCount] of Object.entries(reactions)) {
         subscribe: () => consumer.subscribe({ topic, fromBeginning: true }),
         run: () => consumer.run(run),
       };
-      const joins = payloads(consumer, "GROUP_JOIN");
+      const joins = collectPayloads(consumer, "GROUP_JOIN");
       const react = async (): Promise<void> => {
         for (const call of calls.split(" ")) await steps[call]!();
       };
@@ -93,14 +93,14 @@ test(
   "a batch over 64 MiB is read by default, and one over maxDecompressedBatchBytes causes a CRASH",
   slow,
   () =>
-    inWorld(
+    withTestCluster(
       async (world) => {
         const producer = world.kafka.producer();
         await producer.connect();
         const messages = [{ value: Buffer.alloc(2 ** 26 + 1) }];
         await producer.send({ topic, compression: CompressionTypes.GZIP, messages });
         let sizeBytes = 0;
-        await world.member({
+        await world.startConsumer({
           eachMessage: async ({ message }) => void (sizeBytes = message.value!.length),
         });
         await world.until(() => sizeBytes > 2 ** 26);
@@ -108,9 +108,9 @@ test(
           groupId: "limited",
           maxDecompressedBatchBytes: 1_000,
         });
-        const crashes = payloads(limited, "CRASH");
+        const crashes = collectPayloads(limited, "CRASH");
         await limited.subscribe({ topic, fromBeginning: true });
-        await limited.run(into([]));
+        await limited.run(collectInto([]));
         await world.until(() => crashes.length);
         assert.match(crashes[0]!.error.message, /maxDecompressedBatchBytes/);
       },
@@ -120,7 +120,7 @@ test(
 
 // Amazon MSK reports a new principal after a role's keys rotate (tulios/kafkajs 1582).
 test("a consumer continues without a crash when its principal changes", () =>
-  inWorld(
+  withTestCluster(
     async (world) => {
       let user = "first";
       const sasl: Mechanism = {
@@ -133,10 +133,10 @@ test("a consumer continues without a crash when its principal changes", () =>
         }),
       };
       const consumer = world.newKafka({ sasl }).consumer({ groupId });
-      const crashes = payloads(consumer, "CRASH");
+      const crashes = collectPayloads(consumer, "CRASH");
       const values: string[] = [];
       await consumer.subscribe({ topic });
-      await consumer.run(into(values));
+      await consumer.run(collectInto(values));
       await world.clock.after(10_000);
       user = "second";
       await world.clock.after(100_000);
@@ -158,16 +158,19 @@ test("a consumer continues without a crash when its principal changes", () =>
 
 // Covers the scenario of tulios/kafkajs 1122.
 test("a consumer restarted from its STOP listener shares no partition with the other member", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
-    const [, consumer] = [await world.member(into(values)), await world.member(into(values))];
+    const [, consumer] = [
+      await world.startConsumer(collectInto(values)),
+      await world.startConsumer(collectInto(values)),
+    ];
     const runAgain = async (): Promise<void> => {
       await consumer.connect();
       await consumer.subscribe({ topic, fromBeginning: true });
-      await consumer.run(into(values));
+      await consumer.run(collectInto(values));
     };
     consumer.on(consumer.events.STOP, () => void runAgain());
-    const joins = payloads(consumer, "GROUP_JOIN");
+    const joins = collectPayloads(consumer, "GROUP_JOIN");
     await consumer.stop();
     await world.until(() => joins.length);
     for (const partition of [0, 1, 2, 3]) await world.send(String(partition), partition);
@@ -176,7 +179,7 @@ test("a consumer restarted from its STOP listener shares no partition with the o
   }));
 
 test("pause, resume and seek during a pending restart apply to the restarted consumer", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const values: string[] = [];
     const run: ConsumerRunConfig = {
       async eachMessage({ message }) {
@@ -185,8 +188,11 @@ test("pause, resume and seek during a pending restart apply to the restarted con
       },
     };
     const restartOnFailure = () => world.clock.after(1_000).then(() => true);
-    const consumer = await world.member(run, { retry: { retries: 0, restartOnFailure } });
-    const [stops, crashes] = [payloads(consumer, "STOP"), payloads(consumer, "CRASH")];
+    const consumer = await world.startConsumer(run, { retry: { retries: 0, restartOnFailure } });
+    const [stops, crashes] = [
+      collectPayloads(consumer, "STOP"),
+      collectPayloads(consumer, "CRASH"),
+    ];
     await world.send("abc");
 
     await world.until(() => stops.length);
@@ -202,12 +208,12 @@ test("pause, resume and seek during a pending restart apply to the restarted con
 
 for (const outcome of ["declined", "cancelled"]) {
   test(`resume throws after a restart is ${outcome}`, () =>
-    inWorld(async (world) => {
-      const consumer = await world.member(
+    withTestCluster(async (world) => {
+      const consumer = await world.startConsumer(
         { eachMessage: () => Promise.reject(new Error("the database is down")) },
         { retry: { retries: 0, restartOnFailure: async () => outcome !== "declined" } },
       );
-      const crashes = payloads(consumer, "CRASH");
+      const crashes = collectPayloads(consumer, "CRASH");
       await world.send("a");
       await world.until(() => crashes.length);
       if (outcome === "cancelled") await consumer.stop();

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logLevel, type Consumer, type ConsumerRunConfig } from "@naru/kafkajs";
-import { groupId, into, inWorld, topic, type World } from "./test-cluster.ts";
+import { groupId, collectInto, withTestCluster, topic, type TestCluster } from "./test-cluster.ts";
 
 async function start(
-  world: World,
+  world: TestCluster,
   run: ConsumerRunConfig,
   { fromBeginning = false } = {},
 ): Promise<{ consumer: Consumer; skips: string[] }> {
@@ -26,7 +26,7 @@ async function start(
 
 for (const remedy of ["no remedy", "autoCommit", "fromBeginning", "a commit", "a seek"]) {
   test(`a restart with ${remedy} warns only if it skips records`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       let count = 0;
       const eachMessage = async (): Promise<void> => {
         if ((count += 1) === 2) throw new Error("the database is down");
@@ -49,7 +49,7 @@ for (const remedy of ["no remedy", "autoCommit", "fromBeginning", "a commit", "a
 }
 
 test("a rebalance without commits warns of skipped records in kept and in moved partitions", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { skips } = await start(world, {
       autoCommit: false,
       eachBatchAutoResolve: false,
@@ -58,7 +58,7 @@ test("a rebalance without commits warns of skipped records in kept and in moved 
     for (const partition of [0, 1, 2]) await world.send("ab", partition);
     await world.clock.after(20_000);
 
-    await start(world, { ...into([]), autoCommit: false });
+    await start(world, { ...collectInto([]), autoCommit: false });
     await world.clock.after(20_000);
 
     assert.deepEqual(skips.toSorted(), ["orders-0 0 to 1", "orders-1 0 to 1", "orders-2 0 to 1"]);

@@ -12,19 +12,19 @@ import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
 
 export const topic = "orders";
 export const groupId = "billing";
-const LIMIT_MS = 300_000;
+const WAIT_TIMEOUT_MS = 300_000;
 
 /** Runs a test in virtual time, on a cluster that has `topic` with four partitions. */
-export async function inWorld(
-  program: (world: World) => Promise<void>,
+export async function withTestCluster(
+  program: (world: TestCluster) => Promise<void>,
   options: ClusterOptions = {},
 ): Promise<void> {
   await using cluster = await startCluster({ time: "virtual", seed: 1, brokers: 1, ...options });
   await cluster.createTopic(topic, { numPartitions: 4 });
-  await cluster.run(() => program(new World(cluster)));
+  await cluster.run(() => program(new TestCluster(cluster)));
 }
 
-export class World {
+export class TestCluster {
   readonly cluster: Cluster;
   readonly clock: Clock;
   readonly kafka: Kafka;
@@ -56,30 +56,33 @@ export class World {
   }
 
   /** Starts a consumer, and resolves when it has joined the group. */
-  async member(run: ConsumerRunConfig, config: Partial<ConsumerConfig> = {}): Promise<Consumer> {
+  async startConsumer(
+    run: ConsumerRunConfig,
+    config: Partial<ConsumerConfig> = {},
+  ): Promise<Consumer> {
     const consumer = this.kafka.consumer({ groupId, ...config });
     await consumer.subscribe({ topic, fromBeginning: true });
     await consumer.run(run);
     return consumer;
   }
 
-  async committed(): Promise<string[]> {
+  async committedOffsets(): Promise<string[]> {
     const admin = this.kafka.admin();
     const [list] = await admin.fetchOffsets({ groupId, topics: [topic] });
     await admin.disconnect();
     return list!.partitions.map(({ offset }) => offset);
   }
 
-  async until(isSo: () => unknown): Promise<void> {
-    const endMs = this.clock.monotonicMs() + LIMIT_MS;
-    while (!(await isSo())) {
-      assert.ok(this.clock.monotonicMs() < endMs, `not seen: ${String(isSo)}`);
+  async until(condition: () => unknown): Promise<void> {
+    const endMs = this.clock.monotonicMs() + WAIT_TIMEOUT_MS;
+    while (!(await condition())) {
+      assert.ok(this.clock.monotonicMs() < endMs, `not seen: ${String(condition)}`);
       await this.clock.after(50);
     }
   }
 
   /** Returns the duration of a call, in virtual milliseconds. */
-  async timeOf(call: () => Promise<unknown>): Promise<number> {
+  async measureMs(call: () => Promise<unknown>): Promise<number> {
     const beganMs = this.clock.monotonicMs();
     await call();
     return this.clock.monotonicMs() - beganMs;
@@ -87,6 +90,6 @@ export class World {
 }
 
 /** Returns a run config whose handler appends each value to a list. */
-export function into(values: string[]): ConsumerRunConfig {
+export function collectInto(values: string[]): ConsumerRunConfig {
   return { eachMessage: async ({ message }) => void values.push(String(message.value)) };
 }

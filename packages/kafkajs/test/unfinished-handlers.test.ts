@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slow } from "@naru/harness/test-size";
 import { logLevel, type Consumer, type LogEntry } from "@naru/kafkajs";
-import { groupId, inWorld, into, topic, type World } from "./test-cluster.ts";
+import { groupId, withTestCluster, collectInto, topic, type TestCluster } from "./test-cluster.ts";
 
 /** Subscribes to a batch of four records, and collects the consumer's warnings about handlers. */
-async function subscribed(world: World): Promise<{ consumer: Consumer; warnings: string[] }> {
+async function subscribed(world: TestCluster): Promise<{ consumer: Consumer; warnings: string[] }> {
   const warnings: string[] = [];
   const collect = ({ namespace, log }: LogEntry): void => {
     if (namespace === "Runner")
@@ -20,7 +20,7 @@ async function subscribed(world: World): Promise<{ consumer: Consumer; warnings:
 }
 
 test("disconnect from the timer of the same batch abandons the handler with a warning", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({
       async eachMessage({ message }) {
@@ -30,12 +30,12 @@ test("disconnect from the timer of the same batch abandons the handler with a wa
     });
 
     await world.clock.after(10_000);
-    assert.equal((await world.committed())[0], "1");
+    assert.equal((await world.committedOffsets())[0], "1");
     assert.match(warnings.join("\n"), /^orders-0@1 Abandoned .*timer.*$/);
   }));
 
 test("a handler that awaits disconnect is abandoned with one warning", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({ eachMessage: () => consumer.disconnect() });
 
@@ -44,7 +44,7 @@ test("a handler that awaits disconnect is abandoned with one warning", () =>
   }));
 
 test("a batch that ends because isRunning() is false commits only its resolved offsets", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { consumer } = await subscribed(world);
     await consumer.run({
       async eachBatch(payload) {
@@ -55,7 +55,7 @@ test("a batch that ends because isRunning() is false commits only its resolved o
 
     await world.clock.after(1_000);
     await consumer.disconnect();
-    assert.equal((await world.committed())[0], "1");
+    assert.equal((await world.committedOffsets())[0], "1");
   }));
 
 for (const [resolved, expected] of [
@@ -64,7 +64,7 @@ for (const [resolved, expected] of [
   ["3", /^$/],
 ] as const) {
   test(`a paused batch warns unless it is fully resolved (resolved offset: ${resolved})`, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const { consumer, warnings } = await subscribed(world);
       await consumer.run({
         async eachBatch(payload) {
@@ -73,13 +73,13 @@ for (const [resolved, expected] of [
         },
       });
 
-      await world.until(async () => (await world.committed())[0] === "4");
+      await world.until(async () => (await world.committedOffsets())[0] === "4");
       assert.match(warnings.join("\n"), expected);
     }));
 }
 
 test("only a hung handler is reported, once, and again when a rebalance abandons it", slow, () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({
       async eachMessage(payload) {
@@ -93,13 +93,13 @@ test("only a hung handler is reported, once, and again when a rebalance abandons
     await world.clock.after(250_000);
     assert.match(warnings.join("\n"), /^orders-0@2 .*sessionTimeout.*$/);
 
-    await world.member(into([]));
+    await world.startConsumer(collectInto([]));
     assert.match(warnings[1]!, /^orders-0@2 Abandoned .*revoked/);
   }),
 );
 
 test("long jobs are reported once, and a later job that hangs is still reported", slow, () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({
       eachMessage: ({ message }) => world.clock.after(message.offset === "3" ? 200_000 : 40_000),

@@ -47,13 +47,15 @@ test("the lab deletes its topics, groups and group configurations, and keeps all
       (await admin.describeConfigs([{ type: "group", name }]))[0]!.entries.get(GROUP_KEY)?.value;
     for (const groupId of [name, "kept"])
       await admin.alterConsumerGroupOffsets(groupId, [{ topic: "t", partition: 0, offset: 0 }]);
-    await lab.mark(topic, settings, new AbortController().signal);
-    await assert.rejects(lab.mark(topic, settings, AbortSignal.abort()), { name: "AbortError" });
+    await lab.writeMarkers(topic, settings, new AbortController().signal);
+    await assert.rejects(lab.writeMarkers(topic, settings, AbortSignal.abort()), {
+      name: "AbortError",
+    });
     assert.deepEqual(await offsetsOf(admin, topic, "latest"), [1, 1, 1]);
     assert.equal(await timeout(), "51000");
 
     await admin.deleteTopic(gone);
-    await assert.rejects(lab.closeAfter(new Error("Failed.")), { message: "Failed." });
+    await assert.rejects(lab.closeAndRethrow(new Error("Failed.")), { message: "Failed." });
     assert.deepEqual(
       (await admin.listTopics()).map((each) => each.name),
       ["t"],
@@ -78,12 +80,12 @@ test("without a broker, the lab stops promptly and names the topics that it coul
 
     const stop = new AbortController();
     sim.clock.schedule(1_000, () => stop.abort());
-    await assert.rejects(lab.mark(topic, settings, stop.signal), /closed/);
+    await assert.rejects(lab.writeMarkers(topic, settings, stop.signal), /closed/);
     assert.ok(sim.clock.monotonicMs() - killedMs < 2_000);
 
     const cause = new Error("Failed.");
     const message = new RegExp(`^Failed. Then .*naru topic delete ${topic}$`, "s");
-    await assert.rejects(lab.closeAfter(cause), { message, cause });
+    await assert.rejects(lab.closeAndRethrow(cause), { message, cause });
     assert.ok(sim.clock.monotonicMs() - killedMs < 35_000);
   });
 });
@@ -92,7 +94,7 @@ test("the lab closes the producer of its markers", (t) =>
   withSimulatedBroker(1, async (sim) => {
     const lab = labOn(sim);
     const producers = t.mock.method(Kafka.prototype, "producer").mock;
-    await lab.mark(await lab.create(settings), settings, new AbortController().signal);
+    await lab.writeMarkers(await lab.create(settings), settings, new AbortController().signal);
     await assert.rejects(producers.calls[0]!.result!.send({ topic: "t", value: "" }), /closed/);
   }));
 
@@ -102,7 +104,9 @@ test("the exit of the lab's own broker is reported instead of the failure that i
       throw new Error("The broker exited.");
     };
     const lab = labOn(sim, { own: { checkAlive } as OwnBrokers });
-    await assert.rejects(lab.closeAfter(new Error("Failed.")), { message: "The broker exited." });
+    await assert.rejects(lab.closeAndRethrow(new Error("Failed.")), {
+      message: "The broker exited.",
+    });
   }));
 
 const guarded: [name: string, commits: number[][], acknowledged: number, starts: number[]][] = [
@@ -145,7 +149,7 @@ for (const [name, commits, acknowledged, starts] of guarded) {
         topics: ["t"],
         groups,
         bytesMax: 200_000,
-        diskBytes: 2_000,
+        diskBytesPerRecord: 2_000,
       });
       await guard.reclaimSpace(acknowledged);
       assert.deepEqual(await offsetsOf(admin, "t", "earliest"), starts);

@@ -240,7 +240,7 @@ async function runWorkload(faulty: FaultyBroker, fields: object, bytesMax = lab.
     bytesMax,
   );
   const { periods, trouble } = await faulty.sim.run(
-    lab.runWorkload(workload, { ...faulty.parts({ bytesMax }), settings, onPeriod() {} }),
+    lab.runWorkload(workload, { ...faulty.benchOptions({ bytesMax }), settings, onPeriod() {} }),
   );
   return {
     trouble,

@@ -49,7 +49,7 @@ export class FaultyBroker {
   }
 
   /** Returns the dependencies that the lab needs to run a load on this broker. */
-  parts(changes: Partial<SpeedBenchParts> = {}): SpeedBenchParts {
+  benchOptions(changes: Partial<SpeedBenchParts> = {}): SpeedBenchParts {
     const { sim, cluster } = this;
     const originMs = sim.clock.nowMs() - sim.clock.monotonicMs();
     const agent = () =>
@@ -60,7 +60,7 @@ export class FaultyBroker {
   }
 
   bench(changes?: Partial<SpeedBenchParts>): SpeedBench {
-    return new SpeedBench(this.parts(changes));
+    return new SpeedBench(this.benchOptions(changes));
   }
 
   /** Stalls all requests for `ms`. */
@@ -81,8 +81,8 @@ export class FaultyBroker {
     );
     const frames = new FrameCollector((frame) => {
       const { chunks, delayMs } = this.#rewrite(new Uint8Array(frame));
-      const due = clock.after(Math.max(delayMs, this.#stalledUntilMs - clock.monotonicMs()));
-      broker = Promise.all([broker, due]).then(([connection]) => {
+      const delay = clock.after(Math.max(delayMs, this.#stalledUntilMs - clock.monotonicMs()));
+      broker = Promise.all([broker, delay]).then(([connection]) => {
         connection.write(chunks);
         return connection;
       });
@@ -108,7 +108,7 @@ export class FaultyBroker {
     }
     const reader = new Reader(frame);
     const headerVersion = requestHeaderVersion(apis.Produce, version);
-    const mark = writer.beginFrame();
+    const frameStart = writer.beginFrame();
     encodeRequestHeader(writer, decodeRequestHeader(reader, headerVersion), headerVersion);
     const request = decodeProduceRequest(reader, version);
     for (const partition of request.topicData.flatMap(({ partitionData }) => partitionData)) {
@@ -121,7 +121,7 @@ export class FaultyBroker {
       );
     }
     encodeProduceRequest(writer, request, version);
-    writer.endFrame(mark);
+    writer.endFrame(frameStart);
     return { chunks: writer.finish(), delayMs: this.delayMs };
   }
 

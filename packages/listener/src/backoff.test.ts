@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { delayBefore, delaysOf, isRandomized, randomized } from "./backoff.ts";
+import { delayBefore, delaysOf, isRandomized, withJitter } from "./backoff.ts";
 
 test("delays grow exponentially up to maxDelay", () => {
   const backoff = { delay: 100, multiplier: 2, maxDelay: 500 };
@@ -15,8 +15,8 @@ test("delays grow exponentially up to maxDelay", () => {
 
 test("random and jitter spread delays over their whole range", () => {
   const { random } = simulatedRuntime({ seed: 1 });
-  const range = (backoff: Parameters<typeof randomized>[1]): number[] => {
-    const waits = Array.from({ length: 2_000 }, () => randomized(1_000, backoff, random));
+  const range = (backoff: Parameters<typeof withJitter>[1]): number[] => {
+    const waits = Array.from({ length: 2_000 }, () => withJitter(1_000, backoff, random));
     return [Math.min(...waits), Math.max(...waits)].map((each) => Math.round(each / 10) * 10);
   };
   assert.deepEqual(range({}), [1_000, 1_000]);
@@ -41,7 +41,7 @@ test("the delay is a fixed second by default, and a maxDelay of 0 means no limit
 
 test("jitter never makes a delay negative, and isRandomized is true with jitter", () => {
   const { random } = simulatedRuntime({ seed: 1 });
-  const waits = Array.from({ length: 20 }, () => randomized(1, { jitter: 500 }, random));
+  const waits = Array.from({ length: 20 }, () => withJitter(1, { jitter: 500 }, random));
   assert.equal(Math.min(...waits), 0);
   assert.deepEqual([{}, { random: true }, { jitter: 1 }].map(isRandomized), [false, true, true]);
 });

@@ -31,22 +31,22 @@ export function delayBefore(attempt: number, backoff: Backoff): number {
  */
 export function delaysOf(backoff: Backoff, count: number): number[] {
   const { delay = 1_000, multiplier = 0, maxDelay = 0 } = backoff;
-  const mostMs = maxDelay === 0 ? Infinity : maxDelay;
+  const maxDelayMs = maxDelay === 0 ? Infinity : maxDelay;
   const delays: number[] = [];
-  let delayMs = Math.min(delay, mostMs);
+  let delayMs = Math.min(delay, maxDelayMs);
   while (delays.length < count) {
     delays.push(delayMs);
-    delayMs = Math.min(Math.trunc(delayMs * Math.max(1, multiplier)), mostMs);
+    delayMs = Math.min(Math.trunc(delayMs * Math.max(1, multiplier)), maxDelayMs);
   }
   return delays;
 }
 
 /** Adds jitter to a delay, so that records that failed together are not retried together. */
-export function randomized(delayMs: number, backoff: Backoff, random: Random): number {
+export function withJitter(delayMs: number, backoff: Backoff, random: Random): number {
   const { random: isRandom = false, jitter = 0 } = backoff;
-  const share = isRandom ? 0.5 + random.next() / 2 : 1;
-  const jitterFraction = jitter === 0 ? 0 : (random.next() * 2 - 1) * jitter;
-  return Math.max(0, Math.round(delayMs * share + jitterFraction));
+  const factor = isRandom ? 0.5 + random.next() / 2 : 1;
+  const jitterMs = jitter === 0 ? 0 : (random.next() * 2 - 1) * jitter;
+  return Math.max(0, Math.round(delayMs * factor + jitterMs));
 }
 
 export function isRandomized({ random = false, jitter = 0 }: Backoff): boolean {

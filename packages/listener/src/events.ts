@@ -50,11 +50,11 @@ export interface ListenerEvents {
 export class Emitter<Events extends object> {
   readonly #logger: Logger;
   /** Runs a callback in the async context of the listener. */
-  readonly #run: (callback: () => void) => void;
+  readonly #runInContext: (callback: () => void) => void;
   readonly #callbacks = new Map<keyof Events, Set<(event: never) => void>>();
 
   constructor(logger: Logger, run = (callback: () => void): void => callback()) {
-    this.#run = run;
+    this.#runInContext = run;
     this.#logger = logger;
   }
 
@@ -71,7 +71,9 @@ export class Emitter<Events extends object> {
   emit<Name extends keyof Events>(name: Name, event: Events[Name]): void {
     for (const callback of this.#callbacks.get(name) ?? []) {
       try {
-        this.#run(() => (callback as (event: Events[Name]) => void)(withEagerRecord(event)));
+        this.#runInContext(() =>
+          (callback as (event: Events[Name]) => void)(withEagerRecord(event)),
+        );
       } catch (error) {
         const { message } = toError(error);
         this.#logger.error(

@@ -5,7 +5,7 @@ import { HandlerScope } from "./delivery/handler-scope.ts";
 import { Listener } from "./listener.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
-import { readListener } from "./settings/read-listener.ts";
+import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
 
@@ -46,7 +46,7 @@ export class KafkaListeners implements AsyncDisposable {
     options: ListenerOptions & { readonly batch?: Batch | undefined },
     handler: HandlerFor<T, Batch> | URL,
   ): Listener {
-    const settings = readListener({
+    const settings = resolveListenerSettings({
       kafka: this.#kafka,
       topics,
       options,

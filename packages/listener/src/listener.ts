@@ -14,14 +14,14 @@ import { nameOf } from "./delivery/partition-workers.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
 import { listenerLogger } from "./listener-logger.ts";
 import type { ListenerState } from "./listener-state.ts";
-import { RecordProcessing, type Work } from "./record-processing.ts";
+import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
-import { traced } from "./telemetry/traced-call.ts";
+import { withTracing } from "./telemetry/traced-call.ts";
 import type { PayloadOptions } from "./template/payload.ts";
 import { Replier } from "./template/replier.ts";
 import { ModuleHandler } from "./workers/module-handler.ts";
@@ -88,9 +88,9 @@ export class Listener {
     };
     const handlerCall = isBatch ? new BatchCall(callOptions, logger) : new HandlerCall(callOptions);
     const instrument = (call: Call): Call =>
-      this.#monitor.watched(
+      this.#monitor.trackCalls(
         scope.wrap(
-          traced(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
+          withTracing(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
         ),
       );
     const call = instrument((delivery) => handlerCall.call(delivery));
@@ -107,10 +107,10 @@ export class Listener {
           });
     const policy = this.#retries?.policy ?? retryInPlace(container, settings);
 
-    const work = { call, isBatch, policy };
+    const handlerSpec = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
-      settings.reply === true ? withReplies(container, work, settings) : work,
+      settings.reply === true ? withReplies(container, handlerSpec, settings) : handlerSpec,
     );
   }
 
@@ -253,19 +253,23 @@ export class Listener {
 
   #createSource(
     container: Omit<ContainerOptions, "process">,
-    work: Work,
+    handlerSpec: HandlerSpec,
   ): ListenerContainer | ShareContainer {
     const { groupType, groupId = "", retryableTopic } = this.settings;
     if (groupType !== "share")
-      return new ListenerContainer({ ...container, process: this.#processing.create(work) });
+      return new ListenerContainer({ ...container, process: this.#processing.create(handlerSpec) });
 
     const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
     const limits = new GroupLimits(this.#kafka, groupId, { hasDeadLetters });
-    const call = hasDeadLetters ? limits.rejectingLast(work.call) : work.call;
+    const call = hasDeadLetters ? limits.rejectOnLastDelivery(handlerSpec.call) : handlerSpec.call;
     return new ShareContainer({
       ...container,
       limits,
-      process: this.#processing.createPlain({ call, isBatch: work.isBatch, policy: work.policy }),
+      process: this.#processing.createNonTransactional({
+        call,
+        isBatch: handlerSpec.isBatch,
+        policy: handlerSpec.policy,
+      }),
     });
   }
 
@@ -339,9 +343,13 @@ function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, 
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */
 function withReplies(
   { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
-  work: Work,
+  handlerSpec: HandlerSpec,
   options: PayloadOptions,
-): Work {
+): HandlerSpec {
   const replier = new Replier(kafka, logger, events);
-  return { call: replier.replying(work.call, options), isBatch: work.isBatch, policy: replier };
+  return {
+    call: replier.withReply(handlerSpec.call, options),
+    isBatch: handlerSpec.isBatch,
+    policy: replier,
+  };
 }

@@ -1,9 +1,9 @@
 import type { Kafka } from "@naru/client";
 import type { Logger } from "@naru/runtime";
-import { batchAttempts } from "./batches/batch-attempts.ts";
+import { createBatchProcessor } from "./batches/batch-attempts.ts";
 import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
-import { recordAttempts, type Call, type FailurePolicy } from "./delivery/attempts.ts";
+import { createRecordProcessor, type Call, type FailurePolicy } from "./delivery/attempts.ts";
 import { withSerdeOutages } from "./delivery/serde-outages.ts";
 import type { PlainProcess, Process } from "./delivery/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
@@ -11,7 +11,7 @@ import { ListenerTransactions } from "./transactions/listener-transactions.ts";
 import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";
 
 /** The handler of a listener, and its failure policy. */
-export interface Work {
+export interface HandlerSpec {
   readonly call: Call;
   /** Whether `call` takes batches, and resolves to the records that have failed. */
   readonly isBatch: boolean;
@@ -42,12 +42,12 @@ export class RecordProcessing {
     this.#forwarder = new ForwardingWriter(kafka, logger);
   }
 
-  create(work: Work): Process {
+  create(spec: HandlerSpec): Process {
     const { transactions } = this;
-    if (transactions === undefined) return this.createPlain(work);
+    if (transactions === undefined) return this.createNonTransactional(spec);
 
-    const { call: handle, policy } = withSerdeOutages(work, this.#kafka, this.#logger);
-    const call = work.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
+    const { call: handle, policy } = withSerdeOutages(spec, this.#kafka, this.#logger);
+    const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
     return new TransactionalAttempts({
       kafka: this.#kafka,
       logger: this.#logger,
@@ -58,11 +58,11 @@ export class RecordProcessing {
   }
 
   /** Creates a processing function that uses no transactions. */
-  createPlain(work: Work): PlainProcess {
-    const { call, policy } = withSerdeOutages(work, this.#kafka, this.#logger);
-    return work.isBatch
-      ? batchAttempts(call as RecordsCall, policy, this.#forwarder)
-      : recordAttempts(call, policy, this.#forwarder);
+  createNonTransactional(spec: HandlerSpec): PlainProcess {
+    const { call, policy } = withSerdeOutages(spec, this.#kafka, this.#logger);
+    return spec.isBatch
+      ? createBatchProcessor(call as RecordsCall, policy, this.#forwarder)
+      : createRecordProcessor(call, policy, this.#forwarder);
   }
 
   /** Call it after all containers have closed. The instance can be used again. */

@@ -21,7 +21,7 @@ export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
       partition,
       offset,
       ms,
-      doneBeyond: decodeOffsetMetadata(offset, metadata),
+      processedRanges: decodeOffsetMetadata(offset, metadata),
     });
   }
   return found;

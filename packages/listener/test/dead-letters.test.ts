@@ -4,7 +4,7 @@ import { Kafka, type ProducerRecord } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate, type DeadLetter } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { noise } from "@naru/harness/simulation/arbitrary-failures";
+import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
 import {
   withSimulatedBroker,
   BROKER,
@@ -317,7 +317,7 @@ test("a dead letter that cannot be sent is named in the error and can be discard
     const configs = { "max.message.bytes": "1000" };
     await kafka.admin().createTopic({ name: "small", configs });
     const values = Array.from({ length: 10 }, (_, index) =>
-      index === 5 ? noise(2_000).toString("base64") : String(index),
+      index === 5 ? incompressibleBytes(2_000).toString("base64") : String(index),
     );
     for (const value of values) await send(kafka, [{ topic: DLT, value }]);
     const letters = deadLetters(kafka, DLT);

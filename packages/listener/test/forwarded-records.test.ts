@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { inspect } from "node:util";
 import { serdes, topic, type Kafka, type RecordOf } from "@naru/client";
-import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { failFirstCalls, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, KafkaTemplate, readDeadLetter, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
@@ -140,6 +140,6 @@ test("readDeadLetter returns binary values and poison pills", () =>
 test("readDeadLetter rejects with a retriable error when a serde fails temporarily", () =>
   withSimulatedBroker(1, async (_, kafka) => {
     await kafka.producer().send({ topic: "t-dlt", value: "b" });
-    const flaky = topic("t", { value: flakySerde(failing("b", 1)) });
+    const flaky = topic("t", { value: flakySerde(failFirstCalls("b", 1)) });
     await assert.rejects(readDeadLetter(flaky, await firstOf(kafka, "t-dlt")), { retriable: true });
   }));

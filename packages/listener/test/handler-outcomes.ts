@@ -2,7 +2,7 @@ import { Hold, Reject } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-export interface OutcomeOptions {
+export interface BehaviourOptions {
   readonly seed: number;
   readonly attempts: number | undefined;
   readonly handlerTimeoutMs: number | undefined;
@@ -35,7 +35,7 @@ const behaviours = {
 } satisfies Record<string, Behaviour>;
 
 /** Behaviours that require `handlerTimeoutMs`. */
-const lateBehaviours = {
+const timeoutBehaviours = {
   hangs: (_, { calls }) => (calls === 1 ? new Promise(() => {}) : undefined),
   "throws late": async (clock, { calls }) => {
     if (calls > 1) return;
@@ -57,11 +57,11 @@ const permanentFailures = {
 } satisfies Record<string, Behaviour>;
 
 /** Picks a behaviour by seed and message, so that it is the same in every process. */
-export function outcomeOf(message: string, options: OutcomeOptions): Behaviour {
+export function behaviourOf(message: string, options: BehaviourOptions): Behaviour {
   const random = new SimulatedRandom(`${options.seed}, message ${message}`);
   if (random.next() < 0.5) return behaviours.quick;
   const possible: Behaviour[] = Object.values(behaviours);
-  if (options.handlerTimeoutMs !== undefined) possible.push(...Object.values(lateBehaviours));
+  if (options.handlerTimeoutMs !== undefined) possible.push(...Object.values(timeoutBehaviours));
   if (options.attempts !== undefined) possible.push(...Object.values(permanentFailures));
   return possible[random.integer(possible.length)]!;
 }

@@ -19,10 +19,10 @@ export const jobQueueScenarios: Readonly<
     const workers = await Promise.all(numbers(8).map(start));
     await queue.until(() => workers.every((each) => each.state().assignedPartitions.length > 0));
     await queue.send(["before"]);
-    await queue.drained();
+    await queue.untilDrained();
     await Promise.all([...workers.map((each) => each.stop()), queue.send(["during"])]);
     await start();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, [1, 1]);
   },
 
@@ -45,7 +45,7 @@ export const jobQueueScenarios: Readonly<
       [restartCount, callCount] = [restartCount + 1, 0];
       await worker.start();
     }
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual([done.size, ...events.slice(0, 2)], [59, "lastDelivery 0", "dead 0"]);
   },
 
@@ -55,28 +55,30 @@ export const jobQueueScenarios: Readonly<
     const worker = await listen(queue, { retry: { backoff: { delay: 10 } } }, (_, record) => {
       if (counts.push(record.deliveryCount) === 8) return;
       worker.pause();
-      void queue.after(300).then(() => worker.resume());
+      void queue.sleep(300).then(() => worker.resume());
       throw new Error("the database is down");
     });
     await queue.send(["a"]);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(counts, [1, 2, 2, 2, 2, 2, 2, 2]);
   },
 
   async "a job that crashes every process costs none of its neighbours"(queue, spawn) {
     await queue.create(numbers(10));
-    assert.deepEqual(await unfinishedJobs(queue, spawn, ["2"], {}), ["2"]);
+    assert.deepEqual(await runAndListUnfinished(queue, spawn, ["2"], {}), ["2"]);
   },
 
   async "only the job that crashes every process becomes a dead letter"(queue, spawn) {
     await queue.create(numbers(10));
-    assert.deepEqual(await unfinishedJobs(queue, spawn, ["2"], { retryableTopic: {} }), ["2"]);
+    assert.deepEqual(await runAndListUnfinished(queue, spawn, ["2"], { retryableTopic: {} }), [
+      "2",
+    ]);
     assert.deepEqual(await deadJobs(queue), ["2"]);
   },
 
   async "with several crashing jobs, every unfinished job is a dead letter"(queue, spawn) {
     await queue.create(numbers(10));
-    const unfinished = await unfinishedJobs(queue, spawn, ["1", "3"], { retryableTopic: {} });
+    const unfinished = await runAndListUnfinished(queue, spawn, ["1", "3"], { retryableTopic: {} });
     assert.deepEqual(await deadJobs(queue), unfinished);
   },
 
@@ -95,7 +97,7 @@ export const jobQueueScenarios: Readonly<
     await queue.until(() => seen.length === 3);
     gate.resolve();
     await stopped;
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["long", "short", "short"]);
   },
 
@@ -108,18 +110,18 @@ export const jobQueueScenarios: Readonly<
 };
 
 /** Runs the queue's ten jobs at once, in a worker that is restarted after each crash. */
-export async function unfinishedJobs(
+export async function runAndListUnfinished(
   queue: ShareQueue,
   spawn: Spawn,
   crashing: readonly string[],
   options: ListenerOptions,
 ): Promise<string[]> {
   const unfinished = new Set(numbers(10));
-  const drained = queue.drained().then(() => true);
+  const drained = queue.untilDrained().then(() => true);
   for (let isDrained = false; !isDrained;) {
     const [process, crashed] = [spawn(), deferred<false>()];
     listen(process.queue, { concurrency: 10, ...options }, async (job) => {
-      await process.queue.after(crashing.includes(job) ? 0 : 200);
+      await process.queue.sleep(crashing.includes(job) ? 0 : 200);
       if (!crashing.includes(job)) return unfinished.delete(job);
       crashed.resolve(false);
       return deferred().promise;

@@ -5,10 +5,10 @@ import { Hold, KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
 import type { Cluster } from "@naru/testing";
-import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
+import { formatDeliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
 import { sample, slow } from "@naru/harness/test-size";
-import { jobQueueScenarios, unfinishedJobs, type Spawn } from "./job-queue-scenarios.ts";
-import { queueOn, withQueue } from "./share-cluster.ts";
+import { jobQueueScenarios, runAndListUnfinished, type Spawn } from "./job-queue-scenarios.ts";
+import { connectQueue, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen } from "./share-scenarios.ts";
 
 for (const [name, run] of sample(Object.entries(jobQueueScenarios), 2)) {
@@ -19,7 +19,7 @@ function spawnOn(cluster: Cluster): Spawn {
   let count = 0;
   return () => {
     const machine = cluster.clientMachine(`worker-${(count += 1)}`);
-    return { ...machine, queue: queueOn(cluster, machine.runtime) };
+    return { ...machine, queue: connectQueue(cluster, machine.runtime) };
   };
 }
 
@@ -37,19 +37,19 @@ test("a failing job's delivery count rises by only one when eight workers close 
   withQueue(async (queue) => {
     await queue.create(["a"]);
     const workers = await Promise.all(numbers(8).map(() => listen(queue, {}, fail)));
-    await queue.after(2_000);
+    await queue.sleep(2_000);
     await Promise.all(workers.map((each) => each.stop()));
-    assert.equal(deliveries(await take(queue.consumer(), 1)), "a#2");
+    assert.equal(formatDeliveries(await take(queue.consumer(), 1)), "a#2");
   }));
 
 test("closing the Kafka client finishes the running job", () =>
   withQueue(async (queue, cluster) => {
     await queue.create(["a"]);
-    const other = queueOn(cluster, cluster.runtime("other"));
-    await listen(other, {}, () => queue.after(5_000));
-    await queue.after(1_000);
+    const other = connectQueue(cluster, cluster.runtime("other"));
+    await listen(other, {}, () => queue.sleep(5_000));
+    await queue.sleep(1_000);
     await other.kafka.close();
-    await queue.drained();
+    await queue.untilDrained();
   }));
 
 for (const [name, failingCount, durationMs, backoff] of sample([
@@ -61,9 +61,9 @@ for (const [name, failingCount, durationMs, backoff] of sample([
       await queue.create(numbers(failingCount + 10));
       const done: string[] = [];
       await listen(queue, { retry: { backoff } }, (job) =>
-        Number(job) < failingCount ? queue.after(durationMs).then(fail) : done.push(job),
+        Number(job) < failingCount ? queue.sleep(durationMs).then(fail) : done.push(job),
       );
-      await queue.after(10_000);
+      await queue.sleep(10_000);
       await queue.until(() => done.length === 10);
     }));
 }
@@ -77,12 +77,12 @@ test("jobs still run concurrently after two restarts have interrupted them", () 
       return deferred().promise;
     });
     for (const _ of numbers(2)) {
-      await queue.after(5_000);
+      await queue.sleep(5_000);
       await worker.stop({ timeoutMs: 1_000 });
       await worker.start();
     }
 
-    await queue.after(5_000);
+    await queue.sleep(5_000);
     assert.equal(counts.join(""), "111122223333");
   }));
 
@@ -94,7 +94,9 @@ for (const [name, options, limits] of [
     test(`a crashing job costs no other job at a delivery limit of ${limit}, ${name} dead letters`, () =>
       withQueue(async (queue, cluster) => {
         await queue.create(numbers(10), { "share.delivery.count.limit": String(limit) });
-        assert.deepEqual(await unfinishedJobs(queue, spawnOn(cluster), ["4"], options), ["4"]);
+        assert.deepEqual(await runAndListUnfinished(queue, spawnOn(cluster), ["4"], options), [
+          "4",
+        ]);
       }));
   }
 }
@@ -106,11 +108,11 @@ test("a job near its delivery limit runs alone only for its first attempt", () =
     const steps: string[] = [];
     await listen(queue, { concurrency: 4 }, async (job, { attempt }) => {
       steps.push(`+${job}`);
-      await queue.after(job === "c" ? 2_000 : 1_000);
+      await queue.sleep(job === "c" ? 2_000 : 1_000);
       steps.push(`-${job}`);
       if (job === "late" && attempt === 1) fail();
     });
-    await queue.drained();
+    await queue.untilDrained();
     assert.equal(steps.join(" "), "+late -late +b +c +late -b -late -c");
   }));
 
@@ -121,17 +123,17 @@ for (const restartCount of [0, 3]) {
       let doneCount = 0;
       const worker = await listen(queue, { concurrency: 8 }, async (job) => {
         if (job !== "healthy") throw new Hold("not paid yet");
-        await queue.after(1_000);
+        await queue.sleep(1_000);
         doneCount += 1;
       });
       for (const _ of numbers(restartCount)) {
-        await queue.after(3_000);
+        await queue.sleep(3_000);
         await worker.stop();
         await worker.start();
       }
 
       await queue.send(numbers(80).map(() => "healthy"));
-      await queue.after(15_000);
+      await queue.sleep(15_000);
       assert.equal(doneCount, 80);
     }));
 }
@@ -147,7 +149,7 @@ test("a batch listener receives a record near its delivery limit in a batch of i
         seen.push(all.join()),
       )
       .start();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["a", "b"]);
   }));
 
@@ -156,7 +158,7 @@ test("a listener without a dead-letter topic logs that at start, and logs a job 
     await queue.create(["a"]);
     await release(queue, 4);
     const worker = await listen(queue, {}, () => deferred().promise);
-    await queue.after(1_000);
+    await queue.sleep(1_000);
     await worker.stop({ timeoutMs: 1_000 });
     assert.match(
       logs.join(),
@@ -192,15 +194,15 @@ test(
       await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
       let isBroken = true;
       const worker = await listen(queue, {}, (job) => job === "0" && isBroken && fail());
-      await queue.after(20_000);
+      await queue.sleep(20_000);
       assert.equal(worker.state().stoppedPartitions.length, 0);
       await queue.send(["beyond"]);
-      await queue.after(10_000);
+      await queue.sleep(10_000);
       const { reason, ...topicPartition } = worker.state().stoppedPartitions[0]!;
       assert.deepEqual(topicPartition, { topic: "jobs", partition: 0, offset: 0 });
       assert.match(reason, /from offset 100 on .* failed/);
       isBroken = false;
-      await queue.drained();
+      await queue.untilDrained();
       assert.equal(worker.state().stoppedPartitions.length, 0);
     }),
 );
@@ -214,7 +216,7 @@ test("each handler starts in its own event-loop iteration", () =>
       steps.push(job);
       clock.atEndOfTurn(() => steps.push("yield"));
     });
-    await queue.drained();
+    await queue.untilDrained();
     assert.equal(steps.join(" "), "0 yield 1 yield 2 yield");
   }));
 
@@ -226,7 +228,7 @@ test("a backlog of 100 jobs at concurrency 10 takes only 10 share requests", () 
     requests.subscribe(({ api }) => void apis.push(api));
     const done = deferred<void>();
     await listen(queue, { concurrency: 10 }, (job) =>
-      job === "99" ? done.resolve() : queue.after((Number(job) % 10) / 20),
+      job === "99" ? done.resolve() : queue.sleep((Number(job) % 10) / 20),
     );
     await done.promise;
     assert.equal(apis.filter((api) => /^Share(Fetch|Acknowledge)/.test(api)).length, 10);
@@ -253,7 +255,7 @@ test("a running group skips no job of a new partition, topic or subscription, an
     await kafka.admin().createPartitions([{ name: "jobs", totalCount: 2 }]);
     await kafka.producer().send({ topic: "jobs", partition: 1, value: "c" });
     paused.resume();
-    await queue.after(20_000);
+    await queue.sleep(20_000);
     assert.deepEqual(seen.toSorted(), ["a", "b", "c"]);
   }));
 
@@ -262,12 +264,12 @@ test("a job keeps its lock during a long close, and its failure still becomes a 
   withQueue(async (queue) => {
     await queue.create(["a"]);
     const worker = await listen(queue, { retryableTopic: { attempts: 1 } }, () =>
-      queue.after(70_000).then(fail),
+      queue.sleep(70_000).then(fail),
     );
-    await queue.after(1_000);
+    await queue.sleep(1_000);
     await worker.stop({ timeoutMs: 100_000 });
     assert.deepEqual(await deadLetterErrors(queue), ["failed"]);
-    await queue.drained();
+    await queue.untilDrained();
   }));
 
 // Regression test for a problem reported with sqs-consumer.
@@ -277,12 +279,12 @@ test("calling start() during stop() does not exceed the concurrency limit", () =
     const steps: string[] = [];
     const worker = await listen(queue, {}, async (job) => {
       steps.push(job);
-      await queue.after(5_000);
+      await queue.sleep(5_000);
       steps.push(job);
     });
-    await queue.after(1_000);
+    await queue.sleep(1_000);
     await Promise.all([worker.stop(), worker.start(), worker.start()]);
-    await queue.drained();
+    await queue.untilDrained();
     assert.equal(steps.join(""), "aabbcc");
   }));
 
@@ -298,9 +300,9 @@ test("a paused listener holds a redelivered job past the lock duration without r
     );
     await queue.until(() => counts.length > 0);
     worker.pause();
-    await queue.after(100_000);
+    await queue.sleep(100_000);
     assert.equal(counts.length, 1);
     worker.resume();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(counts, [2, 2]);
   }));

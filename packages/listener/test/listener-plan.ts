@@ -1,6 +1,6 @@
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-export const memberships = {
+export const groupOptions = {
   range: { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 },
   "cooperative-sticky": {
     partitionAssignmentStrategy: "cooperative-sticky",
@@ -15,7 +15,7 @@ const ATTEMPTS = 3;
 
 /** The listener configuration of a simulation, which determines the guarantees to check. */
 export interface ListenerPlan {
-  readonly membership: keyof typeof memberships;
+  readonly membership: keyof typeof groupOptions;
   readonly ordering: (typeof orderings)[number];
   readonly concurrency: number;
   readonly retries: "in place" | "from topics";
@@ -33,26 +33,26 @@ export interface ListenerPlan {
   /**
    * Whether only handlers fail. Processes still join and leave, and no record may be duplicated.
    */
-  readonly isPeaceful: boolean;
+  readonly hasOnlyHandlerFaults: boolean;
 }
 
 /** Derives a plan from a seed. Nine consecutive seeds cover each ordering with each group type. */
 export function planOf(seed: number): ListenerPlan {
   const random = new SimulatedRandom(`plan ${seed}`);
-  const names = Object.keys(memberships) as (keyof typeof memberships)[];
+  const names = Object.keys(groupOptions) as (keyof typeof groupOptions)[];
   const retries = random.next() < 0.5 ? "in place" : "from topics";
-  const isEndless = retries === "in place" && random.next() < 0.5;
-  const isPeaceful = random.next() < 0.2;
+  const retriesForever = retries === "in place" && random.next() < 0.5;
+  const hasOnlyHandlerFaults = random.next() < 0.2;
   return {
-    isPeaceful,
+    hasOnlyHandlerFaults,
     retries,
-    attempts: isEndless ? undefined : ATTEMPTS,
+    attempts: retriesForever ? undefined : ATTEMPTS,
     membership: names[seed % names.length]!,
     ordering: orderings[Math.floor(seed / names.length) % orderings.length]!,
     concurrency: 1 + random.integer(8),
     handlerTimeoutMs: random.next() < 0.5 ? undefined : 10_000,
     autoOffsetReset: random.next() < 0.5 ? "earliest" : "latest",
-    maxPollIntervalMs: isPeaceful || random.next() < 0.7 ? undefined : 6_500,
+    maxPollIntervalMs: hasOnlyHandlerFaults || random.next() < 0.7 ? undefined : 6_500,
     maxBufferedBytes: random.next() < 0.7 ? undefined : 4_000,
     inTransactions: random.next() < 0.4,
   };

@@ -6,11 +6,7 @@ import { describe, test } from "node:test";
 import { seedsOfTest } from "@naru/harness/seed";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import type { ListenerPlan } from "./listener-plan.ts";
-import {
-  listenUnderFaults,
-  verifyGuarantees,
-  type PlantedFault,
-} from "./listeners-under-faults.ts";
+import { listenUnderFaults, verifyGuarantees, type InjectedBug } from "./listeners-under-faults.ts";
 
 describe("listeners keep their delivery guarantees under faults", () => {
   const count = bySize({ small: 1, medium: 15, large: 50 });
@@ -46,12 +42,12 @@ const plan: ListenerPlan = {
   maxPollIntervalMs: undefined,
   maxBufferedBytes: undefined,
   inTransactions: false,
-  isPeaceful: false,
+  hasOnlyHandlerFaults: false,
 };
 
 interface Plant {
   readonly differs?: Partial<ListenerPlan>;
-  readonly planted: PlantedFault;
+  readonly planted: InjectedBug;
   /** The expected violation message. */
   readonly found: RegExp;
 }
@@ -99,7 +95,7 @@ const plants: Readonly<Record<string, Plant>> = {
     found: /an aborted record/,
   },
   "records are duplicated without any fault": {
-    differs: { isPeaceful: true },
+    differs: { hasOnlyHandlerFaults: true },
     planted: { options: { commitIntervalMs: 3_600_000 }, staysOpen: true },
     found: /was already processed/,
   },
@@ -114,7 +110,7 @@ const plants: Readonly<Record<string, Plant>> = {
   },
 };
 
-for (const [name, { differs, planted, found }] of sample(Object.entries(plants))) {
+for (const [name, { differs, planted: injectedBug, found }] of sample(Object.entries(plants))) {
   test(`the checks detect a violation when ${name}`, async () => {
     let message = "";
     for (let seed = 1; seed <= SEEDS_MAX && !found.test(message); seed += 1) {
@@ -122,9 +118,9 @@ for (const [name, { differs, planted, found }] of sample(Object.entries(plants))
         seed,
         recordCount: 60,
         plan: { ...plan, ...differs },
-        planted,
+        injectedBug,
       });
-      message = outcome.broken.join("\n");
+      message = outcome.violations.join("\n");
     }
     assert.match(message, found);
   });

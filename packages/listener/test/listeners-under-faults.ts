@@ -6,9 +6,9 @@ import { KafkaListeners, Reject, type ListenerOptions, type ListenerRecord } fro
 import { deferred } from "@naru/runtime";
 import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
 import { allCommits } from "./committed-offsets.ts";
-import { outcomeOf } from "./handler-outcomes.ts";
+import { behaviourOf } from "./handler-outcomes.ts";
 import { HandlerLog, type HandlerOutcome } from "./handler-log.ts";
-import { firstDelaysMs, memberships, planOf, type ListenerPlan } from "./listener-plan.ts";
+import { firstDelaysMs, groupOptions, planOf, type ListenerPlan } from "./listener-plan.ts";
 import { violatedGuarantees } from "./guarantees.ts";
 import { ABORTED, writeNumbers, writtenRecords } from "./numbered-records.ts";
 
@@ -21,7 +21,7 @@ const PARTITIONS = 4;
 const RECORD_COUNT = 150;
 const PROCESSES = 3;
 /** Longer than any backoff or rebalance. */
-const STANDSTILL_MS = 120_000;
+const STALL_MS = 120_000;
 /** Time allowed for the final commits, after faults have stopped. */
 const COMMIT_MS_MAX = 60_000;
 /** Tolerance for `close` beyond its timeout. */
@@ -34,10 +34,10 @@ export interface ListenersUnderFaultsOptions {
   /** Default: `planOf(seed)`. */
   readonly plan?: ListenerPlan;
   /** A deliberate bug that a check must detect. */
-  readonly planted?: PlantedFault;
+  readonly injectedBug?: InjectedBug;
 }
 
-export interface PlantedFault {
+export interface InjectedBug {
   /** Listener options that contradict the plan. */
   readonly options?: Partial<ListenerOptions>;
   /** Handlers resolve before their work is done. */
@@ -55,7 +55,7 @@ export interface ListenersOutcome {
   readonly calls: number;
   readonly commits: number;
   /** One message per violated guarantee. */
-  readonly broken: readonly string[];
+  readonly violations: readonly string[];
 }
 
 /** Runs one seed and returns the violated guarantees. */
@@ -69,7 +69,7 @@ export async function verifyGuarantees(
   recordCount?: number,
 ): Promise<ListenersOutcome> {
   const outcome = await listenUnderFaults({ seed, ...(recordCount && { recordCount }) });
-  assert.deepEqual(outcome.broken, [], `seed ${seed}: ${JSON.stringify(planOf(seed))}`);
+  assert.deepEqual(outcome.violations, [], `seed ${seed}: ${JSON.stringify(planOf(seed))}`);
   return outcome;
 }
 
@@ -77,23 +77,23 @@ class ListenersUnderFaults {
   readonly #seed: number;
   readonly #recordCount: number;
   readonly #plan: ListenerPlan;
-  readonly #planted: PlantedFault;
+  readonly #injectedBug: InjectedBug;
   readonly #world: FaultyWorld;
   readonly #log: HandlerLog;
   readonly #hasStarted = deferred<void>();
   /** Messages that were processed or have exhausted their attempts. */
-  readonly #over = new Set<string>();
-  readonly #broken: string[] = [];
+  readonly #finishedMessages = new Set<string>();
+  readonly #violations: string[] = [];
 
   constructor(options: ListenersUnderFaultsOptions) {
-    const { seed, recordCount = RECORD_COUNT, plan = planOf(seed), planted = {} } = options;
+    const { seed, recordCount = RECORD_COUNT, plan = planOf(seed), injectedBug = {} } = options;
     this.#seed = seed;
     this.#recordCount = recordCount;
     this.#plan = plan;
-    this.#planted = planted;
-    const { isPeaceful } = plan;
-    const often = { pauseMsMax: 4_000, lifetimeMsMax: 60_000 };
-    this.#world = new FaultyWorld({ seed, level: 2, ...often, isPeaceful });
+    this.#injectedBug = injectedBug;
+    const { hasOnlyHandlerFaults: isFaultFree } = plan;
+    const faultIntervals = { pauseMsMax: 4_000, lifetimeMsMax: 60_000 };
+    this.#world = new FaultyWorld({ seed, level: 2, ...faultIntervals, isFaultFree });
     this.#log = new HandlerLog(this.#world.kafka.runtime.clock);
   }
 
@@ -115,8 +115,8 @@ class ListenersUnderFaults {
         };
         const written = await writtenRecords(kafka, TOPIC);
         const history = { written, calls, closed, dead, commits };
-        this.#broken.push(...violatedGuarantees(history, guarantees));
-        if (this.#plan.isPeaceful) this.#broken.push(...this.#unexpectedWarnings());
+        this.#violations.push(...violatedGuarantees(history, guarantees));
+        if (this.#plan.hasOnlyHandlerFaults) this.#violations.push(...this.#unexpectedWarnings());
       },
     });
     return {
@@ -124,36 +124,38 @@ class ListenersUnderFaults {
       powerLosses: this.#world.powerLosses,
       calls: this.#log.calls.length,
       commits: commitCount,
-      broken: this.#broken,
+      violations: this.#violations,
     };
   }
 
   async #work(): Promise<void> {
     const processes = Array.from({ length: PROCESSES }, () =>
-      this.#world.repeat((kafka) => this.#live(kafka)),
+      this.#world.runWithRestarts((kafka) => this.#runProcess(kafka)),
     );
     const all = Promise.all([this.#write(), ...processes]);
-    await Promise.race([all, this.#standstill()]);
+    await Promise.race([all, this.#waitForStall()]);
   }
 
   /** Resolves when no handler has been called for a long time. Reports unfinished records. */
-  async #standstill(): Promise<void> {
+  async #waitForStall(): Promise<void> {
     const { clock } = this.#world.kafka.runtime;
-    while (clock.nowMs() - this.#log.lastMs < STANDSTILL_MS) await clock.after(STANDSTILL_MS / 4);
-    if (!this.#isOver)
-      this.#broken.push(`only ${this.#over.size} of ${this.#recordCount} records were done`);
+    while (clock.nowMs() - this.#log.lastMs < STALL_MS) await clock.after(STALL_MS / 4);
+    if (!this.#isFinished)
+      this.#violations.push(
+        `only ${this.#finishedMessages.size} of ${this.#recordCount} records were done`,
+      );
   }
 
   async #write(): Promise<void> {
     const { autoOffsetReset, inTransactions } = this.#plan;
-    if (autoOffsetReset === "latest") await this.#begun();
+    if (autoOffsetReset === "latest") await this.#waitForFirstCommits();
     const { kafka, random } = this.#world;
     const topic = { topic: TOPIC, partitionCount: PARTITIONS, recordCount: this.#recordCount };
     await writeNumbers(kafka, { ...topic, inTransactions, random });
   }
 
   /** Waits until the group has committed all partitions, since `latest` skips earlier records. */
-  async #begun(): Promise<void> {
+  async #waitForFirstCommits(): Promise<void> {
     await this.#hasStarted.promise;
     const { kafka } = this.#world;
     const partitions = Array.from({ length: PARTITIONS }, (_, partition) => {
@@ -177,28 +179,28 @@ class ListenersUnderFaults {
   }
 
   /** Runs one process from start to close. Returns true when all records are finished. */
-  async #live(kafka: Kafka): Promise<boolean> {
+  async #runProcess(kafka: Kafka): Promise<boolean> {
     const { clock } = kafka.runtime;
     const { random, processCount } = this.#world;
     const process = `process ${processCount}`;
     const listeners = this.#listen(kafka, process);
     await listeners.start();
     this.#hasStarted.resolve();
-    const leavesMs = clock.monotonicMs() + random.integer(30_000);
-    while (!this.#isOver && clock.monotonicMs() < leavesMs) await clock.after(200);
-    if (this.#planted.staysOpen !== true) {
+    const leaveAtMs = clock.monotonicMs() + random.integer(30_000);
+    while (!this.#isFinished && clock.monotonicMs() < leaveAtMs) await clock.after(200);
+    if (this.#injectedBug.staysOpen !== true) {
       // Under faults, the timeout may be too short for the running handlers.
-      const timeoutMs = this.#plan.isPeaceful ? 60_000 : random.integer(20_000);
+      const timeoutMs = this.#plan.hasOnlyHandlerFaults ? 60_000 : random.integer(20_000);
       await this.#close(listeners, kafka, timeoutMs);
     }
     this.#log.close(process);
     // Stay alive for a while, to detect handler calls after close.
     await clock.after(random.integer(2_000));
-    return this.#isOver;
+    return this.#isFinished;
   }
 
-  get #isOver(): boolean {
-    return this.#over.size === this.#recordCount;
+  get #isFinished(): boolean {
+    return this.#finishedMessages.size === this.#recordCount;
   }
 
   #listen(kafka: Kafka, process: string): KafkaListeners {
@@ -212,31 +214,31 @@ class ListenersUnderFaults {
       handlerTimeoutMs,
       maxBufferedBytes,
       consumer: {
-        ...memberships[membership],
+        ...groupOptions[membership],
         autoOffsetReset,
         maxPollIntervalMs,
         isolationLevel: inTransactions ? "read_committed" : "read_uncommitted",
       },
-      ...this.#retries(),
-      ...this.#planted.options,
+      ...this.#retryOptions(),
+      ...this.#injectedBug.options,
     };
     listeners.listen(TOPIC, options, (message, record) => {
       const handled = this.#handle(kafka, process, { message, record });
-      if (this.#planted.resolvesEarly !== true) return handled;
+      if (this.#injectedBug.resolvesEarly !== true) return handled;
       void Promise.resolve(handled).catch(() => {});
       return undefined;
     });
     return listeners;
   }
 
-  #retries(): Partial<ListenerOptions> {
+  #retryOptions(): Partial<ListenerOptions> {
     const { retries, attempts } = this.#plan;
     if (retries === "in place") return { retry: { attempts } };
     return {
       retryableTopic: { attempts, backoff: { delay: firstDelaysMs[retries], multiplier: 2 } },
       dltHandler: (message) => {
         this.#log.deadLetter(message);
-        this.#over.add(message);
+        this.#finishedMessages.add(message);
       },
     };
   }
@@ -247,14 +249,14 @@ class ListenersUnderFaults {
     process: string,
     { message, record }: { readonly message: string; readonly record: ListenerRecord },
   ): unknown {
-    if (message === ABORTED) this.#broken.push("an aborted record reached a handler");
+    if (message === ABORTED) this.#violations.push("an aborted record reached a handler");
     const { offset, attempt, signal } = record;
     const call = this.#log.begin(process, message, record);
     const end = (outcome: HandlerOutcome): void => {
       this.#log.end(call, outcome);
       const isLast = call.outcome === "rejected" || attempt === this.#plan.attempts;
       const isAbandoned = isLast && this.#plan.retries === "in place";
-      if (call.outcome === "done" || isAbandoned) this.#over.add(message);
+      if (call.outcome === "done" || isAbandoned) this.#finishedMessages.add(message);
     };
     const fail = (error: unknown): never => {
       end(error instanceof Reject ? "rejected" : "failed");
@@ -266,7 +268,7 @@ class ListenersUnderFaults {
       if (workedMs === this.#plan.handlerTimeoutMs) end("timed out");
       else this.#log.abort(call);
     });
-    const behaviour = outcomeOf(message, { seed: this.#seed, ...this.#plan });
+    const behaviour = behaviourOf(message, { seed: this.#seed, ...this.#plan });
     try {
       const result = behaviour(clock, { offset, calls: this.#log.callCount(message) });
       if (result instanceof Promise) return result.then(() => end("done"), fail);
@@ -277,13 +279,13 @@ class ListenersUnderFaults {
     }
   }
 
-  async #close(listeners: KafkaListeners, kafka: Kafka, promisedMs: number): Promise<void> {
+  async #close(listeners: KafkaListeners, kafka: Kafka, expectedMs: number): Promise<void> {
     const { clock } = kafka.runtime;
-    const timeoutMs = promisedMs + (this.#planted.closesLateByMs ?? 0);
+    const timeoutMs = expectedMs + (this.#injectedBug.closesLateByMs ?? 0);
     const closed = listeners.close({ timeoutMs }).then(() => true);
-    const late = clock.after(promisedMs + CLOSE_GRACE_MS).then(() => false);
+    const late = clock.after(expectedMs + CLOSE_GRACE_MS).then(() => false);
     if (await Promise.race([closed, late])) return;
-    this.#broken.push(`close did not resolve within ${promisedMs} ms`);
+    this.#violations.push(`close did not resolve within ${expectedMs} ms`);
   }
 
   /** Runs a final process to commit the remaining offsets, and checks that no lag remains. */
@@ -295,7 +297,7 @@ class ListenersUnderFaults {
     const untilMs = clock.monotonicMs() + COMMIT_MS_MAX;
     while ((await this.#lag()) > 0 && clock.monotonicMs() < untilMs) await clock.after(500);
     const lag = await this.#lag();
-    if (lag > 0) this.#broken.push(`${lag} records were not committed in the end`);
+    if (lag > 0) this.#violations.push(`${lag} records were not committed in the end`);
     await this.#close(listeners, kafka, 10_000);
   }
 

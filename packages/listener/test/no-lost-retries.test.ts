@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
-import { noise } from "@naru/harness/simulation/arbitrary-failures";
+import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
 import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
@@ -129,7 +129,7 @@ for (const transactional of [false, true]) {
         fail,
       );
       await listeners.start();
-      await kafka.producer().send({ topic: "t", value: noise(2_000) });
+      await kafka.producer().send({ topic: "t", value: incompressibleBytes(2_000) });
       await sim.clock.after(5_000);
       assert.match(lines.join("\n"), /--topic t-dlt --add-config max\.message\.bytes/);
       await kafka

@@ -2,9 +2,9 @@ import type { Kafka, ProducerRecord } from "@naru/client";
 import type { SimulatedRandom } from "@naru/runtime/simulated";
 import type { WrittenRecord } from "./guarantees.ts";
 
-const KEYS = 9;
+const KEY_COUNT = 9;
 const PAUSE_MS_MAX = 300;
-const IN_TRANSACTION_MAX = 5;
+const TRANSACTION_RECORDS_MAX = 5;
 /** The value of aborted records, which no listener may receive. */
 export const ABORTED = "aborted";
 
@@ -20,13 +20,13 @@ export interface NumbersToWrite {
 }
 
 /** Produces numbers over time, most with a key. A failure can produce duplicates. */
-export async function writeNumbers(kafka: Kafka, numbers: NumbersToWrite): Promise<void> {
-  const { recordCount, inTransactions, random } = numbers;
+export async function writeNumbers(kafka: Kafka, options: NumbersToWrite): Promise<void> {
+  const { recordCount, inTransactions, random } = options;
   const producer = kafka.producer();
   for (let next = 0; next < recordCount;) {
-    const count = inTransactions ? 1 + random.integer(IN_TRANSACTION_MAX) : 1;
+    const count = inTransactions ? 1 + random.integer(TRANSACTION_RECORDS_MAX) : 1;
     const end = Math.min(next + count, recordCount);
-    const records = Array.from({ length: end - next }, (_, at) => recordOf(numbers, next + at));
+    const records = Array.from({ length: end - next }, (_, at) => recordOf(options, next + at));
     if (inTransactions) await writeTransaction(kafka, records, random);
     else await producer.send(records);
     next = end;
@@ -35,7 +35,7 @@ export async function writeNumbers(kafka: Kafka, numbers: NumbersToWrite): Promi
 }
 
 function recordOf({ topic, partitionCount }: NumbersToWrite, number: number): ProducerRecord {
-  const key = number % 5 === 0 ? null : `key ${number % KEYS}`;
+  const key = number % 5 === 0 ? null : `key ${number % KEY_COUNT}`;
   return { topic, partition: number % partitionCount, key, value: String(number) };
 }
 

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { noise } from "@naru/harness/simulation/arbitrary-failures";
+import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("two groups on one topic share its retry topics, and each retries only its own failures", () =>
@@ -137,9 +137,11 @@ test("an oversized dead letter drops the stack trace, then the error message", (
       },
       (message) => {
         const error = new Error(
-          message.startsWith("short") ? "short" : `long ${noise(4_000).toString("base64")}`,
+          message.startsWith("short")
+            ? "short"
+            : `long ${incompressibleBytes(4_000).toString("base64")}`,
         );
-        error.stack = noise(4_000).toString("base64");
+        error.stack = incompressibleBytes(4_000).toString("base64");
         throw error;
       },
     );

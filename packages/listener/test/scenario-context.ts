@@ -1,26 +1,26 @@
 import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 
-export interface StageOptions {
+export interface ScenarioContextOptions {
   /** A unique prefix for the scenario's topics and groups. */
   readonly name: string;
   /** Creates a separate client, which stands for another process. */
   readonly connect: () => Kafka;
   readonly consumer: ConsumerKeyOptions;
   /** A duration longer than any group timeout. */
-  readonly longMs: number;
+  readonly beyondTimeoutsMs: number;
 }
 
 /** The environment of a scenario, on any broker, in real or virtual time. */
-export class Stage implements AsyncDisposable {
+export class ScenarioContext implements AsyncDisposable {
   readonly kafka: Kafka;
-  readonly longMs: number;
-  readonly #options: StageOptions;
-  readonly #all: Kafka[] = [];
+  readonly beyondTimeoutsMs: number;
+  readonly #options: ScenarioContextOptions;
+  readonly #clients: Kafka[] = [];
 
-  constructor(options: StageOptions) {
+  constructor(options: ScenarioContextOptions) {
     this.#options = options;
-    this.longMs = options.longMs;
+    this.beyondTimeoutsMs = options.beyondTimeoutsMs;
     this.kafka = this.connect();
   }
 
@@ -41,13 +41,13 @@ export class Stage implements AsyncDisposable {
     options?: ListenerOptions,
   ): Promise<KafkaListeners> {
     const listeners = new KafkaListeners(this.connect());
-    listeners.listen(topic, this.membership(options), handler);
+    listeners.listen(topic, this.listenerOptions(options), handler);
     await listeners.start();
     return listeners;
   }
 
   /** Returns the options for a listener in the scenario's group. */
-  membership(options?: ListenerOptions): ListenerOptions {
+  listenerOptions(options?: ListenerOptions): ListenerOptions {
     const consumer = { autoOffsetReset: "earliest", ...this.#options.consumer } as const;
     return { groupId: this.groupId, ...options, consumer: { ...consumer, ...options?.consumer } };
   }
@@ -62,24 +62,24 @@ export class Stage implements AsyncDisposable {
   }
 
   /** Polls until the condition is true. The scenario's runner enforces the timeout. */
-  async until(isSo: () => boolean): Promise<void> {
-    while (!isSo()) await this.after(20);
+  async until(condition: () => boolean): Promise<void> {
+    while (!condition()) await this.after(20);
   }
 
   /** Returns the sum of the group's committed offsets. */
-  async committed(): Promise<number> {
+  async committedOffsetSum(): Promise<number> {
     const offsets = await this.kafka.admin().listConsumerGroupOffsets(this.groupId);
     return offsets.reduce((sum, { offset }) => sum + offset, 0);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#all.map((kafka) => kafka.close()));
+    await Promise.all(this.#clients.map((kafka) => kafka.close()));
   }
 
   /** Creates another client, which is closed with the stage. */
   connect(): Kafka {
     const kafka = this.#options.connect();
-    this.#all.push(kafka);
+    this.#clients.push(kafka);
     return kafka;
   }
 }

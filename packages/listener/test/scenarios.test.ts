@@ -5,7 +5,7 @@ import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulate
 import { sample } from "@naru/harness/test-size";
 import { ledgerScenarios } from "./ledger-scenarios.ts";
 import { listenerScenarios } from "./scenarios.ts";
-import { Stage } from "./scenario-context.ts";
+import { ScenarioContext } from "./scenario-context.ts";
 import { transactionScenarios } from "./transaction-scenarios.ts";
 
 const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
@@ -25,7 +25,12 @@ for (const [kind, consumer] of Object.entries(memberships)) {
           processes += 1;
           return clientOn(sim.node(`process ${processes}`));
         };
-        await using stage = new Stage({ name: "s", connect, consumer, longMs: LONG_MS });
+        await using stage = new ScenarioContext({
+          name: "s",
+          connect,
+          consumer,
+          beyondTimeoutsMs: LONG_MS,
+        });
         await run(stage);
       }));
   }

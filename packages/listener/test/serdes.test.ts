@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { failFirstCalls, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("asynchronous key and value serdes run once, before the handler is called", () =>
@@ -39,7 +39,7 @@ for (const [mode, options] of Object.entries(modes)) {
     withSimulatedBroker(1, async (sim, kafka) => {
       await using listeners = new KafkaListeners(kafka);
       const seen: unknown[] = [];
-      const flaky = topic("t", { value: flakySerde(failing("b", 2)) });
+      const flaky = topic("t", { value: flakySerde(failFirstCalls("b", 2)) });
       listeners.listen(flaky, { groupId: "g", ...options }, (value: unknown) => seen.push(value));
       await listeners.start();
       await kafka.producer().send(["a", "b", "c"].map((value) => ({ topic: "t", value })));

@@ -4,7 +4,7 @@ import { startCluster, type Cluster } from "@naru/testing";
 import { shareBrokerSettings, ShareQueue } from "@naru/harness/share-queue";
 
 /** Connects to the queue "jobs". */
-export function queueOn(
+export function connectQueue(
   { bootstrapServers }: Cluster,
   runtime: Runtime,
   logger = silentLogger,
@@ -25,5 +25,7 @@ export async function withQueue(
   const logs: string[] = [];
   const log = (line: string): void => void logs.push(line);
   const logger = { ...silentLogger, warn: log, error: log };
-  await cluster.run(() => run(queueOn(cluster, cluster.runtime("client"), logger), cluster, logs));
+  await cluster.run(() =>
+    run(connectQueue(cluster, cluster.runtime("client"), logger), cluster, logs),
+  );
 }

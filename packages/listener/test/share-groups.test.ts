@@ -6,7 +6,7 @@ import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/liste
 import { deferred } from "@naru/runtime";
 import { numbers } from "@naru/harness/share-queue";
 import { slow } from "@naru/harness/test-size";
-import { queueOn, withQueue } from "./share-cluster.ts";
+import { connectQueue, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen, shareListenerScenarios } from "./share-scenarios.ts";
 
 const never = (): Promise<void> => deferred<void>().promise;
@@ -36,7 +36,7 @@ test("a record that crashes every process ends in the dead-letter topic", () =>
     let crashCount = 0;
     for (let index = 0; index < 5; index += 1) {
       const machine = cluster.clientMachine(`worker-${index}`);
-      void listen(queueOn(cluster, machine.runtime), { retryableTopic: {} }, () => {
+      void listen(connectQueue(cluster, machine.runtime), { retryableTopic: {} }, () => {
         crashCount += 1;
         machine.kill();
         return never();
@@ -59,7 +59,7 @@ test("a reply carries the handler's result or error, and the request is processe
     const template = new KafkaTemplate(queue.kafka);
     assert.equal(await template.sendAndReceive("jobs", "k", "good"), "GOOD");
     await assert.rejects(template.sendAndReceive("jobs", "k", "bad"), /out of stock/);
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["good", "bad"]);
   }));
 
@@ -71,7 +71,7 @@ test("a lost lock aborts the handler and frees its slot", () =>
     await queue.until(() => signals.length === 1);
     await cluster.brokers[0]!.kill();
     await cluster.brokers[0]!.start();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(
       signals.map(({ aborted }) => aborted),
       [true, false],
@@ -88,14 +88,14 @@ test(
       const listener = await listen(queue, {}, (_, { signal }) =>
         signals.push(signal) === 1 ? never() : undefined,
       );
-      await queue.after(400_000);
+      await queue.sleep(400_000);
       await listener.stop({ timeoutMs: 1_000 });
       assert.deepEqual(
         signals.map(({ aborted }) => aborted),
         [true],
       );
       await listener.start();
-      await queue.drained();
+      await queue.untilDrained();
       assert.equal(signals.length, 2);
     }),
 );
@@ -108,7 +108,7 @@ test("a restart receives the records that were sent while the group was empty", 
     await listener.stop();
     await queue.send(["a"]);
     await listener.start();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["a"]);
   }));
 
@@ -121,7 +121,7 @@ test("a paused listener leaves its records to other members", () =>
     paused.pause();
     await queue.send(["a"]);
     await listen(queue, {}, () => seen.push("other"));
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["other"]);
   }));
 
@@ -133,6 +133,6 @@ test("maxBufferedBytes limits the records that wait for a retry", () =>
       seen.add(message);
       throw new Error("failed");
     });
-    await queue.after(20_000);
+    await queue.sleep(20_000);
     assert.equal(seen.size, 3);
   }));

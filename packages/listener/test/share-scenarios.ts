@@ -10,7 +10,7 @@ import {
 import { deferred } from "@naru/runtime";
 import {
   collect,
-  deliveries,
+  formatDeliveries,
   numbers,
   SHORT_LOCK_MS,
   shortLocks,
@@ -25,8 +25,8 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
     await queue.create(numbers(20));
     const gate = deferred<void>();
     const seen: string[][] = [[], [], []];
-    const handlers = seen.map((own) => (message: string) => {
-      own.push(message);
+    const handlers = seen.map((received) => (message: string) => {
+      received.push(message);
       return gate.promise;
     });
     await Promise.all(handlers.map((handler) => listen(queue, { concurrency: 4 }, handler)));
@@ -36,7 +36,7 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
       [4, 4, 4],
     );
     gate.resolve();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen.flat().toSorted(), numbers(20).toSorted());
   },
 
@@ -81,7 +81,7 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
       if (message === "rejected") throw new Reject("invalid");
       if (message === "a" && attempt < 3) throw new Error("failed");
     });
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen.toSorted(), ["a#1", "a#1", "a#1", "b#1", "rejected#1"]);
     assert.equal(seen.at(-1), "a#1");
     assert.ok(times.at(-1)! - times[0]! > SHORT_LOCK_MS);
@@ -101,7 +101,7 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
     await deadLetters(queue.kafka, `${queue.name}-dlt`).redrive();
     await queue.until(() => attempts.length === 4);
     assert.deepEqual(attempts, [1, 2, 3, 2]);
-    await queue.drained();
+    await queue.untilDrained();
   },
 
   async "a record on its last delivery is dead-lettered without calling the handler"(queue) {
@@ -118,7 +118,7 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
       (await deadLetterErrors(queue)).join(),
       /reached share.delivery.count.limit \(2\)/,
     );
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["b"]);
   },
 
@@ -130,7 +130,7 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
         if (seen.push(messages.join("")) === 1) batch.fail(1, new Error("failed"));
       })
       .start();
-    await queue.drained();
+    await queue.untilDrained();
     assert.deepEqual(seen, ["abc", "b"]);
   },
 
@@ -146,10 +146,10 @@ export const shareListenerScenarios: Readonly<Record<string, ShareScenario>> = {
     const stopped = listener.stop();
     const other = queue.explicitConsumer();
     const records = await take(other, 2);
-    assert.equal(deliveries(records), "failing#2 untouched#1");
+    assert.equal(formatDeliveries(records), "failing#2 untouched#1");
     gate.resolve();
     await Promise.all([stopped, other.accept(records)]);
-    await queue.drained();
+    await queue.untilDrained();
   },
 };
 

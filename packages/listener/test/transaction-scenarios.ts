@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import type { ListenerScenario } from "./scenarios.ts";
-import type { Stage } from "./scenario-context.ts";
+import type { ScenarioContext } from "./scenario-context.ts";
 
 const RECORDS = 40;
 /** Every fifth handler call fails. */
@@ -11,16 +11,16 @@ const FAILS_EVERY = 5;
 export const transactionScenarios: readonly ListenerScenario[] = [
   {
     name: "transactional listeners copy each record once despite failures and rebalances",
-    async run(stage) {
-      const [topic, copies] = [await stage.topic("numbers", 2), await stage.topic("copies", 2)];
-      for (const partition of [0, 1]) await stage.send(topic, numbersOf(partition), partition);
-      const first = await copy(stage, { topic, copies });
-      const second = await copy(stage, { topic, copies });
+    async run(context) {
+      const [topic, copies] = [await context.topic("numbers", 2), await context.topic("copies", 2)];
+      for (const partition of [0, 1]) await context.send(topic, numbersOf(partition), partition);
+      const first = await startCopier(context, { topic, copies });
+      const second = await startCopier(context, { topic, copies });
       await first.close();
-      const third = await copy(stage, { topic, copies });
-      while ((await stage.committed()) < 2 * RECORDS) await stage.after(100);
+      const third = await startCopier(context, { topic, copies });
+      while ((await context.committedOffsetSum()) < 2 * RECORDS) await context.after(100);
       await Promise.all([second.close(), third.close()]);
-      assert.deepEqual(await read(stage, copies), [numbersOf(0), numbersOf(1)]);
+      assert.deepEqual(await readCommitted(context, copies), [numbersOf(0), numbersOf(1)]);
     },
   },
 ];
@@ -30,14 +30,14 @@ function numbersOf(partition: number): string[] {
 }
 
 /** Starts another copying listener, with its own client. */
-async function copy(
-  stage: Stage,
+async function startCopier(
+  context: ScenarioContext,
   { topic, copies }: { readonly topic: string; readonly copies: string },
 ): Promise<KafkaListeners> {
-  const kafka = stage.connect();
+  const kafka = context.connect();
   const template = new KafkaTemplate(kafka);
   const listeners = new KafkaListeners(kafka);
-  const options = stage.membership({
+  const options = context.listenerOptions({
     transactional: true,
     concurrency: 2,
     retry: { backoff: { delay: 10 } },
@@ -46,7 +46,7 @@ async function copy(
   listeners.listen(topic, options, async (message, { partition }) => {
     calls += 1;
     void template.send({ topic: copies, partition, value: message });
-    await stage.after(1);
+    await context.after(1);
     if (calls % FAILS_EVERY === 0) throw new Error("on purpose");
   });
   await listeners.start();
@@ -54,8 +54,8 @@ async function copy(
 }
 
 /** Committed records, by partition. */
-async function read(stage: Stage, topic: string): Promise<string[][]> {
-  await using consumer = stage.kafka.consumer({
+async function readCommitted(context: ScenarioContext, topic: string): Promise<string[][]> {
+  await using consumer = context.kafka.consumer({
     topics: [topic],
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",

@@ -11,7 +11,7 @@ const GROUP = "copiers";
 const TRANSACTION_TIMEOUT_MS_MAX = 10_000;
 const numbers = Array.from({ length: RECORDS }, (_, number) => number);
 
-interface Copying {
+interface CopyOptions {
   /** transaction.version */
   readonly level: 1 | 2;
   readonly batch: boolean;
@@ -22,8 +22,11 @@ interface Copying {
 /**
  * Copies numbers in two processes whose handlers fail, hang and send late, then checks the copy.
  */
-export async function copyByListeners(seed: number, how: Copying): Promise<FaultyWorld> {
-  const { level } = how;
+export async function copyByListeners(
+  seed: number,
+  copyOptions: CopyOptions,
+): Promise<FaultyWorld> {
+  const { level } = copyOptions;
   const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifetimeMsMax: 10_000 });
   const { kafka } = world;
   await world.run({
@@ -34,8 +37,8 @@ export async function copyByListeners(seed: number, how: Copying): Promise<Fault
       await kafka.producer().send(numbers.map((number) => recordOf("numbers", number)));
     },
     work: () => {
-      const run = (client: Kafka): Promise<boolean> => copy(client, world, how);
-      return Promise.all([world.repeat(run), world.repeat(run)]);
+      const run = (client: Kafka): Promise<boolean> => runCopier(client, world, copyOptions);
+      return Promise.all([world.runWithRestarts(run), world.runWithRestarts(run)]);
     },
     check: () => checkCopies(kafka),
   });
@@ -49,13 +52,17 @@ function recordOf(
   return { topic, partition: number % PARTITIONS, value: String(number) };
 }
 
-async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boolean> {
+async function runCopier(
+  kafka: Kafka,
+  world: FaultyWorld,
+  copyOptions: CopyOptions,
+): Promise<boolean> {
   const listeners = new KafkaListeners(kafka);
   const template = new KafkaTemplate(kafka);
   const { random } = world;
   const options = {
     groupId: GROUP,
-    transactional: how.transactional ?? true,
+    transactional: copyOptions.transactional ?? true,
     concurrency: 2,
     handlerTimeoutMs: 1_000,
     consumer: {
@@ -72,7 +79,7 @@ async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boo
     if (random.next() < 0.1) throw new Error("on purpose");
     if (random.next() < 0.5) await sent;
   };
-  if (how.batch) {
+  if (copyOptions.batch) {
     listeners.listen("numbers", { ...options, batch: true }, async (messages) => {
       for (const message of messages) await send(message);
     });

@@ -49,7 +49,7 @@ export interface History {
 export function historyRows(
   summary: GroupSummary,
   progress: Progress,
-  since: { spanMs: number; rebalances: number },
+  sinceLastPoll: { spanMs: number; rebalances: number },
 ): HistoryRow[] {
   const { groupId, memberCount: members } = summary;
   return [{ ...summary, topic: "" }, ...summary.topics].flatMap(
@@ -65,8 +65,8 @@ export function historyRows(
         members,
         recordsIn: sums.reduce((all, each) => all + each.in, 0),
         recordsOut: sums.reduce((all, each) => all + each.out, 0),
-        rebalances: since.rebalances,
-        spanMs: sums.length === 0 ? 0 : since.spanMs,
+        rebalances: sinceLastPoll.rebalances,
+        spanMs: sums.length === 0 ? 0 : sinceLastPoll.spanMs,
       };
     },
   );

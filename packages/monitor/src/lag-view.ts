@@ -25,46 +25,46 @@ export interface ViewedGroup {
  * to Kafka.
  */
 export class LagView {
-  readonly #watched: ClusterState;
+  readonly #state: ClusterState;
   readonly #polledMs: number;
-  readonly #sight: Sight | undefined;
+  readonly #visibility: Sight | undefined;
 
   constructor(state: ClusterState, polledMs: number, visibility?: Sight) {
-    this.#watched = state;
+    this.#state = state;
     this.#polledMs = polledMs;
-    this.#sight = visibility;
+    this.#visibility = visibility;
   }
 
   /** Null until a broker has reported the cluster id. */
   get clusterId(): string | null {
-    return this.#watched.clusterId;
+    return this.#state.clusterId;
   }
 
   /** The cluster's brokers at the last poll. */
   get brokers(): ClusterState["brokers"] {
-    return this.#watched.brokers;
+    return this.#state.brokers;
   }
 
   /** Returns the topics that this view may see. */
   topics(): TopicState[] {
-    return [...this.#watched.topics.values()].filter(({ name }) => this.#isTopicVisible(name));
+    return [...this.#state.topics.values()].filter(({ name }) => this.#isTopicVisible(name));
   }
 
   /** Returns a topic, or undefined if it does not exist or this view may not see it. */
   topic(name: string): TopicState | undefined {
-    return this.#isTopicVisible(name) ? this.#watched.topics.get(name) : undefined;
+    return this.#isTopicVisible(name) ? this.#state.topics.get(name) : undefined;
   }
 
   /** Returns the group summaries, least healthy first. */
   summaries(): GroupSummary[] {
-    return [...this.#watched.groups.values()]
+    return [...this.#state.groups.values()]
       .flatMap((group) => this.#summaryOf(group) ?? [])
       .sort((a, b) => worstFirst(a, b) || (a.groupId < b.groupId ? -1 : 1));
   }
 
   /** Yields the groups that this view may see. */
   *viewedGroups(): Generator<ViewedGroup> {
-    for (const groupId of this.#watched.groups.keys()) {
+    for (const groupId of this.#state.groups.keys()) {
       const viewed = this.viewedGroup(groupId);
       if (viewed !== undefined) yield viewed;
     }
@@ -72,7 +72,7 @@ export class LagView {
 
   /** Returns a group's summary and positions, or undefined if this view may not see it. */
   viewedGroup(groupId: string): ViewedGroup | undefined {
-    const group = this.#watched.groups.get(groupId);
+    const group = this.#state.groups.get(groupId);
     const summary = group && this.#summaryOf(group);
     return (
       summary && {
@@ -95,7 +95,7 @@ export class LagView {
       .sort((a, b) =>
         a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1,
       );
-    const group = this.#watched.groups.get(groupId)!;
+    const group = this.#state.groups.get(groupId)!;
     return {
       ...viewed.summary,
       members: this.#areMembersVisible(group) ? group.members : [],
@@ -104,8 +104,8 @@ export class LagView {
   }
 
   #summaryOf(group: GroupState): GroupSummary | undefined {
-    if (group.summary === undefined || this.#sight === undefined) return group.summary;
-    if (!this.#sight.groups.has(group.groupId)) return undefined;
+    if (group.summary === undefined || this.#visibility === undefined) return group.summary;
+    if (!this.#visibility.groups.has(group.groupId)) return undefined;
     // Recompute the summary, because its totals and reason would reveal hidden topics.
     const summary = this.#isFullyVisible(group)
       ? group.summary
@@ -134,7 +134,7 @@ export class LagView {
   }
 
   #isTopicVisible(topic: string): boolean {
-    return this.#sight?.topics.has(topic) ?? true;
+    return this.#visibility?.topics.has(topic) ?? true;
   }
 }
 

@@ -168,9 +168,9 @@ export const english: LagWords & {
   notices: {
     unlisted: () => "A group coordinator is not responding, so some groups may be missing.",
     brokerFailed: (reason) => `A request failed during the last poll: ${reason}`,
-    denied: (right) => `The monitor lacks the permission ${right}, so some data is missing.`,
-    noCommitTimes: (right) =>
-      `The monitor lacks the permission ${right}, so it cannot distinguish a group that ` +
+    denied: (acl) => `The monitor lacks the permission ${acl}, so some data is missing.`,
+    noCommitTimes: (acl) =>
+      `The monitor lacks the permission ${acl}, so it cannot distinguish a group that ` +
       "keeps committing the same offset from one that is not committing.",
     noSqlite: (version) =>
       `History is disabled: Node.js ${version} does not include node:sqlite. Use 22.13 or later.`,
@@ -210,8 +210,8 @@ function memberText({ member, commits, isUncommitted }: CauseFacts["standsStill"
   if (commits === null || isUncommitted)
     return member === null ? "" : `; ${member} is assigned to it`;
 
-  const does = commits ? "keeps committing the same offset" : "is not committing";
-  return `; ${member ?? "the group"} ${does}`;
+  const activity = commits ? "keeps committing the same offset" : "is not committing";
+  return `; ${member ?? "the group"} ${activity}`;
 }
 
 function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {

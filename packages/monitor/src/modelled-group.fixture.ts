@@ -133,7 +133,7 @@ export class ModelledGroup {
     }
     evaluateGroup(group, { ...PACE, nowMs });
     this.healths.add(group.summary!.health);
-    const alerts = this.#rules.review(
+    const alerts = this.#rules.evaluate(
       { groups: [{ summary: group.summary!, outage: group.outage }], isComplete: true },
       nowMs,
     );

@@ -51,8 +51,8 @@ export interface MonitorOptions {
   readonly logger?: Logger | undefined;
 }
 
-const details = ["partition", "topic", "group"] as const;
-export type Detail = (typeof details)[number];
+const detailLevels = ["partition", "topic", "group"] as const;
+export type Detail = (typeof detailLevels)[number];
 
 const defaults = {
   intervalMs: 10 * SECOND_MS,
@@ -70,7 +70,7 @@ export type MonitorSettings = MonitorOptions & Readonly<typeof defaults>;
 const receiverKinds = ["slack", "webhook", "exec"] as const;
 
 /** Parses a receiver such as `slack:URL`. Returns undefined if it is invalid. */
-export function receiverOf(
+export function parseReceiver(
   text: string,
 ): { kind: (typeof receiverKinds)[number]; target: string } | undefined {
   const kind = receiverKinds.find((each) => text.startsWith(`${each}:`));
@@ -80,7 +80,7 @@ export function receiverOf(
 }
 
 /** Parses `localhost:8092` or `[::1]:8092`. Returns undefined for any other format. */
-export function addressOf(text: string): { host: string; port: number } | undefined {
+export function parseAddress(text: string): { host: string; port: number } | undefined {
   const [, bracketed, unbracketed, port] =
     /^(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})$/i.exec(text) ?? [];
   const host = bracketed ?? unbracketed;
@@ -102,13 +102,13 @@ function checkThat(rule: string, isValid: (value: unknown) => boolean): Check {
   return (value) => (isValid(value) ? [] : [`is ${JSON.stringify(value)}, expected ${rule}.`]);
 }
 
-const isTexts = (value: unknown): value is string[] =>
+const isStringList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((each) => typeof each === "string");
-const duration = checkThat(
+const checkDuration = checkThat(
   "a non-negative number of milliseconds",
   (ms) => Number.isSafeInteger(ms) && Number(ms) >= 0,
 );
-const url: Check = (value) =>
+const checkUrl: Check = (value) =>
   isHttpUrl(String(value)) ? [] : ["must be a URL that starts with http:// or https://."];
 
 const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
@@ -116,8 +116,8 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
     "100 ms to an hour",
     (ms) => Number.isInteger(ms) && Number(ms) >= 100 && Number(ms) <= HOUR_MS,
   ),
-  lateAfterMs: duration,
-  certainAboveMs: duration,
+  lateAfterMs: checkDuration,
+  certainAboveMs: checkDuration,
   clusterName: checkThat("letters, digits, '.', '_' and '-'", (name) =>
     /^[\w.-]+$/.test(String(name)),
   ),
@@ -126,30 +126,30 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
     (value) => typeof value === "boolean" || (typeof value === "string" && value !== ""),
   ),
   detail: (value) =>
-    details.includes(value as Detail)
+    detailLevels.includes(value as Detail)
       ? []
       : [
-          `is ${JSON.stringify(value)}, expected partition, topic or group.${hint(String(value), details)}`,
+          `is ${JSON.stringify(value)}, expected partition, topic or group.${hint(String(value), detailLevels)}`,
         ],
   datadog: checkThat(
     "HOST:PORT, such as localhost:8125",
-    (text) => (addressOf(String(text))?.port ?? 0) > 0,
+    (text) => (parseAddress(String(text))?.port ?? 0) > 0,
   ),
   logger: () => [],
-  otlp: url,
-  publicUrl: url,
-  mute: checkThat("a list of names", isTexts),
-  alwaysAlert: checkThat("a list of names", isTexts),
-  includeGroups: checkThat("a list of names", isTexts),
-  excludeGroups: checkThat("a list of names", isTexts),
+  otlp: checkUrl,
+  publicUrl: checkUrl,
+  mute: checkThat("a list of names", isStringList),
+  alwaysAlert: checkThat("a list of names", isStringList),
+  includeGroups: checkThat("a list of names", isStringList),
+  excludeGroups: checkThat("a list of names", isStringList),
   maxGroups: checkThat(
     "a positive integer",
     (count) => Number.isSafeInteger(count) && Number(count) > 0,
   ),
   alert: (value) => {
-    if (!isTexts(value)) return ["must be a list of strings."];
+    if (!isStringList(value)) return ["must be a list of strings."];
     return value.flatMap((text, index) =>
-      receiverOf(text) === undefined
+      parseReceiver(text) === undefined
         ? `number ${index + 1} is not a valid receiver, expected slack:URL, webhook:URL or exec:PROGRAM.` +
           hint(text.split(":")[0]!, receiverKinds)
         : [],

@@ -13,8 +13,8 @@ import { evaluateGroup } from "./rules/evaluate-group.ts";
 import { ClusterState } from "./state/cluster-state.ts";
 import { warningTexts } from "./messages.ts";
 
-const HISTORY_ROWS_PER_TURN = 400;
-const NOTICES_REMEMBERED = 1_000;
+const HISTORY_ROWS_PER_BATCH = 400;
+const LOGGED_NOTICES_MAX = 1_000;
 /** The other notices report outages and damage. */
 const ADVISORY_NOTICES = new Set(["denied", "noCommitTimes", "noSqlite"]);
 
@@ -40,8 +40,8 @@ export class Monitor implements AsyncDisposable {
   readonly settings: MonitorSettings;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly #parts: MonitorParts;
-  readonly #watched = new ClusterState();
+  readonly #options: MonitorParts;
+  readonly #clusterState = new ClusterState();
   readonly #collector: Collector;
   readonly #alerting: Alerting;
   readonly #outages: OutageLog;
@@ -53,11 +53,11 @@ export class Monitor implements AsyncDisposable {
   #historyClusterId: string | null | undefined;
   #polled = deferred<void>();
   /** Interrupts the wait between polls. Undefined during a poll. */
-  #pause: AbortController | undefined;
+  #sleepAbort: AbortController | undefined;
 
   constructor(options: MonitorParts) {
     const { cluster, settings } = options;
-    this.#parts = options;
+    this.#options = options;
     this.settings = settings;
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
@@ -70,11 +70,11 @@ export class Monitor implements AsyncDisposable {
       isIncluded: groupFilter(settings),
       restoreGroups: () => {
         this.#openHistory();
-        this.#alerting.restoreGroups(this.#watched);
+        this.#alerting.restoreGroups(this.#clusterState);
       },
       heapBytes: options.heapBytes ?? Infinity,
       cluster,
-      watched: this.#watched,
+      clusterState: this.#clusterState,
       signal: this.#closing.signal,
     });
 
@@ -103,12 +103,12 @@ export class Monitor implements AsyncDisposable {
    * groups and topics.
    */
   view(visibility?: Sight): LagView {
-    return new LagView(this.#watched, this.#status.updatedMs ?? 0, visibility);
+    return new LagView(this.#clusterState, this.#status.updatedMs ?? 0, visibility);
   }
 
   /** Returns whether a group alerts, or why it does not. Undefined if the group does not exist. */
   alertStatus(groupId: string): AlertStatus | undefined {
-    const group = this.#watched.groups.get(groupId);
+    const group = this.#clusterState.groups.get(groupId);
     return group?.summary && this.#alerting.statusOf(group);
   }
 
@@ -130,9 +130,9 @@ export class Monitor implements AsyncDisposable {
   /** Polls immediately, including topics and members. Resolves when the poll completes. */
   async refresh(): Promise<void> {
     // A poll in progress may have missed the caller's latest change.
-    if (this.#pause === undefined) await this.nextLook();
+    if (this.#sleepAbort === undefined) await this.nextLook();
     this.#collector.requestFullRefresh();
-    this.#pause?.abort();
+    this.#sleepAbort?.abort();
     await this.nextLook();
   }
 
@@ -141,7 +141,7 @@ export class Monitor implements AsyncDisposable {
    * unchanged.
    */
   forget(groupId: string, topic?: string): void {
-    const group = this.#watched.groups.get(groupId);
+    const group = this.#clusterState.groups.get(groupId);
     if (group === undefined) return;
     for (const position of group.positions.values())
       position.isForgotten ||= (topic ?? position.found.topic) === position.found.topic;
@@ -151,7 +151,7 @@ export class Monitor implements AsyncDisposable {
   /** Stops polling and closes the history. A client supplied by the caller is not closed. */
   async close(): Promise<void> {
     this.#closing.abort();
-    this.#pause?.abort();
+    this.#sleepAbort?.abort();
     await this.#running;
   }
 
@@ -165,21 +165,21 @@ export class Monitor implements AsyncDisposable {
       const beganMs = this.clock.monotonicMs();
       await this.#poll(beganMs).catch((error: unknown) => this.#onFailed(error));
       if (signal.aborted) break;
-      this.#alerting.review(this.#watched, this.#status);
+      this.#alerting.evaluate(this.#clusterState, this.#status);
 
-      this.#pause = new AbortController();
+      this.#sleepAbort = new AbortController();
       this.#polled.resolve();
       this.#polled = deferred();
       const leftMs = beganMs + this.settings.intervalMs - this.clock.monotonicMs();
-      await this.clock.after(Math.max(0, leftMs), this.#pause.signal).catch(() => {});
-      this.#pause = undefined;
+      await this.clock.after(Math.max(0, leftMs), this.#sleepAbort.signal).catch(() => {});
+      this.#sleepAbort = undefined;
     }
 
     this.#polled.resolve();
-    if (this.#status.isUp) this.#alerting.storeGroups(this.#watched);
+    if (this.#status.isUp) this.#alerting.storeGroups(this.#clusterState);
     await this.#alerting.close();
     this.#history?.close();
-    await this.#parts.release();
+    await this.#options.release();
   }
 
   async #poll(beganMs: number): Promise<void> {
@@ -199,12 +199,12 @@ export class Monitor implements AsyncDisposable {
       lookMs: Math.round(this.clock.monotonicMs() - beganMs),
       failure: null,
       notices,
-      skippedGroupCount: this.#watched.skipped.size,
+      skippedGroupCount: this.#clusterState.skipped.size,
       ...(groupLimit && { groupLimit }),
     };
 
     this.#logNotices(this.#status);
-    this.#parts.afterLook(this.view(), this.#closing.signal);
+    this.#options.afterLook(this.view(), this.#closing.signal);
   }
 
   async #evaluate(poll: Poll): Promise<number> {
@@ -214,7 +214,7 @@ export class Monitor implements AsyncDisposable {
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
 
     const rows: HistoryRow[] = [];
-    for (const group of this.#watched.groups.values()) {
+    for (const group of this.#clusterState.groups.values()) {
       group.isDeclaredService = isDeclaredService(group.groupId);
       const progress = evaluateGroup(group, context);
       if (group.summary !== undefined)
@@ -222,16 +222,17 @@ export class Monitor implements AsyncDisposable {
           ...historyRows(group.summary, progress, { spanMs, rebalances: group.newRebalances }),
         );
       group.newRebalances = 0;
-      if (rows.length >= HISTORY_ROWS_PER_TURN) await this.#record(poll, nowMs, rows.splice(0));
+      if (rows.length >= HISTORY_ROWS_PER_BATCH)
+        await this.#writeHistory(poll, nowMs, rows.splice(0));
       await poll.yieldIfBusy(group.positions.size);
     }
 
-    await this.#record(poll, nowMs, rows);
+    await this.#writeHistory(poll, nowMs, rows);
     while (this.#history?.trim(nowMs) === true) await poll.yieldIfBusy(Infinity);
     return nowMs;
   }
 
-  async #record(poll: Poll, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
+  async #writeHistory(poll: Poll, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
     await poll.yieldIfBusy(Infinity);
     this.#history?.add(timeMs, rows);
   }
@@ -247,11 +248,11 @@ export class Monitor implements AsyncDisposable {
   }
 
   #openHistory(): void {
-    const { clusterId } = this.#watched;
+    const { clusterId } = this.#clusterState;
     if (clusterId === this.#historyClusterId) return;
     this.#historyClusterId = clusterId;
     this.#history?.close();
-    this.#history = this.#parts.openHistory(clusterId);
+    this.#history = this.#options.openHistory(clusterId);
     this.#alerting.attachHistory(this.#history);
   }
 
@@ -266,7 +267,7 @@ export class Monitor implements AsyncDisposable {
   }
 
   #warnOnce(text: string): void {
-    if (this.#loggedNotices.has(text) || this.#loggedNotices.size >= NOTICES_REMEMBERED) return;
+    if (this.#loggedNotices.has(text) || this.#loggedNotices.size >= LOGGED_NOTICES_MAX) return;
     this.#loggedNotices.add(text);
     this.logger.warn(text);
   }

@@ -12,11 +12,11 @@ export interface SuspectWords {
   readonly each: Omit<SuspectTexts, "newPartitions" | "quota"> & Partial<SuspectTexts>;
 }
 
-const SPEED_UP =
+const SPEED_UP_ADVICE =
   'make the handler faster, or process different keys concurrently (ordering: "key" in a listener)';
-const MORE_MEMBERS =
+const MORE_MEMBERS_ADVICE =
   "members (up to one per partition). That will not help if each member already processes all " +
-  `its partitions concurrently. Then add partitions and concurrency, ${SPEED_UP}.`;
+  `its partitions concurrently. Then add partitions and concurrency, ${SPEED_UP_ADVICE}.`;
 
 export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
   sentence: (explanations) =>
@@ -81,15 +81,15 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
     },
     overloaded: {
       explanation: "the consumers are working, but too slowly for the backlog",
-      step: `If the lag keeps growing, add ${MORE_MEMBERS}`,
+      step: `If the lag keeps growing, add ${MORE_MEMBERS_ADVICE}`,
     },
     tooFewMembers: {
       explanation: "a member is too slow for its partitions",
-      step: `Add ${MORE_MEMBERS}`,
+      step: `Add ${MORE_MEMBERS_ADVICE}`,
     },
     tooFewPartitions: {
       explanation: "a member is too slow for its only partition",
-      step: `More members alone will not help. Add partitions and members, ${SPEED_UP}.`,
+      step: `More members alone will not help. Add partitions and members, ${SPEED_UP_ADVICE}.`,
     },
     unevenAssignment: {
       explanation: "one member has partitions of several topics while others are idle",

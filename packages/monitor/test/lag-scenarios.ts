@@ -111,7 +111,7 @@ export const lagScenarios: Readonly<Record<string, (fixture: LagFixture) => Prom
     await fixture.create();
     await fixture.kafka
       .producer({ transactionalId: fixture.name })
-      .transaction((open) => open.send({ topic: fixture.name, value: "x" }));
+      .transaction((transaction) => transaction.send({ topic: fixture.name, value: "x" }));
     await fixture.commit(1);
     await fixture.watch();
     const { unread, waitingMs, cause } = await fixture.until(({ lag }) => lag === 1);
@@ -127,10 +127,10 @@ export const lagScenarios: Readonly<Record<string, (fixture: LagFixture) => Prom
     await fixture.create();
     await fixture.commit(0);
     await fixture.join();
-    await using open = await fixture.kafka
+    await using transaction = await fixture.kafka
       .producer({ transactionalId: `${fixture.name}-writer` })
       .beginTransaction();
-    await open.send({
+    await transaction.send({
       topic: fixture.name,
       value: "x",
       timestamp: fixture.kafka.runtime.clock.nowMs() - HOUR_MS,
@@ -147,11 +147,13 @@ export const lagScenarios: Readonly<Record<string, (fixture: LagFixture) => Prom
   async "records of an aborted transaction count as lag but not as unread"(fixture) {
     await fixture.create();
     await fixture.commit(0);
-    const open = await fixture.kafka.producer({ transactionalId: fixture.name }).beginTransaction();
-    await open.send({ topic: fixture.name, value: "x" });
+    const transaction = await fixture.kafka
+      .producer({ transactionalId: fixture.name })
+      .beginTransaction();
+    await transaction.send({ topic: fixture.name, value: "x" });
     const { unread, isWaitingLonger } = await fixture.watch();
     assert.deepEqual([unread, isWaitingLonger], [1, false]);
-    await open.abort();
+    await transaction.abort();
     await fixture.until(({ lag, cause }) => lag === 2 && cause.kind === "onlyMarkers");
     await fixture.write(1);
     assert.equal((await fixture.until(({ lag }) => lag === 3)).unread, 1);
@@ -166,14 +168,14 @@ export const lagScenarios: Readonly<Record<string, (fixture: LagFixture) => Prom
       [8, "abort"],
       [3, "commit"],
     ] as const) {
-      const open = await producer.beginTransaction();
-      await open.sendOffsets([{ topic: fixture.name, partition: 0, offset }], {
+      const transaction = await producer.beginTransaction();
+      await transaction.sendOffsets([{ topic: fixture.name, partition: 0, offset }], {
         groupId: fixture.name,
         generationId: -1,
         memberId: "",
         groupInstanceId: null,
       });
-      await open[end]();
+      await transaction[end]();
     }
     await fixture.admin.listConsumerGroupOffsets(fixture.name, { requireStable: true });
     await fixture.watch();

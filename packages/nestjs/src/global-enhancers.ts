@@ -1,6 +1,6 @@
 import { advise, type Logger, type WarningOwner } from "@naru/client/parts";
 import type { CallHandler } from "@nestjs/common";
-import { observe, tapped } from "./observe.ts";
+import { observe, tapObservable } from "./observe.ts";
 
 export interface GlobalEnhancerOptions {
   readonly inheritAppConfig?: boolean | undefined;
@@ -14,10 +14,10 @@ interface ContextCreator {
 
 type Method = (...args: unknown[]) => unknown;
 /** Wraps an enhancer's method, and calls `report` when the enhancer itself fails a record. */
-type Watch = (method: Method, report: () => void) => Method;
+type FailureWatcher = (method: Method, report: () => void) => Method;
 
 /** `field` is the private member of `ExternalContextCreator` that has the `ContextCreator`. */
-const kinds = [
+const enhancerKinds = [
   { name: "guard", field: "guardsContextCreator", method: "canActivate", watch: watchGuard },
   {
     name: "interceptor",
@@ -27,10 +27,15 @@ const kinds = [
   },
   { name: "pipe", field: "pipesContextCreator", method: "transform", watch: watchPipe },
   { name: "exception filter", field: "filtersContextCreator", method: "catch", watch: watchFilter },
-] as const satisfies readonly { name: string; field: string; method: string; watch: Watch }[];
+] as const satisfies readonly {
+  name: string;
+  field: string;
+  method: string;
+  watch: FailureWatcher;
+}[];
 
-type Kind = (typeof kinds)[number];
-export type ContextCreators = Readonly<Record<Kind["field"], ContextCreator>>;
+type EnhancerKind = (typeof enhancerKinds)[number];
+export type ContextCreators = Readonly<Record<EnhancerKind["field"], ContextCreator>>;
 
 /** The `ArgumentsHost` of each call whose error was passed to a global filter. */
 export const globallyFiltered = new WeakSet<object>();
@@ -45,7 +50,7 @@ export function listenerContextCreators(
   options: GlobalEnhancerOptions,
   { hasScopedFilters }: { readonly hasScopedFilters: boolean },
 ): ContextCreators {
-  const entries = kinds.map((kind) => {
+  const entries = enhancerKinds.map((kind) => {
     const creator = nest[kind.field];
     // Without a scope, Nest returns only singletons. With one, older versions also return filters
     // that were never constructed.
@@ -63,9 +68,9 @@ export function listenerContextCreators(
 }
 
 /** The result inherits from the enhancer, so that Nest still finds its class and `@Catch()`. */
-function wrapEnhancer(enhancer: unknown, kind: Kind, owner: WarningOwner): unknown {
+function wrapEnhancer(enhancer: unknown, kind: EnhancerKind, owner: WarningOwner): unknown {
   if (typeof enhancer !== "object" || enhancer === null) return enhancer;
-  const methods = enhancer as Record<Kind["method"], Method>;
+  const methods = enhancer as Record<EnhancerKind["method"], Method>;
   if (typeof methods[kind.method] !== "function") return enhancer;
 
   const report = (): void =>
@@ -97,7 +102,7 @@ function watchInterceptor(intercept: Method, report: () => void): Method {
   return (context, next) => {
     let hasHandlerFailed = false;
     const handle = (): unknown =>
-      tapped((next as CallHandler).handle(), { onError: () => (hasHandlerFailed = true) });
+      tapObservable((next as CallHandler).handle(), { onError: () => (hasHandlerFailed = true) });
     const onError = (): void => {
       if (!hasHandlerFailed) report();
     };

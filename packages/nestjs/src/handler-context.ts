@@ -25,14 +25,14 @@ const CONTEXT = 4;
 /** The context type that guards and interceptors for microservices expect. */
 const CONTEXT_TYPE = "rpc";
 
-const HANDLED_BY_FILTER =
+const FILTER_HANDLED_WARNING =
   "An exception filter returned a value, so a failed Kafka record is committed without a retry " +
   "or a dead letter. To retry such records, rethrow the error. This is logged once.";
 
-const SET_JSON =
+const SET_JSON_HINT =
   "To parse messages, set json: true in @KafkaListener, or use a serde or a pipe. " +
   "If one is set, check whether the producer encodes its JSON twice.";
-const PARSE_DEAD_LETTER = "A dead letter may be invalid JSON, so parse it in the @DltHandler.";
+const DEAD_LETTER_HINT = "A dead letter may be invalid JSON, so parse it in the @DltHandler.";
 
 /** Without parameter decorators a method gets the message and the record. */
 const MESSAGE_AND_RECORD = {
@@ -40,7 +40,7 @@ const MESSAGE_AND_RECORD = {
   [`${CONTEXT}:1`]: { index: 1, data: undefined, pipes: [] },
 };
 
-const parameters = {
+const paramsFactory = {
   exchangeKeyForValue(type: number, data: unknown, [message, record]: unknown[]): unknown {
     const value = type === PAYLOAD ? message : record;
     return typeof data === "string" ? (value as Record<string, unknown> | null)?.[data] : value;
@@ -115,14 +115,14 @@ export class HandlerContext {
 
     const name = `${constructor.name}.${method}`;
     const creator = isDltHandler(instance, method)
-      ? this.#reportingUnparsed(this.#deadLetterCreator(name), { name, remedy: PARSE_DEAD_LETTER })
-      : this.#reportingUnparsed(this.#creator, { name, remedy: SET_JSON });
+      ? this.#withUnparsedWarning(this.#deadLetterCreator(name), { name, remedy: DEAD_LETTER_HINT })
+      : this.#withUnparsedWarning(this.#creator, { name, remedy: SET_JSON_HINT });
     return creator.create(
       instance,
       (instance as Record<string, AnyMethod>)[method]!,
       method,
       PARAMETERS,
-      parameters,
+      paramsFactory,
       contextId,
       providerId,
       { guards: true, interceptors: true, filters: true },
@@ -131,7 +131,7 @@ export class HandlerContext {
   }
 
   /** Warns if the pipes leave a message unparsed for a parameter that needs it parsed. */
-  #reportingUnparsed(
+  #withUnparsedWarning(
     base: ExternalContextCreator,
     { name, remedy }: { readonly name: string; readonly remedy: string },
   ): ExternalContextCreator {
@@ -194,7 +194,7 @@ function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorP
 
         // A global filter may have been written to return the body of an HTTP response.
         if (globallyFiltered.has(host as object))
-          advise(options, "NARU_NEST_GLOBAL_FILTER_HANDLED", HANDLED_BY_FILTER);
+          advise(options, "NARU_NEST_GLOBAL_FILTER_HANDLED", FILTER_HANDLED_WARNING);
         return result;
       };
       return nest.createProxy(target, { next }, type);

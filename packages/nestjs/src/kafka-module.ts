@@ -7,7 +7,7 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { AUTO_STARTUP, isClosedLater, listenersModule } from "./listeners-module.ts";
+import { AUTO_STARTUP, isCloseDeferred, listenersModule } from "./listeners-module.ts";
 import { checkNestVersion } from "./nest-version.ts";
 
 /** The options of `forRoot`, and the result of the factory of `forRootAsync`. */
@@ -72,7 +72,7 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
 
   /** Closes the client. During a shutdown, that is deferred until every other hook has run. */
   onApplicationShutdown(): Promise<void> {
-    return isClosedLater(this.#kafka) ? Promise.resolve() : this.#kafka.close();
+    return isCloseDeferred(this.#kafka) ? Promise.resolve() : this.#kafka.close();
   }
 }
 Inject(Kafka)(KafkaModule, undefined, 0);
@@ -89,10 +89,10 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
       ...(definition.providers ?? []),
       {
         provide: AUTO_STARTUP,
-        useFactory: (options: KafkaModuleOptions) => startsListeners([extras, options]),
+        useFactory: (options: KafkaModuleOptions) => shouldStartListeners([extras, options]),
         inject: [KAFKA_OPTIONS],
       },
-      { provide: Kafka, useFactory: kafkaOf, inject: [KAFKA_OPTIONS] },
+      { provide: Kafka, useFactory: createKafka, inject: [KAFKA_OPTIONS] },
       {
         provide: KafkaTemplate,
         useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson, boundSendsOnly }),
@@ -104,7 +104,7 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
   };
 }
 
-function startsListeners(sources: readonly Pick<KafkaModuleExtras, "autoStartup">[]): boolean {
+function shouldStartListeners(sources: readonly Pick<KafkaModuleExtras, "autoStartup">[]): boolean {
   return sources.every(({ autoStartup = true }) => {
     if (typeof autoStartup === "boolean") return autoStartup;
 
@@ -115,7 +115,7 @@ function startsListeners(sources: readonly Pick<KafkaModuleExtras, "autoStartup"
   });
 }
 
-function kafkaOf(options: KafkaModuleOptions): Kafka {
+function createKafka(options: KafkaModuleOptions): Kafka {
   const clientOptions = { ...options, logger: options.logger ?? nestLogger() };
   delete clientOptions.autoStartup;
   return new Kafka(clientOptions);

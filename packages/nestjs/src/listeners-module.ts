@@ -13,7 +13,7 @@ import { registerProviders, watchLazyModules } from "./register-providers.ts";
 
 export const AUTO_STARTUP = Symbol("autoStartup");
 const OPTIONS = Symbol("ListenersOptions");
-const closedLater = new WeakSet<Kafka>();
+const closeDeferred = new WeakSet<Kafka>();
 let moduleCount = 0;
 
 interface ListenersOptions extends Omit<HandlerOptions, "logger"> {
@@ -59,9 +59,9 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   }
 
   async onModuleDestroy(): Promise<void> {
-    if (isClosedLater(this.#kafka)) return;
+    if (isCloseDeferred(this.#kafka)) return;
 
-    closedLater.add(this.#kafka);
+    closeDeferred.add(this.#kafka);
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
   }
 
@@ -114,8 +114,8 @@ for (const [index, token] of [ModuleRef, ModulesContainer].entries()) {
 }
 
 /** Returns whether a shutdown hook after `KafkaModule`'s closes the client. */
-export function isClosedLater(kafka: Kafka): boolean {
-  return closedLater.has(kafka);
+export function isCloseDeferred(kafka: Kafka): boolean {
+  return closeDeferred.has(kafka);
 }
 
 export function listenersModule({

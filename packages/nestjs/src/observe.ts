@@ -11,23 +11,26 @@ export function observe(call: () => unknown, observer: Observer): unknown {
     observer.onError(error);
     throw error;
   };
-  const follow = (result: unknown): unknown => {
-    if (isPromise(result)) return result.then(follow, rethrow);
-    if (isObservable(result)) return tapped(result, observer);
+  const observeResult = (result: unknown): unknown => {
+    if (isPromise(result)) return result.then(observeResult, rethrow);
+    if (isObservable(result)) return tapObservable(result, observer);
 
     observer.onResult?.(result);
     return result;
   };
 
   try {
-    return follow(call());
+    return observeResult(call());
   } catch (error) {
     return rethrow(error);
   }
 }
 
 /** Observes the last value or the error. RxJS 7.1, which Nest allows, does not export `tap`. */
-export function tapped(source: Observable<unknown>, observer: Observer): Observable<unknown> {
+export function tapObservable(
+  source: Observable<unknown>,
+  observer: Observer,
+): Observable<unknown> {
   return new Observable((subscriber) => {
     let last: unknown;
     return source.subscribe({

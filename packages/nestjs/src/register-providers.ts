@@ -32,7 +32,7 @@ export function registerProviders(
       const method = String(name);
       return isStatic(provider)
         ? context.wrap({ instance, method })
-        : perRecord(provider, { moduleRef, globals }, (target) =>
+        : requestScopedHandler(provider, { moduleRef, globals }, (target) =>
             context.wrap({ ...target, method }),
           );
     });
@@ -110,7 +110,7 @@ function prototypeOf({ isFactory, isAlias, token, metatype }: Provider): unknown
  * Resolves a request-scoped provider for each record. `@Inject(REQUEST)` gives the record or, for a
  * durable provider, the payload from the application's context strategy.
  */
-function perRecord(
+function requestScopedHandler(
   provider: Provider,
   { moduleRef, globals }: { moduleRef: ModuleRef; globals: ScopedGlobals },
   wrap: (target: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => AnyMethod,

@@ -42,7 +42,7 @@ export class ScopedGlobals {
     if (inheritAppConfig === false) return;
 
     for (const { kind, enhancer } of this.#enhancers) {
-      if (has(provider, enhancer)) continue;
+      if (hasEnhancer(provider, enhancer)) continue;
 
       // A filter that returns the body of an HTTP response would commit failed records.
       const remedies = [
@@ -67,14 +67,14 @@ export class ScopedGlobals {
 
   hasFilters(provider: Provider): boolean {
     return this.#enhancers.some(
-      ({ kind, enhancer }) => kind === "exception filter" && has(provider, enhancer),
+      ({ kind, enhancer }) => kind === "exception filter" && hasEnhancer(provider, enhancer),
     );
   }
 
   /** Names the enhancers that cannot be constructed for a record, which Nest's error does not. */
   async reportFailed(provider: Provider, contextId: ContextId): Promise<void> {
     for (const { kind, enhancer } of this.#enhancers) {
-      if (!has(provider, enhancer)) continue;
+      if (!hasEnhancer(provider, enhancer)) continue;
 
       await this.#moduleRef
         .resolve(enhancer.token as string, contextId, { strict: false })
@@ -89,6 +89,6 @@ export class ScopedGlobals {
   }
 }
 
-function has(provider: Provider, enhancer: Provider): boolean {
+function hasEnhancer(provider: Provider, enhancer: Provider): boolean {
   return (provider.getEnhancersMetadata() ?? []).includes(enhancer);
 }

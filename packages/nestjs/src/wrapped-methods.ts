@@ -19,10 +19,12 @@ export function restoreMetadata(instance: object, name: string): void {
     if (original === current) continue;
 
     for (const key of Reflect.getOwnMetadataKeys(original)) {
-      const [lost, kept] = [original, current].map((each) => Reflect.getMetadata(key, each));
+      const [originalValue, currentValue] = [original, current].map((each) =>
+        Reflect.getMetadata(key, each),
+      );
       const merged = ENHANCER_LISTS.has(key)
-        ? [...new Set([...lost, ...(kept ?? [])])]
-        : (kept ?? lost);
+        ? [...new Set([...originalValue, ...(currentValue ?? [])])]
+        : (currentValue ?? originalValue);
       Reflect.defineMetadata(key, merged, current);
     }
   }

@@ -31,8 +31,8 @@ export function readKafkaDefinitions(directory: string): Map<string, string> {
     if (file.endsWith(".json")) texts.set(entry, fs.readFileSync(file, "utf8"));
     // Kafka Streams' schema only describes bytes that are opaque to the broker.
     if (!file.endsWith(".jar") || path.basename(file).startsWith("kafka-streams")) continue;
-    const inside = readZipTexts(fs.readFileSync(file), (name) => name.endsWith(".json"));
-    for (const [name, text] of inside) {
+    const jarEntries = readZipTexts(fs.readFileSync(file), (name) => name.endsWith(".json"));
+    for (const [name, text] of jarEntries) {
       // Jars contain other JSON files too. Only definitions have `validVersions`.
       if (text.includes('"validVersions"')) texts.set(`${entry}!${name}`, text);
     }

@@ -54,83 +54,92 @@ export function compareMessages(
   jsonTexts: ReadonlyMap<string, string>,
 ): string[] {
   const differences: string[] = [];
-  const left = new Map(naruMessages.map((message) => [message.name, message]));
+  const unmatched = new Map(naruMessages.map((message) => [message.name, message]));
   for (const [file, text] of jsonTexts) {
     const kafkaMessage = parseKafkaJson(text);
-    const our = left.get(kafkaMessage.name);
-    left.delete(kafkaMessage.name);
-    if (our === undefined) differences.push(`${kafkaMessage.name}: ours lacks it (${file}).`);
-    else compareMessage(our, kafkaMessage, differences);
+    const naru = unmatched.get(kafkaMessage.name);
+    unmatched.delete(kafkaMessage.name);
+    if (naru === undefined) differences.push(`${kafkaMessage.name}: ours lacks it (${file}).`);
+    else compareMessage(naru, kafkaMessage, differences);
   }
-  for (const name of left.keys()) differences.push(`${name}: Kafka lacks it.`);
+  for (const name of unmatched.keys()) differences.push(`${name}: Kafka lacks it.`);
   return differences;
 }
 
-function compareMessage(our: Message, kafkaMessage: KafkaMessage, differences: string[]): void {
+function compareMessage(naru: Message, kafkaMessage: KafkaMessage, differences: string[]): void {
   const compare = comparer(kafkaMessage.name, differences);
-  compare("kind", our.kind, kafkaMessage.type);
-  compare("key", our.key, kafkaMessage.apiKey);
-  compare("versions", show(our.versions), show(parseVersions(kafkaMessage.validVersions)));
+  compare("kind", naru.kind, kafkaMessage.type);
+  compare("key", naru.key, kafkaMessage.apiKey);
+  compare(
+    "versions",
+    formatVersions(naru.versions),
+    formatVersions(parseVersions(kafkaMessage.validVersions)),
+  );
   compare(
     "flexible",
-    show(our.flexible),
-    show(parseVersions(kafkaMessage.flexibleVersions ?? "none")),
+    formatVersions(naru.flexible),
+    formatVersions(parseVersions(kafkaMessage.flexibleVersions ?? "none")),
   );
-  compare("unstable", our.latestVersionUnstable, kafkaMessage.latestVersionUnstable ?? false);
-  compare("listeners", our.listeners.join(), (kafkaMessage.listeners ?? []).join());
+  compare("unstable", naru.latestVersionUnstable, kafkaMessage.latestVersionUnstable ?? false);
+  compare("listeners", naru.listeners.join(), (kafkaMessage.listeners ?? []).join());
   const shared = kafkaMessage.commonStructs ?? [];
-  compare("shared structs", [...our.shared].join(), shared.map(({ name }) => name).join());
-  compareFields(our, our, kafkaMessage, differences);
+  compare("shared structs", [...naru.shared].join(), shared.map(({ name }) => name).join());
+  compareFields(naru, naru, kafkaMessage, differences);
   for (const struct of shared) {
-    const ourStruct = our.structs.get(struct.name);
-    if (ourStruct === undefined) continue;
-    const versions = show(parseVersions(struct.versions ?? "0+"));
-    compare(`${struct.name} versions`, show(ourStruct.versions), versions);
-    compareFields(our, ourStruct, struct, differences);
+    const naruStruct = naru.structs.get(struct.name);
+    if (naruStruct === undefined) continue;
+    const versions = formatVersions(parseVersions(struct.versions ?? "0+"));
+    compare(`${struct.name} versions`, formatVersions(naruStruct.versions), versions);
+    compareFields(naru, naruStruct, struct, differences);
   }
 }
 
 function compareFields(
   message: Message,
-  our: Struct,
+  naru: Struct,
   kafkaStruct: KafkaStruct,
   differences: string[],
 ): void {
-  const where = our === message ? message.name : `${message.name}.${our.name}`;
+  const where = naru === message ? message.name : `${message.name}.${naru.name}`;
   const fields = kafkaStruct.fields ?? [];
-  const names = our.fields.map(({ name }) => name).join();
-  comparer(where, differences)("fields", names, fields.map((field) => lower(field.name)).join());
+  const names = naru.fields.map(({ name }) => name).join();
+  comparer(where, differences)(
+    "fields",
+    names,
+    fields.map((field) => lowerFirst(field.name)).join(),
+  );
   for (const field of fields) {
-    const ourField = our.fields.find(({ name }) => name === lower(field.name));
-    if (ourField === undefined) continue;
-    compareField(ourField, field, comparer(`${where}.${ourField.name}`, differences));
-    if (field.fields === undefined || !("struct" in ourField.type)) continue;
-    const struct = message.structs.get(ourField.type.struct);
-    if (struct === undefined) differences.push(`${where}.${ourField.name}: its struct is missing.`);
+    const naruField = naru.fields.find(({ name }) => name === lowerFirst(field.name));
+    if (naruField === undefined) continue;
+    compareField(naruField, field, comparer(`${where}.${naruField.name}`, differences));
+    if (field.fields === undefined || !("struct" in naruField.type)) continue;
+    const struct = message.structs.get(naruField.type.struct);
+    if (struct === undefined)
+      differences.push(`${where}.${naruField.name}: its struct is missing.`);
     else compareFields(message, struct, { name: struct.name, fields: field.fields }, differences);
   }
 }
 
 type Compare = (attribute: string, naruValue: unknown, kafkaValue: unknown) => void;
 
-function compareField(our: Field, kafkaField: KafkaField, compare: Compare): void {
-  const type = "struct" in our.type ? our.type.struct : our.type.primitive;
+function compareField(naru: Field, kafkaField: KafkaField, compare: Compare): void {
+  const type = "struct" in naru.type ? naru.type.struct : naru.type.primitive;
   const versions = kafkaField.versions ?? kafkaField.taggedVersions ?? "none";
-  compare("type", `${our.array ? "[]" : ""}${type}`, kafkaField.type);
-  compare("versions", show(our.versions), show(parseVersions(versions)));
+  compare("type", `${naru.array ? "[]" : ""}${type}`, kafkaField.type);
+  compare("versions", formatVersions(naru.versions), formatVersions(parseVersions(versions)));
   const nullable = parseVersions(kafkaField.nullableVersions ?? "none");
-  compare("nullable", show(our.nullable), show(nullable));
-  compare("tag", our.tag, kafkaField.tag);
+  compare("nullable", formatVersions(naru.nullable), formatVersions(nullable));
+  compare("tag", naru.tag, kafkaField.tag);
   // Naru's schemas have no separate tagged versions. A tagged field is tagged in all its versions.
-  if (our.tag !== undefined) {
+  if (naru.tag !== undefined) {
     const tagged = parseVersions(kafkaField.taggedVersions ?? "none");
-    compare("tagged versions", show(our.versions), show(tagged));
+    compare("tagged versions", formatVersions(naru.versions), formatVersions(tagged));
   }
-  compare("default", showDefault(our.default), kafkaDefault(kafkaField));
-  compare("ignorable", our.ignorable, kafkaField.ignorable ?? false);
-  compare("mapKey", our.mapKey, kafkaField.mapKey ?? false);
-  compare("classic", our.classic, kafkaField.flexibleVersions === "none");
-  compare("entity", our.entity, kafkaField.entityType);
+  compare("default", formatDefault(naru.default), kafkaDefault(kafkaField));
+  compare("ignorable", naru.ignorable, kafkaField.ignorable ?? false);
+  compare("mapKey", naru.mapKey, kafkaField.mapKey ?? false);
+  compare("classic", naru.classic, kafkaField.flexibleVersions === "none");
+  compare("entity", naru.entity, kafkaField.entityType);
 }
 
 function comparer(where: string, differences: string[]): Compare {
@@ -142,11 +151,11 @@ function comparer(where: string, differences: string[]): Compare {
   };
 }
 
-function show(versions: Versions): string {
+function formatVersions(versions: Versions): string {
   return versions.high < versions.low ? "none" : `${versions.low}-${versions.high}`;
 }
 
-function showDefault(value: DefaultValue | undefined): string {
+function formatDefault(value: DefaultValue | undefined): string {
   if (value === undefined) return "the type's";
   return value === INT64_MAX ? "9223372036854775807" : JSON.stringify(value);
 }
@@ -162,6 +171,6 @@ function kafkaDefault(field: KafkaField): string {
   return text.startsWith("0x") ? String(Number(text)) : text;
 }
 
-function lower(name: string): string {
+function lowerFirst(name: string): string {
   return name[0]!.toLowerCase() + name.slice(1);
 }

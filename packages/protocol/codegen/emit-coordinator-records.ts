@@ -3,7 +3,7 @@ import { banner } from "./emit-file.ts";
 import { entriesOf, importMessages, linesOf } from "./record-entries.ts";
 import type { Message, SchemaFile } from "./schema.ts";
 
-interface Pair {
+interface KeyValueSchemas {
   readonly file: string;
   readonly name: string;
   readonly key: Message;
@@ -22,7 +22,7 @@ ${linesOf(pairs, ({ file, key, value }) => importMessages(file, [key, value]))}
     .join("\n");
 }
 
-function pairsOf(files: readonly SchemaFile[], group: string): Pair[] {
+function pairsOf(files: readonly SchemaFile[], group: string): KeyValueSchemas[] {
   const entries = entriesOf(files, group);
   return [...new Set(entries.map(({ file }) => file))].map((file) => {
     const messages = entries.filter((entry) => entry.file === file).map(({ message }) => message);
@@ -32,7 +32,7 @@ function pairsOf(files: readonly SchemaFile[], group: string): Pair[] {
   });
 }
 
-function emitTypes(pairs: readonly Pair[], group: string, name: string): string {
+function emitTypes(pairs: readonly KeyValueSchemas[], group: string, name: string): string {
   return `/** A record of the ${group} coordinator. A tombstone's value and version are null. */
 export type ${name}Record =
 ${linesOf(
@@ -59,12 +59,12 @@ ${linesOf(pairs, typeRow)}
 `;
 }
 
-function typeRow({ name, key, value }: Pair): string {
+function typeRow({ name, key, value }: KeyValueSchemas): string {
   const { low, high } = value.versions;
   return `${name}: { typeId: ${key.key}, minVersion: ${low}, maxVersion: ${high} },`;
 }
 
-function emitDecoder(pairs: readonly Pair[], group: string, name: string): string {
+function emitDecoder(pairs: readonly KeyValueSchemas[], group: string, name: string): string {
   const cases = linesOf(
     pairs,
     (pair) => `case ${pair.key.key}:
@@ -96,7 +96,7 @@ export function decode${name}Record(key: Uint8Array, value: Uint8Array | null): 
 `;
 }
 
-function emitEncoder(pairs: readonly Pair[], group: string, name: string): string {
+function emitEncoder(pairs: readonly KeyValueSchemas[], group: string, name: string): string {
   const keyCases = linesOf(
     pairs,
     (pair) =>

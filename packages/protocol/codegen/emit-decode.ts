@@ -2,7 +2,7 @@
 import { fieldType } from "./emit-types.ts";
 import { int64Method } from "./emit-encode.ts";
 import {
-  both,
+  andConditions,
   defaultExpression,
   elementBytesExpression,
   fieldPath,
@@ -66,18 +66,18 @@ function decodeUntagged(field: Field, plan: PlannedStruct): string {
   const range = intersect(field.versions, plan.range);
   const condition = versionIn(field.versions, plan.range);
   const read = readValue(field, plan, range);
-  const type = needsType(field) ? `: ${fieldType(field, plan, "")}` : "";
+  const type = needsTypeAnnotation(field) ? `: ${fieldType(field, plan, "")}` : "";
   if (condition === "true") return `const ${localName(field)}${type} = ${read};`;
   const fallback = defaultExpression(field, plan);
-  return `const ${localName(field)}${type} = ${condition} ? ${group(read)} : ${fallback};`;
+  return `const ${localName(field)}${type} = ${condition} ? ${parenthesize(read)} : ${fallback};`;
 }
 
 /** Whether the variable needs a type annotation, because its default would infer the wrong type. */
-function needsType(field: Field): boolean {
+function needsTypeAnnotation(field: Field): boolean {
   return field.array;
 }
 
-function group(text: string): string {
+function parenthesize(text: string): string {
   return text.includes(" ? ") ? `(${text})` : text;
 }
 
@@ -87,7 +87,7 @@ function readValue(field: Field, plan: PlannedStruct, range: Versions): string {
   const nullable = readCall(field, plan, true);
   if (covers(field.nullable, range)) return nullable;
   const condition = versionIn(field.nullable, range);
-  return `${condition} ? ${group(nullable)} : ${group(readCall(field, plan, false))}`;
+  return `${condition} ? ${parenthesize(nullable)} : ${parenthesize(readCall(field, plan, false))}`;
 }
 
 function readCall(field: Field, plan: PlannedStruct, nullable: boolean): string {
@@ -102,9 +102,9 @@ function readCall(field: Field, plan: PlannedStruct, nullable: boolean): string 
       return `${prefix}${structTypeName(plan, field)}Array(reader, version, ${countCall})`;
     }
     const { primitive } = field.type;
-    const read = `${nullable ? "readNullable" : "read"}${capital(primitive)}Array`;
-    const last = primitive === "string" ? `, ${flexible}` : "";
-    return `${read}(reader, ${name}, ${countCall}${last})`;
+    const read = `${nullable ? "readNullable" : "read"}${capitalize(primitive)}Array`;
+    const flexibleArgument = primitive === "string" ? `, ${flexible}` : "";
+    return `${read}(reader, ${name}, ${countCall}${flexibleArgument})`;
   }
   if ("struct" in field.type) {
     const decode = `decode${structTypeName(plan, field)}(reader, version)`;
@@ -132,11 +132,14 @@ function primitiveCall(field: Field, name: string, flexible: string, nullable: b
 }
 
 function decodeTags(plan: PlannedStruct): string {
-  const always = plan.flexible === "true";
+  const isAlwaysFlexible = plan.flexible === "true";
   if (plan.flexible === "false") return "";
   if (plan.tagged.length === 0) {
-    if (!plan.keepsTags) return always ? "reader.skipTags();" : "if (flexible) reader.skipTags();";
-    const keep = always ? "reader.keepTags()" : "flexible ? reader.keepTags() : NO_UNKNOWN_TAGS";
+    if (!plan.keepsTags)
+      return isAlwaysFlexible ? "reader.skipTags();" : "if (flexible) reader.skipTags();";
+    const keep = isAlwaysFlexible
+      ? "reader.keepTags()"
+      : "flexible ? reader.keepTags() : NO_UNKNOWN_TAGS";
     return `const unknownTaggedFields = ${keep};`;
   }
   const declarations = plan.tagged.map((field) => {
@@ -146,7 +149,7 @@ function decodeTags(plan: PlannedStruct): string {
   if (plan.keepsTags) declarations.push("let unknownTaggedFields = NO_UNKNOWN_TAGS;");
   const range = intersect(plan.message.flexible, plan.range);
   const branches = plan.tagged.map((field) => {
-    const condition = both(`tag === ${field.tag}`, versionIn(field.versions, range));
+    const condition = andConditions(`tag === ${field.tag}`, versionIn(field.versions, range));
     const inner = { ...plan, flexible: "true" as const };
     const read = readValue(field, inner, intersect(field.versions, range));
     return `if (${condition}) {\n${localName(field)} = ${read};\nreader.closeTag(tag, end);\n}`;
@@ -159,9 +162,9 @@ function decodeTags(plan: PlannedStruct): string {
     const end = reader.tagEnd();
     ${branches.join(" else ")} else {\n${unknown}\n}
   }`;
-  return [...declarations, always ? loop : `if (flexible) {\n${loop}\n}`].join("\n");
+  return [...declarations, isAlwaysFlexible ? loop : `if (flexible) {\n${loop}\n}`].join("\n");
 }
 
-function capital(text: string): string {
+function capitalize(text: string): string {
   return text[0]!.toUpperCase() + text.slice(1);
 }

@@ -1,6 +1,6 @@
 /** Generates encoders: one function per struct, which writes the fields in order. */
 import {
-  both,
+  andConditions,
   defaultExpression,
   fieldPath,
   isNotDefaultExpression,
@@ -59,52 +59,58 @@ function emitUnsupported(path: string, plan: PlannedStruct, firstVersion: number
 function encodeUntagged(field: Field, plan: PlannedStruct): string {
   const range = intersect(field.versions, plan.range);
   const condition = versionIn(field.versions, plan.range);
-  const simple = isSimple(field);
-  const value = simple ? unwrap(valueOf(field, plan)) : localName(field);
+  const simple = isSinglePrimitive(field);
+  const value = simple ? stripParentheses(valueOf(field, plan)) : localName(field);
   const declaration = simple
     ? ""
-    : `const ${localName(field)} = ${unwrap(valueOf(field, plan))};\n`;
+    : `const ${localName(field)} = ${stripParentheses(valueOf(field, plan))};\n`;
   const write = encodeValue(field, plan, range, value);
   if (condition === "true") return declaration + write;
   let text = `${declaration}if (${condition}) {\n${write}\n}`;
   if (!field.ignorable) {
-    const set = isNotDefaultExpression(simple ? valueOf(field, plan) : value, field, plan);
-    text += ` else if (${set}) {\n${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}\n}`;
+    const isSetCondition = isNotDefaultExpression(
+      simple ? valueOf(field, plan) : value,
+      field,
+      plan,
+    );
+    text += ` else if (${isSetCondition}) {\n${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}\n}`;
   }
   return text;
 }
 
-function unwrap(text: string): string {
+function stripParentheses(text: string): string {
   return text.startsWith("(") && text.endsWith(")") ? text.slice(1, -1) : text;
 }
 
 /** Whether the field is a single primitive, which one writer call encodes. */
-function isSimple(field: Field): boolean {
+function isSinglePrimitive(field: Field): boolean {
   return !field.array && "primitive" in field.type;
 }
 
 /** Returns statements that write `value` in the versions of `range`. */
 function encodeValue(field: Field, plan: PlannedStruct, range: Versions, value: string): string {
-  const nullIn = versionIn(field.nullable, range);
+  const nullableCondition = versionIn(field.nullable, range);
   if (!isNullable(field, range)) return encodePresent(field, plan, value);
-  if (isSimple(field)) {
+  if (isSinglePrimitive(field)) {
     const write = writeCall(field, plan, value, true);
     if (covers(field.nullable, range)) return write;
     const name = localName(field);
     return [
       `const ${name} = ${value};`,
-      `if (${nullIn}) ${writeCall(field, plan, name, true)}`,
+      `if (${nullableCondition}) ${writeCall(field, plan, name, true)}`,
       `else if (${name} !== null) ${writeCall(field, plan, name, false)}`,
       `else ${nullError(field, plan)}`,
     ].join("\n");
   }
-  const writeNull = field.array ? `writer.nullCount(${plan.flexible});` : presence(field, false);
+  const writeNull = field.array
+    ? `writer.nullCount(${plan.flexible});`
+    : emitPresenceMarker(field, false);
   const check = covers(field.nullable, range)
     ? ""
     : `if (${versionNotIn(field.nullable, range)}) ${nullError(field, plan)}\n`;
   const marker = field.array
     ? ""
-    : `${presence(field, true)}
+    : `${emitPresenceMarker(field, true)}
 `;
   return `if (${value} === null) {\n${check}${writeNull}\n} else {\n${marker}${encodePresent(field, plan, value)}\n}`;
 }
@@ -113,7 +119,7 @@ function encodeValue(field: Field, plan: PlannedStruct, range: Versions, value: 
  * Returns the statement that writes the presence marker of a nullable struct. The marker is an int8
  * (1 or -1) in a regular field, and an unsigned varint (1 or 0) in a tagged field.
  */
-function presence(field: Field, present: boolean): string {
+function emitPresenceMarker(field: Field, present: boolean): string {
   if (field.tag !== undefined) return `writer.uvarint(${present ? 1 : 0});`;
   return `writer.int8(${present ? 1 : -1});`;
 }
@@ -160,25 +166,25 @@ export function int64Method(field: Field): "int64" | "int64Bits" | "int64OrMax" 
 
 function encodeTags(plan: PlannedStruct): string {
   if (plan.flexible === "false") return "";
-  const before = plan.tagged.flatMap((field) => declareTag(field, plan));
+  const declarations = plan.tagged.flatMap((field) => declareTag(field, plan));
   const counts = plan.tagged.map((field) => `(${flagName(field)} ? 1 : 0)`);
   const writes = plan.tagged.map(
     (field) => `if (${flagName(field)}) {\n${encodeTag(field, plan)}\n}`,
   );
   if (plan.keepsTags) {
-    before.push("const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;");
+    declarations.push("const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;");
     counts.push("unknown.length");
     if (writes.length > 0) writes.unshift("let next = 0;");
     const from = writes.length > 0 ? "next" : "0";
     writes.push(`writeUnknownTags(writer, unknown, ${from}, Infinity);`);
   }
-  const count = counts.length === 1 ? unwrap(counts[0]!) : counts.join(" + ");
+  const count = counts.length === 1 ? stripParentheses(counts[0]!) : counts.join(" + ");
   const section = [`writer.uvarint(${count === "" ? "0" : count});`, ...writes].join("\n");
-  if (covers(plan.message.flexible, plan.range)) return [...before, section].join("\n");
+  if (covers(plan.message.flexible, plan.range)) return [...declarations, section].join("\n");
   const elseClause = plan.keepsTags
     ? ` else if (unknown.length > 0) {\n${emitUnsupported("unknownTaggedFields", plan, plan.message.flexible.low)}\n}`
     : "";
-  return [...before, `if (flexible) {\n${section}\n}${elseClause}`].join("\n");
+  return [...declarations, `if (flexible) {\n${section}\n}${elseClause}`].join("\n");
 }
 
 /** Returns the name of the variable that holds whether a tagged field is written. */
@@ -192,16 +198,16 @@ function declareTag(field: Field, plan: PlannedStruct): string[] {
   const mayBeUndefined = !field.array && "struct" in field.type && field.default !== null;
   const notDefault = isNotDefaultExpression(name, field, plan);
   // Avoid allocating a default struct that would not be written anyway.
-  const set = mayBeUndefined ? `${name} !== undefined && ${notDefault}` : notDefault;
-  const value = mayBeUndefined ? `draft.${field.name}` : unwrap(valueOf(field, plan));
+  const isSetCondition = mayBeUndefined ? `${name} !== undefined && ${notDefault}` : notDefault;
+  const value = mayBeUndefined ? `draft.${field.name}` : stripParentheses(valueOf(field, plan));
   const lines = [
     `const ${name} = ${value};`,
-    `const ${flagName(field)} = ${both(versionIn(field.versions, plan.range), set)};`,
+    `const ${flagName(field)} = ${andConditions(versionIn(field.versions, plan.range), isSetCondition)};`,
   ];
   if (!field.ignorable && !covers(field.versions, plan.range)) {
-    const lacks = versionNotIn(field.versions, plan.range);
+    const unsupportedCondition = versionNotIn(field.versions, plan.range);
     lines.push(
-      `if (${lacks} && ${set}) ${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}`,
+      `if (${unsupportedCondition} && ${isSetCondition}) ${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}`,
     );
   }
   return lines;

@@ -6,13 +6,17 @@ import {
   emitDraft,
   emitInterface,
   emitIsDefault,
-  needsDefault,
+  structsNeedingDefault,
 } from "./emit-types.ts";
 import { planMessage, type PlannedStruct } from "./plan.ts";
 import { isEmpty, type Message, type SchemaFile } from "./schema.ts";
 
 /** The source module of each name that generated code imports. */
-const sources: readonly (readonly [file: string, names: readonly string[], types: boolean])[] = [
+const importSources: readonly (readonly [
+  file: string,
+  names: readonly string[],
+  types: boolean,
+])[] = [
   ["empty-bytes", ["EMPTY_BYTES"], false],
   ["messages-errors", ["checkVersion", "nullField", "unsupportedField"], false],
   ["field-limits", ["INT64_MAX_SENTINEL"], false],
@@ -60,11 +64,11 @@ export const ${api[0]!.toLowerCase()}${api.slice(1)}Call =
 }
 
 function emitImports(body: string): string {
-  return sources
-    .map(([file, names, types]) => {
+  return importSources
+    .map(([file, names, isTypeOnly]) => {
       const used = names.filter((name) => new RegExp(`\\b${name}\\b`).test(body));
       if (used.length === 0) return "";
-      return `import ${types ? "type " : ""}{ ${used.join(", ")} } from "../${file}.ts";\n`;
+      return `import ${isTypeOnly ? "type " : ""}{ ${used.join(", ")} } from "../${file}.ts";\n`;
     })
     .join("");
 }
@@ -81,9 +85,9 @@ function emitMessage(message: Message): string {
 
 /** Adds the helper functions that the parts call, directly or indirectly. */
 function withHelpers(parts: readonly string[], plans: readonly PlannedStruct[]): string[] {
-  const defaults = needsDefault(plans);
+  const defaults = structsNeedingDefault(plans);
   const all = [...parts];
-  let waiting = plans
+  let unusedHelpers = plans
     .filter((plan) => !plan.isTop)
     .flatMap((plan): [string, string][] => [
       [`decode${plan.typeName}Array`, emitDecodeArray(plan)],
@@ -95,12 +99,12 @@ function withHelpers(parts: readonly string[], plans: readonly PlannedStruct[]):
           ] as [string, string][])
         : []),
     ]);
-  for (let found = true; found;) {
+  for (let hasAdded = true; hasAdded;) {
     const text = all.join("\n");
-    const called = waiting.filter(([name]) => text.includes(`${name}(`));
+    const called = unusedHelpers.filter(([name]) => text.includes(`${name}(`));
     all.push(...called.map(([, helper]) => helper));
-    waiting = waiting.filter((helper) => !called.includes(helper));
-    found = called.length > 0;
+    unusedHelpers = unusedHelpers.filter((helper) => !called.includes(helper));
+    hasAdded = called.length > 0;
   }
   return all;
 }

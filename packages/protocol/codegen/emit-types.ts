@@ -22,7 +22,7 @@ export function emitInterface(plan: PlannedStruct): string {
     lines.push("exactProducerId?: bigint;");
   }
   if (plan.keepsTags) lines.push("unknownTaggedFields: readonly UnknownTaggedField[];");
-  return declare(plan, plan.typeName, messageDoc(plan), lines);
+  return emitDeclaration(plan, plan.typeName, messageDoc(plan), lines);
 }
 
 /** Generates the encoder's input interface, in which fields with a default are optional. */
@@ -36,10 +36,10 @@ export function emitDraft(plan: PlannedStruct): string {
     lines.push("unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;");
   }
   const doc = `${plan.isTop ? "The" : "Part of the"} input of \`encode${plan.message.name}\`.`;
-  return declare(plan, `${plan.typeName}Draft`, doc, lines);
+  return emitDeclaration(plan, `${plan.typeName}Draft`, doc, lines);
 }
 
-function declare(plan: PlannedStruct, name: string, doc: string, lines: string[]): string {
+function emitDeclaration(plan: PlannedStruct, name: string, doc: string, lines: string[]): string {
   const comment = doc === "" ? "" : `/** ${doc} */\n`;
   if (lines.length === 0) return `${comment}export type ${name} = Record<string, never>;\n`;
   return `${comment}export interface ${name} {\n${lines.join("\n")}\n}\n`;
@@ -51,8 +51,11 @@ function messageDoc(plan: PlannedStruct): string {
   const { low, high } = message.versions;
   const versions = low === high ? `version ${low}` : `versions ${low}-${high}`;
   const key = message.key === undefined ? "" : `${keyName(message.kind)} ${message.key}, `;
-  const facts = `${key}${versions}.`;
-  return wrapDoc([...message.doc, facts[0]!.toUpperCase() + facts.slice(1)].join(" "), 92);
+  const keyAndVersions = `${key}${versions}.`;
+  return wrapDoc(
+    [...message.doc, keyAndVersions[0]!.toUpperCase() + keyAndVersions.slice(1)].join(" "),
+    92,
+  );
 }
 
 function keyName(kind: string): string {
@@ -139,13 +142,13 @@ export function emitIsDefault(plan: PlannedStruct): string {
 /**
  * Returns the structs that need a default, because they are used in an optional non-array field.
  */
-export function needsDefault(plans: readonly PlannedStruct[]): Set<string> {
+export function structsNeedingDefault(plans: readonly PlannedStruct[]): Set<string> {
   const names = new Set<string>();
-  const visit = (plan: PlannedStruct, all: boolean): void => {
+  const visit = (plan: PlannedStruct, includesRequired: boolean): void => {
     for (const field of plan.fields) {
       if (field.array || !("struct" in field.type) || field.default === null) continue;
       const { struct } = field.type;
-      if (names.has(struct) || (!all && !isOptional(field, plan))) continue;
+      if (names.has(struct) || (!includesRequired && !isOptional(field, plan))) continue;
       names.add(struct);
       visit(
         plans.find((other) => other.struct.name === struct)!,

@@ -12,8 +12,8 @@ export function loadSchemas(directory: string = schemaDirectory): SchemaFile[] {
   for (const group of fs.readdirSync(directory).toSorted()) {
     if (group.endsWith(".md")) continue;
     for (const file of fs.readdirSync(path.join(directory, group)).toSorted()) {
-      const where = path.join(directory, group, file);
-      const messages = parseSchema(fs.readFileSync(where, "utf8"), `${group}/${file}`);
+      const filePath = path.join(directory, group, file);
+      const messages = parseSchema(fs.readFileSync(filePath, "utf8"), `${group}/${file}`);
       files.push({ group, name: file.replace(/\.schema$/, ""), messages });
     }
   }

@@ -121,14 +121,16 @@ export function currentFields(message: Message, struct: Struct): Field[] {
 }
 
 /** Returns a non-default value, for testing versions that lack the field. */
-export function otherValue(message: Message, field: Field): unknown {
-  if (field.array) return "struct" in field.type ? [{}] : [otherPrimitive(field)];
-  if (!("struct" in field.type)) return otherPrimitive(field);
+export function nonDefaultValue(message: Message, field: Field): unknown {
+  if (field.array) return "struct" in field.type ? [{}] : [nonDefaultPrimitive(field)];
+  if (!("struct" in field.type)) return nonDefaultPrimitive(field);
   const struct = message.structs.get(field.type.struct)!;
-  return Object.fromEntries(struct.fields.map((inner) => [inner.name, otherValue(message, inner)]));
+  return Object.fromEntries(
+    struct.fields.map((inner) => [inner.name, nonDefaultValue(message, inner)]),
+  );
 }
 
-function otherPrimitive(field: Field): unknown {
+function nonDefaultPrimitive(field: Field): unknown {
   if (!("primitive" in field.type)) throw new Error(`${field.name} is no primitive.`);
   switch (field.type.primitive) {
     case "bool":
@@ -186,9 +188,11 @@ function emptyValue(message: Message, field: Field): unknown {
 }
 
 /** Normalizes a value so that a Buffer and a Uint8Array with the same bytes compare equal. */
-export function plain(value: unknown): unknown {
+export function normalizeBytes(value: unknown): unknown {
   if (value instanceof Uint8Array) return `bytes ${Buffer.from(value).toString("hex")}`;
-  if (Array.isArray(value)) return value.map(plain);
+  if (Array.isArray(value)) return value.map(normalizeBytes);
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, plain(inner)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, inner]) => [key, normalizeBytes(inner)]),
+  );
 }

@@ -43,11 +43,11 @@ interface Line {
   readonly doc: string | undefined;
 }
 
-const ALL: Versions = { low: 0, high: Infinity };
+const ALL_VERSIONS: Versions = { low: 0, high: Infinity };
 const entities = ["transactionalId", "producerId", "groupId", "topicName", "brokerId"];
 
-/** Parses all messages of one schema file. `where` is the file name for errors. */
-export function parseSchema(text: string, where: string): Message[] {
+/** Parses all messages of one schema file. `fileName` is the file name for errors. */
+export function parseSchema(text: string, fileName: string): Message[] {
   const lines = text.split("\n").map((line, index) => toLine(line, index + 1));
   const messages: Message[] = [];
   let doc: string[] = [];
@@ -62,7 +62,7 @@ export function parseSchema(text: string, where: string): Message[] {
       try {
         messages.push(parseMessage(line, lines.slice(at + 1, end), doc));
       } catch (error) {
-        throw new Error(`${where}: ${(error as Error).message}`, { cause: error });
+        throw new Error(`${fileName}: ${(error as Error).message}`, { cause: error });
       }
       doc = [];
     }
@@ -131,10 +131,10 @@ function parseBody(lines: readonly Line[]): Pick<Message, "fields" | "structs" |
   const firstStruct = lines.findIndex((line) => line.text.startsWith("struct "));
   const end = firstStruct === -1 ? lines.length : firstStruct;
   const reader = new FieldReader(structs);
-  const fields = reader.fields(lines.slice(0, end), 1, ALL);
+  const fields = reader.fields(lines.slice(0, end), 1, ALL_VERSIONS);
   for (const [head, ...rest] of splitStructs(lines.slice(end))) {
     const [, name, versionsText] = head!.text.split(/\s+/);
-    const versions = versionsText === undefined ? ALL : parseVersions(versionsText);
+    const versions = versionsText === undefined ? ALL_VERSIONS : parseVersions(versionsText);
     shared.add(name!);
     structs.set(name!, { name: name!, versions, fields: reader.fields(rest, 2, versions) });
   }

@@ -39,9 +39,9 @@ export function planMessage(message: Message): PlannedStruct[] {
       if (isEmpty(used)) continue;
       const name = field.type.struct;
       const known = ranges.get(name);
-      const hull = known === undefined ? used : union(known, used);
-      ranges.set(name, hull);
-      visit(message.structs.get(name)!, hull);
+      const mergedRange = known === undefined ? used : union(known, used);
+      ranges.set(name, mergedRange);
+      visit(message.structs.get(name)!, mergedRange);
     }
   };
   visit(message, message.versions);
@@ -104,7 +104,7 @@ export function versionNotIn(versions: Versions, range: Versions): string {
   return `(version < ${low} || version > ${high})`;
 }
 
-export function both(a: string, b: string): string {
+export function andConditions(a: string, b: string): string {
   if (a === "true") return b;
   return b === "true" ? a : `${a} && ${b}`;
 }
@@ -121,11 +121,20 @@ export function isOptional(field: Field, plan: PlannedStruct): boolean {
 }
 
 /** Identifiers that generated functions reserve for their own variables. */
-const taken = new Set(["version", "reader", "writer", "draft", "flexible", "tag", "tags", "end"]);
+const reservedNames = new Set([
+  "version",
+  "reader",
+  "writer",
+  "draft",
+  "flexible",
+  "tag",
+  "tags",
+  "end",
+]);
 
 /** Returns the name of the local variable for a field. */
 export function localName(field: Field): string {
-  return taken.has(field.name) ? `${field.name}Value` : field.name;
+  return reservedNames.has(field.name) ? `${field.name}Value` : field.name;
 }
 
 export function structTypeName(plan: PlannedStruct, field: Field): string {

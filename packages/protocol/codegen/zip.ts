@@ -10,10 +10,10 @@ const ENTRY_SIGNATURE = 0x02014b50;
 const STORED = 0;
 const DEFLATED = 8;
 
-/** Returns the text of every file whose name satisfies `wanted`. */
+/** Returns the text of every file whose name satisfies `isWanted`. */
 export function readZipTexts(
   archive: Buffer,
-  wanted: (name: string) => boolean,
+  isWanted: (name: string) => boolean,
 ): Map<string, string> {
   const texts = new Map<string, string>();
   const end = findEnd(archive);
@@ -23,7 +23,7 @@ export function readZipTexts(
     if (archive.readUInt32LE(at) !== ENTRY_SIGNATURE) throw new Error("zip: damaged directory.");
     const nameLength = archive.readUInt16LE(at + 28);
     const name = archive.toString("utf8", at + 46, at + 46 + nameLength);
-    if (wanted(name)) texts.set(name, readEntry(archive, at));
+    if (isWanted(name)) texts.set(name, readEntry(archive, at));
     at += 46 + nameLength + archive.readUInt16LE(at + 30) + archive.readUInt16LE(at + 32);
   }
   return texts;

@@ -12,7 +12,7 @@
  *   ┌─────────┬──────────┬───────┬───────────────────────┬─────────┐
  *   │remainder│ zeros    │ zeros │ folded part           │ tail    │
  *   └─────────┴──────────┴───────┴───────────────────────┴─────────┘
- *                         pads to a multiple of 16        REST_BYTES
+ *                         pads to a multiple of 16        REMAINDER_BYTES
  */
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 import { loadXorBlocks } from "./xor-blocks.ts";
@@ -20,11 +20,11 @@ import { loadXorBlocks } from "./xor-blocks.ts";
 const DISTANCES = [144, 54, 39, 14, 0].map((exponent) => 2 * (209 - exponent));
 const BLOCK_BYTES = 16;
 /** The largest distance, rounded up to whole blocks. */
-const REST_BYTES = 432;
-const FRONT_AT = REST_BYTES;
-const INPUT_AT = FRONT_AT + REST_BYTES;
+const REMAINDER_BYTES = 432;
+const FRONT_AT = REMAINDER_BYTES;
+const INPUT_AT = FRONT_AT + REMAINDER_BYTES;
 /** Longer input is processed in chunks of this size, which fit in the L1 cache. */
-const PIECE_BYTES = 32_768;
+const CHUNK_BYTES = 32_768;
 /** Below this size, the table-based CRC is just as fast. */
 const FOLDED_BYTES_MIN = 640;
 /** The seed that makes the initial CRC register 0, so that leading zeros have no effect. */
@@ -32,32 +32,32 @@ const ZERO_SEED = 0xffff_ffff;
 
 /** Returns a `crc32c` implementation, or undefined if WebAssembly SIMD is unavailable. */
 export function loadFoldingCrc32c(): typeof crc32cInJavaScript | undefined {
-  const loaded = loadXorBlocks(DISTANCES.map((distance) => REST_BYTES - distance));
+  const loaded = loadXorBlocks(DISTANCES.map((distance) => REMAINDER_BYTES - distance));
   if (loaded === undefined) return undefined;
   const { memory, xorBlocks } = loaded;
-  const rest = memory.subarray(0, REST_BYTES);
+  const remainder = memory.subarray(0, REMAINDER_BYTES);
 
-  function sumPiece(bytes: Uint8Array, seed: number): number {
+  function checksumChunk(bytes: Uint8Array, seed: number): number {
     if (bytes.length < FOLDED_BYTES_MIN) return crc32cInJavaScript(bytes, seed);
     const start = INPUT_AT + (-bytes.length & (BLOCK_BYTES - 1));
-    const foldedEnd = start + bytes.length - REST_BYTES;
+    const foldedEnd = start + bytes.length - REMAINDER_BYTES;
     for (let at = INPUT_AT; at < start; at += 1) memory[at] = 0;
     memory.set(bytes, start);
     // Starting from a seed is equivalent to XORing it into the first four bytes.
     for (let at = 0; at < 4; at += 1) memory[start + at]! ^= ~seed >>> (8 * at);
     xorBlocks(FRONT_AT, INPUT_AT, foldedEnd);
     // Fold the preceding bytes into the tail. The tail's own bytes are not folded further.
-    memory.copyWithin(0, foldedEnd, foldedEnd + REST_BYTES);
-    memory.fill(0, foldedEnd, foldedEnd + REST_BYTES);
-    xorBlocks(foldedEnd - REST_BYTES, 0, REST_BYTES);
-    return crc32cInJavaScript(rest, ZERO_SEED);
+    memory.copyWithin(0, foldedEnd, foldedEnd + REMAINDER_BYTES);
+    memory.fill(0, foldedEnd, foldedEnd + REMAINDER_BYTES);
+    xorBlocks(foldedEnd - REMAINDER_BYTES, 0, REMAINDER_BYTES);
+    return crc32cInJavaScript(remainder, ZERO_SEED);
   }
 
   return (bytes, seed = 0) => {
-    if (bytes.length <= PIECE_BYTES) return sumPiece(bytes, seed);
+    if (bytes.length <= CHUNK_BYTES) return checksumChunk(bytes, seed);
     let crc = seed;
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-      crc = sumPiece(bytes.subarray(at, at + PIECE_BYTES), crc);
+    for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
+      crc = checksumChunk(bytes.subarray(at, at + CHUNK_BYTES), crc);
     return crc;
   };
 }

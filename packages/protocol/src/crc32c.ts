@@ -5,14 +5,14 @@ import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
  * Bytes to checksum in JavaScript before loading WebAssembly. Loading costs memory and takes as
  * long as checksumming this much, which a test broker or a short command rarely exceeds.
  */
-const BEFORE_FOLDING_BYTES = 65_536;
+const WASM_THRESHOLD_BYTES = 65_536;
 
-let summedBytes = 0;
-let sum: typeof crc32c = (bytes, seed) => {
-  summedBytes += bytes.length;
-  if (summedBytes <= BEFORE_FOLDING_BYTES) return crc32cInJavaScript(bytes, seed);
-  sum = loadFoldingCrc32c() ?? crc32cInJavaScript;
-  return sum(bytes, seed);
+let checksummedBytes = 0;
+let implementation: typeof crc32c = (bytes, seed) => {
+  checksummedBytes += bytes.length;
+  if (checksummedBytes <= WASM_THRESHOLD_BYTES) return crc32cInJavaScript(bytes, seed);
+  implementation = loadFoldingCrc32c() ?? crc32cInJavaScript;
+  return implementation(bytes, seed);
 };
 
 /**
@@ -20,5 +20,5 @@ let sum: typeof crc32c = (bytes, seed) => {
  * the preceding bytes as `seed`.
  */
 export function crc32c(bytes: Uint8Array, seed?: number): number {
-  return sum(bytes, seed);
+  return implementation(bytes, seed);
 }

@@ -2,25 +2,30 @@ import { ProtocolError } from "./error-classes.ts";
 
 /** Creates the encoder's error for a field that is set but absent in this version, as in Java. */
 export function unsupportedField(
-  message: string,
+  messageName: string,
   field: string,
   version: number,
   firstVersion: number,
 ): ProtocolError {
   const error = new ProtocolError(
     "UNSUPPORTED_VERSION",
-    `${message} v${version}: ${field}: it is set, but this version does not have it.`,
+    `${messageName} v${version}: ${field}: it is set, but this version does not have it.`,
   );
   return Object.assign(error, { field, firstVersion });
 }
 
 /** Creates the encoder's error for a null in a version where the field is not nullable. */
-export function nullField(message: string, field: string, version: number): TypeError {
-  return new TypeError(`${message} v${version}: ${field}: found null, expected a value.`);
+export function nullField(messageName: string, field: string, version: number): TypeError {
+  return new TypeError(`${messageName} v${version}: ${field}: found null, expected a value.`);
 }
 
 /** Throws if the message does not have this version. */
-export function checkVersion(message: string, version: number, low: number, high: number): void {
+export function checkVersion(
+  messageName: string,
+  version: number,
+  low: number,
+  high: number,
+): void {
   if (version >= low && version <= high && Number.isInteger(version)) return;
-  throw new TypeError(`${message}: found version ${version}, expected ${low} to ${high}.`);
+  throw new TypeError(`${messageName}: found version ${version}, expected ${low} to ${high}.`);
 }

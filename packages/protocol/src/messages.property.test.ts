@@ -7,7 +7,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 
 import { loadSchemas } from "../codegen/load.ts";
-import { minimalMessage, messageArbitrary, plain } from "../codegen/message-arbitrary.ts";
+import { minimalMessage, messageArbitrary, normalizeBytes } from "../codegen/message-arbitrary.ts";
 import { contains, type Message } from "../codegen/schema.ts";
 import { DecodeError } from "./decode-error.ts";
 import { allMessages, type MessageCodec } from "./generated/all-messages.ts";
@@ -61,9 +61,13 @@ test("every message round-trips to an equal value and identical bytes", () => {
     const reader = new Reader(written);
     const decoded = codecOf(message).decode(reader, version);
     const where = `${message.name} v${version}`;
-    assert.deepEqual(plain(decoded), plain(value), where);
+    assert.deepEqual(normalizeBytes(decoded), normalizeBytes(value), where);
     assert.equal(reader.remaining, 0, where);
-    assert.deepEqual(plain(encode(message, decoded, version)), plain(written), where);
+    assert.deepEqual(
+      normalizeBytes(encode(message, decoded, version)),
+      normalizeBytes(written),
+      where,
+    );
   });
 });
 
@@ -111,7 +115,11 @@ test("unknown tagged fields of requests and responses are skipped", () => {
     const more = Buffer.concat([written.subarray(0, -1), Buffer.from("02630201026400", "hex")]);
     const reader = new Reader(more);
     const decoded = codecOf(message).decode(reader, version);
-    assert.deepEqual(plain(decoded), plain(withoutTags(message, value!)), message.name);
+    assert.deepEqual(
+      normalizeBytes(decoded),
+      normalizeBytes(withoutTags(message, value!)),
+      message.name,
+    );
     assert.equal(reader.remaining, 0);
   }
 });

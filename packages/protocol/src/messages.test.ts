@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { loadSchemas } from "../codegen/load.ts";
-import { minimalMessage, currentFields, otherValue, plain } from "../codegen/message-arbitrary.ts";
+import {
+  minimalMessage,
+  currentFields,
+  nonDefaultValue,
+  normalizeBytes,
+} from "../codegen/message-arbitrary.ts";
 import { contains, type Message } from "../codegen/schema.ts";
 import { DecodeError } from "./decode-error.ts";
 import { allMessages } from "./generated/all-messages.ts";
@@ -47,7 +52,7 @@ test("a field omitted from a draft decodes as its default", () => {
     const { draft, decoded } = minimalMessage(message, version);
     const bytes = bytesOf((writer) => codec.encode(writer, draft as never, version));
     const found = codec.decode(new Reader(bytes), version);
-    assert.deepEqual(plain(found), plain(decoded), `${message.name} v${version}`);
+    assert.deepEqual(normalizeBytes(found), normalizeBytes(decoded), `${message.name} v${version}`);
   });
 });
 
@@ -57,7 +62,7 @@ test("setting a non-ignorable field that the version lacks throws an error with 
     for (const field of currentFields(message, message)) {
       if (field.ignorable || contains(field.versions, version)) continue;
       const { draft } = minimalMessage(message, version);
-      const value = { ...draft, [field.name]: otherValue(message, field) };
+      const value = { ...draft, [field.name]: nonDefaultValue(message, field) };
       const encode = () => codecs.get(message.name)!.encode(new Writer(), value as never, version);
       const expected = `${message.name} v${version}: ${field.name}: it is set, but`;
       assert.throws(encode, (error: Error & { code?: string }) => {
@@ -76,7 +81,7 @@ test("an ignorable field that the version lacks is omitted", () => {
     const bytes = bytesOf((writer) => codec.encode(writer, draft as never, version));
     for (const field of currentFields(message, message)) {
       if (!field.ignorable || contains(field.versions, version)) continue;
-      const value = { ...draft, [field.name]: otherValue(message, field) };
+      const value = { ...draft, [field.name]: nonDefaultValue(message, field) };
       const found = bytesOf((writer) => codec.encode(writer, value as never, version));
       assert.deepEqual(found, bytes, `${message.name} v${version} ${field.name}`);
     }

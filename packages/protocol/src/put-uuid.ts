@@ -13,16 +13,16 @@ export function putUuid(target: Buffer, start: number, text: string): boolean {
   if (text.length !== UUID_CHARACTERS) return false;
   let at = start;
   let accumulator = 0;
-  let heldCount = 0;
+  let pendingBitCount = 0;
   for (let index = 0; index < UUID_CHARACTERS; index += 1) {
     const bits = bitsOf[text.charCodeAt(index)] ?? -1;
     // Fall back to Buffer, which also accepts + and /.
     if (bits < 0) return target.write(text, start, UUID_BYTES, "base64url") === UUID_BYTES;
     accumulator = (accumulator << 6) | bits;
-    heldCount += 6;
-    if (heldCount < 8) continue;
-    heldCount -= 8;
-    target[at++] = accumulator >> heldCount;
+    pendingBitCount += 6;
+    if (pendingBitCount < 8) continue;
+    pendingBitCount -= 8;
+    target[at++] = accumulator >> pendingBitCount;
   }
   return true;
 }

@@ -36,7 +36,7 @@ export class Reader {
   readonly #bytes: Uint8Array;
   readonly #end: number;
   #at = 0;
-  #message = "message";
+  #messageName = "message";
   #version = -1;
   #elementsLeft: number;
   #tagsLeft = TAGGED_FIELDS_MAX;
@@ -59,7 +59,7 @@ export class Reader {
 
   /** Sets the message name for errors, and throws if the version is out of range. */
   begin(message: string, version: number, low: number, high: number): void {
-    this.#message = message;
+    this.#messageName = message;
     this.#version = version;
     if (version < low || version > high || !Number.isInteger(version)) {
       throw this.error("version", `found ${version}, expected ${low} to ${high}`);
@@ -69,17 +69,17 @@ export class Reader {
   /** Creates a DecodeError for `field`, for callers that do their own validation. */
   error(field: string, finding: string): DecodeError {
     const version = this.#version < 0 ? "" : ` v${this.#version}`;
-    return new DecodeError(`${this.#message}${version}: ${field}: ${finding}.`);
+    return new DecodeError(`${this.#messageName}${version}: ${field}: ${finding}.`);
   }
 
   /** Reads one byte. Any value other than 0 is true. */
   bool(field: string): boolean {
-    return this.#bytes[this.#take(field, 1)] !== 0;
+    return this.#bytes[this.#advance(field, 1)] !== 0;
   }
 
   /** Reads a signed 8-bit integer. */
   int8(field: string): number {
-    return (this.#bytes[this.#take(field, 1)]! << 24) >> 24;
+    return (this.#bytes[this.#advance(field, 1)]! << 24) >> 24;
   }
 
   /** Reads a signed big-endian 16-bit integer. */
@@ -97,13 +97,13 @@ export class Reader {
 
   /** Reads an unsigned big-endian 16-bit integer. */
   uint16(field: string): number {
-    const at = this.#take(field, 2);
+    const at = this.#advance(field, 2);
     return (this.#bytes[at]! << 8) | this.#bytes[at + 1]!;
   }
 
   /** Reads a signed big-endian 32-bit integer. */
   int32(field: string): number {
-    const at = this.#take(field, 4);
+    const at = this.#advance(field, 4);
     const bytes = this.#bytes;
     return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
   }
@@ -117,7 +117,7 @@ export class Reader {
   int64(field: string): number {
     const high = this.int32(field);
     const value = high * 0x1_0000_0000 + this.uint32(field);
-    if (!Number.isSafeInteger(value)) throw this.#unsafe(field);
+    if (!Number.isSafeInteger(value)) throw this.#unsafeIntegerError(field);
     return value;
   }
 
@@ -127,7 +127,7 @@ export class Reader {
     const low = this.uint32(field);
     if (high === 0x7fff_ffff && low === 0xffff_ffff) return INT64_MAX_SENTINEL;
     const value = high * 0x1_0000_0000 + low;
-    if (!Number.isSafeInteger(value)) throw this.#unsafe(field);
+    if (!Number.isSafeInteger(value)) throw this.#unsafeIntegerError(field);
     return value;
   }
 
@@ -147,28 +147,28 @@ export class Reader {
 
   /** Reads an opaque 64-bit value, such as a hash. */
   int64Bits(field: string): bigint {
-    return asBuffer(this.#bytes).readBigInt64BE(this.#take(field, 8));
+    return asBuffer(this.#bytes).readBigInt64BE(this.#advance(field, 8));
   }
 
   /** Reads a big-endian IEEE 754 double. */
   float64(field: string): number {
-    return asBuffer(this.#bytes).readDoubleBE(this.#take(field, 8));
+    return asBuffer(this.#bytes).readDoubleBE(this.#advance(field, 8));
   }
 
   /** Reads 16 bytes, and returns them in Kafka's URL-safe base64 form. */
   uuid(field: string): string {
-    return uuidAt(this.#bytes, this.#take(field, 16));
+    return uuidAt(this.#bytes, this.#advance(field, 16));
   }
 
   /** Reads an unsigned varint of at most 32 bits. */
   uvarint(field: string): number {
     let value = 0;
     for (let shift = 0; shift < 28; shift += 7) {
-      const byte = this.#bytes[this.#take(field, 1)]!;
+      const byte = this.#bytes[this.#advance(field, 1)]!;
       value |= (byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
-    const last = this.#bytes[this.#take(field, 1)]!;
+    const last = this.#bytes[this.#advance(field, 1)]!;
     if (last > 0x0f) throw this.error(field, "found a varint of more than 32 bits");
     return value + last * 0x1000_0000;
   }
@@ -176,27 +176,27 @@ export class Reader {
   /** Reads a UTF-8 string. Its length is a varint in flexible versions, and an int16 otherwise. */
   string(field: string, flexible: boolean): string {
     const length = flexible ? this.uvarint(field) - 1 : this.int16(field);
-    if (length < 0) throw this.#null(field);
-    return this.#text(field, length);
+    if (length < 0) throw this.#nullError(field);
+    return this.#readText(field, length);
   }
 
   /** Like `string`, but allows null. */
   nullableString(field: string, flexible: boolean): string | null {
     const length = flexible ? this.uvarint(field) - 1 : this.int16(field);
-    return length < 0 ? null : this.#text(field, length);
+    return length < 0 ? null : this.#readText(field, length);
   }
 
   /** Returns a view into the frame, without copying. */
   bytes(field: string, flexible: boolean): Uint8Array {
     const length = flexible ? this.uvarint(field) - 1 : this.int32(field);
-    if (length < 0) throw this.#null(field);
-    return this.#view(field, length);
+    if (length < 0) throw this.#nullError(field);
+    return this.#readView(field, length);
   }
 
   /** Returns null or a view into the frame, without copying. */
   nullableBytes(field: string, flexible: boolean): Uint8Array | null {
     const length = flexible ? this.uvarint(field) - 1 : this.int32(field);
-    return length < 0 ? null : this.#view(field, length);
+    return length < 0 ? null : this.#readView(field, length);
   }
 
   /** Reads the presence marker of a nullable struct. A negative marker means null. */
@@ -207,7 +207,7 @@ export class Reader {
   /** Reads an array's count. `elementBytes` is the minimum size of one element. */
   count(field: string, flexible: boolean, elementBytes: number): number {
     const count = this.nullableCount(field, flexible, elementBytes);
-    if (count < 0) throw this.#null(field);
+    if (count < 0) throw this.#nullError(field);
     return count;
   }
 
@@ -216,10 +216,10 @@ export class Reader {
     const count = flexible ? this.uvarint(field) - 1 : this.int32(field);
     if (count < 0) return -1;
     if (count * elementBytes > this.remaining) {
-      const fits = Math.floor(this.remaining / elementBytes);
+      const max = Math.floor(this.remaining / elementBytes);
       throw this.error(
         field,
-        `found a count of ${count}, expected at most ${fits}: ${this.remaining} bytes remain and an element takes ${elementBytes} or more`,
+        `found a count of ${count}, expected at most ${max}: ${this.remaining} bytes remain and an element takes ${elementBytes} or more`,
       );
     }
     this.#elementsLeft -= count;
@@ -252,7 +252,7 @@ export class Reader {
   /** Reads the size of a tagged field, and returns the position at which the field ends. */
   tagEnd(): number {
     const size = this.uvarint("tagged field's size");
-    return this.#take("tagged field", size, 0) + size;
+    return this.#advance("tagged field", size, 0) + size;
   }
 
   /** Checks that a known tagged field was read exactly to its declared end. */
@@ -300,23 +300,23 @@ export class Reader {
   }
 
   /** Checks that `size` bytes remain, advances by `step`, and returns the previous position. */
-  #take(field: string, size: number, step = size): number {
+  #advance(field: string, size: number, step = size): number {
     const at = this.#at;
     if (size > this.#end - at) throw this.#truncatedError(field, size);
     this.#at = at + step;
     return at;
   }
 
-  #text(field: string, length: number): string {
+  #readText(field: string, length: number): string {
     if (length > STRING_BYTES_MAX) {
       throw this.error(field, `found ${length} bytes, expected at most ${STRING_BYTES_MAX}`);
     }
-    const start = this.#take(field, length);
+    const start = this.#advance(field, length);
     return textAt(this.#bytes, start, start + length);
   }
 
-  #view(field: string, length: number): Uint8Array {
-    const start = this.#take(field, length);
+  #readView(field: string, length: number): Uint8Array {
+    const start = this.#advance(field, length);
     return this.#bytes.subarray(start, start + length);
   }
 
@@ -325,11 +325,11 @@ export class Reader {
     return this.error(field, finding);
   }
 
-  #null(field: string): DecodeError {
+  #nullError(field: string): DecodeError {
     return this.error(field, "found null, expected a value");
   }
 
-  #unsafe(field: string): DecodeError {
+  #unsafeIntegerError(field: string): DecodeError {
     const value = asBuffer(this.#bytes).readBigInt64BE(this.#at - 8);
     return this.error(field, `found ${value}, expected an integer within 2^53`);
   }

@@ -9,24 +9,26 @@ export interface UnknownTaggedField {
 export const NO_UNKNOWN_TAGS: readonly UnknownTaggedField[] = Object.freeze([]);
 
 /**
- * Writes the unknown fields from index `from` whose tags are less than `below`, and returns the
- * next index. Encoders use it to write known and unknown tags in ascending order.
+ * Writes the unknown fields from index `fromIndex` whose tags are less than `tagLimit`, and returns
+ * the next index. Encoders use it to write known and unknown tags in ascending order.
  */
 export function writeUnknownTags(
   writer: Writer,
-  kept: readonly UnknownTaggedField[],
-  from: number,
-  below: number,
+  fields: readonly UnknownTaggedField[],
+  fromIndex: number,
+  tagLimit: number,
 ): number {
-  let at = from;
-  for (; at < kept.length && kept[at]!.tag < below; at += 1) {
-    const { tag, data } = kept[at]!;
+  let at = fromIndex;
+  for (; at < fields.length && fields[at]!.tag < tagLimit; at += 1) {
+    const { tag, data } = fields[at]!;
     const mark = writer.beginTag(tag);
     writer.raw(data);
     writer.endTag(mark);
   }
-  if (at < kept.length && kept[at]!.tag === below) {
-    throw new TypeError(`tagged field ${below}: found it both as a field and among the unknown.`);
+  if (at < fields.length && fields[at]!.tag === tagLimit) {
+    throw new TypeError(
+      `tagged field ${tagLimit}: found it both as a field and among the unknown.`,
+    );
   }
   return at;
 }

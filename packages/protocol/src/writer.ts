@@ -33,7 +33,7 @@ export class Writer {
   #start = 0;
   #at = 0;
   /** The insertion point of each reference, relative to `#start`. */
-  #cuts: number[] = [];
+  #referencePositions: number[] = [];
   #references: Uint8Array[] = [];
   #referenceBytes = 0;
   /** Inside a tagged field, everything is copied, because its size prefix may shift the data. */
@@ -76,19 +76,19 @@ export class Writer {
   /** Writes a signed big-endian 32-bit integer. */
   int32(value: number): void {
     if ((value | 0) !== value) throw outOfRange("int32", value);
-    this.#put32(this.#take(4), value);
+    this.#put32(this.#advance(4), value);
   }
 
   /** Writes an unsigned big-endian 32-bit integer. */
   uint32(value: number): void {
     if (value >>> 0 !== value) throw outOfRange("uint32", value);
-    this.#put32(this.#take(4), value);
+    this.#put32(this.#advance(4), value);
   }
 
   /** Writes a safe integer as a signed big-endian 64-bit integer. */
   int64(value: number): void {
     if (!Number.isSafeInteger(value)) throw outOfRange("int64", value);
-    const at = this.#take(8);
+    const at = this.#advance(8);
     this.#put32(at, Math.floor(value / 0x1_0000_0000));
     this.#put32(at + 4, value >>> 0);
   }
@@ -107,20 +107,20 @@ export class Writer {
 
   /** Writes an opaque 64-bit value, such as a hash. */
   int64Bits(value: bigint): void {
-    const at = this.#take(8);
+    const at = this.#advance(8);
     this.#slab.writeBigInt64BE(value, at);
   }
 
   /** Writes a big-endian IEEE 754 double. */
   float64(value: number): void {
     if (typeof value !== "number") throw outOfRange("float64", value);
-    const at = this.#take(8);
+    const at = this.#advance(8);
     this.#slab.writeDoubleBE(value, at);
   }
 
   /** Writes the 16 bytes of an id in Kafka's URL-safe base64 form. */
   uuid(value: string): void {
-    const at = this.#take(16);
+    const at = this.#advance(16);
     if (!putUuid(this.#slab, at, value)) throw outOfRange("uuid", value);
   }
 
@@ -140,12 +140,12 @@ export class Writer {
   /** Writes a UTF-8 string. Its length is a varint in flexible versions, and an int16 otherwise. */
   string(value: string, flexible: boolean): void {
     if (typeof value !== "string") throw outOfRange("string", value);
-    if (value.length <= SHORT_CHARACTERS && this.#shortAscii(value, flexible)) return;
+    if (value.length <= SHORT_CHARACTERS && this.#tryWriteAscii(value, flexible)) return;
     const length = Buffer.byteLength(value);
     if (length > STRING_BYTES_MAX) throw outOfRange("string", `${length} bytes`);
     if (flexible) this.uvarint(length + 1);
     else this.#uint16(length);
-    const at = this.#take(length);
+    const at = this.#advance(length);
     this.#slab.utf8Write(value, at, length);
   }
 
@@ -191,11 +191,11 @@ export class Writer {
   /** Writes bytes without a length prefix. Large arrays are referenced instead of copied. */
   raw(value: Uint8Array): void {
     if (value.length >= REFERENCE_BYTES && this.#openTags === 0) {
-      this.#cuts.push(this.#at - this.#start);
+      this.#referencePositions.push(this.#at - this.#start);
       this.#references.push(value);
       this.#referenceBytes += value.length;
     } else {
-      const at = this.#take(value.length);
+      const at = this.#advance(value.length);
       this.#slab.set(value, at);
     }
   }
@@ -216,7 +216,7 @@ export class Writer {
   beginTag(tag: number): number {
     this.uvarint(tag);
     this.#openTags += 1;
-    return this.#take(1) - this.#start;
+    return this.#advance(1) - this.#start;
   }
 
   /** Ends a tagged field, and fills in its size. */
@@ -231,7 +231,7 @@ export class Writer {
     // The size needs more than the one reserved byte, so shift the field to fit it.
     const end = this.#at;
     const extra = uvarintBytes(size) - 1;
-    this.#take(extra);
+    this.#advance(extra);
     this.#slab.copyWithin(begin + extra, begin, end);
     this.#at = begin - 1;
     this.uvarint(size);
@@ -251,7 +251,7 @@ export class Writer {
 
   /** Writes four zero bytes. Pass the result to `patchInt32` to set them. */
   reserveInt32(): number {
-    const at = this.#take(4);
+    const at = this.#advance(4);
     this.#put32(at, 0);
     return at - this.#start;
   }
@@ -266,11 +266,11 @@ export class Writer {
   finish(): Uint8Array[] {
     const chunks: Uint8Array[] = [];
     let from = this.#start;
-    for (let index = 0; index < this.#cuts.length; index += 1) {
-      const cut = this.#start + this.#cuts[index]!;
-      if (cut > from) chunks.push(this.#slab.subarray(from, cut));
+    for (let index = 0; index < this.#referencePositions.length; index += 1) {
+      const insertAt = this.#start + this.#referencePositions[index]!;
+      if (insertAt > from) chunks.push(this.#slab.subarray(from, insertAt));
       chunks.push(this.#references[index]!);
-      from = cut;
+      from = insertAt;
     }
     if (this.#at > from) chunks.push(this.#slab.subarray(from, this.#at));
     this.#restart(this.#at);
@@ -300,14 +300,14 @@ export class Writer {
     this.#start = at;
     this.#at = at;
     this.#openTags = 0;
-    if (this.#cuts.length === 0) return;
-    this.#cuts = [];
+    if (this.#referencePositions.length === 0) return;
+    this.#referencePositions = [];
     this.#references = [];
     this.#referenceBytes = 0;
   }
 
   /** Writes a string with its length if it is pure ASCII. Otherwise returns false. */
-  #shortAscii(value: string, flexible: boolean): boolean {
+  #tryWriteAscii(value: string, flexible: boolean): boolean {
     const length = value.length;
     const start = this.#reserve(length + 2);
     const slab = this.#slab;
@@ -325,13 +325,13 @@ export class Writer {
   }
 
   #uint8(value: number): void {
-    // `#take` may replace the slab, so it must be called first.
-    const at = this.#take(1);
+    // `#advance` may replace the slab, so it must be called first.
+    const at = this.#advance(1);
     this.#slab[at] = value;
   }
 
   #uint16(value: number): void {
-    const at = this.#take(2);
+    const at = this.#advance(2);
     this.#slab[at] = value >>> 8;
     this.#slab[at + 1] = value;
   }
@@ -344,7 +344,7 @@ export class Writer {
     slab[at + 3] = value;
   }
 
-  #take(size: number): number {
+  #advance(size: number): number {
     const at = this.#reserve(size);
     this.#at = at + size;
     return at;

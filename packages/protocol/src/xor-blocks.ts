@@ -29,7 +29,7 @@ declare const WebAssembly: {
 /** Returns undefined without WebAssembly (`--jitless`), SIMD, or address space for its memory. */
 export function loadXorBlocks(offsets: readonly number[]): XorBlocks | undefined {
   try {
-    const { exports } = new WebAssembly.Instance(new WebAssembly.Module(moduleOf(offsets)));
+    const { exports } = new WebAssembly.Instance(new WebAssembly.Module(assembleModule(offsets)));
     return { memory: new Uint8Array(exports.memory.buffer), xorBlocks: exports.run };
   } catch {
     return undefined;
@@ -58,7 +58,7 @@ const MAGIC_AND_VERSION = [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 const ONE_PAGE = [1, 1, 1];
 const UNALIGNED = 0;
 
-function loopOf(offsets: readonly number[]): number[] {
+function assembleLoop(offsets: readonly number[]): number[] {
   const [source, target, end] = [0, 1, 2];
   const load = (local: number, offset: number): number[] =>
     [op.get, local, op.simd, op.load, UNALIGNED].concat(varint(offset));
@@ -76,28 +76,32 @@ function loopOf(offsets: readonly number[]): number[] {
   ].flat();
 }
 
-function moduleOf(offsets: readonly number[]): Uint8Array {
-  const part = (id: number, ...items: number[][]): number[] =>
+function assembleModule(offsets: readonly number[]): Uint8Array {
+  const encodeSection = (id: number, ...items: number[][]): number[] =>
     [id].concat(withSizePrefix([items.length, ...items.flat()]));
-  const name = (text: string): number[] => withSizePrefix([...new TextEncoder().encode(text)]);
-  const none = withSizePrefix([]);
+  const encodeName = (text: string): number[] =>
+    withSizePrefix([...new TextEncoder().encode(text)]);
+  const emptyVector = withSizePrefix([]);
 
   return Uint8Array.from(
     [
       MAGIC_AND_VERSION,
-      part(section.types, [
+      encodeSection(section.types, [
         type.function,
         ...withSizePrefix([type.int32, type.int32, type.int32]),
-        ...none,
+        ...emptyVector,
       ]),
-      part(section.functions, [0]),
-      part(section.memories, ONE_PAGE),
-      part(
+      encodeSection(section.functions, [0]),
+      encodeSection(section.memories, ONE_PAGE),
+      encodeSection(
         section.exports,
-        [...name("run"), kind.function, 0],
-        [...name("memory"), kind.memory, 0],
+        [...encodeName("run"), kind.function, 0],
+        [...encodeName("memory"), kind.memory, 0],
       ),
-      part(section.code, withSizePrefix([...none, ...loopOf(offsets), op.end])),
+      encodeSection(
+        section.code,
+        withSizePrefix([...emptyVector, ...assembleLoop(offsets), op.end]),
+      ),
     ].flat(),
   );
 }

@@ -61,7 +61,7 @@ export type CamelCase<Key extends string> = Key extends `${infer Head}.${infer T
     ? `${Head}${Capitalize<CamelCase<Tail>>}`
     : Key;
 
-type SetValue<Definition extends ConfigDefinition> = Definition["type"] extends "boolean"
+type NonNullValue<Definition extends ConfigDefinition> = Definition["type"] extends "boolean"
   ? boolean
   : Definition["type"] extends "int" | "short" | "long" | "double"
     ? number
@@ -75,7 +75,7 @@ type SetValue<Definition extends ConfigDefinition> = Definition["type"] extends 
 
 /** The TypeScript type of a key's value. It includes null if the key has no default. */
 export type ConfigValue<Definition extends ConfigDefinition> =
-  | SetValue<Definition>
+  | NonNullValue<Definition>
   | (Definition["default"] extends null ? null : never);
 
 /** The option type of a whole table, with the keys in camel case. */

@@ -4,7 +4,7 @@ import type {
   ConfigType,
   ConfigValues,
 } from "./config-definition.ts";
-import { brokenRule, type AnyConfigValue } from "./config-rule.ts";
+import { ruleViolation, type AnyConfigValue } from "./config-rule.ts";
 
 /** The parsed value with its text as Kafka would format it, or Kafka's error message. */
 export type ParsedConfigValue =
@@ -32,7 +32,7 @@ export function parseConfigValue(
 ): ParsedConfigValue {
   const parsed = parseType(key, definition.type, text);
   if (parsed.problem !== undefined || definition.valid === undefined) return parsed;
-  const problem = brokenRule(key, definition.valid, parsed);
+  const problem = ruleViolation(key, definition.valid, parsed);
   return problem === undefined ? parsed : { problem };
 }
 
@@ -84,7 +84,7 @@ function valueOf(
   return parsed.value;
 }
 
-function invalid(key: string, value: string, rule: string): { readonly problem: string } {
+function invalidValue(key: string, value: string, rule: string): { readonly problem: string } {
   return { problem: `Invalid value ${value} for configuration ${key}: ${rule}` };
 }
 
@@ -100,7 +100,7 @@ function parseType(key: string, type: ConfigType, text: string): ParsedConfigVal
     case "double":
       return DOUBLE.test(trimmed)
         ? toDouble(trimmed)
-        : invalid(key, text, "Not a number of type DOUBLE");
+        : invalidValue(key, text, "Not a number of type DOUBLE");
     case "list": {
       const values = trimmed === "" ? [] : trimmed.split(/\s*,\s*/);
       return { value: values, text: values.join(",") };
@@ -115,7 +115,7 @@ function parseType(key: string, type: ConfigType, text: string): ParsedConfigVal
 function parseBoolean(key: string, text: string): ParsedConfigValue {
   const lower = text.trim().toLowerCase();
   if (lower === "true" || lower === "false") return { value: lower === "true", text: lower };
-  return invalid(key, text, "Expected value to be either true or false");
+  return invalidValue(key, text, "Expected value to be either true or false");
 }
 
 function parseInteger(
@@ -125,7 +125,7 @@ function parseInteger(
 ): ParsedConfigValue {
   const trimmed = text.trim();
   if (type !== "short" && PLAIN_INT.test(trimmed)) return { value: Number(trimmed), text: trimmed };
-  const notANumber = invalid(key, text, `Not a number of type ${type.toUpperCase()}`);
+  const notANumber = invalidValue(key, text, `Not a number of type ${type.toUpperCase()}`);
   // No Java integer has 40 digits, so longer text is rejected without parsing it.
   if (!INTEGER.test(trimmed) || trimmed.length > 40) return notANumber;
   const exact = BigInt(trimmed.replace(/^\+/, ""));

@@ -28,17 +28,17 @@ export class EndOfTurn {
    */
   run(): void {
     const callbacks = this.#callbacks;
-    let done = 0;
+    let runCount = 0;
     try {
       for (let pass = 0; pass < PASSES_MAX; pass += 1) {
         const end = callbacks.length;
-        while (done < end) {
-          done += 1;
-          callbacks[done - 1]!();
+        while (runCount < end) {
+          runCount += 1;
+          callbacks[runCount - 1]!();
         }
       }
     } finally {
-      this.#callbacks = callbacks.slice(done);
+      this.#callbacks = callbacks.slice(runCount);
       if (this.#postponed.length > 0) this.#callbacks.push(...this.#postponed.splice(0));
     }
   }

@@ -13,7 +13,7 @@ const CAUSE_COUNT_MAX = 10;
  * `Error`, where errors from Node's modules fail `instanceof`.
  */
 export function isError(value: unknown): value is Error {
-  const tag = attempt(() => Object.prototype.toString.call(value));
+  const tag = tryOrUndefined(() => Object.prototype.toString.call(value));
   return tag === "[object Error]" || tag === "[object DOMException]";
 }
 
@@ -40,12 +40,12 @@ export function describeThrown(thrown: unknown): { name: string; message: string
   const stacks = [stackOf(thrown) ?? stackOf(error) ?? ""];
   let cause = propertyOf(thrown, "cause");
   for (; stacks.length <= CAUSE_COUNT_MAX && isError(cause); cause = propertyOf(cause, "cause")) {
-    stacks.push(stackOf(cause) ?? truncated(messageOf(cause), MESSAGE_LENGTH_MAX));
+    stacks.push(stackOf(cause) ?? truncate(messageOf(cause), MESSAGE_LENGTH_MAX));
   }
   return {
-    name: truncated(textOf(propertyOf(error, "name")), NAME_LENGTH_MAX),
-    message: truncated(messageOf(error) || detailsOf(thrown), MESSAGE_LENGTH_MAX),
-    stack: truncated(stacks.join("\nCaused by: "), STACK_LENGTH_MAX),
+    name: truncate(textOf(propertyOf(error, "name")), NAME_LENGTH_MAX),
+    message: truncate(messageOf(error) || detailsOf(thrown), MESSAGE_LENGTH_MAX),
+    stack: truncate(stacks.join("\nCaused by: "), STACK_LENGTH_MAX),
   };
 }
 
@@ -64,29 +64,29 @@ export function isErrorNamed(value: unknown, name: string): value is Error {
 
 /** A fallback for an empty message, as in Node's AggregateError for a failed connection. */
 function detailsOf(thrown: unknown): string {
-  const errors = attempt(() => (thrown as AggregateError).errors.map(messageOf).join("; "));
+  const errors = tryOrUndefined(() => (thrown as AggregateError).errors.map(messageOf).join("; "));
   const detail = errors || (propertyOf(thrown, "code") ?? propertyOf(thrown, "cause") ?? "");
   return messageOf(detail);
 }
 
 function stackOf(thrown: unknown): string | undefined {
   const stack = propertyOf(thrown, "stack");
-  return typeof stack === "string" ? truncated(stack, STACK_LENGTH_MAX) : undefined;
+  return typeof stack === "string" ? truncate(stack, STACK_LENGTH_MAX) : undefined;
 }
 
 function textOf(value: unknown): string {
-  const text = attempt(() => String(value));
+  const text = tryOrUndefined(() => String(value));
   if (text !== undefined && !text.includes("[object Object]")) return text;
   if (typeof value === "string") return value;
-  const json = attempt(() => JSON.stringify(value));
+  const json = tryOrUndefined(() => JSON.stringify(value));
   return (
     json ??
-    attempt(() => `an object with the keys ${Object.keys(value!).join(", ")}`) ??
+    tryOrUndefined(() => `an object with the keys ${Object.keys(value!).join(", ")}`) ??
     "an unreadable object"
   );
 }
 
-function truncated(text: string, lengthMax: number): string {
+function truncate(text: string, lengthMax: number): string {
   return text.length <= lengthMax ? text : `${text.slice(0, lengthMax - 3)}...`;
 }
 
@@ -95,10 +95,10 @@ function isPrimitive(value: unknown): boolean {
 }
 
 function propertyOf(value: unknown, name: string): unknown {
-  return attempt(() => (value as Record<string, unknown> | null | undefined)?.[name]);
+  return tryOrUndefined(() => (value as Record<string, unknown> | null | undefined)?.[name]);
 }
 
-function attempt<Result>(read: () => Result): Result | undefined {
+function tryOrUndefined<Result>(read: () => Result): Result | undefined {
   try {
     return read();
   } catch {

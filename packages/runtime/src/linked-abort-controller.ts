@@ -1,5 +1,5 @@
 /** The controllers of a signal share one listener, because Node warns about more than ten. */
-const linked = new WeakMap<AbortSignal, Set<LinkedAbortController>>();
+const controllersBySource = new WeakMap<AbortSignal, Set<LinkedAbortController>>();
 
 /**
  * An `AbortController` that also aborts when one of its sources does. It replaces
@@ -14,7 +14,10 @@ export class LinkedAbortController extends AbortController {
 
     for (const source of this.#sources) {
       if (source.aborted) this.abort(source.reason);
-      linked.set(source, (linked.get(source) ?? new Set<LinkedAbortController>()).add(this));
+      controllersBySource.set(
+        source,
+        (controllersBySource.get(source) ?? new Set<LinkedAbortController>()).add(this),
+      );
       source.addEventListener("abort", abortLinked);
     }
   }
@@ -22,7 +25,7 @@ export class LinkedAbortController extends AbortController {
   /** Stops following the sources. Call it when the work ends, unless the sources end with it. */
   unlink(): void {
     for (const source of this.#sources) {
-      const controllers = linked.get(source)!;
+      const controllers = controllersBySource.get(source)!;
       controllers.delete(this);
       if (controllers.size === 0) source.removeEventListener("abort", abortLinked);
     }
@@ -30,5 +33,5 @@ export class LinkedAbortController extends AbortController {
 }
 
 function abortLinked(this: AbortSignal): void {
-  for (const controller of linked.get(this)!) controller.abort(this.reason);
+  for (const controller of controllersBySource.get(this)!) controller.abort(this.reason);
 }

@@ -70,7 +70,7 @@ export interface OutputRecord {
 export const NO_HEADERS = recordHeaders([]);
 
 /** Derives a record from another one, keeping its headers and origin. */
-export function derive(
+export function deriveRecord(
   from: StreamRecord,
   key: unknown,
   value: unknown,

@@ -56,13 +56,13 @@ export function serdeFailure(topic: string, thrown: unknown): unknown {
 }
 
 /** Throws INVALID_TOPOLOGY. */
-export function invalid(message: string): never {
+export function throwInvalidTopology(message: string): never {
   throw new StreamsError("INVALID_TOPOLOGY", message);
 }
 
 /** Throws NOT_YET for an unsupported feature of Java's Kafka Streams. */
-export function throwUnsupported(feature: string, instead: string): never {
-  throw new StreamsError("NOT_YET", `${feature}: not yet supported. ${instead}`);
+export function throwUnsupported(feature: string, alternative: string): never {
+  throw new StreamsError("NOT_YET", `${feature}: not yet supported. ${alternative}`);
 }
 
 /** The `code` of any error. */

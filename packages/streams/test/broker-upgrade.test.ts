@@ -4,7 +4,7 @@ import { withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { KafkaStreams } from "@naru/streams";
-import { counting } from "./test-cluster.ts";
+import { countTopology } from "./test-cluster.ts";
 
 test("an application keeps running when an upgrade gives its topics ids", async () => {
   const sim = simulatedRuntime({ seed: 1 });
@@ -15,7 +15,9 @@ test("an application keeps running when an upgrade gives its topics ids", async 
   await sim.run(async () => {
     const older = await startBrokerOn(machine, config, withoutIds);
     await kafka.admin().createTopics([{ name: "t" }, { name: "out" }]);
-    await using streams = new KafkaStreams(kafka, counting().builder, { applicationId: "app" });
+    await using streams = new KafkaStreams(kafka, countTopology().builder, {
+      applicationId: "app",
+    });
     await streams.start();
 
     await older.close();

@@ -3,13 +3,13 @@ import { test } from "node:test";
 import { topic } from "@naru/client";
 import { sample } from "@naru/harness/test-size";
 import { StreamsBuilder } from "@naru/streams";
-import { input, listOf, Stage, text } from "./test-cluster.ts";
+import { input, listOf, StreamsFixture, text } from "./test-cluster.ts";
 
 const other = topic("other", text);
 
 for (const kind of sample(["join", "leftJoin", "outerJoin"])) {
   test(`${kind}: a joined row is aggregated once when both sides change before a cache flush`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       const left = builder.table(input, { store: "left" }).mapValues((value) => `${value}+`);
       const right = builder.table(other, { store: "right" }).filter(() => true);

@@ -5,7 +5,7 @@ import { topic } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder, type KStream } from "@naru/streams";
 import { MemoryStorage } from "../src/state/storage.ts";
-import { counting, input, output, Stage, text } from "./test-cluster.ts";
+import { countTopology, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 const REBALANCE_MS = 10_000;
 
@@ -22,12 +22,12 @@ function copying(words: string): StreamsBuilder {
   return builder;
 }
 
-async function createTopics({ kafka }: Stage): Promise<void> {
+async function createTopics({ kafka }: StreamsFixture): Promise<void> {
   await kafka.admin().createTopics(Array.from("abc", (name) => ({ name, numPartitions: 2 })));
 }
 
 /** Writes to both partitions of each topic, and returns the topics of all output records. */
-async function copied(stage: Stage, topics: string): Promise<string> {
+async function copied(stage: StreamsFixture, topics: string): Promise<string> {
   await using producer = stage.kafka.producer();
   for (const name of topics)
     await producer.send([0, 1].map((partition) => ({ topic: name, partition, value: name })));
@@ -43,9 +43,13 @@ test(
   "in a rolling restart, each instance gets back the stateful tasks that it ran last",
   slow,
   () =>
-    Stage.run(6, async (stage) => {
+    StreamsFixture.run(6, async (stage) => {
       const start = (at: number) =>
-        stage.start(counting().builder, { openStorage: () => new MemoryStorage() }, `pod-${at}`);
+        stage.start(
+          countTopology().builder,
+          { openStorage: () => new MemoryStorage() },
+          `pod-${at}`,
+        );
       const all = await Promise.all([0, 1, 2].map(start));
       const placement = () =>
         all.map((each) =>
@@ -75,7 +79,7 @@ for (const [leader, follower] of [
   ["a b", "b a"],
 ] as const) {
   test(`topologies "${leader}" and "${follower}" together read every partition, and warn`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await createTopics(stage);
       await stage.start(copying(leader));
       await stage.start(copying(follower), {}, "two");
@@ -88,7 +92,7 @@ for (const [leader, follower] of [
 }
 
 test("a topic that no instance can read is reported, and is read after the deployment", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await createTopics(stage);
     const old = await Promise.all(
       ["one", "two"].map((name) => stage.start(copying("ab"), {}, name)),
@@ -103,7 +107,7 @@ test("a topic that no instance can read is reported, and is read after the deplo
   }));
 
 test("a killed instance that restarts with another topology does not warn", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await createTopics(stage);
     await stage.start(copying("a"));
     stage.kill();
@@ -113,7 +117,7 @@ test("a killed instance that restarts with another topology does not warn", () =
   }));
 
 test("a query names the right server when the instances number their tasks differently", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await createTopics(stage);
     const [old, renumbered] = [new StreamsBuilder(), copying("a")];
     old.table(input, { store: "rows" });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder } from "@naru/streams";
-import { counting, input, output, Stage, text } from "./test-cluster.ts";
+import { countTopology, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 /** Outputs "x" repeated by the input value. Its serde fails on "?", and its mapper on -1. */
 function repeating(): StreamsBuilder {
@@ -26,7 +26,7 @@ const failures = [
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   for (const { kind, value } of failures) {
     test(`${processingGuarantee}: a ${kind} error on ${value} fails the instance, or is dead-lettered with "continue"`, () =>
-      Stage.run(1, async (stage) => {
+      StreamsFixture.run(1, async (stage) => {
         await stage.kafka
           .admin()
           .incrementalAlterConfigs([
@@ -66,7 +66,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 }
 
 test("start rejects missing topics and wrong partition counts, and creates nothing", () =>
-  Stage.run(2, async (stage) => {
+  StreamsFixture.run(2, async (stage) => {
     const admin = stage.kafka.admin();
     const joining = new StreamsBuilder();
     joining.stream(input).join(joining.table(topic("other", text)), () => "");
@@ -81,14 +81,14 @@ test("start rejects missing topics and wrong partition counts, and creates nothi
       code: "WRONG_PARTITION_COUNT",
       message: /other has 3 and t has 2|t has 2 and other has 3/,
     });
-    await assert.rejects(stage.start(counting().builder), {
+    await assert.rejects(stage.start(countTopology().builder), {
       message: /app-counts-changelog has 3 partitions, expected 2.*naru streams reset app/,
     });
     assert.equal((await admin.listTopics()).length, 4);
   }));
 
 test("a repartition topic gets the partition count of the table that it is joined with", () =>
-  Stage.run(2, async (stage) => {
+  StreamsFixture.run(2, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "other", numPartitions: 3 });
     const builder = new StreamsBuilder();
     builder
@@ -99,7 +99,7 @@ test("a repartition topic gets the partition count of the table that it is joine
   }));
 
 test("start fails with NAMES_SHIFTED if generated store names change, but accepts an appended store", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const first = new StreamsBuilder();
     const shifted = new StreamsBuilder();
     const renamed = new StreamsBuilder();
@@ -126,11 +126,11 @@ test("start fails with NAMES_SHIFTED if generated store names change, but accept
   }));
 
 test("start waits for members with another assignor to leave, and warns once", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const java = stage.kafka.consumer({ topics: [input], groupId: "app", groupInstanceId: "java" });
     await java.poll({ timeoutMs: 5_000 });
     await java.close();
-    await stage.start(counting().builder);
+    await stage.start(countTopology().builder);
     assert.equal(
       stage.warnings.filter((line) => line.includes("such as Java Kafka Streams")).length,
       1,
@@ -138,17 +138,17 @@ test("start waits for members with another assignor to leave, and warns once", (
   }));
 
 test("an instance fails when its source topic is deleted", slow, () =>
-  Stage.run(1, async (stage) => {
-    const streams = await stage.start(counting().builder);
+  StreamsFixture.run(1, async (stage) => {
+    const streams = await stage.start(countTopology().builder);
     await stage.kafka.admin().deleteTopic(input.name);
     await assert.rejects(streams.ended, { code: "MISSING_SOURCE_TOPIC" });
   }),
 );
 
 test("close aborts a start that is waiting for a broker", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     stage.sim.links.partition(["one"], ["broker"]);
-    const streams = stage.create(counting().builder);
+    const streams = stage.create(countTopology().builder);
     await Promise.all([
       assert.rejects(streams.start(), { code: "NOT_RUNNING" }),
       streams.close(),
@@ -157,7 +157,7 @@ test("close aborts a start that is waiting for a broker", () =>
   }));
 
 test("repeated produce timeouts fail the instance after taskTimeoutMs", () =>
-  Stage.run(
+  StreamsFixture.run(
     1,
     async (stage) => {
       const builder = new StreamsBuilder();
@@ -176,7 +176,7 @@ test("repeated produce timeouts fail the instance after taskTimeoutMs", () =>
   ));
 
 test("the generated topics of a stopped application with a longer ID are not shifted names", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const name = "app-v2-KSTREAM-AGGREGATE-STATE-STORE-0000000007-changelog";
     await stage.kafka.admin().createTopic({ name });
     const builder = new StreamsBuilder();

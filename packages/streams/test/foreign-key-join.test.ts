@@ -8,7 +8,7 @@ import { StreamsBuilder, type KTable, type TableJoined } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { subscriptionSerde } from "../src/bytes/subscription-serdes.ts";
 import { NO_HEADERS } from "../src/stream-record.ts";
-import { exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
+import { exactlyOnce, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 type Table = KTable<string, string>;
 type Update = [key: string, value: string | null];
@@ -57,7 +57,7 @@ function saltedOrders(builder: StreamsBuilder): Table {
 for (const kind of ["join", "leftJoin"] as const) {
   test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
     for (const seed of seedsOfTest({ first: 0, count: bySize({ small: 1, medium: 4 }) }))
-      await Stage.run(2, async (stage) => {
+      await StreamsFixture.run(2, async (stage) => {
         const random = new SeededRandom(seed);
         const letter = (): string => random.pick(["a", "b", "c", "d", "e", "f", "-"]);
         const updates = (length: number, key: () => string): Update[] =>
@@ -97,7 +97,7 @@ for (const kind of ["join", "leftJoin"] as const) {
 }
 
 test("both tables may use another partitioner than murmur2", () =>
-  Stage.run(3, async (stage) => {
+  StreamsFixture.run(3, async (stage) => {
     const keys = ["a", "b", "c", "d"];
     await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
     await stage.kafka.producer().send(
@@ -115,7 +115,7 @@ test("both tables may use another partitioner than murmur2", () =>
   }));
 
 test("serdes with a schema registry are prepared for the fields of the internal records", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const serde: Serde<string> = {
       ...text.key,
       async: true,
@@ -184,7 +184,7 @@ for (const kind of ["join", "leftJoin"] as const) {
   });
 
   test(`${kind}: responses that overtake each other repeat no result`, slow, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const random = new SeededRandom(1);
       await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
       await stage.start(joining(kind), { ...NO_CACHE, ...exactlyOnce });
@@ -206,7 +206,7 @@ for (const kind of ["join", "leftJoin"] as const) {
   );
 
   test(`${kind}: after a restart with a new format, each right update has one result`, slow, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
       const before = await stage.start(joining(kind), NO_CACHE);
       await stage.send([["a", "Kim"]], customers.name);
@@ -220,7 +220,7 @@ for (const kind of ["join", "leftJoin"] as const) {
   );
 
   test(`${kind}: quick updates of a row cause no resubscription`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
       await stage.start(joining(kind), NO_CACHE);
       await stage.send([["a", "Kim"]], customers.name);

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
+import { countTopology, exactlyOnce, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   test(`${processingGuarantee}: a commit during a rebalance does not restart a retained task`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       builder.stream(input).process((context) => {
         context.schedule(1, "wallClockTime", () => context.commit());
@@ -23,7 +23,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 }
 
 test("a global table consumes a partition that is added to its topic", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const table = builder.globalTable(input);
     await stage.send([["old", "1"]]);
@@ -38,8 +38,8 @@ test("a global table consumes a partition that is added to its topic", () =>
 
 // Regression test for a problem reported with Streamiz.
 test("committed records are deleted from repartition topics, and from no others", () =>
-  Stage.run(1, async (stage) => {
-    await stage.start(counting().builder, { ...exactlyOnce, repartitionPurgeIntervalMs: 500 });
+  StreamsFixture.run(1, async (stage) => {
+    await stage.start(countTopology().builder, { ...exactlyOnce, repartitionPurgeIntervalMs: 500 });
     await stage.send([["1", "a"]]);
     const left = await Promise.all(
       [input.name, "app-counts-repartition", "app-counts-changelog"].map((name) =>
@@ -54,7 +54,7 @@ test("committed records are deleted from repartition topics, and from no others"
 
 // Regression test for a problem reported with Spring Cloud Stream's Kafka binder.
 test("a source's autoOffsetReset overrides the application's", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.send([["k", "old"]]);
     await stage.send([["k", "price"]], "prices");
     const builder = new StreamsBuilder();
@@ -69,19 +69,19 @@ test("a source's autoOffsetReset overrides the application's", () =>
   }));
 
 test('autoOffsetReset "latest" applies only to the first start, even if that is killed early', () =>
-  Stage.run(1, async (stage) => {
-    await stage.start(counting().builder, { autoOffsetReset: "latest" });
+  StreamsFixture.run(1, async (stage) => {
+    await stage.start(countTopology().builder, { autoOffsetReset: "latest" });
     await stage.sim.clock.after(1_000);
     stage.kill();
     await stage.send([["1", "a"]]);
-    await stage.start(counting().builder, { autoOffsetReset: "latest" });
+    await stage.start(countTopology().builder, { autoOffsetReset: "latest" });
     await stage.sim.clock.after(2_000);
     assert.deepEqual(await stage.results(), ["a=1"]);
   }));
 
 test("an instance fails when its changelog is deleted", () =>
-  Stage.run(1, async (stage) => {
-    const streams = await stage.start(counting().builder);
+  StreamsFixture.run(1, async (stage) => {
+    const streams = await stage.start(countTopology().builder);
     await stage.kafka.admin().deleteTopic("app-counts-changelog");
     await assert.rejects(Promise.race([streams.ended, stage.sim.clock.after(60_000)]), {
       code: "MISSING_SOURCE_TOPIC",
@@ -90,15 +90,15 @@ test("an instance fails when its changelog is deleted", () =>
   }));
 
 test("close with an infinite timeout completes without warnings", () =>
-  Stage.run(1, async (stage) => {
-    const streams = await stage.start(counting().builder);
+  StreamsFixture.run(1, async (stage) => {
+    const streams = await stage.start(countTopology().builder);
     await Promise.race([streams.close({ timeoutMs: Infinity }), stage.sim.clock.after(5_000)]);
     assert.equal(streams.state(), "NOT_RUNNING");
     assert.deepEqual(stage.warnings, []);
   }));
 
 test("start tolerates a source topic that appears shortly after it is called", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder.stream(topic("late", text)).to(output);
     const creating = stage.sim.clock

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { StreamsBuilder, type TableJoined } from "@naru/streams";
-import { input, output, Stage, text } from "./test-cluster.ts";
+import { input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 const PARTITION_COUNT = 3;
 const keys = Array.from({ length: 45 }, (_, at) => `k${at}`);
@@ -41,7 +41,7 @@ interface Input {
   readonly right?: Partitioner;
 }
 
-async function write(stage: Stage, { written = rows, left, right }: Input): Promise<void> {
+async function write(stage: StreamsFixture, { written = rows, left, right }: Input): Promise<void> {
   await stage.kafka.admin().createTopic({
     name: rows.name,
     numPartitions: PARTITION_COUNT,
@@ -130,7 +130,7 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
 
 for (const [name, { build, warning, ...scenario }] of Object.entries(cases)) {
   test(`${name}: ${warning ? "the join warns once" : "all rows join without a warning"}`, () =>
-    Stage.run(PARTITION_COUNT, async (stage) => {
+    StreamsFixture.run(PARTITION_COUNT, async (stage) => {
       await write(stage, scenario);
       const streams = await stage.start(built(build));
       await stage.sim.clock.after(2_000);
@@ -149,7 +149,7 @@ for (const [name, id, scenario, warning] of [
   ["with an earlier key schema", 2, {}, /store rows.*now serializes to other bytes/],
 ] as const) {
   test(`restored rows ${name} cause a warning without new input`, () =>
-    Stage.run(PARTITION_COUNT, async (stage) => {
+    StreamsFixture.run(PARTITION_COUNT, async (stage) => {
       await write(stage, { ...scenario, written: rowsWithId(1) });
       const earlier = await stage.start(built(onForeignKey(rowsWithId(1))));
       await stage.sim.clock.after(2_000);
@@ -163,7 +163,7 @@ for (const [name, id, scenario, warning] of [
 }
 
 test("a query warns only if a row with another partitioner can be on another instance", () =>
-  Stage.run(PARTITION_COUNT, async (stage) => {
+  StreamsFixture.run(PARTITION_COUNT, async (stage) => {
     await write(stage, { right: byNumber });
     const builder = new StreamsBuilder();
     const tables = [builder.table(rows, { store: "rows" }), builder.table(input, { store: "t" })];
@@ -184,7 +184,7 @@ test("a query warns only if a row with another partitioner can be on another ins
   }));
 
 test("a small table with another partitioner warns, and a heartbeat in each partition does not", () =>
-  Stage.run(PARTITION_COUNT, async (stage) => {
+  StreamsFixture.run(PARTITION_COUNT, async (stage) => {
     const small = topic("small", text);
     await stage.kafka.admin().createTopic({
       name: small.name,

@@ -8,7 +8,7 @@ import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directori
 import { StreamsBuilder, StreamsError } from "@naru/streams";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 import type { Storage } from "../src/state/storage.ts";
-import { input, listOf, output, Stage, text } from "./test-cluster.ts";
+import { input, listOf, output, StreamsFixture, text } from "./test-cluster.ts";
 
 after(removeAllDirectories);
 
@@ -52,7 +52,7 @@ test(
   "a large restore writes each key once and in order, and survives an interrupted merge",
   slow,
   () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       const table = builder.table(padded, { store: "rows" });
       const commit = (offset: number) =>
@@ -99,7 +99,7 @@ test(
   "a store without a changelog keeps its windows when the disk fills during a migration",
   slow,
   () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const file = new StoreFile();
       const timestamp = stage.sim.clock.nowMs();
       const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {

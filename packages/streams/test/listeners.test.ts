@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TopicPartition } from "@naru/client";
 import { StreamsBuilder, type KafkaStreams } from "@naru/streams";
-import { counting, input, output, Stage } from "./test-cluster.ts";
+import { countTopology, input, output, StreamsFixture } from "./test-cluster.ts";
 
 /** Records the states, and marks a change whose old state is not the previous new state. */
 function statesOf(streams: KafkaStreams): string[] {
@@ -29,8 +29,8 @@ function restoresOf(streams: KafkaStreams, onStart = (): unknown => undefined): 
 }
 
 test("the state listener receives the start, a rebalance and the shutdown", () =>
-  Stage.run(2, async (stage) => {
-    const { builder } = counting();
+  StreamsFixture.run(2, async (stage) => {
+    const { builder } = countTopology();
     const streams = stage.create(builder);
     const states = statesOf(streams);
     await streams.start();
@@ -49,7 +49,7 @@ test("the state listener receives the start, a rebalance and the shutdown", () =
   }));
 
 test("the state listener receives a failure, and its own errors are only logged", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder.stream(input).foreach(() => assert.fail());
     const streams = stage.create(builder);
@@ -64,8 +64,8 @@ test("the state listener receives a failure, and its own errors are only logged"
   }));
 
 test("the restore listener receives empty, complete and suspended restores", () =>
-  Stage.run(1, async (stage) => {
-    const { builder } = counting();
+  StreamsFixture.run(1, async (stage) => {
+    const { builder } = countTopology();
     const store = "app-counts-changelog-0 counts";
     const first = stage.create(builder);
     const empty = restoresOf(first);
@@ -86,7 +86,7 @@ test("the restore listener receives empty, complete and suspended restores", () 
   }));
 
 test("a global table reports its restore but no later updates, and lists its own instance", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const rows = builder.globalTable(input, { store: "rows" });
     await stage.send([["a", "1"]]);
@@ -100,7 +100,7 @@ test("a global table reports its restore but no later updates, and lists its own
   }));
 
 test("the list of instances includes those without tasks, and follows the group", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const rows = builder.table(input, { store: "rows" });
     builder.globalTable(output, { store: "all" });

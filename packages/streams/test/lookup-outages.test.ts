@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder, type AsyncMapped, type KStream } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { exactlyOnce, input, output, Stage } from "./test-cluster.ts";
+import { exactlyOnce, input, output, StreamsFixture } from "./test-cluster.ts";
 
 type Source = (builder: StreamsBuilder) => KStream<string | null, string>;
 
@@ -27,7 +27,7 @@ class Database {
   /** The calls after this many fail. */
   failsAfter = Infinity;
 
-  constructor({ sim }: Stage, source: Source, options: AsyncMapped<string> = {}) {
+  constructor({ sim }: StreamsFixture, source: Source, options: AsyncMapped<string> = {}) {
     const lookUp = async (value: string): Promise<string> => {
       this.callCount += 1;
       if (this.callCount > this.failsAfter) throw refused;
@@ -44,14 +44,14 @@ function ones(length: number): [string, string][] {
   return Array.from({ length }, (_, index) => [String(index).padStart(3, "0"), "1"]);
 }
 
-async function assertEachOnce(stage: Stage, count: number): Promise<void> {
+async function assertEachOnce(stage: StreamsFixture, count: number): Promise<void> {
   const expected = ones(count).map((record) => record.join("="));
   assert.deepEqual((await stage.results()).sort(), expected);
 }
 
 for (const [kind, source] of Object.entries({ stateless, counted })) {
   test(`${kind}: an outage outlasts the transaction timeout and the poll interval`, () =>
-    Stage.run(2, async (stage) => {
+    StreamsFixture.run(2, async (stage) => {
       const database = new Database(stage, source);
       database.failsAfter = 5;
       await stage.start(database.builder, { ...skipping, consumer: { maxPollIntervalMs: 8_000 } });
@@ -66,7 +66,7 @@ for (const [kind, source] of Object.entries({ stateless, counted })) {
     }));
 
   test(`${kind}: the handler receives the error after taskTimeoutMs`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const database = new Database(stage, source);
       database.failsAfter = 0;
       const streams = await stage.start(database.builder, { ...exactlyOnce, taskTimeoutMs: 3_000 });
@@ -80,7 +80,7 @@ for (const [kind, source] of Object.entries({ stateless, counted })) {
     }));
 
   test(`${kind}: a rebalance and close do not wait for the end of an outage`, () =>
-    Stage.run(4, async (stage) => {
+    StreamsFixture.run(4, async (stage) => {
       const { clock } = stage.sim;
       const database = new Database(stage, source);
       database.failsAfter = 5;
@@ -101,7 +101,7 @@ for (const [kind, source] of Object.entries({ stateless, counted })) {
 }
 
 test("a timeout is retried if selected, and its late result is ignored", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const signals: AbortSignal[] = [];
     const builder = new StreamsBuilder();
     stateless(builder)
@@ -146,7 +146,7 @@ test("the test driver retries without waiting, as retryIf selects", async () => 
 
 for (const fanOut of [1, 3]) {
   test(`12 partitions share one read-ahead budget, with a fan-out of ${fanOut}`, () =>
-    Stage.run(12, async (stage) => {
+    StreamsFixture.run(12, async (stage) => {
       const database = new Database(stage, (builder) =>
         counted(builder).flatMapValues((count) => Array.from({ length: fanOut }, () => count)),
       );
@@ -165,7 +165,7 @@ for (const fanOut of [1, 3]) {
 }
 
 test("the budget lets the caches combine updates for fast calls", () =>
-  Stage.run(12, async (stage) => {
+  StreamsFixture.run(12, async (stage) => {
     const database = new Database(stage, counted);
     await stage.send(Array.from({ length: 20 }, () => ones(48)).flat());
     const streams = await stage.start(database.builder, exactlyOnce);
@@ -176,7 +176,7 @@ test("the budget lets the caches combine updates for fast calls", () =>
   }));
 
 test("a transaction that is too large to buffer names its calls when it times out", slow, () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const database = new Database(stage, (builder) =>
       counted(builder).flatMapValues(() => Array.from({ length: 9 }, () => "x".repeat(1_000_000))),
     );

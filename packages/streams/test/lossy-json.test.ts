@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { serdes, topic, type Serde, type StandardSchema } from "@naru/client";
 import { StreamsBuilder, type KStream } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { input, output, Stage, text } from "./test-cluster.ts";
+import { input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 interface Mean {
   readonly mean: number;
@@ -91,7 +91,7 @@ const written: Row<{ mean: string; warns?: true }>[] = [
 
 for (const [location, serde, { mean, warns }] of written) {
   test(`0/0 in ${location} with ${serde} is written as ${mean}`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await stage.start(topology(location, serde), options);
       await stage.send(records);
 
@@ -115,7 +115,7 @@ const rejected: Row<{ handler: string; message: RegExp; keepsOldValue?: true }>[
 
 for (const [location, serde, { handler, message, keepsOldValue }] of rejected) {
   test(`0/0 in ${location} with ${serde} goes to the ${handler} exception handler`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const failing = await stage.start(topology(location, serde), options);
       const code = `${handler.toUpperCase()}_FAILED`;
       await Promise.all([assert.rejects(failing.ended, { code, message }), stage.send(records)]);

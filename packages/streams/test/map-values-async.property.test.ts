@@ -12,7 +12,7 @@ import { bytesOrPlaceholder } from "../src/driver/driver-serdes.ts";
 import { Loopback } from "../src/driver/loopback.ts";
 import { streamsSettings } from "../src/options/streams-options.ts";
 import { MemoryStorage } from "../src/state/storage.ts";
-import { TaskMarks } from "../src/state/task-marks.ts";
+import { TaskOffsetMetadata } from "../src/state/task-offset-metadata.ts";
 import { NO_HEADERS, type OutputRecord } from "../src/stream-record.ts";
 import { createStore } from "../src/task/task-host.ts";
 import { Task } from "../src/task/task.ts";
@@ -82,11 +82,11 @@ function taskOf({ plan }: Topology, send: (record: OutputRecord) => void): Task 
     0,
     plan.subTopologies().flatMap(({ isGlobal, nodes }) => (isGlobal ? [] : nodes)),
   );
-  const marks = new TaskMarks();
+  const offsetMetadata = new TaskOffsetMetadata();
   const stores = subTopology.stores.map((spec) =>
-    createStore(host, { spec, marks, partition: 0, storage: new MemoryStorage() }),
+    createStore(host, { spec, marks: offsetMetadata, partition: 0, storage: new MemoryStorage() }),
   );
-  return new Task(host, { id: "0_0", subTopology, stores, marks });
+  return new Task(host, { id: "0_0", subTopology, stores, offsetMetadata });
 }
 
 test("with many records in flight, a task writes the same sequence as with mapValues", slow, () =>

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder, type AsyncMapped, type KStream } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
+import { exactlyOnce, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 type Texts = KStream<string | null, string | null>;
 
@@ -21,7 +21,7 @@ class Lookups {
   #inFlightCount = 0;
 
   constructor(
-    { sim }: Stage,
+    { sim }: StreamsFixture,
     options: AsyncMapped<string> = {},
     source = (builder: StreamsBuilder): Texts => builder.stream(input),
   ) {
@@ -64,16 +64,16 @@ function repeated(length: number, value: number): number[] {
   return Array.from({ length }, () => value);
 }
 
-async function committedOffset({ kafka }: Stage): Promise<number | undefined> {
+async function committedOffset({ kafka }: StreamsFixture): Promise<number | undefined> {
   return (await kafka.admin().listConsumerGroupOffsets("app"))[0]?.offset;
 }
 
-async function keysOf(stage: Stage, name: string = output.name): Promise<string> {
+async function keysOf(stage: StreamsFixture, name: string = output.name): Promise<string> {
   return (await stage.records(name)).map(({ key }) => String(key)).join();
 }
 
 test("all partitions share the concurrency, and a free slot is used at once", () =>
-  Stage.run(3, async (stage) => {
+  StreamsFixture.run(3, async (stage) => {
     const lookups = new Lookups(stage, { concurrency: 4 });
     await stage.start(lookups.builder);
     await stage.send(numbered(...repeated(180, 40)));
@@ -81,7 +81,7 @@ test("all partitions share the concurrency, and a free slot is used at once", ()
   }));
 
 test("a slow call limits the read-ahead and the committed offset, and outlasts transactions", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const lookups = new Lookups(stage, { concurrency: 2 });
     const records = numbered(1, 25_000, ...repeated(30, 1));
     await stage.start(lookups.builder, exactlyOnce);
@@ -100,7 +100,7 @@ test("a slow call limits the read-ahead and the committed offset, and outlasts t
   }));
 
 test("close aborts the calls in flight, and the next start repeats them with their stream time", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const times: number[] = [];
     const lookups = new Lookups(stage, { concurrency: 1 }, (builder) => {
       builder
@@ -123,7 +123,7 @@ test("close aborts the calls in flight, and the next start repeats them with the
   }));
 
 test("a rebalance aborts only the calls of the task that moves", () =>
-  Stage.run(2, async (stage) => {
+  StreamsFixture.run(2, async (stage) => {
     const [first, second] = [new Lookups(stage), new Lookups(stage)];
     await stage.start(first.builder, exactlyOnce);
     await stage.send(numbered(...repeated(8, 20_000)));
@@ -136,7 +136,7 @@ test("a rebalance aborts only the calls of the task that moves", () =>
   }));
 
 test("a rejection and a timeout go to the exception handler in the order of their records", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const lookups = new Lookups(stage, { timeoutMs: 500 });
     await stage.start(lookups.builder, deadLetters);
     await stage.send(numbered(1_000, "bad", 1));
@@ -146,7 +146,7 @@ test("a rejection and a timeout go to the exception handler in the order of thei
   }));
 
 test("by default, a rejection stops the instance after the results of earlier records", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const streams = await stage.start(new Lookups(stage).builder);
     const ended = assert.rejects(streams.ended, { code: "PROCESSING_FAILED", message: /offset 1/ });
     await stage.send(numbered(100, "bad", 1));
@@ -160,7 +160,7 @@ const parsed = (builder: StreamsBuilder): Texts =>
     .mapValues<string | null>(String);
 
 test("an unreadable record behind a call is dead-lettered once, although it is read twice", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const { builder } = new Lookups(stage, {}, parsed);
     const streams = await stage.start(builder, { ...exactlyOnce, ...deadLetters });
     await stage.send(numbered(1, 3_000, "{", 1));
@@ -174,7 +174,7 @@ test("an unreadable record behind a call is dead-lettered once, although it is r
   }));
 
 test("the records before an unreadable one are committed when it stops the instance", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const streams = await stage.start(new Lookups(stage, {}, parsed).builder, exactlyOnce);
     const ended = assert.rejects(streams.ended, { code: "DESERIALIZATION_FAILED" });
     await stage.send(numbered(100, "{", 1));
@@ -183,7 +183,7 @@ test("the records before an unreadable one are committed when it stops the insta
   }));
 
 test("with at-least-once, upstream state is not logged before the result of its record", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const { builder } = new Lookups(stage, {}, deduplicated);
     await stage.start(builder);
     await stage.send(numbered(4_000));
@@ -198,7 +198,7 @@ for (const [timeoutMs, expected] of [
   [500, ""],
 ] as const) {
   test(`with upstream state, close waits up to ${timeoutMs} ms for a call`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const lookups = new Lookups(stage, {}, deduplicated);
       const streams = await stage.start(lookups.builder, deadLetters);
       await stage.send(numbered(4_000));
@@ -212,7 +212,7 @@ for (const [timeoutMs, expected] of [
 }
 
 test("with upstream state, a call times out before its transaction does", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.start(new Lookups(stage, {}, deduplicated).builder, {
       ...exactlyOnce,
       ...deadLetters,
@@ -223,7 +223,7 @@ test("with upstream state, a call times out before its transaction does", () =>
   }));
 
 test("an upstream cache does not collect more calls than fit into a transaction", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const lookups = new Lookups(stage, { concurrency: 2 }, (builder) =>
       builder.table(input, { store: "rows" }).toStream((key): string | null => key),
     );
@@ -234,7 +234,7 @@ test("an upstream cache does not collect more calls than fit into a transaction"
   }));
 
 test("a wall-clock punctuator upstream is subject to backpressure", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     let count = 0;
     const lookups = new Lookups(stage, { concurrency: 1 }, (builder) =>
       builder.stream(input).process<string | null, string | null>((context) => {

@@ -4,7 +4,7 @@ import { topic, type Serde } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder } from "@naru/streams";
 import { Store } from "../src/state/store.ts";
-import { input, output, Stage, text } from "./test-cluster.ts";
+import { input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 const MIB = 1024 * 1024;
 /** A task that merges `output` into its input stalls while `output` has no record. */
@@ -15,7 +15,7 @@ function records(count: number, sizeBytes: number, prefix = ""): [string, string
 }
 
 test("a partition is paused within one poll of exceeding bufferedRecordsPerPartition", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     let queuedCount = 0;
     // An asynchronous serde runs when a record enters the queue.
     const value: Serde<string> = {
@@ -40,7 +40,7 @@ test("a partition is paused within one poll of exceeding bufferedRecordsPerParti
   }));
 
 test("caches are flushed until all stores together fit in statestoreCacheMaxBytes", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     let heldBytes = 0;
     const builder = new StreamsBuilder();
     const merged = builder.stream(input).merge(builder.stream(output));
@@ -66,7 +66,7 @@ test(
   "8 MiB of store changes force a commit while processing, and a checkpoint while restoring",
   slow,
   (t) =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       builder
         .stream(input)

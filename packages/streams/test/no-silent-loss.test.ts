@@ -4,9 +4,9 @@ import { topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
 import fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
-import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { failFirstCalls, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { bySize } from "@naru/harness/test-size";
-import { input, output, Stage, text } from "./test-cluster.ts";
+import { input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 const continuing = {
   deserializationExceptionHandler: "continue",
@@ -19,7 +19,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
   const options = { ...continuing, processingGuarantee, commitIntervalMs: 100 };
 
   test(`${processingGuarantee}: a rejected output record does not drop valid records in its batch`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await stage.kafka
         .admin()
         .incrementalAlterConfigs([
@@ -49,7 +49,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
     }));
 
   test(`${processingGuarantee}: any accepted record becomes a dead letter, whatever is thrown`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const cases = fc.sample(fc.tuple(thrownValues, values), {
         seed: 32,
         numRuns: bySize({ small: 2, medium: 16 }),
@@ -75,11 +75,11 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
     }));
 
   test(`${processingGuarantee}: a temporary serde failure is retried, and no record is skipped`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       builder
-        .stream(topic(input.name, { ...text, value: flakySerde(failing("b", 5)) }))
-        .to(topic(output.name, { ...text, value: flakySerde(failing("c", 3)) }));
+        .stream(topic(input.name, { ...text, value: flakySerde(failFirstCalls("b", 5)) }))
+        .to(topic(output.name, { ...text, value: flakySerde(failFirstCalls("c", 3)) }));
       await stage.start(builder, options);
       await stage.send(["a", "b", "c"].map((value) => ["k", value]));
       await stage.sim.clock.after(20_000);
@@ -89,7 +89,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 }
 
 test("a serde outage fails the instance after taskTimeoutMs, and commits nothing past it", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const copying = (isDown: boolean): StreamsBuilder => {
       const builder = new StreamsBuilder();
       builder.stream(topic(input.name, { ...text, value: flakySerde(() => isDown) })).to(output);
@@ -109,7 +109,7 @@ test("a serde outage fails the instance after taskTimeoutMs, and commits nothing
   }));
 
 test("an aggregate keeps its Date and Set through a restore", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     // oxlint-disable-next-line eslint/no-restricted-globals -- a value to store, not the clock
     const since = new Date(5);
@@ -148,7 +148,7 @@ function countingBy(kind: string): StreamsBuilder {
 
 for (const before of Object.keys(windows)) {
   test(`start fails with STORE_KIND_CHANGED if a ${before} store is reopened as another kind`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       const streams = await stage.start(countingBy(before));
       await stage.send([["customer-0000012345", "x", 1_767_000_000_000]]);
       await streams.close();

@@ -2,11 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./test-cluster.ts";
+import {
+  countTopology,
+  exactlyOnce,
+  input,
+  listOf,
+  output,
+  StreamsFixture,
+  text,
+} from "./test-cluster.ts";
 
 test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
-  Stage.run(1, async (stage) => {
-    const streams = await stage.start(counting().builder);
+  StreamsFixture.run(1, async (stage) => {
+    const streams = await stage.start(countTopology().builder);
     await stage.send([
       ["1", "a"],
       ["2", "a"],
@@ -23,8 +31,8 @@ test("the cache merges a backlog's updates, and is flushed long before the commi
   }));
 
 test("a killed instance regains its tasks before its session expires, and its transaction is aborted", () =>
-  Stage.run(2, async (stage) => {
-    const { builder, counts } = counting();
+  StreamsFixture.run(2, async (stage) => {
+    const { builder, counts } = countTopology();
     await stage.start(builder, {
       ...exactlyOnce,
       commitIntervalMs: 50_000,
@@ -40,17 +48,17 @@ test("a killed instance regains its tasks before its session expires, and its tr
   }));
 
 test("a static member that restarts with more topics gets a new assignment", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const copying = new StreamsBuilder();
     copying.stream(input).to(output);
     await stage.start(copying);
     stage.kill();
-    assert.deepEqual((await stage.start(counting().builder)).tasks(), ["0_0", "1_0"]);
+    assert.deepEqual((await stage.start(countTopology().builder)).tasks(), ["0_0", "1_0"]);
   }));
 
 test("a second instance takes half the tasks, the rest keep running, and KEY_ELSEWHERE names its server", () =>
-  Stage.run(2, async (stage) => {
-    const { builder, counts } = counting();
+  StreamsFixture.run(2, async (stage) => {
+    const { builder, counts } = countTopology();
     const one = await stage.start(builder, { applicationServer: "one:80" });
     const words = Array.from({ length: 700 }, (_, index) => `w${index}`).sort();
     await stage.send(words.map((word) => [word, word]));
@@ -84,7 +92,7 @@ test("a second instance takes half the tasks, the rest keep running, and KEY_ELS
   }));
 
 test("stream time survives a move to another machine, so a late record is still dropped", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const counts = builder
       .stream(input)
@@ -109,7 +117,7 @@ test("stream time survives a move to another machine, so a late record is still 
   }));
 
 test("a task processes its partitions in timestamp order, and waits for unfetched records", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const times = Array.from({ length: 8 }, (_, index) => index * 10);
     for (const time of times) await stage.send([["k", `price ${time}`, time]], "prices");
     await stage.send(times.map((time) => ["k", "", time + 1]));
@@ -131,7 +139,7 @@ test("a task processes its partitions in timestamp order, and waits for unfetche
   }));
 
 test("maxTaskIdleMs waits for an empty partition, then proceeds without it", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
     const builder = new StreamsBuilder();
     builder.stream([input, topic("other", text)]).to(output);
@@ -143,7 +151,7 @@ test("maxTaskIdleMs waits for an empty partition, then proceeds without it", () 
   }));
 
 test("a source topic that serves as changelog is restored only up to the committed offset", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder
       .table(input)
@@ -166,7 +174,7 @@ test("a source topic that serves as changelog is restored only up to the committ
   }));
 
 test("a global table is fully loaded before the first join, and stays up to date", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "names", numPartitions: 3 });
     await stage.send([["x", "1"]]);
     await stage.send(
@@ -205,7 +213,7 @@ test("a global table is fully loaded before the first join, and stays up to date
   }));
 
 test("asynchronous serdes work for source and sink topics, and preserve order", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const later = (value: string): Promise<string> =>
       stage.sim.clock.after(Number(value)).then(() => value);
     const value: Serde<string> = {
@@ -227,7 +235,7 @@ test("asynchronous serdes work for source and sink topics, and preserve order", 
   }));
 
 test("a wall-clock punctuator runs without input, and its writes are committed", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const ticks = stores.keyValue<string, number>("ticks");
     const builder = new StreamsBuilder();
     builder
@@ -253,7 +261,7 @@ test("a wall-clock punctuator runs without input, and its writes are committed",
   }));
 
 test("a stateless topology consumes new partitions, and uses a custom partitioner", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "wide", numPartitions: 5 });
     await stage.send([["old", "0"]]);
     const builder = new StreamsBuilder();

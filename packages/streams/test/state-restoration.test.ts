@@ -3,11 +3,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./test-cluster.ts";
+import {
+  countTopology,
+  exactlyOnce,
+  input,
+  listOf,
+  output,
+  StreamsFixture,
+  text,
+} from "./test-cluster.ts";
 
 test("a restore completes if the changelog ends in an aborted transaction or its start was deleted", () =>
-  Stage.run(1, async (stage) => {
-    const { builder, counts } = counting();
+  StreamsFixture.run(1, async (stage) => {
+    const { builder, counts } = countTopology();
     const changelog = { topic: "app-counts-changelog", partition: 0 };
     const options = { ...exactlyOnce, autoOffsetReset: "latest" } as const;
     const first = await stage.start(builder, options);
@@ -30,7 +38,7 @@ test("a restore completes if the changelog ends in an aborted transaction or its
   }));
 
 test("with exactly-once, a count survives a crash after a commit during a backlog", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
     const builder = new StreamsBuilder();
     const counts = builder
@@ -51,13 +59,13 @@ test("with exactly-once, a count survives a crash after a commit during a backlo
   }));
 
 test("state is kept and consumption continues when retention has deleted the committed offset", () =>
-  Stage.run(1, async (stage) => {
-    const first = await stage.start(counting().builder);
+  StreamsFixture.run(1, async (stage) => {
+    const first = await stage.start(countTopology().builder);
     await stage.send([["1", "a"]]);
     await first.close();
     await stage.send([["2", "lost"]]);
     await stage.kafka.admin().deleteRecords([{ topic: input.name, partition: 0, beforeOffset: 2 }]);
-    await stage.start(counting().builder);
+    await stage.start(countTopology().builder);
     await stage.send([["3", "a"]]);
     assert.deepEqual(await stage.results(), ["a=1", "a=2"]);
   }));
@@ -65,7 +73,7 @@ test("state is kept and consumption continues when retention has deleted the com
 for (const topologyOptimization of ["none", "all"]) {
   // Java copies the bad record from the source topic into the store (KAFKA-8037).
   test(`${topologyOptimization}: a restored table excludes a record that failed to deserialize`, () =>
-    Stage.run(1, async (stage) => {
+    StreamsFixture.run(1, async (stage) => {
       await stage.send(
         [
           ["k", "1"],
@@ -93,7 +101,7 @@ for (const topologyOptimization of ["none", "all"]) {
 
 // Regression test for a bug in Java's `suppress` (KAFKA-7895).
 test("a suppressed window emits one result despite restarts and late records", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder
       .stream(input)
@@ -112,7 +120,7 @@ test("a suppressed window emits one result despite restarts and late records", (
   }));
 
 test("with at-least-once, a store keeps no state for a record whose output was never written", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const seen = stores.keyValue("seen");
     builder
@@ -145,7 +153,7 @@ test("with at-least-once, a store keeps no state for a record whose output was n
   }));
 
 test("a serde failure during a restore from a source topic fails the start and loses no row", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     let isRegistryDown = false;
     const value = {
       serialize: (plain: string) => plain,
@@ -168,7 +176,7 @@ test("a serde failure during a restore from a source topic fails the start and l
 
 // Regression test for a problem reported with Streamiz.
 test("expired windows are restored, and reprocessed after an offset reset", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder
       .stream(input)
@@ -193,8 +201,8 @@ test("expired windows are restored, and reprocessed after an offset reset", () =
 
 // Regression test for problems reported with Quix Streams and Streamiz.
 test("tasks that move away and back during their restore lose no record", () =>
-  Stage.run(2, async (stage) => {
-    const { builder, counts } = counting();
+  StreamsFixture.run(2, async (stage) => {
+    const { builder, counts } = countTopology();
     const words = ["a", "b", "c", "d"];
     const send = () => stage.send(words.map((word) => [word, word]));
     const first = await stage.start(builder);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { input, Stage } from "./test-cluster.ts";
+import { input, StreamsFixture } from "./test-cluster.ts";
 
 test("a task with an unlogged store runs, and closes its processors when the instance closes", () =>
-  Stage.run(1, async (stage) => {
+  StreamsFixture.run(1, async (stage) => {
     const events: unknown[] = [];
     const builder = new StreamsBuilder();
     builder.stream(input).process(

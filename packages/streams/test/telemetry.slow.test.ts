@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { metrics } from "@opentelemetry/api";
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
-import { counting, Stage } from "./test-cluster.ts";
+import { countTopology, StreamsFixture } from "./test-cluster.ts";
 
 class Reader extends MetricReader {
   protected async onShutdown(): Promise<void> {}
@@ -24,8 +24,8 @@ async function valuesOf(name: string, instance: number): Promise<unknown[]> {
 }
 
 test("dropped records, restore progress and lag reach OpenTelemetry", () =>
-  Stage.run(1, async (stage) => {
-    const first = await stage.start(counting().builder, {
+  StreamsFixture.run(1, async (stage) => {
+    const first = await stage.start(countTopology().builder, {
       deserializationExceptionHandler: "continue",
     });
     await stage.send([
@@ -38,7 +38,9 @@ test("dropped records, restore progress and lag reach OpenTelemetry", () =>
     for (const key of ["4", "5", "6"]) await stage.send([[key, "a"]]);
 
     // One batch per fetch, so that the lag decreases in steps.
-    const starting = stage.start(counting().builder, { consumer: { maxPartitionFetchBytes: 1 } });
+    const starting = stage.start(countTopology().builder, {
+      consumer: { maxPartitionFetchBytes: 1 },
+    });
     const [remaining, lags] = [new Set(), new Set()];
     for (let step = 0; !lags.has(2) || !remaining.has(2); step += 1) {
       for (const value of await valuesOf("restore.remaining", 2)) remaining.add(value);

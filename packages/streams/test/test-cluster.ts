@@ -15,7 +15,7 @@ export const output = topic("out", text);
 export const exactlyOnce = { processingGuarantee: "exactly_once_v2" } as const;
 
 /** A broker with the topics `input` and `output`, and machines for instances, in virtual time. */
-export class Stage {
+export class StreamsFixture {
   readonly sim: SimulatedRuntime;
   readonly kafka: Kafka;
   readonly warnings: string[] = [];
@@ -28,17 +28,20 @@ export class Stage {
 
   static run(
     numPartitions: number,
-    program: (stage: Stage) => Promise<void>,
+    program: (fixture: StreamsFixture) => Promise<void>,
     config: BrokerOptions["config"] = {},
   ): Promise<void> {
     const sim = simulatedRuntime({ seed: 1 });
-    const few = { "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1 };
+    const internalTopicConfig = {
+      "offsets.topic.num.partitions": 1,
+      "transaction.state.log.num.partitions": 1,
+    };
     return sim.run(async () => {
-      await startBrokerOn(sim.node(BROKER), { ...few, ...config });
+      await startBrokerOn(sim.node(BROKER), { ...internalTopicConfig, ...config });
       const kafka = clientOn(sim.node("client"));
       await kafka.admin().createTopic({ name: input.name, numPartitions });
       await kafka.admin().createTopic({ name: output.name, numPartitions: 1 });
-      await program(new Stage(sim, kafka));
+      await program(new StreamsFixture(sim, kafka));
     });
   }
 
@@ -55,7 +58,7 @@ export class Stage {
     });
   }
 
-  async start(...args: Parameters<Stage["create"]>): Promise<KafkaStreams> {
+  async start(...args: Parameters<StreamsFixture["create"]>): Promise<KafkaStreams> {
     const streams = this.create(...args);
     await streams.start();
     return streams;
@@ -95,7 +98,7 @@ export class Stage {
 }
 
 /** Counts the input's values, after a repartition. */
-export function counting(): { builder: StreamsBuilder; counts: KTable<string, number> } {
+export function countTopology(): { builder: StreamsBuilder; counts: KTable<string, number> } {
   const builder = new StreamsBuilder();
   const counts = builder
     .stream(input)

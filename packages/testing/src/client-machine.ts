@@ -17,9 +17,9 @@ export interface ClientMachine {
 
 /** Creates a client machine for any cluster, including one not started by `startCluster`. */
 export function clientMachine(runtime: Runtime): ClientMachine {
-  return clientOn(new RealWorld(runtime, { keepsFiles: true }).machine("client"));
+  return toClientMachine(new RealWorld(runtime, { usesRealFiles: true }).machine("client"));
 }
 
-export function clientOn(machine: Machine): ClientMachine {
+export function toClientMachine(machine: Machine): ClientMachine {
   return { runtime: machine.runtime, kill: () => void machine.kill() };
 }

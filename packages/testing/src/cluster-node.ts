@@ -23,7 +23,7 @@ export class ClusterNode {
   #machine: Machine;
   #program: Program | undefined;
   #starting: Deferred<void> | undefined;
-  #endFaults: (() => void)[] = [];
+  #faultRemovers: (() => void)[] = [];
   #isPaused = false;
   #hasFailingDisk = false;
   /** The error that stopped the node, if it was not caused by an injected fault. */
@@ -59,7 +59,7 @@ export class ClusterNode {
     this.#options
       .start(this.#machine)
       .then((program) => {
-        if (this.#starting === starting) this.#started(program);
+        if (this.#starting === starting) this.#onStarted(program);
       })
       .then(starting.resolve, starting.reject);
     await starting.promise.finally(() => {
@@ -67,14 +67,14 @@ export class ClusterNode {
     });
   }
 
-  #started(program: Program): void {
+  #onStarted(program: Program): void {
     this.#program = program;
-    this.#note("started");
+    this.#logEvent("started");
     program.closed.catch((error: unknown) => {
       if (this.#program !== program) return;
       this.#program = undefined;
-      if (this.#endFaults.length === 0) this.failure = error;
-      this.#note(`ended: ${String(error)}`);
+      if (this.#faultRemovers.length === 0) this.failure = error;
+      this.#logEvent(`ended: ${String(error)}`);
     });
   }
 
@@ -90,25 +90,25 @@ export class ClusterNode {
     if (this.#starting !== undefined) await this.#starting.promise.catch(() => {});
     const program = this.#program;
     this.#program = undefined;
-    this.#note("stopped");
+    this.#logEvent("stopped");
     await program?.close().catch((error: unknown) => {
-      if (this.#endFaults.length === 0) this.failure = error;
+      if (this.#faultRemovers.length === 0) this.failure = error;
     });
   }
 
   /** Simulates `kill -9`. Other nodes are not notified, and written data stays on disk. */
   async kill(): Promise<void> {
-    this.#ended("killed", this.#machine.kill());
+    this.#onKilled("killed", this.#machine.kill());
   }
 
   /** Simulates a power loss. Like `kill`, but unsynced data is lost. */
   async losePower(): Promise<void> {
-    this.#ended("lost power", this.#machine.losePower());
+    this.#onKilled("lost power", this.#machine.losePower());
   }
 
   /** Freezes the node, as SIGSTOP does. It appears to be alive but does not respond. */
   pause(): void {
-    this.#note("paused");
+    this.#logEvent("paused");
     this.#isPaused = true;
     this.#machine.pause();
   }
@@ -116,7 +116,7 @@ export class ClusterNode {
   /** Resumes a paused node. */
   resume(): void {
     if (!this.#isPaused) return;
-    this.#note("resumed");
+    this.#logEvent("resumed");
     this.#isPaused = false;
     this.#machine.resume();
   }
@@ -124,13 +124,14 @@ export class ClusterNode {
   /** Injects disk faults, which last until `heal` is called. */
   get disk(): NodeDisk {
     return {
-      slow: (ms) => this.#fault(`its disk takes ${ms} ms longer`, (disk) => disk.slowBy(ms)),
+      slow: (ms) =>
+        this.#injectDiskFault(`its disk takes ${ms} ms longer`, (disk) => disk.slowBy(ms)),
       fill: () =>
-        this.#fault("its disk is full", (disk) =>
+        this.#injectDiskFault("its disk is full", (disk) =>
           disk.failAt(({ kind }) => kind === "append" || kind === "writeAt", "ENOSPC"),
         ),
       fail: () => {
-        this.#fault("its disk fails", (disk) => disk.failAt(() => true, "EIO"));
+        this.#injectDiskFault("its disk fails", (disk) => disk.failAt(() => true, "EIO"));
         this.#hasFailingDisk = true;
       },
     };
@@ -140,34 +141,34 @@ export class ClusterNode {
    * Clears the node's faults. A node whose disk failed is killed, because it may be about to stop.
    */
   heal(): void {
-    if (this.#hasFailingDisk) this.#ended("got a working disk", this.#machine.kill());
+    if (this.#hasFailingDisk) this.#onKilled("got a working disk", this.#machine.kill());
     this.resume();
-    for (const end of this.#endFaults.splice(0)) end();
+    for (const end of this.#faultRemovers.splice(0)) end();
   }
 
-  #fault(description: string, begin: (disk: SimulatedDisk) => () => void): void {
+  #injectDiskFault(description: string, begin: (disk: SimulatedDisk) => () => void): void {
     const { disk } = this.#machine;
     if (disk === undefined) {
       throw new TypeError(
         "disk faults cannot be injected into real files. Omit dataDir to use a simulated disk.",
       );
     }
-    this.#note(description);
-    this.#endFaults.push(begin(disk));
+    this.#logEvent(description);
+    this.#faultRemovers.push(begin(disk));
   }
 
-  #ended(how: string, machine: Machine): void {
-    this.#note(how);
-    this.#starting?.reject(new Error(`${machine.name}: ${how} during startup.`));
+  #onKilled(event: string, machine: Machine): void {
+    this.#logEvent(event);
+    this.#starting?.reject(new Error(`${machine.name}: ${event} during startup.`));
     this.#starting = undefined;
     this.#program = undefined;
     this.#machine = machine;
-    this.#endFaults = [];
+    this.#faultRemovers = [];
     this.#isPaused = false;
     this.#hasFailingDisk = false;
   }
 
-  #note(event: string): void {
+  #logEvent(event: string): void {
     this.#options.note(`${this.#machine.name} ${event}`);
   }
 }

@@ -39,11 +39,11 @@ export const CONTROLLER_ID = 100;
 
 /** Throws if an option is invalid or would have no effect. */
 export function checkOptions(options: ClusterOptions): void {
-  const problem = wrongValue(options) ?? withoutEffect(options);
+  const problem = findInvalidValue(options) ?? findIneffectiveOption(options);
   if (problem !== undefined) throw new TypeError(problem);
 }
 
-function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | undefined {
+function findInvalidValue({ brokers = 1, time = "real" }: ClusterOptions): string | undefined {
   if (!Number.isInteger(brokers) || brokers < 1 || brokers >= CONTROLLER_ID) {
     return `brokers: found ${brokers}, expected an integer from 1 to ${CONTROLLER_ID - 1}.`;
   }
@@ -51,7 +51,7 @@ function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | un
   return `time: found ${JSON.stringify(time)}, expected "real" or "virtual".`;
 }
 
-function withoutEffect(options: ClusterOptions): string | undefined {
+function findIneffectiveOption(options: ClusterOptions): string | undefined {
   const { time, seed, dataDir, writeBackMs, schemaRegistry } = options;
   if (time === "virtual" && (schemaRegistry ?? options.schemaRegistryPort !== undefined)) {
     return "schemaRegistry: an HTTP server cannot run in virtual time. Omit schemaRegistry or time.";
@@ -68,17 +68,17 @@ function withoutEffect(options: ClusterOptions): string | undefined {
 /** Returns replication settings for a cluster with this many brokers. */
 export function clusterConfig(brokers: number): Config {
   const replicas = Math.min(3, brokers);
-  const inSync = replicas < 3 ? 1 : 2;
+  const minIsr = replicas < 3 ? 1 : 2;
   return {
     "default.replication.factor": replicas,
-    "min.insync.replicas": inSync,
+    "min.insync.replicas": minIsr,
     "offsets.topic.replication.factor": replicas,
     "offsets.topic.num.partitions": 5,
     "transaction.state.log.replication.factor": replicas,
-    "transaction.state.log.min.isr": inSync,
+    "transaction.state.log.min.isr": minIsr,
     "transaction.state.log.num.partitions": 5,
     "share.coordinator.state.topic.replication.factor": replicas,
-    "share.coordinator.state.topic.min.isr": inSync,
+    "share.coordinator.state.topic.min.isr": minIsr,
     "share.coordinator.state.topic.num.partitions": 5,
     "naru.share.groups.auto.enable": true,
     "group.initial.rebalance.delay.ms": 0,

@@ -39,9 +39,9 @@ export class ClusterState {
     const lines = [`brokers ${this.brokers.join(", ")}`];
     for (const { name, partitions } of this.#topics.values()) {
       for (const { partition, leader, replicas, isr } of partitions) {
-        const who = leader === undefined ? "no leader" : `leader ${leader}`;
+        const leaderText = leader === undefined ? "no leader" : `leader ${leader}`;
         lines.push(
-          `${name}-${partition}: ${who}, replicas ${replicas.join()}, in sync ${isr.join()}`,
+          `${name}-${partition}: ${leaderText}, replicas ${replicas.join()}, in sync ${isr.join()}`,
         );
       }
     }

@@ -27,10 +27,11 @@ export function hostListeners(broker: Broker): { bound: string; advertised: stri
   const all = broker.bootstrapServers.split(",").map((bound, index) => {
     const { name, host, port } = broker.endpoints[index]!;
     const target = broker.advertisedListeners.find((each) => each.name === name);
-    const isOwn = target?.port === port && (target.host === host || isLoopbackHost(target.host));
-    return { bound, advertised: target && `${target.host}:${target.port}`, isOwn };
+    const isSelfAdvertised =
+      target?.port === port && (target.host === host || isLoopbackHost(target.host));
+    return { bound, advertised: target && `${target.host}:${target.port}`, isSelfAdvertised };
   });
 
-  const own = all.filter(({ isOwn }) => isOwn);
-  return own.length > 0 ? own : all;
+  const selfAdvertised = all.filter(({ isSelfAdvertised }) => isSelfAdvertised);
+  return selfAdvertised.length > 0 ? selfAdvertised : all;
 }

@@ -18,7 +18,7 @@ export interface Owner {
 }
 
 /** The fetches of one partition on one connection. */
-interface Reader {
+interface PartitionFetches {
   readonly clientId: string;
   readonly startOffset: number;
   readonly lowestOffset: number;
@@ -31,7 +31,7 @@ interface Reader {
 /** Records the assignments and fetches that the brokers of a test receive. */
 export class FetchTracker {
   /** Keyed by connection ID, and then by partition name. */
-  readonly #readers = new Map<string, Map<string, Reader>>();
+  readonly #readers = new Map<string, Map<string, PartitionFetches>>();
   readonly #groupAssignedTimes = new Map<string, number>();
   readonly #memberAssignedTimes = new Map<string, number>();
   /** The client IDs of past and present members, by group ID. */
@@ -39,22 +39,22 @@ export class FetchTracker {
   /** A logical clock, which advances with each assignment. */
   time = 0;
 
-  assigned({ groupId, memberId, clientId }: Owner): void {
+  recordAssignment({ groupId, memberId, clientId }: Owner): void {
     this.#groupClientIds.set(groupId, new Set(this.#groupClientIds.get(groupId)).add(clientId));
     this.time += 1;
     if (!this.#groupAssignedTimes.has(groupId)) this.#groupAssignedTimes.set(groupId, this.time);
     this.#memberAssignedTimes.set(memberId, this.time);
   }
 
-  fetched(request: InterceptedRequest): void {
+  recordFetch(request: InterceptedRequest): void {
     const fetch = request.body as FetchRequest;
-    if (isSideFetch(fetch)) return;
+    if (isSecondaryFetch(fetch)) return;
     const { topics, forgottenTopicsData, sessionEpoch } = fetch;
     const { connectionId, clientId } = request.context;
-    const readers = this.#readers.get(connectionId) ?? new Map<string, Reader>();
+    const readers = this.#readers.get(connectionId) ?? new Map<string, PartitionFetches>();
     this.#readers.set(connectionId, readers);
-    const nameOf = (of: { topic: string; topicId: string }, partition: number): string =>
-      `${of.topic || request.topicNameOf(of.topicId)}-${partition}`;
+    const nameOf = (topicRef: { topic: string; topicId: string }, partition: number): string =>
+      `${topicRef.topic || request.topicNameOf(topicRef.topicId)}-${partition}`;
     // An incremental fetch omits the partitions that have not changed (KIP-227).
     const forgotten = forgottenTopicsData.flatMap((topic) =>
       topic.partitions.map((each) => nameOf(topic, each)),
@@ -97,19 +97,19 @@ export class FetchTracker {
         candidates: readers.filter((each) => this.#mayBelong(each, owner)),
       }))
       .toSorted((a, b) => a.candidates.length - b.candidates.length);
-    const taken = new Set<Reader>();
+    const matchedReaders = new Set<PartitionFetches>();
     const offsets = new Map<Owner, number>();
     for (const { owner, candidates } of choices) {
-      const reader = candidates.find((each) => !taken.has(each));
+      const reader = candidates.find((each) => !matchedReaders.has(each));
       if (reader === undefined) return undefined;
-      taken.add(reader);
+      matchedReaders.add(reader);
       offsets.set(owner, reader.startOffset);
     }
     return offsets;
   }
 
   /** Returns the fetches of a partition that can have come from any past or present member. */
-  readersOf(groupId: string, partitionName: string): Reader[] {
+  readersOf(groupId: string, partitionName: string): PartitionFetches[] {
     const clientIds = this.#groupClientIds.get(groupId);
     const assignedTime = this.#groupAssignedTimes.get(groupId) ?? 0;
     return [...this.#readers.values()]
@@ -117,7 +117,7 @@ export class FetchTracker {
       .filter(({ clientId, firstTime }) => clientIds?.has(clientId) && firstTime >= assignedTime);
   }
 
-  #mayBelong(reader: Reader, { groupId, memberId, clientId }: Owner): boolean {
+  #mayBelong(reader: PartitionFetches, { groupId, memberId, clientId }: Owner): boolean {
     // A member that joined before a restart of the broker has no recorded assignment.
     return (
       reader.clientId === clientId &&
@@ -131,6 +131,6 @@ export class FetchTracker {
  * Detects the extra fetches that Naru's consumer sends on a second connection. That connection must
  * not count as another member.
  */
-function isSideFetch({ sessionEpoch, minBytes, maxWaitMs }: FetchRequest): boolean {
+function isSecondaryFetch({ sessionEpoch, minBytes, maxWaitMs }: FetchRequest): boolean {
   return sessionEpoch === -1 && minBytes === 0 && maxWaitMs === 0;
 }

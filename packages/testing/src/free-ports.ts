@@ -4,8 +4,8 @@ import { isErrorNamed, type Listener, type Network, type Runtime } from "@naru/r
  * Below the ephemeral port range, so that an outgoing connection cannot take the port of a broker
  * that is restarting.
  */
-const FIRST = 20_000;
-const PAIRS = 6_000;
+const FIRST_PORT = 20_000;
+const PORT_PAIR_COUNT = 6_000;
 
 /** Reserved loopback ports. */
 export interface FreePorts {
@@ -19,22 +19,25 @@ export interface FreePorts {
  * test process cannot take it while its broker is down.
  */
 export async function freePorts({ network, random }: Runtime, count: number): Promise<FreePorts> {
-  const claims: Listener[] = [];
+  const reservations: Listener[] = [];
   const release = async (): Promise<void> => {
-    await Promise.all(claims.map((claim) => claim.close()));
+    await Promise.all(reservations.map((reservation) => reservation.close()));
   };
-  const start = random.integer(PAIRS);
-  for (let index = 0; index < PAIRS; index += 1) {
-    const port = FIRST + 2 * ((start + index) % PAIRS);
-    const claim = await listen(network, port + 1);
-    if (claim === undefined) continue;
-    const trial = await listen(network, port);
-    await (trial ?? claim).close();
-    if (trial !== undefined) claims.push(claim);
-    if (claims.length === count) return { ports: claims.map((each) => each.port - 1), release };
+  const start = random.integer(PORT_PAIR_COUNT);
+  for (let index = 0; index < PORT_PAIR_COUNT; index += 1) {
+    const port = FIRST_PORT + 2 * ((start + index) % PORT_PAIR_COUNT);
+    const reservation = await listen(network, port + 1);
+    if (reservation === undefined) continue;
+    const probe = await listen(network, port);
+    await (probe ?? reservation).close();
+    if (probe !== undefined) reservations.push(reservation);
+    if (reservations.length === count)
+      return { ports: reservations.map((each) => each.port - 1), release };
   }
   await release();
-  throw new Error(`found ${claims.length} free ports from ${FIRST} on, expected ${count}.`);
+  throw new Error(
+    `found ${reservations.length} free ports from ${FIRST_PORT} on, expected ${count}.`,
+  );
 }
 
 /** Returns undefined if the port is in use. */

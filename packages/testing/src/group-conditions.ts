@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import {
   assignmentOf,
   committedOffset,
-  nameOf,
+  partitionName,
   topicsOf,
   type Group,
   type GroupProgress,
@@ -12,7 +12,7 @@ import { describeNextRecord, endOffsets } from "./read-records.ts";
 
 const IN_OPEN_TRANSACTION = "which is in an open transaction";
 /** The Java client, librdkafka and its bindings. */
-const INTERVAL_COMMITTERS = /rdkafka|^confluent-kafka|^apache-kafka-java/;
+const AUTO_COMMIT_CLIENTS = /rdkafka|^confluent-kafka|^apache-kafka-java/;
 
 /** Returns why a group could miss a record that is sent now, or undefined if it is ready. */
 export function whyNotReady(
@@ -21,14 +21,15 @@ export function whyNotReady(
   memberCount: number,
 ): string | undefined {
   const group = progress.find(groupId);
-  if (group === undefined || group.members.length === 0) return progress.noMembers(groupId);
+  if (group === undefined || group.members.length === 0) return progress.noMembersMessage(groupId);
   if (group.members.length < memberCount)
     return `Group ${groupId} has ${group.members.length} of ${memberCount} members.`;
   const idle = assignmentOf(group).find((each) => progress.startOffset(group, each) === undefined);
   return (
     whyNotAssigned(progress, group) ??
     (idle &&
-      `Group ${groupId} is assigned ${nameOf(idle)}, but a consumer with client ID ${idle.clientId} has not fetched it. It may be paused.`)
+      `Group ${groupId} is assigned ${partitionName(idle)}, but a consumer with ` +
+        `client ID ${idle.clientId} has not fetched it. It may be paused.`)
   );
 }
 
@@ -46,9 +47,9 @@ function whyNotAssigned(progress: GroupProgress, group: Group): string | undefin
 /** Returns the likely reason why a group has not committed the record at a position. */
 function likelyCause(progress: GroupProgress, group: Group, position: Position): string {
   if (group.members.length === 0) return "the consumer has stopped or crashed";
-  if (!assignmentOf(group).some((each) => nameOf(each) === nameOf(position)))
+  if (!assignmentOf(group).some((each) => partitionName(each) === partitionName(position)))
     return (
-      `${nameOf(position)} is not assigned to any member. A new partition may not be assigned ` +
+      `${partitionName(position)} is not assigned to any member. A new partition may not be assigned ` +
       "until the consumer refreshes its metadata (metadata.max.age.ms, or metadataMaxAge in KafkaJS)"
     );
   if (group.isShare) return "the handler is still running or failing, or does not acknowledge";
@@ -60,7 +61,7 @@ function likelyCause(progress: GroupProgress, group: Group, position: Position):
   const { software, fetchOffset } = progress.consumerOf(group, position);
   if (fetchOffset <= position.offset)
     return "the handler is still running or failing, or the partition is paused";
-  if (INTERVAL_COMMITTERS.test(software))
+  if (AUTO_COMMIT_CLIENTS.test(software))
     return (
       `the record was fetched, but ${software} commits only every 5 s by default. ` +
       "Set auto.commit.interval.ms to 100, or timeoutMs above the interval. Otherwise, check the handler"
@@ -102,9 +103,11 @@ export class ConsumedCondition {
    */
   async check(kafka: Kafka, progress: GroupProgress): Promise<string[]> {
     const missing = this.#groupIds.filter((groupId) => progress.find(groupId) === undefined);
-    if (missing.length > 0) return missing.map((groupId) => progress.noMembers(groupId));
-    const named = this.#groupIds.map((groupId) => progress.find(groupId)!);
-    const groups = new Set(named.flatMap((group) => [group, ...progress.retryGroupsOf(group)]));
+    if (missing.length > 0) return missing.map((groupId) => progress.noMembersMessage(groupId));
+    const requestedGroups = this.#groupIds.map((groupId) => progress.find(groupId)!);
+    const groups = new Set(
+      requestedGroups.flatMap((group) => [group, ...progress.retryGroupsOf(group)]),
+    );
     const reasons = await Promise.all(
       Array.from(groups, (group) => this.#checkGroup(kafka, progress, group)),
     );
@@ -122,7 +125,7 @@ export class ConsumedCondition {
       // A group that starts at the latest offset may never commit for an idle partition.
       const offset = committedOffset(group, end) ?? progress.startOffset(group, end) ?? 0;
       if (offset >= end.offset) continue;
-      const next = await this.#next(kafka, { ...end, offset }, end.offset);
+      const next = await this.#describeNext(kafka, { ...end, offset }, end.offset);
       const verb = group.isShare ? "acknowledged" : "committed";
       const state = group.members.length === 0 ? " has no members and" : "";
       if (next === undefined) continue;
@@ -136,14 +139,21 @@ export class ConsumedCondition {
   }
 
   /** Describes the next record to process. Markers and aborted records do not count. */
-  async #next(kafka: Kafka, position: Position, endOffset: number): Promise<string | undefined> {
-    const [stable] = await kafka
+  async #describeNext(
+    kafka: Kafka,
+    position: Position,
+    endOffset: number,
+  ): Promise<string | undefined> {
+    const [lastStable] = await kafka
       .admin()
       .listOffsets([{ ...position, spec: "latest" }], { isolationLevel: "read_committed" });
-    const key = `${nameOf(position)} ${position.offset} ${stable!.offset}`;
+    const key = `${partitionName(position)} ${position.offset} ${lastStable!.offset}`;
     if (!this.#nextRecords.has(key))
       this.#nextRecords.set(key, await describeNextRecord(kafka, position));
-    const open = `${nameOf(position)} at offset ${stable!.offset}, ${IN_OPEN_TRANSACTION}`;
-    return this.#nextRecords.get(key) ?? (stable!.offset < endOffset ? open : undefined);
+    const openTransactionText = `${partitionName(position)} at offset ${lastStable!.offset}, ${IN_OPEN_TRANSACTION}`;
+    return (
+      this.#nextRecords.get(key) ??
+      (lastStable!.offset < endOffset ? openTransactionText : undefined)
+    );
   }
 }

@@ -26,26 +26,26 @@ export interface Position extends TopicPartition {
 /** A snapshot of the members and offsets of all groups. */
 export class GroupProgress {
   readonly groups: readonly Group[];
-  readonly #brokers: RequestInterceptor;
-  readonly #time: number;
+  readonly #interceptor: RequestInterceptor;
+  readonly #snapshotTime: number;
 
-  private constructor(groups: readonly Group[], brokers: RequestInterceptor, time: number) {
-    this.#time = time;
+  private constructor(groups: readonly Group[], interceptor: RequestInterceptor, time: number) {
+    this.#snapshotTime = time;
     this.groups = groups;
-    this.#brokers = brokers;
+    this.#interceptor = interceptor;
   }
 
-  static async read(admin: Admin, brokers: RequestInterceptor): Promise<GroupProgress> {
-    const { time } = brokers.fetches;
+  static async read(admin: Admin, interceptor: RequestInterceptor): Promise<GroupProgress> {
+    const { time } = interceptor.fetches;
     const listed = await admin.listGroups();
     const groups = listed
       .filter(({ protocol }) => ["consumer", "share", ""].includes(protocol))
       .map(({ groupId, protocol }) =>
         protocol === "share"
-          ? readShareGroup(admin, groupId, brokers)
+          ? readShareGroup(admin, groupId, interceptor)
           : readConsumerGroup(admin, groupId),
       );
-    return new GroupProgress(await Promise.all(groups), brokers, time);
+    return new GroupProgress(await Promise.all(groups), interceptor, time);
   }
 
   find(groupId: string): Group | undefined {
@@ -55,14 +55,14 @@ export class GroupProgress {
   /** Returns the topics that a group subscribes to by name, but has no partition of. */
   unassignedTopics(group: Group): string[] {
     const topics = group.members.flatMap(
-      ({ memberId }) => this.#brokers.subscriptions.get(memberId) ?? [],
+      ({ memberId }) => this.#interceptor.subscriptions.get(memberId) ?? [],
     );
     const assigned = topicsOf(group);
     return [...new Set(topics)].filter((topic) => !assigned.includes(topic));
   }
 
   /** Returns a message that a group has no members, with a list of the groups that do. */
-  noMembers(groupId: string): string {
+  noMembersMessage(groupId: string): string {
     const others = this.groups
       .filter(({ members }) => members.length > 0)
       .map((each) => each.groupId);
@@ -85,18 +85,20 @@ export class GroupProgress {
 
   /** Returns the offset before which a group has skipped a partition's records, or 0. */
   skippedBefore(group: Group, partition: TopicPartition): number {
-    return this.#brokers.skips.skippedBefore(
+    return this.#interceptor.skips.skippedBefore(
       group,
-      nameOf(partition),
+      partitionName(partition),
       committedOffset(group, partition),
     );
   }
 
   /** Returns the library of a partition's owner, and the highest offset that it is fetching. */
   consumerOf(group: Group, partition: TopicPartition): { software: string; fetchOffset: number } {
-    const { software, fetches } = this.#brokers;
-    const owner = assignmentOf(group).find((each) => nameOf(each) === nameOf(partition));
-    const readers = fetches.readersOf(group.groupId, nameOf(partition));
+    const { software, fetches } = this.#interceptor;
+    const owner = assignmentOf(group).find(
+      (each) => partitionName(each) === partitionName(partition),
+    );
+    const readers = fetches.readersOf(group.groupId, partitionName(partition));
     return {
       software: software.get(owner?.clientId ?? "") ?? "",
       fetchOffset: Math.max(-1, ...readers.map(({ lastOffset }) => lastOffset)),
@@ -107,7 +109,7 @@ export class GroupProgress {
   startOffset(group: Group, partition: TopicPartition): number | undefined {
     if (group.isShare) return committedOffset(group, partition);
     // After a newer assignment, a fetch could come from an owner that is not in this snapshot.
-    if (this.#brokers.fetches.time !== this.#time) return undefined;
+    if (this.#interceptor.fetches.time !== this.#snapshotTime) return undefined;
     // A group that has committed has read something, so it probably started at a lower offset.
     const rank = (each: Group): number =>
       committedOffset(each, partition) === undefined ? (each === group ? 1 : 2) : 0;
@@ -115,10 +117,15 @@ export class GroupProgress {
       .filter(({ isShare }) => !isShare)
       .toSorted((a, b) => rank(a) - rank(b))
       .flatMap(assignmentOf)
-      .filter((each) => nameOf(each) === nameOf(partition));
-    const own = owners.find(({ groupId }) => groupId === group.groupId);
-    const alike = owners.filter(({ clientId }) => clientId === own?.clientId);
-    return own && this.#brokers.fetches.startOffsets(nameOf(partition), alike)?.get(own);
+      .filter((each) => partitionName(each) === partitionName(partition));
+    const groupOwner = owners.find(({ groupId }) => groupId === group.groupId);
+    const sameClientOwners = owners.filter(({ clientId }) => clientId === groupOwner?.clientId);
+    return (
+      groupOwner &&
+      this.#interceptor.fetches
+        .startOffsets(partitionName(partition), sameClientOwners)
+        ?.get(groupOwner)
+    );
   }
 }
 
@@ -139,11 +146,11 @@ export function topicsOf(group: Group): string[] {
 
 /** Returns undefined if the group has not committed an offset for the partition. */
 export function committedOffset({ offsets }: Group, partition: TopicPartition): number | undefined {
-  return offsets.find((each) => nameOf(each) === nameOf(partition))?.offset;
+  return offsets.find((each) => partitionName(each) === partitionName(partition))?.offset;
 }
 
 /** Returns Kafka's name for a partition, such as `orders-0`. */
-export function nameOf({ topic, partition }: TopicPartition): string {
+export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
@@ -156,14 +163,14 @@ async function readConsumerGroup(admin: Admin, groupId: string): Promise<Group> 
 async function readShareGroup(
   admin: Admin,
   groupId: string,
-  brokers: RequestInterceptor,
+  interceptor: RequestInterceptor,
 ): Promise<Group> {
   const [described] = await admin.describeShareGroups([groupId]);
   const stored = await admin.listShareGroupOffsets(groupId);
   const offsets = stored
     .filter(({ startOffset }) => startOffset >= 0)
     .map((each) => {
-      const loaded = brokers.shareStartOffset(groupId, each);
+      const loaded = interceptor.shareStartOffset(groupId, each);
       // The partitions of a group without members are not loaded, and only their lag is exact.
       const isDone = described!.members.length === 0 && each.lag === 0;
       return { ...each, offset: isDone ? Infinity : Math.max(loaded, each.startOffset) };

@@ -1,22 +1,22 @@
 import type { Connection, NetworkError, Receiver } from "@naru/runtime";
 import { intercept } from "./intercept.ts";
 
-interface Holding {
-  readonly isOn: () => boolean;
-  readonly isHeld: () => boolean;
+interface LinkState {
+  readonly isMachineOn: () => boolean;
+  readonly isBlocked: () => boolean;
   readonly onceHealed: (callback: () => void) => void;
-  readonly ended: () => void;
+  readonly onClosed: () => void;
 }
 
 /** A receiver that buffers incoming bytes while the link is blocked or the machine is paused. */
-export class HeldReceiver implements Receiver {
+export class BufferingReceiver implements Receiver {
   readonly #receiver: Receiver;
-  readonly #holding: Holding;
-  readonly #held: (() => void)[] = [];
+  readonly #link: LinkState;
+  readonly #bufferedEvents: (() => void)[] = [];
 
-  constructor(receiver: Receiver, holding: Holding) {
+  constructor(receiver: Receiver, link: LinkState) {
     this.#receiver = receiver;
-    this.#holding = holding;
+    this.#link = link;
   }
 
   receiveInto(): Uint8Array | undefined {
@@ -25,45 +25,45 @@ export class HeldReceiver implements Receiver {
   }
 
   received(bytes: Uint8Array): void {
-    if (!this.#isHeld()) this.#deliver(bytes);
+    if (!this.#mustBuffer()) this.#deliver(bytes);
     else {
       const copy = new Uint8Array(bytes);
-      this.#hold(() => this.#deliver(copy));
+      this.#buffer(() => this.#deliver(copy));
     }
   }
 
   drained(): void {
-    if (this.#holding.isOn()) this.#receiver.drained();
+    if (this.#link.isMachineOn()) this.#receiver.drained();
   }
 
   closed(error: NetworkError | undefined): void {
     const end = (): void => {
-      this.#holding.ended();
-      if (this.#holding.isOn()) this.#receiver.closed(error);
+      this.#link.onClosed();
+      if (this.#link.isMachineOn()) this.#receiver.closed(error);
     };
-    if (this.#isHeld()) this.#hold(end);
+    if (this.#mustBuffer()) this.#buffer(end);
     else end();
   }
 
-  #isHeld(): boolean {
-    return this.#held.length > 0 || (this.#holding.isOn() && this.#holding.isHeld());
+  #mustBuffer(): boolean {
+    return this.#bufferedEvents.length > 0 || (this.#link.isMachineOn() && this.#link.isBlocked());
   }
 
-  #hold(event: () => void): void {
-    if (this.#held.length === 0) this.#holding.onceHealed(() => this.#release());
-    this.#held.push(event);
+  #buffer(event: () => void): void {
+    if (this.#bufferedEvents.length === 0) this.#link.onceHealed(() => this.#release());
+    this.#bufferedEvents.push(event);
   }
 
   #release(): void {
-    if (this.#holding.isHeld()) {
-      this.#holding.onceHealed(() => this.#release());
+    if (this.#link.isBlocked()) {
+      this.#link.onceHealed(() => this.#release());
       return;
     }
-    for (const event of this.#held.splice(0)) event();
+    for (const event of this.#bufferedEvents.splice(0)) event();
   }
 
   #deliver(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length && this.#holding.isOn();) {
+    for (let at = 0; at < bytes.length && this.#link.isMachineOn();) {
       const target = this.#receiver.receiveInto();
       if (target === undefined) {
         this.#receiver.received(bytes.subarray(at));
@@ -77,20 +77,20 @@ export class HeldReceiver implements Receiver {
   }
 }
 
-/** Buffers writes while the link is blocked, for a peer that does not use a `HeldReceiver`. */
-export function withHeldWrites(
+/** Buffers writes while the link is blocked, for a peer that does not use a `BufferingReceiver`. */
+export function withBufferedWrites(
   connection: Connection,
-  { isHeld, onceHealed }: Pick<Holding, "isHeld" | "onceHealed">,
+  { isBlocked, onceHealed }: Pick<LinkState, "isBlocked" | "onceHealed">,
 ): Connection {
-  const held: Uint8Array[] = [];
+  const bufferedWrites: Uint8Array[] = [];
   const flush = (): void => {
-    if (isHeld()) onceHealed(flush);
-    else connection.write(held.splice(0));
+    if (isBlocked()) onceHealed(flush);
+    else connection.write(bufferedWrites.splice(0));
   };
   return intercept(connection, (method, call, [chunks]) => {
-    if (method !== "write" || (held.length === 0 && !isHeld())) return call();
-    if (held.length === 0) onceHealed(flush);
-    held.push(Buffer.concat(chunks as Uint8Array[]));
+    if (method !== "write" || (bufferedWrites.length === 0 && !isBlocked())) return call();
+    if (bufferedWrites.length === 0) onceHealed(flush);
+    bufferedWrites.push(Buffer.concat(chunks as Uint8Array[]));
     return true;
   });
 }

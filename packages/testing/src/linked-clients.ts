@@ -2,7 +2,7 @@ import { testHooksChannel, type TestHooks } from "@naru/client/parts";
 
 const LOOPBACK = /^(localhost|127\.0\.0\.1|::1)$/;
 
-type Announcement = Parameters<typeof testHooksChannel.publish>[0];
+type HooksMessage = Parameters<typeof testHooksChannel.publish>[0];
 
 /** Naru's clients in this process that connect to the brokers of a test. */
 export class LinkedClients {
@@ -11,7 +11,7 @@ export class LinkedClients {
 
   constructor(ports: readonly number[]) {
     this.#ports = ports;
-    testHooksChannel.subscribe(this.#link);
+    testHooksChannel.subscribe(this.#onClientCreated);
   }
 
   /** Makes the clients commit the offsets of the records that they have processed. */
@@ -20,13 +20,13 @@ export class LinkedClients {
   }
 
   /** Stops the clients' `close` methods from waiting for the brokers. */
-  brokersClosed(): void {
-    testHooksChannel.unsubscribe(this.#link);
+  onBrokersClosed(): void {
+    testHooksChannel.unsubscribe(this.#onClientCreated);
     for (const client of this.#clients) client.brokerClosed();
     this.#clients.clear();
   }
 
-  readonly #link = ({ addresses, hooks }: Announcement): void => {
+  readonly #onClientCreated = ({ addresses, hooks }: HooksMessage): void => {
     if (addresses.some(({ host, port }) => LOOPBACK.test(host) && this.#ports.includes(port)))
       this.#clients.add(hooks);
   };

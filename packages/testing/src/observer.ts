@@ -14,23 +14,23 @@ const LONG_TIMEOUT_MS = 60_000;
 export class Observer {
   readonly #runtime: Runtime;
   readonly #sasl: KafkaOptions["sasl"];
-  readonly #upToDate: () => readonly string[];
+  readonly #upToDateBrokers: () => readonly string[];
   readonly #requestTimeoutMs: number;
   /** Keyed by the request timeout and the broker addresses that each client may connect to. */
   readonly #clients = new Map<string, Kafka>();
   readonly #producers = new Map<Kafka, Producer>();
 
-  /** `upToDate` returns the addresses of the brokers whose metadata is current. */
+  /** `upToDateBrokers` returns the addresses of the brokers whose metadata is current. */
   constructor(
     runtime: Runtime,
     sasl: KafkaOptions["sasl"],
-    upToDate: () => readonly string[],
+    upToDateBrokers: () => readonly string[],
     { requestTimeoutMs = LONG_TIMEOUT_MS } = {},
   ) {
     this.#requestTimeoutMs = requestTimeoutMs;
     this.#sasl = sasl;
     this.#runtime = runtime;
-    this.#upToDate = upToDate;
+    this.#upToDateBrokers = upToDateBrokers;
   }
 
   get kafka(): Kafka {
@@ -51,12 +51,12 @@ export class Observer {
 
   async state(): Promise<ClusterState> {
     const admin = this.kafka.admin();
-    const limit = { timeoutMs: REQUEST_TIMEOUT_MS };
-    const topics = await admin.listTopics({ listInternal: true, ...limit });
+    const requestOptions = { timeoutMs: REQUEST_TIMEOUT_MS };
+    const topics = await admin.listTopics({ listInternal: true, ...requestOptions });
     const names = topics.map(({ name }) => name);
     const [descriptions, cluster] = await Promise.all([
-      names.length === 0 ? [] : admin.describeTopics(names, limit),
-      admin.describeCluster(limit),
+      names.length === 0 ? [] : admin.describeTopics(names, requestOptions),
+      admin.describeCluster(requestOptions),
     ]);
     return new ClusterState(descriptions, cluster);
   }
@@ -66,7 +66,7 @@ export class Observer {
   }
 
   #clientWith(requestTimeoutMs: number): Kafka {
-    const addresses = this.#upToDate();
+    const addresses = this.#upToDateBrokers();
     const key = [requestTimeoutMs, ...addresses].join();
     const kafka = this.#clients.get(key) ?? this.#createClient(addresses, requestTimeoutMs);
     this.#clients.set(key, kafka);

@@ -25,13 +25,13 @@ export function splitRequest(
 ): SplitRequest | undefined {
   const body = request.body as Struct;
   const [topics, partitions, index] = fields.request;
-  const [selected, rest] = [true, false].map((side) =>
+  const [selected, rest] = [true, false].map((wantsSelected) =>
     listOf(body, topics).flatMap((topic) => {
       const name = topicNameOf(request, topic);
-      const kept = listOf(topic, partitions).filter(
-        (each) => isSelected(name, each[index] as number) === side,
+      const matching = listOf(topic, partitions).filter(
+        (each) => isSelected(name, each[index] as number) === wantsSelected,
       );
-      return kept.length === 0 ? [] : [{ ...topic, [partitions]: kept }];
+      return matching.length === 0 ? [] : [{ ...topic, [partitions]: matching }];
     }),
   );
   if (selected?.length === 0) return undefined;
@@ -46,7 +46,9 @@ export function failSelected(
 ): unknown {
   const [topics, partitions] = fields.response;
   const isFetch = request.api === "Fetch";
-  const failed = isFetch ? failedFetch(selected, error) : request.fail(error, selected);
+  const errorResponse = isFetch
+    ? fetchErrorResponse(selected, error)
+    : request.fail(error, selected);
   return request.handle(
     isFetch ? { ...rest, maxWaitMs: 0 } : rest,
     (response: Struct | undefined) => {
@@ -54,7 +56,10 @@ export function failSelected(
       if (response === undefined)
         return request.context.closeConnection(`a test injected ${error}`);
       const merged = new Map<string | undefined, Struct>();
-      for (const topic of [...listOf(response, topics), ...listOf(failed as Struct, topics)]) {
+      for (const topic of [
+        ...listOf(response, topics),
+        ...listOf(errorResponse as Struct, topics),
+      ]) {
         const name = topicNameOf(request, topic);
         const all = [...listOf(merged.get(name), partitions), ...listOf(topic, partitions)];
         merged.set(name, { ...topic, [partitions]: all });
@@ -65,7 +70,10 @@ export function failSelected(
 }
 
 /** The broker's own failure response has only a top-level error, which some clients ignore. */
-function failedFetch(request: unknown, error: ErrorName): Pick<FetchResponseDraft, "responses"> {
+function fetchErrorResponse(
+  request: unknown,
+  error: ErrorName,
+): Pick<FetchResponseDraft, "responses"> {
   const failure = {
     errorCode: codeOf(error),
     highWatermark: -1,

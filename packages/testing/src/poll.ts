@@ -20,19 +20,19 @@ export async function poll(
   { method, clock, timeoutMs, signal }: PollOptions,
   check: () => Promise<readonly (string | undefined)[]>,
 ): Promise<void> {
-  const beganMs = clock.monotonicMs();
-  const state = { reasons: ["The brokers did not respond."], isOver: false };
+  const startMs = clock.monotonicMs();
+  const state = { reasons: ["The brokers did not respond."], isStopped: false };
   const loop = async (): Promise<void> => {
-    while (!state.isOver) {
+    while (!state.isStopped) {
       signal.throwIfAborted();
-      const found = await check().catch(transient);
+      const found = await check().catch(handleTransientError);
       state.reasons = found.filter((each) => each !== undefined);
       if (state.reasons.length === 0) return;
-      const delayMs = (clock.monotonicMs() - beganMs) * DELAY_FRACTION;
+      const delayMs = (clock.monotonicMs() - startMs) * DELAY_FRACTION;
       await clock.after(Math.min(Math.max(delayMs, DELAY_MS_MIN), DELAY_MS_MAX));
     }
   };
-  const transient = (error: unknown): readonly (string | undefined)[] => {
+  const handleTransientError = (error: unknown): readonly (string | undefined)[] => {
     signal.throwIfAborted();
     // A listed group can be deleted, or change its protocol, before it is described.
     const isGroupGone = (error as { code?: string } | null)?.code === "GROUP_ID_NOT_FOUND";
@@ -40,10 +40,11 @@ export async function poll(
     throw error;
   };
   await waitAtMost(clock, timeoutMs, loop());
-  state.isOver = true;
+  state.isStopped = true;
   const { reasons } = state;
   if (reasons.length === 0) return;
-  const more = reasons.length > REASONS_MAX ? [`(${reasons.length - REASONS_MAX} more)`] : [];
+  const truncationNote =
+    reasons.length > REASONS_MAX ? [`(${reasons.length - REASONS_MAX} more)`] : [];
   const heading = `${method} timed out after ${timeoutMs} ms (timeoutMs).`;
-  throw new TimeoutError([heading, ...reasons.slice(0, REASONS_MAX), ...more].join("\n"));
+  throw new TimeoutError([heading, ...reasons.slice(0, REASONS_MAX), ...truncationNote].join("\n"));
 }

@@ -14,7 +14,7 @@ export class ProcessFiles {
       if (this.#isKilled) throw new CrashError("the process was killed.");
       const result = call();
       if (method === "lock") this.#locks.push(result as DiskLock);
-      return method === "open" ? this.#opened(result as DiskFile) : result;
+      return method === "open" ? this.#trackFile(result as DiskFile) : result;
     });
   }
 
@@ -24,7 +24,7 @@ export class ProcessFiles {
     for (const lock of this.#locks) lock.release();
   }
 
-  #opened(file: DiskFile): DiskFile {
+  #trackFile(file: DiskFile): DiskFile {
     this.#files.add(file);
     return intercept(file, (method, call) => {
       if (method === "close") this.#files.delete(file);

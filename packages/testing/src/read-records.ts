@@ -22,14 +22,15 @@ export async function readRecords<T extends string | Topic>(
   kafka: Kafka,
   topic: T,
 ): Promise<TestRecordOf<T>[]> {
-  const typed: Topic =
+  const topicWithSerdes: Topic =
     typeof topic === "string"
       ? typedTopic(topic, { key: serdes.string, value: serdes.string })
       : topic;
-  const consumer = kafka.consumer({ ...READER_OPTIONS, topics: [typed] });
+  const consumer = kafka.consumer({ ...READER_OPTIONS, topics: [topicWithSerdes] });
   const records = [];
   try {
-    for await (const record of consumer.records({ until: "end" })) records.push(plain(record));
+    for await (const record of consumer.records({ until: "end" }))
+      records.push(toTestRecord(record));
   } finally {
     await consumer.close();
   }
@@ -78,7 +79,7 @@ export function describeRecord({
   key,
   value,
 }: Omit<TestRecord<unknown, unknown>, "headers">): string {
-  return `${topic}-${partition} at offset ${offset} (key ${show(key)}, value ${show(value)})`;
+  return `${topic}-${partition} at offset ${offset} (key ${formatValue(key)}, value ${formatValue(value)})`;
 }
 
 /** Describes a transaction that has ended, but whose markers are not written yet. */
@@ -89,7 +90,9 @@ export async function completingTransaction(kafka: Kafka): Promise<string | unde
   return found && `Transaction ${found.transactionalId} is still in state ${found.state}.`;
 }
 
-function plain(record: ConsumerRecord<string, unknown, unknown>): TestRecord<unknown, unknown> {
+function toTestRecord(
+  record: ConsumerRecord<string, unknown, unknown>,
+): TestRecord<unknown, unknown> {
   const { topic, partition, offset, timestamp, key, value } = record;
   const headers = Object.fromEntries(
     record.headers.map(([name, bytes]) => [name, bytes?.toString() ?? null]),
@@ -97,7 +100,7 @@ function plain(record: ConsumerRecord<string, unknown, unknown>): TestRecord<unk
   return { topic, partition, offset, timestamp, key, value, headers };
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   const text = JSON.stringify(
     Buffer.isBuffer(value) ? value.toString() : (value ?? null),
     (_, each: unknown) => (typeof each === "bigint" ? String(each) : each),

@@ -7,60 +7,60 @@ import {
   type Runtime,
 } from "@naru/runtime";
 import { MachineClock, SimulatedDisk } from "@naru/runtime/simulated";
-import { HeldReceiver, withHeldWrites } from "./held-connection.ts";
+import { BufferingReceiver, withBufferedWrites } from "./held-connection.ts";
 import { CLIENTS, sideOf, type Machine, type World } from "./machine.ts";
 import { ProcessFiles } from "./process-files.ts";
 
 const CONNECT_RETRY_MS = 20;
 
-interface Disks {
-  readonly keepsFiles: boolean;
+interface DiskOptions {
+  readonly usesRealFiles: boolean;
   readonly writeBackMs?: number | undefined;
 }
 
 /** Machines that share this process, its clock and its loopback interface. */
 export class RealWorld implements World {
   readonly runtime: Runtime;
-  readonly #disks: Disks;
+  readonly #diskOptions: DiskOptions;
   /** The machine that owns each listening or outgoing port. */
   readonly #ports = new Map<number, string>();
-  readonly #blocked = new Set<string>();
-  #waiting: (() => void)[] = [];
+  readonly #blockedLinks = new Set<string>();
+  #healCallbacks: (() => void)[] = [];
 
-  constructor(runtime: Runtime, disks: Disks) {
+  constructor(runtime: Runtime, diskOptions: DiskOptions) {
     this.runtime = runtime;
-    this.#disks = disks;
+    this.#diskOptions = diskOptions;
   }
 
   machine(name: string): Machine {
     const { clock, random } = this.runtime;
-    const { keepsFiles, writeBackMs } = this.#disks;
-    const disk = keepsFiles
+    const { usesRealFiles, writeBackMs } = this.#diskOptions;
+    const disk = usesRealFiles
       ? undefined
       : new SimulatedDisk({ clock, random: random.fork(`disk of ${name}`), writeBackMs });
     return new RealMachine(this, name, disk);
   }
 
   block(from: string, to: string): void {
-    this.#blocked.add(`${from} ${to}`);
+    this.#blockedLinks.add(`${from} ${to}`);
   }
 
   heal(): void {
-    this.#blocked.clear();
+    this.#blockedLinks.clear();
     this.notifyHealed();
   }
 
   /** Whether traffic is blocked between two ends, given as machine names or ports. */
   isBlocked(from: string | number, to: string | number): boolean {
-    if (this.#blocked.size === 0) return false;
+    if (this.#blockedLinks.size === 0) return false;
     const side = (end: string | number): string =>
       sideOf(typeof end === "string" ? end : (this.#ports.get(end) ?? CLIENTS));
-    return this.#blocked.has(`${side(from)} ${side(to)}`);
+    return this.#blockedLinks.has(`${side(from)} ${side(to)}`);
   }
 
   /** Calls `callback` when any fault ends. The caller must recheck whether it is still blocked. */
   onceHealed(callback: () => void): void {
-    this.#waiting.push(callback);
+    this.#healCallbacks.push(callback);
   }
 
   registerPort(port: number, name: string): void {
@@ -69,7 +69,7 @@ export class RealWorld implements World {
 
   /** Notifies the `onceHealed` callbacks that a fault has ended. */
   notifyHealed(): void {
-    for (const callback of this.#waiting.splice(0)) callback();
+    for (const callback of this.#healCallbacks.splice(0)) callback();
   }
 }
 
@@ -101,7 +101,7 @@ class RealMachine implements Machine {
   }
 
   kill(): Machine {
-    return this.#off(this.disk?.kill());
+    return this.#powerOff(this.disk?.kill());
   }
 
   losePower(): Machine {
@@ -110,7 +110,7 @@ class RealMachine implements Machine {
         `${this.name}: power loss cannot be simulated on real files. Omit dataDir, or use kill().`,
       );
     }
-    return this.#off(this.disk.crash());
+    return this.#powerOff(this.disk.crash());
   }
 
   pause(): void {
@@ -122,7 +122,7 @@ class RealMachine implements Machine {
     this.#world.notifyHealed();
   }
 
-  #off(disk: SimulatedDisk | undefined): Machine {
+  #powerOff(disk: SimulatedDisk | undefined): Machine {
     this.#clock.turnOff();
     this.#files.kill();
     for (const connection of this.#connections) connection.destroy();
@@ -149,11 +149,11 @@ class RealMachine implements Machine {
       listen: async (address, accept) => {
         const listener = await network.listen(address, (connection) => {
           this.#connections.add(connection);
-          const heldWrites = withHeldWrites(connection, {
-            isHeld: () => this.#world.isBlocked(this.name, connection.remotePort),
+          const bufferedConnection = withBufferedWrites(connection, {
+            isBlocked: () => this.#world.isBlocked(this.name, connection.remotePort),
             onceHealed: (callback) => this.#world.onceHealed(callback),
           });
-          return this.#receiver(() => connection, accept(heldWrites));
+          return this.#receiver(() => connection, accept(bufferedConnection));
         });
         this.#world.registerPort(listener.port, this.name);
         this.#listeners.add(listener);
@@ -162,8 +162,8 @@ class RealMachine implements Machine {
       connect: async (address, receiver) => {
         await this.#untilReachable(address);
         const opening: { connection?: Connection } = {};
-        const held = this.#receiver(() => opening.connection, receiver);
-        const connection = await network.connect(address, held);
+        const bufferingReceiver = this.#receiver(() => opening.connection, receiver);
+        const connection = await network.connect(address, bufferingReceiver);
         if (!this.#clock.isOn) connection.destroy();
         opening.connection = connection;
         this.#world.registerPort(connection.localPort, this.name);
@@ -173,17 +173,17 @@ class RealMachine implements Machine {
     };
   }
 
-  #receiver(connection: () => Connection | undefined, receiver: Receiver): HeldReceiver {
-    return new HeldReceiver(receiver, {
-      isOn: () => this.#clock.isOn,
-      isHeld: () => {
+  #receiver(connection: () => Connection | undefined, receiver: Receiver): BufferingReceiver {
+    return new BufferingReceiver(receiver, {
+      isMachineOn: () => this.#clock.isOn,
+      isBlocked: () => {
         const port = connection()?.remotePort;
         return (
           this.#clock.isPaused || (port !== undefined && this.#world.isBlocked(port, this.name))
         );
       },
       onceHealed: (callback) => this.#world.onceHealed(callback),
-      ended: () => {
+      onClosed: () => {
         const ended = connection();
         if (ended !== undefined) this.#connections.delete(ended);
       },

@@ -4,7 +4,7 @@ import { checkIntegers, checkOptionNames } from "./check-options.ts";
 import type { Fault, FaultApi, RequestFailure, RequestFilter } from "./fault-options.ts";
 import { failSelected, splitRequest, type PartitionFields } from "./partial-failure.ts";
 
-const usual: PartitionFields = {
+const defaultFields: PartitionFields = {
   request: ["topics", "partitions", "partitionIndex"],
   response: ["topics", "partitions"],
 };
@@ -23,9 +23,9 @@ const faultApis: Readonly<Record<FaultApi, { hasGroup?: true; fields?: Partition
       response: ["responses", "partitions"],
     },
   },
-  ListOffsets: { fields: usual },
+  ListOffsets: { fields: defaultFields },
   Metadata: {},
-  OffsetCommit: { hasGroup: true, fields: usual },
+  OffsetCommit: { hasGroup: true, fields: defaultFields },
   OffsetFetch: {},
   FindCoordinator: {},
   JoinGroup: { hasGroup: true },
@@ -36,7 +36,7 @@ const faultApis: Readonly<Record<FaultApi, { hasGroup?: true; fields?: Partition
   InitProducerId: {},
   AddPartitionsToTxn: {},
   AddOffsetsToTxn: { hasGroup: true },
-  TxnOffsetCommit: { hasGroup: true, fields: usual },
+  TxnOffsetCommit: { hasGroup: true, fields: defaultFields },
   EndTxn: {},
   ShareGroupHeartbeat: { hasGroup: true },
   ShareFetch: { hasGroup: true },
@@ -58,7 +58,7 @@ export class RequestFault implements Fault {
     this.#times = filter.times ?? 1;
   }
 
-  static failing(options: RequestFailure): RequestFault {
+  static forError(options: RequestFailure): RequestFault {
     checkFilter("failNext", options, ["error"]);
     const { error } = options;
     if (error !== "NONE" && Object.hasOwn(errors, error)) return new RequestFault(options, error);
@@ -67,7 +67,7 @@ export class RequestFault implements Fault {
     );
   }
 
-  static losingResponse(filter: RequestFilter): RequestFault {
+  static forLostResponse(filter: RequestFilter): RequestFault {
     checkFilter("loseNextResponse", filter, []);
     return new RequestFault(filter);
   }
@@ -77,7 +77,7 @@ export class RequestFault implements Fault {
   }
 
   /** Returns whether the fault is active and matches a request, regardless of its partitions. */
-  watches({ api, body, context }: InterceptedRequest): boolean {
+  matchesRequest({ api, body, context }: InterceptedRequest): boolean {
     const { groupId, clientId } = this.#filter;
     return (
       this.count < this.#times &&
@@ -88,7 +88,7 @@ export class RequestFault implements Fault {
   }
 
   /** Applies the fault to a matching request. Returns undefined if no partition matches. */
-  fire(request: InterceptedRequest): { readonly result: unknown } | undefined {
+  apply(request: InterceptedRequest): { readonly result: unknown } | undefined {
     const { api, topic, partition } = this.#filter;
     const { fields } = faultApis[api];
     const topicName = typeof topic === "object" ? topic.name : topic;
@@ -103,11 +103,15 @@ export class RequestFault implements Fault {
   }
 }
 
-function matches(wanted: unknown, found: unknown): boolean {
-  return wanted === undefined || wanted === found;
+function matches(expected: unknown, actual: unknown): boolean {
+  return expected === undefined || expected === actual;
 }
 
-function checkFilter(method: string, filter: RequestFilter, ownNames: readonly string[]): void {
+function checkFilter(
+  method: string,
+  filter: RequestFilter,
+  extraOptionNames: readonly string[],
+): void {
   const { api, times, partition } = { ...filter };
   if (!Object.hasOwn(faultApis, api))
     throw new TypeError(
@@ -119,7 +123,12 @@ function checkFilter(method: string, filter: RequestFilter, ownNames: readonly s
     ...(hasGroup ? ["groupId"] : []),
     ...(fields ? ["topic", "partition"] : []),
   ];
-  checkOptionNames(`${method} for ${api}`, filter, ["api", ...ownNames, "times", ...filters]);
+  checkOptionNames(`${method} for ${api}`, filter, [
+    "api",
+    ...extraOptionNames,
+    "times",
+    ...filters,
+  ]);
   checkIntegers(method, { times });
   checkIntegers(method, { partition }, 0);
 }

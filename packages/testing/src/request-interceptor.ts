@@ -51,7 +51,7 @@ export class RequestInterceptor implements TestHooks {
   readonly software = new Map<string, string>();
   readonly faults: RequestFault[] = [];
   /** The forced rebalances that members have not joined yet, by member ID. */
-  readonly rejoining = new Map<string, { count: number }>();
+  readonly pendingRejoins = new Map<string, { count: number }>();
   /** The topics that members have subscribed to by name, by member ID. */
   readonly subscriptions = new Map<string, readonly string[]>();
   readonly #fetchMaxWaitMs: InterceptorOptions["fetchMaxWaitMs"];
@@ -82,7 +82,7 @@ export class RequestInterceptor implements TestHooks {
     coordinator,
   }: RebalancedGroup): Promise<ForcedRebalance> {
     const rebalance = { count: 0 };
-    for (const { memberId } of members) this.rejoining.set(memberId, rebalance);
+    for (const { memberId } of members) this.pendingRejoins.set(memberId, rebalance);
     await this.#nodes.get(coordinator.nodeId)?.rebalance(groupId);
     return rebalance;
   }
@@ -105,28 +105,28 @@ export class RequestInterceptor implements TestHooks {
     const member = request.body as MemberRequest;
     const topics = subscriptionOf(member);
     if (topics) this.subscriptions.set(member.memberId, topics);
-    const faulted = this.#applyFaults(request);
-    return faulted ? faulted.result : this.#handle(request);
+    const faultOutcome = this.#applyFaults(request);
+    return faultOutcome ? faultOutcome.result : this.#handle(request);
   }
 
   #observe(request: InterceptedRequest, clientId: string): void {
     const { api, body } = request;
-    if (api === "Fetch") this.fetches.fetched(request);
-    if (api === "ListOffsets") this.skips.listedOffsets(body as ListOffsetsRequest, clientId);
+    if (api === "Fetch") this.fetches.recordFetch(request);
+    if (api === "ListOffsets") this.skips.recordListOffsets(body as ListOffsetsRequest, clientId);
     if (api === "ApiVersions")
       this.software.set(clientId, (body as ApiVersionsRequest).clientSoftwareName);
   }
 
   #applyFaults(request: InterceptedRequest): { readonly result: unknown } | undefined {
-    for (const fault of this.faults.filter((each) => each.watches(request))) {
+    for (const fault of this.faults.filter((each) => each.matchesRequest(request))) {
       if (request.api === "Fetch") {
         // Without a fetch session, every request lists its partitions.
         const fetch = request.body as FetchRequest;
         if (fetch.sessionEpoch > 0) return { result: request.fail("FETCH_SESSION_ID_NOT_FOUND") };
         fetch.sessionEpoch = -1;
       }
-      const fired = fault.fire(request);
-      if (fired) return fired;
+      const outcome = fault.apply(request);
+      if (outcome) return outcome;
     }
     return undefined;
   }
@@ -134,28 +134,28 @@ export class RequestInterceptor implements TestHooks {
   #handle(request: InterceptedRequest): unknown {
     const { api } = request;
     const member = request.body as MemberRequest;
-    const rebalance = this.rejoining.get(member.memberId);
+    const rebalance = this.pendingRejoins.get(member.memberId);
     if (rebalance !== undefined) {
       // The newer protocols have no group-wide rebalance. A fenced member rejoins.
       if ((member.memberEpoch ?? 0) > 0) return request.fail("FENCED_MEMBER_EPOCH");
       if (api === "Heartbeat") return request.fail("REBALANCE_IN_PROGRESS");
       if (api === "JoinGroup" || member.memberEpoch === 0) {
-        this.rejoining.delete(member.memberId);
+        this.pendingRejoins.delete(member.memberId);
         rebalance.count += 1;
       }
     }
     const clientId = request.context.clientId ?? "";
-    if (api === "SyncGroup") this.fetches.assigned({ ...member, clientId });
+    if (api === "SyncGroup") this.fetches.recordAssignment({ ...member, clientId });
     if (api === "ShareFetch")
       return request.handle(member, (response: ShareFetchResponseDraft) => {
-        this.skips.acquired(request, response);
+        this.skips.recordAcquired(request, response);
         return response;
       });
     if (api !== "ConsumerGroupHeartbeat") return request.handle();
     return request.handle(member, (response: ConsumerGroupHeartbeatResponseDraft) => {
       const memberId = response.memberId ?? member.memberId;
       if (response.assignment)
-        this.fetches.assigned({ groupId: member.groupId, memberId, clientId });
+        this.fetches.recordAssignment({ groupId: member.groupId, memberId, clientId });
       return response;
     });
   }

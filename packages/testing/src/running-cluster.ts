@@ -1,7 +1,7 @@
 import { type ClientOptions, type ClientSettings, type TestSecurity } from "@naru/broker";
 import { clientOptionsOf, clientSettingsOf } from "@naru/broker/tools";
 import { toError, type Runtime } from "@naru/runtime";
-import { clientOn, type ClientMachine } from "./client-machine.ts";
+import { toClientMachine, type ClientMachine } from "./client-machine.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { ClusterState } from "./cluster-state.ts";
 import type { Cluster, Side } from "./cluster.ts";
@@ -41,7 +41,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   readonly #parts: ClusterParts;
   readonly #observer: Observer;
   /** Sides that are cut off from the controller. */
-  readonly #cutOff = new Set<Side>();
+  readonly #isolatedSides = new Set<Side>();
   #closing: Promise<void> | undefined;
 
   constructor(parts: ClusterParts) {
@@ -52,10 +52,10 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
       parts.world.machine(OBSERVER).runtime,
       this.clientOptions().sasl,
       () => {
-        const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
-        const upToDate = awake.filter(({ id }) => !this.#cutOff.has(id));
+        const responsive = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
+        const upToDate = responsive.filter(({ id }) => !this.#isolatedSides.has(id));
         return this.#addressesOf(
-          [upToDate, awake].find(({ length }) => length > 0) ?? this.brokers,
+          [upToDate, responsive].find(({ length }) => length > 0) ?? this.brokers,
         );
       },
       // A broker may be paused while a request is in flight.
@@ -110,7 +110,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
       for (;;) {
         const state = await this.#observer.state().catch((error: unknown) => toError(error));
         if (state instanceof ClusterState && condition(state)) return;
-        if (clock.monotonicMs() >= deadlineMs) throw this.#notMet(timeoutMs, state);
+        if (clock.monotonicMs() >= deadlineMs) throw this.#timeoutError(timeoutMs, state);
         await clock.after(POLL_INTERVAL_MS);
       }
     });
@@ -129,8 +129,8 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
       throw new TypeError(`disconnect: found ${JSON.stringify(unknown)}, expected ${expected}.`);
     }
     note(`${sideA.join()} cut off from ${sideB.join()}${oneWay ? ", one way" : ""}`);
-    if (sideA.includes("controller")) for (const side of sideB) this.#cutOff.add(side);
-    if (sideB.includes("controller")) for (const side of sideA) this.#cutOff.add(side);
+    if (sideA.includes("controller")) for (const side of sideB) this.#isolatedSides.add(side);
+    if (sideB.includes("controller")) for (const side of sideA) this.#isolatedSides.add(side);
     for (const from of sideA.map(machineOf)) {
       for (const to of sideB.map(machineOf)) {
         world.block(from, to);
@@ -141,7 +141,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
 
   heal(): Promise<void> {
     this.#parts.note("healed");
-    this.#endFaults();
+    this.#clearFaults();
     return this.#drive(async () => {
       await this.controller.begin();
       await Promise.all(this.brokers.map((each) => each.begin()));
@@ -157,7 +157,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   }
 
   clientMachine(name: string): ClientMachine {
-    return clientOn(this.#parts.world.machine(name));
+    return toClientMachine(this.#parts.world.machine(name));
   }
 
   run<Result>(program: Promise<Result> | (() => Promise<Result>)): Promise<Result> {
@@ -165,11 +165,11 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   }
 
   advance(deltaMs: number): Promise<void> {
-    return this.#virtual.advance(deltaMs);
+    return this.#virtualTime.advance(deltaMs);
   }
 
   jump(deltaMs: number): void {
-    this.#virtual.jump(deltaMs);
+    this.#virtualTime.jump(deltaMs);
   }
 
   close(): Promise<void> {
@@ -181,14 +181,14 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
     return this.close();
   }
 
-  #endFaults(): void {
-    this.#cutOff.clear();
+  #clearFaults(): void {
+    this.#isolatedSides.clear();
     this.#parts.world.heal();
     for (const node of [this.controller, ...this.brokers]) node.heal();
   }
 
   async #close(): Promise<void> {
-    this.#endFaults();
+    this.#clearFaults();
     await this.session.close(async () => {
       // Without a controller, a graceful shutdown would wait ten seconds for it.
       await Promise.all(
@@ -205,7 +205,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
     }
   }
 
-  #notMet(timeoutMs: number, state: ClusterState | Error): Error {
+  #timeoutError(timeoutMs: number, state: ClusterState | Error): Error {
     const found = state instanceof ClusterState ? String(state) : state.message;
     return new Error(
       `until: the condition was not met within ${timeoutMs} ms.\n${found}\n${this.#timelineText}`,
@@ -220,7 +220,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
     return brokers.map((node) => `${this.#parts.hostOf(node)}:${node.port}`);
   }
 
-  get #virtual(): VirtualTime {
+  get #virtualTime(): VirtualTime {
     const { time } = this.#parts;
     if (time === undefined)
       throw new TypeError(

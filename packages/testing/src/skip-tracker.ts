@@ -27,14 +27,14 @@ export class SkipTracker {
     this.#fetches = fetches;
   }
 
-  listedOffsets({ topics }: ListOffsetsRequest, clientId: string): void {
+  recordListOffsets({ topics }: ListOffsetsRequest, clientId: string): void {
     for (const { name, partitions } of topics)
       for (const { partitionIndex, timestamp } of partitions)
         if (timestamp === LATEST_TIMESTAMP)
           this.#latestLookups.add(`${name}-${partitionIndex} ${clientId}`);
   }
 
-  acquired(request: InterceptedRequest, { responses }: ShareFetchResponseDraft): void {
+  recordAcquired(request: InterceptedRequest, { responses }: ShareFetchResponseDraft): void {
     const { groupId } = request.body as ShareFetchRequest;
     for (const { topicId, partitions } of responses) {
       for (const { partitionIndex, acquiredRecords } of partitions) {

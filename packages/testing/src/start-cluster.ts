@@ -35,7 +35,7 @@ interface Environment {
   readonly release: () => Promise<void>;
 }
 
-const BROKERS = 3;
+const DEFAULT_BROKER_COUNT = 3;
 const BROKER_PORT = 9_092;
 const CONTROLLER_PORT = 9_093;
 const MEMORY_DIRECTORY = "/data";
@@ -67,7 +67,12 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 
 async function start(environment: Environment, options: ClusterOptions): Promise<Cluster> {
   const { world, drive, time, ports } = environment;
-  const { brokers: count = BROKERS, racks = [], dataDir, logger = defaultLogger() } = options;
+  const {
+    brokers: count = DEFAULT_BROKER_COUNT,
+    racks = [],
+    dataDir,
+    logger = defaultLogger(),
+  } = options;
   const isVirtual = time !== undefined;
   const security = withSuperuser(options.security, world.runtime.random);
   const { timeline, note } = timelineOf(world.runtime.clock);
@@ -83,7 +88,7 @@ async function start(environment: Environment, options: ClusterOptions): Promise
     id: number,
     name: string,
     port: number,
-    program: (at: BrokerOptions) => Promise<Broker | Controller>,
+    program: (nodeOptions: BrokerOptions) => Promise<Broker | Controller>,
   ): ClusterNode =>
     new ClusterNode({
       id,
@@ -94,22 +99,22 @@ async function start(environment: Environment, options: ClusterOptions): Promise
       start: (machine) => {
         const directory = dataDir === undefined ? MEMORY_DIRECTORY : `${dataDir}/${name}`;
         return program({
-          ...placed(machine, { port, isVirtual }),
+          ...machineOptions(machine, { port, isVirtual }),
           dataDir: directory,
           logger,
           security,
         });
       },
     });
-  const controller = nodeOf(CONTROLLER_ID, "controller", controllerPort, (at) =>
-    startController({ ...at, config: { ...config, "node.id": CONTROLLER_ID } }),
+  const controller = nodeOf(CONTROLLER_ID, "controller", controllerPort, (nodeOptions) =>
+    startController({ ...nodeOptions, config: { ...config, "node.id": CONTROLLER_ID } }),
   );
   const brokers = Array.from({ length: count }, (_, index) => {
     const id = index + 1;
     const rack = racks[index % racks.length];
-    return nodeOf(id, `broker-${id}`, ports[index] ?? BROKER_PORT, (at) =>
+    return nodeOf(id, `broker-${id}`, ports[index] ?? BROKER_PORT, (nodeOptions) =>
       startBroker({
-        ...at,
+        ...nodeOptions,
         ...hooks,
         config: {
           ...config,
@@ -124,14 +129,14 @@ async function start(environment: Environment, options: ClusterOptions): Promise
   const hostOf = ({ id }: ClusterNode): string => (isVirtual ? `broker-${id}` : "127.0.0.1");
   const { timeoutMs = TIMEOUT_MS[options.time ?? "real"] } = options;
   const parts = { brokers, controller, hostOf, timeline, note, security, interceptor, timeoutMs };
-  return begin(new RunningCluster({ ...environment, ...parts }), options);
+  return startNodes(new RunningCluster({ ...environment, ...parts }), options);
 }
 
 function timelineOf(clock: Clock): Pick<ClusterParts, "timeline" | "note"> {
-  const beganMs = clock.monotonicMs();
+  const startMs = clock.monotonicMs();
   const timeline: string[] = [];
   const note = (event: string): void => {
-    const atMs = Math.round(clock.monotonicMs() - beganMs);
+    const atMs = Math.round(clock.monotonicMs() - startMs);
     timeline.push(`${String(atMs).padStart(6)} ms  ${event}`);
   };
   return { timeline, note };
@@ -147,7 +152,7 @@ function interceptorOf({ time, fetchMaxWaitMs }: ClusterOptions): RequestInterce
 }
 
 /** Starts all nodes. Closes the cluster if any of them fails to start. */
-async function begin(cluster: RunningCluster, options: ClusterOptions): Promise<Cluster> {
+async function startNodes(cluster: RunningCluster, options: ClusterOptions): Promise<Cluster> {
   try {
     await cluster.controller.begin();
     const starts = cluster.brokers.map((each) => each.begin());
@@ -160,7 +165,7 @@ async function begin(cluster: RunningCluster, options: ClusterOptions): Promise<
   }
 }
 
-function placed(
+function machineOptions(
   machine: Machine,
   { port, isVirtual }: { readonly port: number; readonly isVirtual: boolean },
 ): BrokerOptions {
@@ -169,19 +174,19 @@ function placed(
 }
 
 async function realEnvironment({
-  brokers = BROKERS,
+  brokers = DEFAULT_BROKER_COUNT,
   dataDir,
   writeBackMs,
 }: ClusterOptions): Promise<Environment> {
   const runtime = nodeRuntime();
-  const free = await freePorts(runtime, brokers + 1);
+  const reservation = await freePorts(runtime, brokers + 1);
   return {
-    world: new RealWorld(runtime, { keepsFiles: dataDir !== undefined, writeBackMs }),
+    world: new RealWorld(runtime, { usesRealFiles: dataDir !== undefined, writeBackMs }),
     drive: (program) => program(),
     time: undefined,
-    ports: free.ports,
+    ports: reservation.ports,
     release: async () => {
-      await free.release();
+      await reservation.release();
       await runtime.workers.close();
     },
   };

@@ -72,20 +72,20 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
     timeoutMs = TIMEOUT_MS.real,
     fetchMaxWaitMs = FETCH_MAX_WAIT_MS,
     containers = false,
-    ...own
+    ...brokerOptions
   } = options;
   const interceptor = new RequestInterceptor({
     rejectsUnknownKeys: true,
     fetchMaxWaitMs: () => fetchMaxWaitMs,
   });
-  const hooked: HookedBrokerOptions = {
-    ...own,
-    logger: own.logger ?? defaultLogger(),
-    config: { ...testConfig, ...containerConfig(containers), ...own.config },
+  const optionsWithHooks: HookedBrokerOptions = {
+    ...brokerOptions,
+    logger: brokerOptions.logger ?? defaultLogger(),
+    config: { ...testConfig, ...containerConfig(containers), ...brokerOptions.config },
     testHooks: interceptor,
   };
-  const broker = await startBroker(hooked);
-  if (own.logger === undefined) warnAboutContainers(broker);
+  const broker = await startBroker(optionsWithHooks);
+  if (brokerOptions.logger === undefined) warnAboutContainers(broker);
 
   const listeners = hostListeners(broker);
   const servers = listeners.map(({ bound }) => bound);

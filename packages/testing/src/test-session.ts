@@ -42,9 +42,9 @@ interface SessionParts {
 /** Implements `TestKit` for one broker or one cluster. */
 export class TestSession {
   readonly #parts: SessionParts;
-  readonly #closing = new AbortController();
+  readonly #closeController = new AbortController();
   /** The groups whose skipped records have had their warning. */
-  readonly #warnings: WarningOwner = { logger: undefined };
+  readonly #warningOwner: WarningOwner = { logger: undefined };
   #hasDataDir = false;
   #registry: SchemaRegistryServer | undefined;
   #clientsAtClose: string[] | undefined;
@@ -91,8 +91,8 @@ export class TestSession {
       waitForRecords: (topic, options = {}) => this.#waitForRecords(topic, options),
       waitForGroup: (groupIds, options = {}) => this.#waitForGroup(groupIds, options),
       waitUntilConsumed: (groupIds, options = {}) => this.#waitUntilConsumed(groupIds, options),
-      failNext: (failure) => inject(RequestFault.failing(failure)),
-      loseNextResponse: (filter) => inject(RequestFault.losingResponse(filter)),
+      failNext: (failure) => inject(RequestFault.forError(failure)),
+      loseNextResponse: (filter) => inject(RequestFault.forLostResponse(filter)),
       forceRebalance: (groupId) => this.#run(() => this.#forceRebalance(groupId)),
       connectedClients: async () => this.#clientsAtClose ?? this.#connectedClients(),
     };
@@ -101,13 +101,13 @@ export class TestSession {
   /** Closes the session's own clients, and then the brokers. */
   async close(closeBrokers: () => Promise<void>): Promise<void> {
     const { observer, clients } = this.#parts;
-    this.#closing.abort(
+    this.#closeController.abort(
       new ClosedError("the test broker is closed. Check that the test awaits every call."),
     );
     await this.#registry?.close();
     await observer.close();
     this.#clientsAtClose = await this.#connectedClients();
-    await closeBrokers().finally(() => clients?.brokersClosed());
+    await closeBrokers().finally(() => clients?.onBrokersClosed());
   }
 
   async #records<T extends string | Topic>(topic: T): Promise<TestRecordOf<T>[]> {
@@ -126,7 +126,7 @@ export class TestSession {
     checkIntegers("waitForRecords", { count });
     const { name } = newTopicOf(topic);
     let records: TestRecordOf<T>[] = [];
-    let readUpTo = "";
+    let lastEndsJson = "";
     await this.#poll("waitForRecords", options, async () => {
       const { kafka } = this.#parts.observer;
       const topics = await kafka.admin().listTopics({ listInternal: true });
@@ -134,12 +134,12 @@ export class TestSession {
       const ends = JSON.stringify(
         await endOffsets(kafka, [name], { isolationLevel: "read_committed" }),
       );
-      if (ends !== readUpTo) records = await readRecords(kafka, topic);
-      readUpTo = ends;
-      const found = records.filter(where).length;
-      if (found >= count) return [];
+      if (ends !== lastEndsJson) records = await readRecords(kafka, topic);
+      lastEndsJson = ends;
+      const matchCount = records.filter(where).length;
+      if (matchCount >= count) return [];
       return [
-        `Found ${found} of ${count} expected records. Topic ${name} has ${records.length} in total.`,
+        `Found ${matchCount} of ${count} expected records. Topic ${name} has ${records.length} in total.`,
         ...records.map(describeRecord),
       ];
     });
@@ -156,14 +156,14 @@ export class TestSession {
     checkIntegers("waitForGroup", { members });
     await this.#poll("waitForGroup", options, async () => {
       // Copied first, because a member can rejoin after its group was described.
-      const rejoining = new Set(this.#parts.interceptor.rejoining.keys());
+      const rejoining = new Set(this.#parts.interceptor.pendingRejoins.keys());
       const progress = await this.#progress();
       return groupIds.map((groupId) => {
-        const late = progress
+        const notRejoined = progress
           .find(groupId)
           ?.members.find(({ memberId }) => rejoining.has(memberId));
-        if (late === undefined) return whyNotReady(progress, groupId, members);
-        return `Client ${late.clientId} has not rejoined group ${groupId} since the forced rebalance.`;
+        if (notRejoined === undefined) return whyNotReady(progress, groupId, members);
+        return `Client ${notRejoined.clientId} has not rejoined group ${groupId} since the forced rebalance.`;
       });
     });
   }
@@ -200,7 +200,8 @@ export class TestSession {
     const group = progress.find(groupId)!;
     // A share group may have acquired the earlier records from a previous broker.
     if (group.isShare && this.#hasDataDir) return;
-    if (action === "warn" && hasAdvised(this.#warnings, "NARU_SKIPPED_RECORDS", groupId)) return;
+    if (action === "warn" && hasAdvised(this.#warningOwner, "NARU_SKIPPED_RECORDS", groupId))
+      return;
 
     const record = await firstSkippedRecord(this.#parts.observer.kafka, progress, group);
     if (record === undefined) return;
@@ -209,21 +210,27 @@ export class TestSession {
       `waitUntilConsumed: group ${groupId} started at a later offset, and skipped ${record}. ` +
       'Call waitForGroup before sending, or pass skippedRecords: "ignore" if this is intended.';
     if (action === "fail") throw new Error(message);
-    advise(this.#warnings, "NARU_SKIPPED_RECORDS", message, { subject: groupId });
+    advise(this.#warningOwner, "NARU_SKIPPED_RECORDS", message, { subject: groupId });
   }
 
   async #forceRebalance(groupId: string): Promise<ForcedRebalance> {
     const progress = await this.#progress();
     const group = progress.find(groupId);
     if (group?.members.length) return this.#parts.interceptor.forceRebalance(group);
-    throw new Error(`forceRebalance: ${progress.noMembers(groupId)} Call waitForGroup first.`);
+    throw new Error(
+      `forceRebalance: ${progress.noMembersMessage(groupId)} Call waitForGroup first.`,
+    );
   }
 
   async #connectedClients(): Promise<string[]> {
     const { clock, clients, interceptor, runningNodeIds } = this.#parts;
     const clientIds = (): string[] => runningNodeIds().flatMap((id) => interceptor.clientIdsOf(id));
     // A client's disconnect resolves before the broker has read the end of its socket.
-    for (let left = clients ? DISCONNECT_POLLS : 0; left > 0 && clientIds().length > 0; left -= 1)
+    for (
+      let pollsLeft = clients ? DISCONNECT_POLLS : 0;
+      pollsLeft > 0 && clientIds().length > 0;
+      pollsLeft -= 1
+    )
       await clock.after(1);
     return [...new Set(clientIds())].toSorted();
   }
@@ -240,7 +247,9 @@ export class TestSession {
   ): Promise<void> {
     checkIntegers(method, { timeoutMs });
     const { clock } = this.#parts;
-    return this.#run(() => poll({ method, clock, timeoutMs, signal: this.#closing.signal }, check));
+    return this.#run(() =>
+      poll({ method, clock, timeoutMs, signal: this.#closeController.signal }, check),
+    );
   }
 
   /** Creates the topics, except those that a data directory has from an earlier start. */
@@ -255,7 +264,7 @@ export class TestSession {
   }
 
   #run<Result>(program: () => Promise<Result>): Promise<Result> {
-    const { aborted, reason } = this.#closing.signal;
+    const { aborted, reason } = this.#closeController.signal;
     return aborted ? Promise.reject(reason) : this.#parts.drive(program);
   }
 }

@@ -18,9 +18,9 @@ export class VirtualTime {
     if (this.#driver === undefined)
       return this.#drive(this.#clock.run(Promise.resolve().then(program)));
     const work = program();
-    const ended = work.then(() => true);
+    const workDone = work.then(() => true);
     while (this.#driver !== undefined) {
-      if ((await Promise.race([ended, this.#driver])) === true) return work;
+      if ((await Promise.race([workDone, this.#driver])) === true) return work;
     }
     return this.#drive(this.#clock.run(work));
   }
@@ -35,11 +35,11 @@ export class VirtualTime {
     this.#clock.jumpWall(deltaMs);
   }
 
-  #drive<Result>(driving: Promise<Result>): Promise<Result> {
-    const end = (): void => {
+  #drive<Result>(clockRun: Promise<Result>): Promise<Result> {
+    const releaseDriver = (): void => {
       this.#driver = undefined;
     };
-    this.#driver = driving.then(end, end);
-    return driving;
+    this.#driver = clockRun.then(releaseDriver, releaseDriver);
+    return clockRun;
   }
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { imitating, withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
+import { imitationOptions, withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
 import { sample } from "@naru/harness/test-size";
 import { Kafka as KafkaJS, logLevel } from "@naru/kafkajs";
 import { KafkaListeners } from "@naru/listener";
@@ -87,7 +87,7 @@ for (const [name, program] of sample(Object.entries(programs))) {
 test("a pending commit of a manual assignment does not reach another cluster by topic name", () => {
   const runtime = simulatedRuntime({ seed: 1, isFast: true });
   const connect = () => new Kafka({ bootstrapServers: ADDRESS, runtime, logger: silentLogger });
-  const older = imitating(withMaxVersions({ OffsetCommit: 9 }));
+  const older = imitationOptions(withMaxVersions({ OffsetCommit: 9 }));
   const start = (dataDir: string) =>
     startBroker({ runtime, dataDir, port: 9092, config, ...older });
 

@@ -6,8 +6,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startCluster, type TestKit } from "../src/index.ts";
-import { PATIENT_MS, startPatientBroker } from "./patient.ts";
-import { billing, naruServices, services } from "./services.ts";
+import { LONG_TIMEOUT_MS, startLongTimeoutBroker } from "./long-timeouts.ts";
+import { billingOptions, naruServices, services } from "./services.ts";
 
 const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? bySize({ small: 1, medium: 2 }));
 const topics = ["orders", "invoices", "parcels", "copies"].map((name) => ({
@@ -33,10 +33,10 @@ for (const [name, start] of sample(Object.entries(services), 2)) {
   test(`${name}: a record sent after waitForGroup is processed by the time waitUntilConsumed returns`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       const handlers = slowHandlers(seed);
-      await using broker = await startPatientBroker({ topics: ["orders", "invoices"] });
+      await using broker = await startLongTimeoutBroker({ topics: ["orders", "invoices"] });
       // A sender that is already connected is the most likely to overtake the consumer.
       await broker.send({ topic: "warm-up", value: "" });
-      await using _service = await start({ ...billing(broker), ...handlers });
+      await using _service = await start({ ...billingOptions(broker), ...handlers });
       await broker.waitForGroup("billing");
       await broker.send({ topic: "orders", key: "1", value: "book" });
       await broker.waitUntilConsumed("billing");
@@ -49,7 +49,7 @@ for (const [name, start] of sample(Object.entries(services), 2)) {
 
   const runChain = async (broker: TestKit & { bootstrapServers: string }, seed: number) => {
     const handlers = slowHandlers(seed);
-    const options = { ...billing(broker), ...handlers };
+    const options = { ...billingOptions(broker), ...handlers };
     await using _billing = await start(options);
     await using _shipping = await start({
       ...options,
@@ -70,17 +70,17 @@ for (const [name, start] of sample(Object.entries(services), 2)) {
 
   test(`${name}: waitUntilConsumed waits for chained and parallel groups that share a client ID`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
-      await using broker = await startPatientBroker({ topics });
+      await using broker = await startLongTimeoutBroker({ topics });
       await runChain(broker, seed);
     }
   });
 
   test(`${name}: waitUntilConsumed waits for chained groups on a cluster`, async () => {
     const config = {
-      "broker.session.timeout.ms": PATIENT_MS,
-      "replica.lag.time.max.ms": PATIENT_MS,
+      "broker.session.timeout.ms": LONG_TIMEOUT_MS,
+      "replica.lag.time.max.ms": LONG_TIMEOUT_MS,
     };
-    await using cluster = await startCluster({ topics, config, timeoutMs: PATIENT_MS });
+    await using cluster = await startCluster({ topics, config, timeoutMs: LONG_TIMEOUT_MS });
     await runChain(cluster, 0);
   });
 }
@@ -91,8 +91,8 @@ test(
   async (t) => {
     const tests = Object.entries(services).map(([name, start]) =>
       t.test(name, async () => {
-        await using broker = await startPatientBroker({ topics });
-        await using _service = await start(billing(broker));
+        await using broker = await startLongTimeoutBroker({ topics });
+        await using _service = await start(billingOptions(broker));
         await broker.waitForGroup("billing");
         const rebalance = await broker.forceRebalance("billing");
         await broker.waitForGroup("billing");
@@ -113,14 +113,14 @@ for (const [name, start] of Object.entries(naruServices)) {
     `${name}: a client closes after its broker, even if a handler is sending`,
     promptly,
     async () => {
-      const broker = await startPatientBroker({ topics });
+      const broker = await startLongTimeoutBroker({ topics });
       const received = Promise.withResolvers<void>();
       const handle = async (forward: () => Promise<unknown>): Promise<void> => {
         received.resolve();
         await broker.closed;
         await forward().catch(() => {});
       };
-      await using _service = await start({ ...billing(broker), handle });
+      await using _service = await start({ ...billingOptions(broker), handle });
       await broker.waitForGroup("billing");
       await broker.send({ topic: "orders", value: "book" });
       await received.promise;

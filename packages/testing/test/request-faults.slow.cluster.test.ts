@@ -4,8 +4,8 @@ import { Kafka } from "@naru/client";
 import { silentLogger as logger } from "@naru/runtime";
 import kafkajs from "kafkajs";
 import { startCluster, type TestBroker } from "../src/index.ts";
-import { startPatientBroker } from "./patient.ts";
-import { billing, services } from "./services.ts";
+import { startLongTimeoutBroker } from "./long-timeouts.ts";
+import { billingOptions, services } from "./services.ts";
 
 const topics = [{ name: "orders", numPartitions: 2 }, "invoices"];
 const book = { topic: "orders", partition: 0, value: "book" };
@@ -18,7 +18,7 @@ async function sendWithKafkaJs(broker: TestBroker, topic: string): Promise<unkno
 }
 
 test("a client gets the same error from failNext as from a real rejection, and nothing is written", async () => {
-  await using broker = await startPatientBroker({
+  await using broker = await startLongTimeoutBroker({
     topics: ["orders", { name: "small", configs: { "max.message.bytes": "100" } }],
   });
   const fault = broker.failNext({ api: "Produce", topic: "orders", error: "MESSAGE_TOO_LARGE" });
@@ -31,7 +31,7 @@ test("a client gets the same error from failNext as from a real rejection, and n
 });
 
 test("other partitions, other clients and the test's own sends are unaffected", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const failure = { api: "Produce", error: "INVALID_RECORD", times: Infinity } as const;
   const other = broker.failNext({ ...failure, clientId: "other" });
@@ -50,7 +50,7 @@ test("other partitions, other clients and the test's own sends are unaffected", 
 });
 
 test("a lost response duplicates a record, unless the producer is idempotent", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   broker.loseNextResponse({ api: "Produce" });
   await sendWithKafkaJs(broker, "invoices");
@@ -63,8 +63,8 @@ test("a lost response duplicates a record, unless the producer is idempotent", a
 
 for (const name of ["KafkaJS", "Naru's consumer", "Naru's listener"] as const) {
   test(`${name} recovers from failed fetches and commits`, async () => {
-    await using broker = await startPatientBroker({ topics });
-    await using _service = await services[name](billing(broker));
+    await using broker = await startLongTimeoutBroker({ topics });
+    await using _service = await services[name](billingOptions(broker));
     await broker.waitForGroup("billing");
     await broker.send(book);
     await broker.waitUntilConsumed("billing");
@@ -94,7 +94,7 @@ test("failNext on a cluster does not affect the fetches of follower replicas", a
 });
 
 test("a fault that could never fire is rejected", async () => {
-  await using broker = await startPatientBroker();
+  await using broker = await startLongTimeoutBroker();
   const failing = (options: object) => () =>
     broker.failNext({ api: "Fetch", error: "CORRUPT_MESSAGE", ...options });
   assert.throws(failing({ api: "fetch" }), /expected one of Produce, Fetch/);

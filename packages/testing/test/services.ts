@@ -28,7 +28,7 @@ const withKafkaJs =
       eachMessage: ({ message: { key, value } }) =>
         handle(() => producer.send({ topic: to, messages: [{ key, value }] })),
     });
-    return closedBy(
+    return toDisposable(
       () => consumer.disconnect(),
       () => producer.disconnect(),
     );
@@ -47,7 +47,7 @@ const withPlatformatic: StartService = async ({ bootstrapServers, groupId, from,
       await message.commit();
     }
   })();
-  return closedBy(
+  return toDisposable(
     () => stream.close(),
     () => loop,
     () => consumer.close(),
@@ -67,7 +67,7 @@ const withConsumer =
       for await (const { key, value } of consumer)
         await handle(() => producer.send({ topic: to, key, value }));
     })();
-    return closedBy(
+    return toDisposable(
       () => kafka.close(),
       () => loop,
     );
@@ -83,7 +83,7 @@ const withListener =
       handle(() => producer.send({ topic: to, key, value })),
     );
     const started = listeners.start();
-    return closedBy(
+    return toDisposable(
       () => started,
       () => listeners.close(),
       () => kafka.close(),
@@ -108,7 +108,7 @@ export const services = {
 };
 
 /** The options of a service that copies orders to invoices. */
-export function billing({
+export function billingOptions({
   bootstrapServers,
 }: {
   readonly bootstrapServers: string;
@@ -122,7 +122,7 @@ export function billing({
   };
 }
 
-function closedBy(...steps: readonly (() => unknown)[]): AsyncDisposable {
+function toDisposable(...steps: readonly (() => unknown)[]): AsyncDisposable {
   return {
     async [Symbol.asyncDispose]() {
       for (const step of steps) await step();

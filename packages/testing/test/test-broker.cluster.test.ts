@@ -4,14 +4,16 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startBroker } from "@naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";
 import { silentLogger as logger } from "@naru/runtime";
-import { startPatientBroker } from "./patient.ts";
-import { billing, services } from "./services.ts";
+import { startLongTimeoutBroker } from "./long-timeouts.ts";
+import { billingOptions, services } from "./services.ts";
 
 const book = { topic: "orders", value: "book" };
 
 test("records are returned as plain objects, with string values or the types of a typed topic", async () => {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<{ price: number }>() });
-  await using broker = await startPatientBroker({ security: { users: { alice: "wonderland" } } });
+  await using broker = await startLongTimeoutBroker({
+    security: { users: { alice: "wonderland" } },
+  });
   const waiting = broker.waitForRecords(orders, { where: ({ value }) => value?.price === 7 });
   await broker.send({ topic: orders, key: "1", value: null, timestamp: 5 });
   await broker.send({ topic: orders, value: { price: 7 }, timestamp: 5, headers: { by: "web" } });
@@ -28,7 +30,7 @@ test("records are returned as plain objects, with string values or the types of 
 });
 
 test("the schema registry starts and stops with the broker", async () => {
-  await using broker = await startPatientBroker({ schemaRegistry: true });
+  await using broker = await startLongTimeoutBroker({ schemaRegistry: true });
   const url = `${broker.schemaRegistryUrl}/subjects/orders-value/versions`;
   const post = {
     method: "POST",
@@ -50,8 +52,8 @@ test("unknown options, keys and arguments are rejected", async () => {
     [{ topics: ["no spaces"] }, /no spaces/],
     [{ timeoutMs: -1 }, /timeoutMs is -1/],
   ] as const)
-    await assert.rejects(startPatientBroker(options as never), expected);
-  await using broker = await startPatientBroker();
+    await assert.rejects(startLongTimeoutBroker(options as never), expected);
+  await using broker = await startLongTimeoutBroker();
   await assert.rejects(broker.waitUntilConsumed([]), /expected a group ID/);
   await assert.rejects(broker.waitUntilConsumed("a", "b" as never), /expected options/);
   await assert.rejects(broker.waitForGroup("a", { timeout: 1 } as never), /timeoutMs/);
@@ -73,7 +75,7 @@ test("a test broker caps a consumer's fetch wait, unless its fetchMaxWaitMs is I
     [undefined, 10_000, 1],
     [Infinity, 300, 0],
   ]) {
-    await using broker = await startPatientBroker({ fetchMaxWaitMs });
+    await using broker = await startLongTimeoutBroker({ fetchMaxWaitMs });
     await using kafka = new Kafka(broker.clientOptions());
     await broker.send(book);
     const consumer = kafka.consumer({
@@ -87,11 +89,11 @@ test("a test broker caps a consumer's fetch wait, unless its fetchMaxWaitMs is I
 });
 
 test("connectedClients is empty after all clients disconnect, and close rejects pending waits", async () => {
-  await using broker = await startPatientBroker({ topics: ["orders"] });
+  await using broker = await startLongTimeoutBroker({ topics: ["orders"] });
   {
-    await using _first = await services.KafkaJS(billing(broker));
+    await using _first = await services.KafkaJS(billingOptions(broker));
     await using _second = await services["Naru's listener"]({
-      ...billing(broker),
+      ...billingOptions(broker),
       groupId: "audit",
     });
     await broker.waitForGroup(["billing", "audit"]);
@@ -102,7 +104,7 @@ test("connectedClients is empty after all clients disconnect, and close rejects 
 });
 
 test("closing a test broker fails a flush that is in progress", { timeout: 25_000 }, async () => {
-  await using broker = await startPatientBroker({ topics: ["orders"] });
+  await using broker = await startLongTimeoutBroker({ topics: ["orders"] });
   const kafka = new Kafka({ ...broker.clientOptions(), logger });
   broker.failNext({ api: "Produce", error: "NOT_ENOUGH_REPLICAS", times: Infinity });
   const producer = kafka.producer();
@@ -115,7 +117,7 @@ test("closing a test broker fails a flush that is in progress", { timeout: 25_00
 });
 
 test("a client still flushes on close after startBroker has reused the port of a closed test broker", async () => {
-  const first = await startPatientBroker();
+  const first = await startLongTimeoutBroker();
   const { port } = first.endpoints[0]!;
   const kafka = new Kafka({ ...first.clientOptions(), logger });
   await kafka.admin().listTopics();
@@ -125,7 +127,7 @@ test("a client still flushes on close after startBroker has reused the port of a
   await second.close();
   const sent = kafka.producer().send(book);
   const closed = kafka.close();
-  await (await startPatientBroker()).close();
+  await (await startLongTimeoutBroker()).close();
   await sleep(100);
   await using _third = await startBroker({ port });
   assert.equal((await sent).offset, 0);

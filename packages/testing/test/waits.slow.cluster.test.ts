@@ -9,8 +9,8 @@ import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { Consumer } from "@platformatic/kafka";
 import { startCluster, startTestBroker } from "../src/index.ts";
-import { startPatientBroker, timesOut } from "./patient.ts";
-import { billing, services } from "./services.ts";
+import { startLongTimeoutBroker, assertTimesOut } from "./long-timeouts.ts";
+import { billingOptions, services } from "./services.ts";
 
 const topics = ["orders", "invoices"];
 const book = { topic: "orders", key: "1", value: "book" };
@@ -21,28 +21,34 @@ test("waitForGroup times out after 4 s by default, before a test runner's 5 s ti
 });
 
 test("a timeout error names the group, partition, offset and record that the test was waiting for", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   const released = Promise.withResolvers<void>();
   await using _service = await services.KafkaJS({
-    ...billing(broker),
+    ...billingOptions(broker),
     handle: () => released.promise,
   });
   await broker.waitForGroup("billing");
   await broker.send(book);
   await Promise.all([
-    timesOut(
+    assertTimesOut(
       (o) => broker.waitUntilConsumed("billing", o),
       /billing has not committed orders-0 at offset 0 \(key "1", value "book"\).\n.*the handler/,
     ),
-    timesOut((o) => broker.waitUntilConsumed("biling", o), /biling has no members.*: billing/),
-    timesOut((o) => broker.waitForGroup("billing", { ...o, members: 2 }), /1 of 2 members/),
-    timesOut((o) => broker.waitForRecords("orders", { ...o, count: 2 }), /1 of 2 .*\norders-0 at/),
-    timesOut((o) => broker.waitForRecords("order", o), /order does not exist/),
+    assertTimesOut(
+      (o) => broker.waitUntilConsumed("biling", o),
+      /biling has no members.*: billing/,
+    ),
+    assertTimesOut((o) => broker.waitForGroup("billing", { ...o, members: 2 }), /1 of 2 members/),
+    assertTimesOut(
+      (o) => broker.waitForRecords("orders", { ...o, count: 2 }),
+      /1 of 2 .*\norders-0 at/,
+    ),
+    assertTimesOut((o) => broker.waitForRecords("order", o), /order does not exist/),
   ]).finally(released.resolve);
 });
 
 test("fetches of other consumers with the same client ID do not make a group ready", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   await broker.send(book);
   await kafka.consumer({ topics, autoOffsetReset: "earliest" }).poll();
@@ -51,28 +57,28 @@ test("fetches of other consumers with the same client ID do not make a group rea
     error: "OFFSET_NOT_AVAILABLE",
     times: Infinity,
   });
-  await using _service = await services["Naru's consumer"](billing(broker));
+  await using _service = await services["Naru's consumer"](billingOptions(broker));
   await kafka
     .admin()
     .alterConsumerGroupOffsets("audit", [{ topic: "orders", partition: 0, offset: 0 }]);
   await kafka.consumer({ topics: ["orders"], groupId: "audit" }).poll();
-  await timesOut((o) => broker.waitForGroup("billing", o), /has not fetched/);
+  await assertTimesOut((o) => broker.waitForGroup("billing", o), /has not fetched/);
   stuck.clear();
   await broker.waitForGroup("billing");
 });
 
 for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
   test(`${name}: waitUntilConsumed uses the committed offsets of a group without members`, async () => {
-    await using broker = await startPatientBroker({ topics });
+    await using broker = await startLongTimeoutBroker({ topics });
     {
-      await using _service = await services[name](billing(broker));
+      await using _service = await services[name](billingOptions(broker));
       await broker.waitForGroup("billing");
       await broker.send(book);
       await broker.waitUntilConsumed("billing");
     }
     await broker.waitUntilConsumed("billing");
     await broker.send(book);
-    await timesOut(
+    await assertTimesOut(
       (o) => broker.waitUntilConsumed("billing", o),
       /has no members and has not.*\n.*stopped/,
     );
@@ -80,8 +86,8 @@ for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
 }
 
 test("waitUntilConsumed skips transaction markers and aborted records, and waits for an open transaction", async () => {
-  await using broker = await startPatientBroker({ topics });
-  await using _service = await services.KafkaJS(billing(broker));
+  await using broker = await startLongTimeoutBroker({ topics });
+  await using _service = await services.KafkaJS(billingOptions(broker));
   await using kafka = new Kafka(broker.clientOptions());
   await broker.waitForGroup("billing");
   const producer = kafka.producer({ transactionalId: "shop" });
@@ -90,7 +96,7 @@ test("waitUntilConsumed skips transaction markers and aborted records, and waits
   await broker.waitUntilConsumed("billing");
   const open = await producer.beginTransaction();
   await open.send({ ...book, value: "aborted" });
-  await timesOut(
+  await assertTimesOut(
     (o) => broker.waitUntilConsumed("billing", o),
     /offset 2, which is in an open transaction/,
   );
@@ -110,7 +116,7 @@ for (const [mode, options] of Object.entries({
   "a stopped dead-letter handler": { retryableTopic: { autoStartDltHandler: false } },
 } as Record<string, { transactional?: boolean; retryableTopic?: object }>)) {
   test(`waitUntilConsumed follows a record through retry topics, with ${mode}`, async () => {
-    await using broker = await startPatientBroker({ topics });
+    await using broker = await startLongTimeoutBroker({ topics });
     await using kafka = new Kafka({ ...broker.clientOptions(), logger });
     await using listeners = new KafkaListeners(kafka);
     let completed = 0;
@@ -142,7 +148,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
     async () => {
       const orders = topic("orders", { key: serdes.string, value: serdes.string });
       const counts = topic("counts", { key: serdes.string, value: serdes.json<number>() });
-      await using broker = await startPatientBroker({
+      await using broker = await startLongTimeoutBroker({
         topics: [orders, counts],
         config: { "num.partitions": 2 },
       });
@@ -173,7 +179,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 }
 
 test("a consumer does not auto-commit before its interval, until waitUntilConsumed is called", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const consumer = kafka.consumer({
     groupId: "billing",
@@ -213,7 +219,7 @@ test(
 );
 
 test("waitUntilConsumed returns before processing if the client commits offsets first", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   const consumer = new Consumer({
     clientId: "shop",
     groupId: "billing",
@@ -230,7 +236,7 @@ test("waitUntilConsumed returns before processing if the client commits offsets 
 });
 
 test("a group whose partition is paused from the start is not ready", async () => {
-  await using broker = await startPatientBroker({ topics });
+  await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const consumer = kafka.consumer({
     groupId: "billing",
@@ -238,17 +244,17 @@ test("a group whose partition is paused from the start is not ready", async () =
     onPartitionsAssigned: (partitions): void => consumer.pause(partitions[0]!),
   });
   await consumer.poll({ timeoutMs: 0 });
-  await timesOut((o) => broker.waitForGroup("billing", o), /may be paused/);
+  await assertTimesOut((o) => broker.waitForGroup("billing", o), /may be paused/);
 });
 
 test("a group is neither ready nor finished while one of its topics is missing", async () => {
   const config = { "auto.create.topics.enable": false };
-  await using broker = await startPatientBroker({ topics: ["orders"], config });
+  await using broker = await startLongTimeoutBroker({ topics: ["orders"], config });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   const waits = (["classic", "consumer"] as const).map(async (groupId) => {
     await kafka.consumer({ groupId, groupProtocol: groupId, topics }).poll({ timeoutMs: 0 });
-    await timesOut((o) => broker.waitForGroup(groupId, o), /subscribes to invoices/);
-    await timesOut((o) => broker.waitUntilConsumed(groupId, o), /subscribes to invoices/);
+    await assertTimesOut((o) => broker.waitForGroup(groupId, o), /subscribes to invoices/);
+    await assertTimesOut((o) => broker.waitUntilConsumed(groupId, o), /subscribes to invoices/);
   });
   await Promise.all(waits);
 });

@@ -40,7 +40,7 @@ export class Application {
       runtime: machine.runtime,
       logger: { ...silentLogger, warn: log, error: log },
       handle: (records) => this.#handle(records),
-      onRevoked: (partitions = model.logs) => model.revoked(partitions),
+      onRevoked: (partitions = model.logs) => model.onRevoked(partitions),
       onError: (error) => this.#checkError(error),
       onCrash,
     });
@@ -58,9 +58,9 @@ export class Application {
     const durationMs = this.nextHandlerMs ?? plan.handlerMs;
     this.nextHandlerMs = undefined;
 
-    model.delivered(records);
+    model.onDelivered(records);
     if (durationMs > 0) await machine.runtime.clock.after(durationMs);
-    model.handled(records);
+    model.onHandled(records);
   }
 
   #checkError(error: unknown): void {

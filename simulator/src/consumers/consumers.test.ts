@@ -8,7 +8,7 @@ import { bySize } from "@naru/harness/test-size";
 import { messageOf } from "@naru/runtime";
 import { startCluster, type ClusterOptions } from "@naru/testing";
 import { SESSION_TIMEOUT_MS } from "./drivers.ts";
-import { MEMBERSHIPS, planOf, TOPICS, USER, variantOf } from "./plan.ts";
+import { API_PROTOCOL_PAIRS, planOf, TOPICS, USER, variantOf } from "./plan.ts";
 import { expectProgress, produce, resumeAll, startBrokers, STEPS, stopBroker } from "./steps.ts";
 import { World } from "./world.ts";
 
@@ -33,7 +33,7 @@ const CLUSTER: ClusterOptions = {
 };
 
 describe("every consumer API keeps its guarantees for each partition", () => {
-  const count = bySize({ small: 1, medium: MEMBERSHIPS.length });
+  const count = bySize({ small: 1, medium: API_PROTOCOL_PAIRS.length });
   for (const seed of seedsOfTest({ first: seedOfRun(), count })) {
     const { api, isBatch, groupProtocol = "none" } = variantOf(seed);
     const unit = isBatch ? "batches" : "records";
@@ -51,9 +51,9 @@ async function verify(seed: number): Promise<void> {
     await cluster.run(async () => {
       await start(world);
 
-      for (const step of random.some(STEPS, STEPS.length)) {
+      for (const step of random.sample(STEPS, STEPS.length)) {
         await step(world);
-        await world.observe(random.pick([0, 10, 300, 2_000]));
+        await world.advanceAndCheck(random.pick([0, 10, 300, 2_000]));
       }
 
       await finish(world);

@@ -3,7 +3,7 @@ import { Kafka as KafkaJs, logLevel, type KafkaMessage } from "@naru/kafkajs";
 import { KafkaListeners } from "@naru/listener";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { Cluster } from "@naru/testing";
-import { nameOf, type Delivery, type PartitionOffset } from "./model.ts";
+import { partitionName, type Delivery, type PartitionOffset } from "./model.ts";
 import { GROUP_ID, TOPICS, USER, type Plan } from "./plan.ts";
 
 /** One running application. `pause` and `seek` return false if the API cannot apply them now. */
@@ -48,7 +48,7 @@ function startConsumer(options: DriverOptions): Driver {
   let isClosed = false;
 
   const release = (partitions: readonly TopicPartition[]): void => {
-    for (const partition of partitions) retained.delete(nameOf(partition));
+    for (const partition of partitions) retained.delete(partitionName(partition));
     onRevoked(partitions);
   };
   const consumer = connect(options).consumer({
@@ -61,13 +61,13 @@ function startConsumer(options: DriverOptions): Driver {
     onPartitionsRevoked: plan.groupProtocol === "classic" ? onRevoked : release,
     onPartitionsAssigned: (partitions) => {
       options.onAssigned?.(partitions);
-      const added = partitions.filter((each) => !retained.has(nameOf(each)));
-      consumer.pause(...added.filter((each) => paused.has(nameOf(each))));
-      retained = new Set(consumer.assignment().map(nameOf));
+      const added = partitions.filter((each) => !retained.has(partitionName(each)));
+      consumer.pause(...added.filter((each) => paused.has(partitionName(each))));
+      retained = new Set(consumer.assignment().map(partitionName));
     },
   });
   const isIn = (partitions: TopicPartition[], partition: TopicPartition): boolean =>
-    partitions.map(nameOf).includes(nameOf(partition));
+    partitions.map(partitionName).includes(partitionName(partition));
 
   const consume = async (): Promise<void> => {
     try {
@@ -86,12 +86,12 @@ function startConsumer(options: DriverOptions): Driver {
     started: Promise.resolve(),
     pause(partition) {
       if (!isIn(consumer.assignment(), partition)) return false;
-      paused.add(nameOf(partition));
+      paused.add(partitionName(partition));
       consumer.pause(partition);
       return true;
     },
     resume(partition) {
-      paused.delete(nameOf(partition));
+      paused.delete(partitionName(partition));
       if (isIn(consumer.paused(), partition)) consumer.resume(partition);
     },
     seek(target) {

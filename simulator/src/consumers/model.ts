@@ -34,12 +34,12 @@ export interface Log extends TopicPartition {
   isDelivering: boolean;
 }
 
-export function nameOf({ topic, partition }: TopicPartition): string {
+export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
 export function valueOf(log: Log, offset: number): string {
-  return `${nameOf(log)}@${offset}#${log.incarnation}`;
+  return `${partitionName(log)}@${offset}#${log.incarnation}`;
 }
 
 export class Model {
@@ -57,7 +57,7 @@ export class Model {
     this.#resetPosition = plan.autoOffsetReset === "latest" ? "latest" : 0;
   }
 
-  created(topic: string, brokerIds: readonly number[]): void {
+  onTopicCreated(topic: string, brokerIds: readonly number[]): void {
     this.#incarnationCount += 1;
 
     for (const [partition, brokerId] of brokerIds.entries()) {
@@ -75,15 +75,15 @@ export class Model {
     }
   }
 
-  deleted(topic: string): void {
+  onTopicDeleted(topic: string): void {
     this.logs = this.logs.filter((log) => log.topic !== topic);
   }
 
-  started(committed: readonly PartitionOffset[]): void {
+  onStarted(committed: readonly PartitionOffset[]): void {
     this.paused.clear();
 
     for (const log of this.logs) {
-      const commit = committed.find((each) => nameOf(each) === nameOf(log));
+      const commit = committed.find((each) => partitionName(each) === partitionName(log));
       log.position = commit?.offset ?? this.#resetPosition;
       log.isRebalanced = false;
       log.isDelivering = false;
@@ -91,7 +91,7 @@ export class Model {
     }
   }
 
-  revoked(partitions: readonly TopicPartition[]): void {
+  onRevoked(partitions: readonly TopicPartition[]): void {
     // Without a group, no other member exists that could justify a revocation.
     if (!this.#hasGroup) return;
 
@@ -102,23 +102,24 @@ export class Model {
   }
 
   /** Leaves `isRebalanced` set, because a revocation in progress discards the seek. */
-  sought(log: Log, offset: number): void {
+  onSeek(log: Log, offset: number): void {
     log.position = offset;
     log.handledOffset = Math.max(log.handledOffset, offset);
   }
 
   /** Checks the records of one handler call. */
-  delivered(records: readonly Delivery[]): void {
+  onDelivered(records: readonly Delivery[]): void {
     const { offset, value } = records[0]!;
     const log = this.#find(records[0]!);
-    if (this.paused.has(nameOf(records[0]!))) this.violations.push(`pause: ${value} was delivered`);
+    if (this.paused.has(partitionName(records[0]!)))
+      this.violations.push(`pause: ${value} was delivered`);
 
     if (log === undefined || !value.endsWith(`#${log.incarnation}`)) {
       if (log?.isDelivering) this.violations.push(`order: ${value} followed a newer incarnation`);
       return;
     }
 
-    if (log.position === "latest") this.sought(log, offset);
+    if (log.position === "latest") this.onSeek(log, offset);
     this.#checkOffsets(log, records);
 
     log.position = offset + records.length;
@@ -126,7 +127,7 @@ export class Model {
     log.isDelivering = true;
   }
 
-  handled(records: readonly Delivery[]): void {
+  onHandled(records: readonly Delivery[]): void {
     for (const record of records) {
       const log = this.#find(record);
       if (log && record.value === valueOf(log, log.handledOffset)) log.handledOffset += 1;

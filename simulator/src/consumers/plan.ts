@@ -5,7 +5,7 @@ export const GROUP_ID = "billing";
 export const USER = "app";
 
 /** Each API with each group protocol that it supports. */
-export const MEMBERSHIPS = [
+export const API_PROTOCOL_PAIRS = [
   { api: "consumer", groupProtocol: "classic" },
   { api: "consumer", groupProtocol: "consumer" },
   { api: "consumer", groupProtocol: undefined },
@@ -16,7 +16,7 @@ export const MEMBERSHIPS = [
   { api: "kafkajs", groupProtocol: "consumer" },
 ] as const;
 
-type Variant = (typeof MEMBERSHIPS)[number] & { readonly isBatch: boolean };
+type Variant = (typeof API_PROTOCOL_PAIRS)[number] & { readonly isBatch: boolean };
 
 /** The configuration of the application in one run. */
 export type Plan = Variant & {
@@ -38,8 +38,11 @@ export type Plan = Variant & {
 
 /** Seeds rotate through the memberships. Each alternates between records and batches. */
 export function variantOf(seed: number): Variant {
-  const round = Math.floor(seed / MEMBERSHIPS.length);
-  return { ...MEMBERSHIPS[seed % MEMBERSHIPS.length]!, isBatch: (seed + round) % 2 === 1 };
+  const round = Math.floor(seed / API_PROTOCOL_PAIRS.length);
+  return {
+    ...API_PROTOCOL_PAIRS[seed % API_PROTOCOL_PAIRS.length]!,
+    isBatch: (seed + round) % 2 === 1,
+  };
 }
 
 export function planOf(seed: number, random: SeededRandom): Plan {

@@ -1,5 +1,5 @@
 import type { TopicPartition } from "@naru/client";
-import { nameOf, valueOf, type Log } from "./model.ts";
+import { partitionName, valueOf, type Log } from "./model.ts";
 import { TOPICS, USER } from "./plan.ts";
 import { CHECK_INTERVAL_MS, PROPAGATION_MS, type World } from "./world.ts";
 
@@ -26,7 +26,7 @@ export const STEPS: readonly ((world: World) => void | Promise<void>)[] = [
   startBrokers,
   restartBroker,
   (world) => denyAccess(world, world.random.pick(["read", "all"])),
-  aclGap,
+  denyAccessBriefly,
   (world) => world.restartApplication(world.random.pick(["close", "close", "kill"])),
 ];
 
@@ -40,8 +40,8 @@ function pause(world: World, { topic, partition }: TopicPartition): void {
   const target = { topic, partition };
   if (!world.application.driver.pause(target)) return;
 
-  world.trace(`pause ${nameOf(target)}`);
-  world.model.paused.set(nameOf(target), target);
+  world.trace(`pause ${partitionName(target)}`);
+  world.model.paused.set(partitionName(target), target);
 }
 
 async function pauseAndExpectProgress(world: World): Promise<void> {
@@ -70,8 +70,8 @@ function seek(world: World): void {
   if (!world.application.driver.seek({ topic: log.topic, partition: log.partition, offset }))
     return;
 
-  world.trace(`seek ${nameOf(log)} to ${offset}`);
-  world.model.sought(log, offset);
+  world.trace(`seek ${partitionName(log)} to ${offset}`);
+  world.model.onSeek(log, offset);
 }
 
 async function seekAndExpectProgress(world: World): Promise<void> {
@@ -88,7 +88,7 @@ async function startSlowHandler(world: World, topic = world.random.pick(TOPICS))
 async function recreateTopic(world: World, topic = world.random.pick(TOPICS)): Promise<void> {
   world.trace(`delete ${topic}`);
   await world.operator.admin().deleteTopic(topic);
-  world.model.deleted(topic);
+  world.model.onTopicDeleted(topic);
   await world.sleep(world.random.pick([0, PROPAGATION_MS, 6_000]));
 
   await world.createTopic(topic);
@@ -99,10 +99,10 @@ async function recreateWhilePaused(world: World): Promise<void> {
   const topic = world.random.pick(TOPICS);
   for (const log of world.model.logs) if (log.topic === topic) pause(world, log);
   await produce(world, topic);
-  await world.observe(1_000);
+  await world.advanceAndCheck(1_000);
 
   await recreateTopic(world, topic);
-  await world.observe(world.random.pick([0, 7_000]));
+  await world.advanceAndCheck(world.random.pick([0, 7_000]));
   resumeAll(world);
 }
 
@@ -112,7 +112,7 @@ async function recreateDuringHandler(world: World): Promise<void> {
 
   const topic = world.random.pick(TOPICS);
   await startSlowHandler(world, topic);
-  await world.observe(500);
+  await world.advanceAndCheck(500);
 
   await recreateTopic(world, topic);
 }
@@ -147,7 +147,7 @@ async function restartBroker(world: World): Promise<void> {
 async function denyAccess(world: World, operation: "read" | "all"): Promise<void> {
   await restoreAccess(world);
 
-  world.denial = {
+  world.denyAcl = {
     resourceType: "topic",
     resourceName: world.random.pick(TOPICS),
     patternType: "literal",
@@ -156,22 +156,22 @@ async function denyAccess(world: World, operation: "read" | "all"): Promise<void
     operation,
     permissionType: "deny",
   };
-  world.trace(`deny ${operation} on ${world.denial.resourceName}`);
-  await world.operator.admin().createAcls([world.denial]);
+  world.trace(`deny ${operation} on ${world.denyAcl.resourceName}`);
+  await world.operator.admin().createAcls([world.denyAcl]);
 }
 
 async function restoreAccess(world: World): Promise<void> {
-  if (world.denial === undefined) return;
+  if (world.denyAcl === undefined) return;
 
   world.trace("restore access");
-  await world.operator.admin().deleteAcls([world.denial]);
-  world.denial = undefined;
+  await world.operator.admin().deleteAcls([world.denyAcl]);
+  world.denyAcl = undefined;
 }
 
-async function aclGap(world: World): Promise<void> {
+async function denyAccessBriefly(world: World): Promise<void> {
   await denyAccess(world, "all");
-  await produce(world, world.denial!.resourceName);
-  await world.observe(ACL_GAP_MS);
+  await produce(world, world.denyAcl!.resourceName);
+  await world.advanceAndCheck(ACL_GAP_MS);
 
   await restoreAccess(world);
 }
@@ -183,23 +183,23 @@ export async function expectProgress(world: World): Promise<void> {
   await restoreAccess(world);
 
   world.trace("expect progress");
-  const healthy = world.onlineLogs.filter((log) => !model.paused.has(nameOf(log)));
-  for (const log of healthy) await world.produce(log, 1);
+  const activeLogs = world.onlineLogs.filter((log) => !model.paused.has(partitionName(log)));
+  for (const log of activeLogs) await world.produce(log, 1);
 
   // Only a metadata refresh reveals the added partitions of a recreated topic.
-  const workMs = healthy.reduce((sumMs, log) => sumMs + log.endOffset * plan.handlerMs, 0);
+  const workMs = activeLogs.reduce((sumMs, log) => sumMs + log.endOffset * plan.handlerMs, 0);
   const deadlineMs = world.nowMs + RECOVERY_MS + plan.metadataMaxAgeMs + workMs;
-  while (healthy.some(isLagging) && world.nowMs < deadlineMs) {
-    for (const log of healthy) if (log.position === "latest") await world.produce(log, 1);
-    await world.observe(CHECK_INTERVAL_MS);
+  while (activeLogs.some(isLagging) && world.nowMs < deadlineMs) {
+    for (const log of activeLogs) if (log.position === "latest") await world.produce(log, 1);
+    await world.advanceAndCheck(CHECK_INTERVAL_MS);
   }
 
-  const unhandled = healthy.filter(isLagging).map((log) => valueOf(log, log.handledOffset));
+  const unhandled = activeLogs.filter(isLagging).map((log) => valueOf(log, log.handledOffset));
   if (unhandled.length === 0) return;
 
   const offlineCount = model.logs.length - world.onlineLogs.length;
-  const others = `${offlineCount} partitions offline, ${model.paused.size} paused`;
-  throw new Error(`progress: ${unhandled.join(", ")} not handled, with ${others}`);
+  const excludedText = `${offlineCount} partitions offline, ${model.paused.size} paused`;
+  throw new Error(`progress: ${unhandled.join(", ")} not handled, with ${excludedText}`);
 }
 
 function isLagging(log: Log): boolean {

@@ -5,7 +5,7 @@
 //   skip      A record is started only after each earlier one was handled.
 //   commit    A committed offset never decreases, and never passes an unhandled record.
 import type { TopicPartition } from "@naru/client";
-import { nameOf, type PartitionOffset } from "./model.ts";
+import { partitionName, type PartitionOffset } from "./model.ts";
 
 interface PartitionState {
   /** The member that last started a record. */
@@ -20,13 +20,13 @@ export class TakeoverModel {
   readonly violations: string[] = [];
   readonly #partitions = new Map<string, PartitionState>();
 
-  assigned(member: string, partitions: readonly TopicPartition[]): void {
+  onAssigned(member: string, partitions: readonly TopicPartition[]): void {
     for (const partition of partitions) this.#stateOf(partition).successors.add(member);
   }
 
-  started(member: string, record: PartitionOffset): void {
+  onRecordStarted(member: string, record: PartitionOffset): void {
     const state = this.#stateOf(record);
-    const event = `${member} started ${nameOf(record)}@${record.offset}`;
+    const event = `${member} started ${partitionName(record)}@${record.offset}`;
 
     if (state.successors.delete(member)) state.owner = member;
     if (state.owner !== member) this.violations.push(`takeover: ${event} after ${state.owner}`);
@@ -34,30 +34,30 @@ export class TakeoverModel {
       this.violations.push(`skip: ${event} before ${state.handledOffset} was handled`);
   }
 
-  handled(record: PartitionOffset): void {
+  onHandled(record: PartitionOffset): void {
     const state = this.#stateOf(record);
     if (record.offset === state.handledOffset) state.handledOffset += 1;
   }
 
-  committed(commit: PartitionOffset): void {
+  onCommitted(commit: PartitionOffset): void {
     const state = this.#stateOf(commit);
     const { committedOffset, handledOffset } = state;
 
     if (commit.offset < committedOffset || commit.offset > handledOffset) {
       const range = `${committedOffset} to ${handledOffset}`;
-      this.violations.push(`commit: ${nameOf(commit)}@${commit.offset} is outside ${range}`);
+      this.violations.push(`commit: ${partitionName(commit)}@${commit.offset} is outside ${range}`);
     }
     state.committedOffset = commit.offset;
   }
 
   #stateOf(partition: TopicPartition): PartitionState {
-    const state = this.#partitions.get(nameOf(partition)) ?? {
+    const state = this.#partitions.get(partitionName(partition)) ?? {
       owner: undefined,
       successors: new Set(),
       handledOffset: 0,
       committedOffset: 0,
     };
-    this.#partitions.set(nameOf(partition), state);
+    this.#partitions.set(partitionName(partition), state);
     return state;
   }
 }

@@ -78,7 +78,7 @@ class Group {
 
       const steps = [this.#isolate, this.#isolate, this.#restartBroker, this.#replaceMember];
       await this.#isolate(40_000);
-      for (const step of this.#random.some(steps, steps.length)) {
+      for (const step of this.#random.sample(steps, steps.length)) {
         await this.#observe(this.#random.pick([0, 4_000, 20_000]));
         await step(this.#random.between(1_000, 50_000));
       }
@@ -140,13 +140,13 @@ class Group {
       runtime: this.#sim.node(name),
       logger: { ...silentLogger, warn: log, error: log },
       handle: async (records) => {
-        model.started(name, records[0]!);
+        model.onRecordStarted(name, records[0]!);
         if (this.#handlerMs > 0) await this.#sim.clock.after(this.#handlerMs);
-        for (const record of records) model.handled(record);
+        for (const record of records) model.onHandled(record);
       },
       onAssigned: (partitions) => {
         log(`assigned ${JSON.stringify(partitions)}`);
-        model.assigned(name, partitions);
+        model.onAssigned(name, partitions);
       },
       onRevoked: () => {},
       onError: log,
@@ -176,7 +176,7 @@ class Group {
   /** Throws the first violation, if there is one. Returns the number of committed records. */
   async #check(): Promise<number> {
     const commits = await this.#operator.admin().listConsumerGroupOffsets(GROUP_ID);
-    for (const commit of commits) this.#model.committed(commit);
+    for (const commit of commits) this.#model.onCommitted(commit);
 
     if (this.#model.violations.length > 0) this.#fail(this.#model.violations[0]!);
     return commits.reduce((sum, { offset }) => sum + offset, 0);

@@ -3,7 +3,7 @@ import type { SeededRandom } from "@naru/harness/seeded-random";
 import { silentLogger } from "@naru/runtime";
 import type { Cluster } from "@naru/testing";
 import { Application } from "./application.ts";
-import { Model, nameOf, valueOf, type Log, type PartitionOffset } from "./model.ts";
+import { Model, partitionName, valueOf, type Log, type PartitionOffset } from "./model.ts";
 import { GROUP_ID, type Plan } from "./plan.ts";
 
 export const CHECK_INTERVAL_MS = 1_000;
@@ -21,7 +21,7 @@ export class World {
   readonly history: string[] = [];
   application!: Application;
   /** The ACL that currently denies the application access to a topic. */
-  denial: AclBinding | undefined;
+  denyAcl: AclBinding | undefined;
   #startCount = 0;
 
   constructor(cluster: Cluster, plan: Plan, random: SeededRandom) {
@@ -55,9 +55,9 @@ export class World {
   }
 
   /** Lets time pass, restarts a crashed application, and throws at the first violation. */
-  async observe(durationMs: number): Promise<void> {
-    for (let leftMs = durationMs; leftMs > 0; leftMs -= CHECK_INTERVAL_MS) {
-      await this.sleep(Math.min(leftMs, CHECK_INTERVAL_MS));
+  async advanceAndCheck(durationMs: number): Promise<void> {
+    for (let remainingMs = durationMs; remainingMs > 0; remainingMs -= CHECK_INTERVAL_MS) {
+      await this.sleep(Math.min(remainingMs, CHECK_INTERVAL_MS));
       await this.check();
       if (this.application.hasCrashed) await this.restartApplication("close");
     }
@@ -77,7 +77,7 @@ export class World {
   async createTopic(name: string): Promise<void> {
     const length = this.random.between(1, PARTITIONS_MAX);
     const brokerIds = Array.from({ length }, () => this.random.pick(this.runningBrokerIds));
-    this.model.created(name, brokerIds);
+    this.model.onTopicCreated(name, brokerIds);
     this.trace(`create ${name} #${this.model.logs.at(-1)!.incarnation} on ${brokerIds.join()}`);
 
     const replicasAssignments = brokerIds.map((brokerId) => [brokerId]);
@@ -92,7 +92,7 @@ export class World {
       return { topic, partition, value };
     });
     log.endOffset += count;
-    this.trace(`produce ${nameOf(log)} up to ${log.endOffset}`);
+    this.trace(`produce ${partitionName(log)} up to ${log.endOffset}`);
 
     await using producer = this.operator.producer({ batchSize: this.random.pick([1_500, 16_000]) });
     await producer.send(records);
@@ -100,7 +100,7 @@ export class World {
 
   async startApplication(): Promise<void> {
     const { plan, model, cluster } = this;
-    model.started(await this.check());
+    model.onStarted(await this.check());
     this.trace("start the application");
 
     this.#startCount += 1;

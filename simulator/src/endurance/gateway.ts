@@ -25,10 +25,10 @@ export class Gateway {
     receiver: Receiver,
   ): Promise<Connection> {
     const { clock } = this.runtime;
-    let trafficMs = clock.monotonicMs();
-    const forwards = (): boolean => {
-      if (clock.monotonicMs() - trafficMs > this.#idleTimeoutMs) return false;
-      trafficMs = clock.monotonicMs();
+    let lastTrafficMs = clock.monotonicMs();
+    const tryForward = (): boolean => {
+      if (clock.monotonicMs() - lastTrafficMs > this.#idleTimeoutMs) return false;
+      lastTrafficMs = clock.monotonicMs();
       return true;
     };
 
@@ -36,17 +36,17 @@ export class Gateway {
       receiveInto: () => receiver.receiveInto(),
       drained: () => receiver.drained(),
       received(bytes) {
-        if (forwards()) receiver.received(bytes);
+        if (tryForward()) receiver.received(bytes);
       },
       closed(error) {
-        if (forwards()) receiver.closed(error);
+        if (tryForward()) receiver.closed(error);
       },
     });
 
     const write = connection.write.bind(connection);
     connection.write = (chunks) => {
       this.#count(chunks[0]!);
-      if (forwards()) return write(chunks);
+      if (tryForward()) return write(chunks);
       this.droppedCount += 1;
       return true;
     };

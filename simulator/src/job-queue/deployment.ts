@@ -1,6 +1,6 @@
 import type { Kafka, Producer } from "@naru/client";
 import type { Random } from "@naru/runtime";
-import { positionOf, type Entry } from "./ledger.ts";
+import { positionOf, type JobEntry } from "./ledger.ts";
 import { Worker, type Application } from "./worker.ts";
 
 const ADMIN_ATTEMPTS_MAX = 24;
@@ -26,7 +26,7 @@ export class Deployment {
   }
 
   /** Sends jobs to random partitions. */
-  send(random: Random, count: number, job: Partial<Entry> = {}): Promise<Entry[]> {
+  send(random: Random, count: number, job: Partial<JobEntry> = {}): Promise<JobEntry[]> {
     const topics = [...this.partitionCounts.keys()];
     const sends = Array.from({ length: count }, async () => {
       const topic = job.topic ?? topics[random.integer(topics.length)]!;

@@ -94,6 +94,6 @@ export const incidents: Episodes = {
       await cluster[(["stop", "kill", "losePower"] as const)[random.integer(3)]!](broker);
       await clock.after(random.integer(20_000));
       await cluster.start(broker);
-      await cluster.inSync(kafka, ["jobs"]);
+      await cluster.waitUntilInSync(kafka, ["jobs"]);
     }),
 };

@@ -33,7 +33,7 @@ describe("the job ledger detects an injected bug", () => {
   });
 
   test("failing jobs do not slow acquisition", (context) => {
-    context.mock.method(FailureBackpressure.prototype, "failed", () => {});
+    context.mock.method(FailureBackpressure.prototype, "recordFailure", () => {});
     return assertFound(context, /lost backlog/);
   });
 
@@ -43,7 +43,7 @@ describe("the job ledger detects an injected bug", () => {
   });
 
   test("late deliveries run concurrently with other jobs", (context) => {
-    context.mock.method(GroupLimits.prototype, "isLate", () => false);
+    context.mock.method(GroupLimits.prototype, "isNearDeliveryLimit", () => false);
     return assertFound(context, /not isolated/);
   });
 

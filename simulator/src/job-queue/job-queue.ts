@@ -32,14 +32,14 @@ type Variant = keyof typeof variants;
 
 /** Runs the schedule of one seed on every kind of listener. */
 export async function simulateJobQueues(options: SimulationOptions): Promise<SimulationResult> {
-  const all = { findings: [] as string[], simulatedMs: 0 };
+  const combined = { findings: [] as string[], simulatedMs: 0 };
   for (const variant of Object.keys(variants) as Variant[]) {
     options.report?.(variant);
     const { findings, simulatedMs } = await simulateJobQueue(variant, options);
-    all.findings.push(...findings.map((finding) => `${variant}: ${finding}`));
-    all.simulatedMs += simulatedMs;
+    combined.findings.push(...findings.map((finding) => `${variant}: ${finding}`));
+    combined.simulatedMs += simulatedMs;
   }
-  return all;
+  return combined;
 }
 
 /** Runs listeners on three brokers through random episodes, and then accounts for every job. */
@@ -51,7 +51,7 @@ export async function simulateJobQueue(
   const random = new SimulatedRandom(seed);
   const ledger = new Ledger();
   const warn = (line: string): void => {
-    ledger.brokerLogged(line);
+    ledger.onBrokerLog(line);
     logger.warn(line);
   };
   const cluster = new SimulatedCluster(seed, { config, logger: { ...logger, warn } });
@@ -73,7 +73,7 @@ export async function simulateJobQueue(
   };
   await cluster.run(() => waitAtMost(clock, SCHEDULE_MS_MAX, run()));
   failure ??= cluster.failures[0];
-  if (failure === undefined) ledger.close();
+  if (failure === undefined) ledger.runFinalChecks();
   else ledger.findings.add(failure);
   return { findings: [...ledger.findings], simulatedMs: clock.monotonicMs() };
 }
@@ -83,7 +83,7 @@ async function runSchedule(
   { seed, report }: SimulationOptions,
 ): Promise<void> {
   const { cluster, clock } = deployment.application;
-  const play = async (name: string, episodes: Episodes): Promise<void> => {
+  const runEpisodes = async (name: string, episodes: Episodes): Promise<void> => {
     const random = new SimulatedRandom(seed).fork(name);
     const entries = Object.entries(episodes);
     for (let index = 0; index < EPISODE_COUNT; index += 1) {
@@ -97,7 +97,7 @@ async function runSchedule(
   await cluster.startAll();
   await deployment.ensurePartitions("jobs", deployment.partitionCounts.get("jobs")!);
   await Promise.all(deployment.workers.map((each) => each.start()));
-  await Promise.all([play("operations", operations), play("incidents", incidents)]);
+  await Promise.all([runEpisodes("operations", operations), runEpisodes("incidents", incidents)]);
   await awaitRecovery(deployment);
 }
 

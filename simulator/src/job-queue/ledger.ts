@@ -5,7 +5,7 @@ const DELIVERY_COUNT_LIMIT = 5;
 const BACKLOG_LOSS_MAX = 0.25;
 
 /** A job's scripted behaviour and its current state. */
-export interface Entry {
+export interface JobEntry {
   readonly id: string;
   readonly topic: string;
   readonly durationMs: number;
@@ -15,7 +15,7 @@ export interface Entry {
   location?: string;
   isFinished?: true;
   /** The number of interruptions before the job was sent. */
-  readonly sentAfter: number;
+  readonly priorInterruptions: number;
 }
 
 type RecordLocation = Pick<ListenerRecord, "topic" | "partition" | "offset">;
@@ -32,9 +32,9 @@ export function positionOf({ topic, partition, offset }: RecordLocation): string
  */
 export class Ledger {
   readonly findings = new Set<string>();
-  readonly entries = new Map<string, Entry>();
+  readonly entries = new Map<string, JobEntry>();
   /** The jobs sent at the start of each outage. */
-  readonly backlogs: Entry[][] = [];
+  readonly backlogs: JobEntry[][] = [];
   /** Shutdowns, crashes and broker failures so far. Processes that close together count once. */
   interruptionCount = 0;
   /** The interruption count at which each job was reported as abandoned, by record position. */
@@ -49,15 +49,15 @@ export class Ledger {
     this.#ongoingCount -= 1;
   }
 
-  add(job: Pick<Entry, "topic" | "durationMs" | "crashCount">): Entry {
-    const sentAfter = this.interruptionCount - this.#ongoingCount;
-    const entry = { ...job, id: `job-${this.entries.size}`, sentAfter };
+  add(job: Pick<JobEntry, "topic" | "durationMs" | "crashCount">): JobEntry {
+    const priorInterruptions = this.interruptionCount - this.#ongoingCount;
+    const entry = { ...job, id: `job-${this.entries.size}`, priorInterruptions };
     this.entries.set(entry.id, entry);
     return entry;
   }
 
   /** The acknowledged jobs that are neither handled, dead-lettered nor reported. */
-  get unaccounted(): Entry[] {
+  get unaccounted(): JobEntry[] {
     return [...this.entries.values()].filter(
       ({ location, isFinished }) =>
         location !== undefined && !isFinished && !this.#abandoned.has(location),
@@ -68,7 +68,7 @@ export class Ledger {
     if (!this.#abandoned.has(location)) this.#abandoned.set(location, this.interruptionCount);
   }
 
-  brokerLogged(line: string): void {
+  onBrokerLog(line: string): void {
     const [, partition, ranges] = /count\.limit in (\S+), offsets ([\d, -]+)/.exec(line) ?? [];
     for (const range of ranges?.split(", ") ?? []) {
       const [first = 0, last = first] = range.split("-").map(Number);
@@ -81,11 +81,11 @@ export class Ledger {
    * more.
    */
   checkDeliveries(
-    entry: Entry,
+    entry: JobEntry,
     usedCount: number,
     interruptionCount = this.interruptionCount,
   ): void {
-    const causeCount = interruptionCount - entry.sentAfter;
+    const causeCount = interruptionCount - entry.priorInterruptions;
     if (usedCount <= causeCount + 1) return;
     this.findings.add(
       `wasted delivery: ${entry.id} used ${usedCount} in ${causeCount} interruptions`,
@@ -93,7 +93,7 @@ export class Ledger {
   }
 
   /** Runs the final checks at the end of the simulation. */
-  close(): void {
+  runFinalChecks(): void {
     for (const { id, location } of this.unaccounted)
       this.findings.add(`lost job: ${id}, ${location}`);
     for (const entry of this.entries.values()) {

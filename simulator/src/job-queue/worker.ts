@@ -10,8 +10,8 @@ import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { positionOf, type Ledger } from "./ledger.ts";
 
 const RESTART_DELAY_MS = 1_000;
-const FIRST_LATE_DELIVERY = 4;
-const FIRST_LATE_DELIVERY_WITH_DEAD_LETTERS = 3;
+const ISOLATE_FROM_DELIVERY = 4;
+const ISOLATE_FROM_DELIVERY_WITH_DLT = 3;
 
 /** The state that all workers share. */
 export interface Application {
@@ -110,15 +110,15 @@ class WorkerProcess {
     if (record.deliveryCount !== undefined) {
       ledger.checkDeliveries(entry, record.deliveryCount - 1);
       const running = [...this.#running.add(record)].filter(({ signal }) => !signal.aborted);
-      const firstLate =
+      const isolateFrom =
         options.retryableTopic === undefined
-          ? FIRST_LATE_DELIVERY
-          : FIRST_LATE_DELIVERY_WITH_DEAD_LETTERS;
-      const late = running.find(
-        ({ deliveryCount, attempt }) => deliveryCount! >= firstLate && attempt === 1,
+          ? ISOLATE_FROM_DELIVERY
+          : ISOLATE_FROM_DELIVERY_WITH_DLT;
+      const needsIsolation = running.find(
+        ({ deliveryCount, attempt }) => deliveryCount! >= isolateFrom && attempt === 1,
       );
-      if (late !== undefined && running.length > 1)
-        ledger.findings.add(`not isolated: ${positionOf(late)}`);
+      if (needsIsolation !== undefined && running.length > 1)
+        ledger.findings.add(`not isolated: ${positionOf(needsIsolation)}`);
     }
     await this.#clock.after(entry.durationMs);
     this.#running.delete(record);

@@ -124,10 +124,10 @@ class DiskUse {
     for (const [key, round] of this.#latestRounds)
       assert.ok(rows.has(round), `lost the latest value of key ${key}`);
 
-    const factor = this.#cleanerWrites.bytes / (ROUND_COUNT * ROW_BYTES);
-    const cleaning = `the cleaner wrote ${factor.toFixed(2)} times its input`;
-    this.#report?.(`the limited topics used up to ${this.#peakBytes} bytes, and ${cleaning}`);
-    assert.ok(factor > 0 && factor <= 2, cleaning);
+    const writeAmplification = this.#cleanerWrites.bytes / (ROUND_COUNT * ROW_BYTES);
+    const cleanerSummary = `the cleaner wrote ${writeAmplification.toFixed(2)} times its input`;
+    this.#report?.(`the limited topics used up to ${this.#peakBytes} bytes, and ${cleanerSummary}`);
+    assert.ok(writeAmplification > 0 && writeAmplification <= 2, cleanerSummary);
   }
 
   async #read(topic: string): Promise<number[]> {

@@ -9,7 +9,7 @@
  */
 import type { Consumer } from "@naru/client";
 import { pick } from "../nemesis.ts";
-import { patient } from "../workloads/workload.ts";
+import { longTimeouts } from "../workloads/workload.ts";
 import { requiresKeeping, type Rule } from "./audit.ts";
 import { HOUR_MS, isPast, isWithin, type RetentionWorkload, type Scenario } from "./scenario.ts";
 
@@ -28,8 +28,8 @@ interface Commit {
 export class GroupWorkload implements RetentionWorkload {
   readonly #scenario: Scenario;
   readonly #groupId: GroupKind;
-  readonly #subscribed: string;
-  readonly #other: string;
+  readonly #subscribedTopic: string;
+  readonly #unsubscribedTopic: string;
   readonly #commits = new Map<string, Commit>();
   #member: Consumer | undefined;
   #emptySinceMs = 0;
@@ -37,12 +37,12 @@ export class GroupWorkload implements RetentionWorkload {
   constructor(scenario: Scenario, kind: GroupKind) {
     this.#scenario = scenario;
     this.#groupId = kind;
-    this.#subscribed = `${kind}-input`;
-    this.#other = `${kind}-other`;
+    this.#subscribedTopic = `${kind}-input`;
+    this.#unsubscribedTopic = `${kind}-other`;
   }
 
   async prepare(): Promise<void> {
-    for (const name of [this.#subscribed, this.#other]) {
+    for (const name of [this.#subscribedTopic, this.#unsubscribedTopic]) {
       await this.#scenario.kafka.admin().createTopic({ name, replicationFactor: 3 });
     }
   }
@@ -53,7 +53,7 @@ export class GroupWorkload implements RetentionWorkload {
     if (random.integer(12) === 0) await this.#delete();
 
     // An offset is rarely committed again, so that it gets older than the retention period.
-    for (const topic of [this.#subscribed, this.#other]) {
+    for (const topic of [this.#subscribedTopic, this.#unsubscribedTopic]) {
       if (random.integer(this.#isKept(topic) ? 20 : 3) === 0) await this.#commit(topic);
     }
   }
@@ -84,7 +84,7 @@ export class GroupWorkload implements RetentionWorkload {
       return isAbandoned ? undefined : "offset within offsets.retention.minutes";
     }
 
-    if (topic === this.#subscribed) {
+    if (topic === this.#subscribedTopic) {
       if (!isEmpty) return "old offset of a subscribed topic";
       if (isRecentlyEmptied) return "old offset of a recently emptied group";
     }
@@ -111,10 +111,10 @@ export class GroupWorkload implements RetentionWorkload {
       return;
     }
 
-    this.#member = cluster.kafka("app", patient).consumer({
+    this.#member = cluster.kafka("app", longTimeouts).consumer({
       groupId,
       groupProtocol: groupId,
-      topics: [this.#subscribed],
+      topics: [this.#subscribedTopic],
       enableAutoCommit: false,
       fetchMaxWaitMs: 4_000,
     });
@@ -137,7 +137,7 @@ export class GroupWorkload implements RetentionWorkload {
 
   async #delete(): Promise<void> {
     const { kafka, random, report } = this.#scenario;
-    const [admin, topic] = [kafka.admin(), this.#other];
+    const [admin, topic] = [kafka.admin(), this.#unsubscribedTopic];
     if (!this.#isKept(topic)) return;
 
     const target = pick(random, this.#member ? ["offset"] : ["offset", "topic", "group"]);

@@ -35,7 +35,7 @@ export interface WrittenRecord {
 
 interface ModelRecord extends WrittenRecord {
   /** Once undefined, it stays so, because a longer retention does not restore deleted records. */
-  keptAs: Rule | undefined;
+  keepRule: Rule | undefined;
   /** The time by which every replica has compacted the record's segment. */
   cleanedMs?: number;
 }
@@ -56,25 +56,25 @@ export class LogModel {
   }
 
   append(record: WrittenRecord): void {
-    this.records.push({ ...record, keptAs: "record within retention" });
+    this.records.push({ ...record, keepRule: "record within retention" });
     this.#lastWriteMs = record.timestamp;
   }
 
   /** Applies the current policy. Must be called before the policy changes. */
   advanceTo(nowMs: number, { isDisrupted }: Round): void {
     this.#nowMs = nowMs;
-    this.#wasCompacted ||= this.#has("compact");
+    this.#wasCompacted ||= this.#hasCleanupPolicy("compact");
     if (isDisrupted) this.#lastDisruptedMs = nowMs;
 
     for (const record of this.records) {
-      record.keptAs &&= this.#retentionRule(record);
+      record.keepRule &&= this.#retentionRule(record);
       if (!isDisrupted && this.#isCleanable(record)) record.cleanedMs ??= nowMs;
     }
   }
 
   /** Returns the rule for a record in the segment files of a replica. */
   ruleOnDisk(record: ModelRecord): Rule | undefined {
-    return record.keptAs ?? this.#deletionRule(record) ?? this.#compactionRule(record);
+    return record.keepRule ?? this.#deletionRule(record) ?? this.#compactionRule(record);
   }
 
   /** Returns the rule for a record that a `read_committed` consumer reads. */
@@ -86,7 +86,7 @@ export class LogModel {
 
   #retentionRule(record: ModelRecord): Rule | undefined {
     if (record.isAborted || !this.#isRetained(record)) return undefined;
-    if (!this.#has("compact")) return "record within retention";
+    if (!this.#hasCleanupPolicy("compact")) return "record within retention";
 
     const ageMs = this.#nowMs - record.timestamp;
     if (isWithin(ageMs, this.policy["min.compaction.lag.ms"]))
@@ -148,7 +148,7 @@ export class LogModel {
       isPast(this.#nowMs - timestamp, this.policy["max.compaction.lag.ms"] ?? Infinity);
 
     return (
-      this.#has("compact") &&
+      this.#hasCleanupPolicy("compact") &&
       isRolled &&
       isPast(this.#nowMs - timestamp, SEGMENT_MS + this.policy["min.compaction.lag.ms"])
     );
@@ -160,10 +160,12 @@ export class LogModel {
   }
 
   #limit(name: "retention.ms" | "retention.bytes"): number {
-    return this.#has("delete") && this.policy[name] !== -1 ? this.policy[name] : Infinity;
+    return this.#hasCleanupPolicy("delete") && this.policy[name] !== -1
+      ? this.policy[name]
+      : Infinity;
   }
 
-  #has(cleanup: "compact" | "delete"): boolean {
+  #hasCleanupPolicy(cleanup: "compact" | "delete"): boolean {
     return this.policy["cleanup.policy"].includes(cleanup);
   }
 }

@@ -63,19 +63,19 @@ export function transactionalIdWorkload({
   random,
   audit,
 }: Scenario): RetentionWorkload {
-  const uses = new Map<string, { producerId: number | bigint; atMs: number }>();
+  const lastUseById = new Map<string, { producerId: number | bigint; atMs: number }>();
 
   return {
     async act(): Promise<void> {
       const id = `application-${random.integer(TRANSACTIONAL_ID_COUNT)}`;
       const [fenced] = await kafka.admin().fenceProducers([id]);
-      uses.set(id, { producerId: fenced!.producerId, atMs: clock.nowMs() });
+      lastUseById.set(id, { producerId: fenced!.producerId, atMs: clock.nowMs() });
     },
 
     async check(): Promise<void> {
       const listed = await kafka.admin().listTransactions();
 
-      for (const [id, { producerId, atMs }] of uses) {
+      for (const [id, { producerId, atMs }] of lastUseById) {
         const found = listed.find(({ transactionalId }) => transactionalId === id);
         const ageMs = clock.nowMs() - atMs;
         if (isWithin(ageMs, TRANSACTIONAL_ID_EXPIRATION_MS)) {

@@ -2,7 +2,7 @@ import { messageOf, silentLogger, waitAtMost } from "@naru/runtime";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulationOptions, SimulationResult } from "../cluster-simulation.ts";
 import { CONTROLLER, SimulatedCluster } from "../simulated-cluster.ts";
-import { patient } from "../workloads/workload.ts";
+import { longTimeouts } from "../workloads/workload.ts";
 import { Audit } from "./audit.ts";
 import { GroupWorkload, OFFSETS_RETENTION_MS } from "./group-workload.ts";
 import { runIncident } from "./incidents.ts";
@@ -79,7 +79,7 @@ export async function simulateRetention(options: SimulationOptions): Promise<Ret
   const scenario: Scenario = {
     cluster,
     clock,
-    kafka: cluster.kafka("app", patient),
+    kafka: cluster.kafka("app", longTimeouts),
     random: new SimulatedRandom(seed),
     audit: new Audit(),
     report: (line) => options.report?.(`${hours()} h: ${line}`),

@@ -25,7 +25,7 @@ export class TopicWorkload implements RetentionWorkload {
   readonly #plan: TopicPlan;
   #model: LogModel;
   /** The records of earlier topics with the same name. */
-  readonly #deleted: WrittenRecord[] = [];
+  readonly #deletedTopicRecords: WrittenRecord[] = [];
   #idleUntilMs = 0;
   #endTransaction: (() => Promise<void>) | undefined;
 
@@ -96,16 +96,18 @@ export class TopicWorkload implements RetentionWorkload {
   #compare(
     label: string,
     found: readonly { offset: number; value: string }[],
-    view: "ruleOnDisk" | "ruleForConsumer",
+    ruleMethod: "ruleOnDisk" | "ruleForConsumer",
   ): void {
     const { audit } = this.#scenario;
     const values = new Map(found.map(({ offset, value }) => [offset, value]));
 
     for (const record of this.#model.records) {
       const exists = values.get(record.offset) === String(record.value);
-      audit.check(`offset ${record.offset} of ${label}`, this.#model[view](record), { exists });
+      audit.check(`offset ${record.offset} of ${label}`, this.#model[ruleMethod](record), {
+        exists,
+      });
     }
-    for (const { offset, value } of this.#deleted) {
+    for (const { offset, value } of this.#deletedTopicRecords) {
       const exists = values.get(offset) === value;
       audit.check(`offset ${offset} of ${label}`, "record of a deleted topic", { exists });
     }
@@ -176,7 +178,7 @@ export class TopicWorkload implements RetentionWorkload {
     report(`delete and create ${this.#plan.name}`);
 
     await kafka.admin().deleteTopic(this.#plan.name);
-    this.#deleted.push(...this.#model.records);
+    this.#deletedTopicRecords.push(...this.#model.records);
     this.#model = new LogModel(this.#model.policy);
     await this.prepare();
   }

@@ -2,10 +2,10 @@ import { serdes, topic } from "@naru/client";
 import type { Random, Runtime } from "@naru/runtime";
 import type { StreamsBuilder } from "@naru/streams";
 
-export const text = { key: serdes.string, value: serdes.string };
+export const stringSerdes = { key: serdes.string, value: serdes.string };
 export const PARTITION_COUNT = 2;
 /** The first word of a key is the kind of the result. */
-export const results = topic("results", text);
+export const results = topic("results", stringSerdes);
 
 export interface SourceRecord {
   readonly topic: string;
@@ -26,7 +26,7 @@ export interface Application {
   /** Returns the input records of one step. */
   records(random: Random, index: number, nowMs: number): SourceRecord[];
   /** Returns the final value of each result key. */
-  ledger(records: readonly SourceRecord[]): Map<string | null, string | null>;
+  expectedResults(records: readonly SourceRecord[]): Map<string | null, string | null>;
 }
 
 /** The rolling deployments of an application. */

@@ -5,7 +5,7 @@ import {
   PARTITION_COUNT,
   results,
   sourceRecord,
-  text,
+  stringSerdes,
   type Application,
   type SourceRecord,
 } from "./application.ts";
@@ -19,7 +19,7 @@ export const enrichment: Application = {
   repartitionCount: 4,
   builder,
   records,
-  ledger,
+  expectedResults,
 };
 
 function builder({ clock, random }: Runtime): StreamsBuilder {
@@ -31,7 +31,7 @@ function builder({ clock, random }: Runtime): StreamsBuilder {
 
   // No state precedes these calls, so commits do not wait for them.
   const visits = topology
-    .stream(topic("visits", text))
+    .stream(topic("visits", stringSerdes))
     .mapValuesAsync(lookUp, limits)
     .mapValuesAsync(lookUp, limits);
   // Each visit is written with its rank among its user's visits, which also checks their order.
@@ -41,18 +41,18 @@ function builder({ clock, random }: Runtime): StreamsBuilder {
     .map((_user, { visit, rank }) => [`visit ${visit}`, String(rank)])
     .to(results);
 
-  const carts = topology.table(topic("carts", text));
-  const products = topology.table(topic("products", text));
+  const carts = topology.table(topic("carts", stringSerdes));
+  const products = topology.table(topic("products", stringSerdes));
   const options = {
     otherPartitioner: (_topic: string, key: string) => Number(key) % PARTITION_COUNT,
   };
   carts
-    .join(products, productOf, joined, options)
+    .join(products, productOf, joinValues, options)
     .toStream((id) => `row inner-${id}`)
     .mapValuesAsync(lookUp, limits)
     .to(results);
   carts
-    .leftJoin(products, productOf, joined, options)
+    .leftJoin(products, productOf, joinValues, options)
     .toStream((id) => `row left-${id}`)
     .to(results);
   return topology;
@@ -72,19 +72,19 @@ function records(random: Random, index: number, nowMs: number): SourceRecord[] {
   ];
 }
 
-function ledger(input: readonly SourceRecord[]): Map<string, string | null> {
-  const of = (name: string): SourceRecord[] => input.filter((each) => each.topic === name);
-  const rowsOf = (name: string) => new Map(of(name).map(({ key, value }) => [key, value]));
+function expectedResults(input: readonly SourceRecord[]): Map<string, string | null> {
+  const recordsOf = (name: string): SourceRecord[] => input.filter((each) => each.topic === name);
+  const rowsOf = (name: string) => new Map(recordsOf(name).map(({ key, value }) => [key, value]));
   const expected = new Map<string, string | null>();
 
-  for (const visits of Map.groupBy(of("visits"), ({ key }) => key).values())
+  for (const visits of Map.groupBy(recordsOf("visits"), ({ key }) => key).values())
     for (const [at, { value }] of visits.entries()) expected.set(`visit ${value}`, String(at + 1));
 
   const products = rowsOf("products");
   for (const [id, cart] of rowsOf("carts")) {
     const product = cart && (products.get(productOf(cart)) ?? null);
-    expected.set(`row left-${id}`, cart && joined(cart, product));
-    expected.set(`row inner-${id}`, cart && product && joined(cart, product));
+    expected.set(`row left-${id}`, cart && joinValues(cart, product));
+    expected.set(`row inner-${id}`, cart && product && joinValues(cart, product));
   }
   return expected;
 }
@@ -93,6 +93,6 @@ function productOf(cart: string): string {
   return cart.split(":")[0]!;
 }
 
-function joined(cart: string, product: string | null): string {
+function joinValues(cart: string, product: string | null): string {
   return `${cart} ${product}`;
 }

@@ -5,7 +5,7 @@ import {
   PARTITION_COUNT,
   results,
   sourceRecord,
-  text,
+  stringSerdes,
   type Application,
   type SourceRecord,
 } from "./application.ts";
@@ -25,11 +25,11 @@ const CHANGES = [
   "windows",
 ] as const;
 
-type Has = (change: (typeof CHANGES)[number]) => boolean;
+type HasChange = (change: (typeof CHANGES)[number]) => boolean;
 type Stream = KStream<string | null, string | null>;
 type Table = KTable<string, string>;
 
-const KINDS = ["join", "leftJoin", "outerJoin"] as const;
+const JOIN_KINDS = ["join", "leftJoin", "outerJoin"] as const;
 const HOUR_MS = 3_600_000;
 const CUSTOMER_COUNT = 12;
 /** Clicks are joined with these orders, which never change. */
@@ -37,8 +37,8 @@ const FIXED_IDS = [0, 1];
 /** The keys of the records that close all windows. */
 const CLOSING_IDS = [1_000_000, 1_000_001];
 /** The topics that the last version reads and the first does not, and the reverse. */
-const ADDED = ["clicks-added", "clicks-new", "notes-added"];
-const REMOVED = ["clicks-removed", "clicks-old", "notes-removed"];
+const ADDED_TOPICS = ["clicks-added", "clicks-new", "notes-added"];
+const REMOVED_TOPICS = ["clicks-removed", "clicks-old", "notes-removed"];
 
 /** Every kind of join, through deployments that must not affect its results. */
 export const evolvingJoins: Application = {
@@ -49,26 +49,26 @@ export const evolvingJoins: Application = {
     "clicks",
     "views",
     "notes",
-    ...ADDED,
-    ...REMOVED,
+    ...ADDED_TOPICS,
+    ...REMOVED_TOPICS,
   ],
   repartitionCount: 4,
   builder: (_runtime, changes) => builder((change) => changes.includes(change)),
   records,
-  ledger,
+  expectedResults,
   deployments: {
     changes: CHANGES,
-    addedTopics: ADDED,
+    addedTopics: ADDED_TOPICS,
     otherTopics: ["pages", "copies"],
     firstRecords,
     lastRecords,
   },
 };
 
-function builder(has: Has): StreamsBuilder {
+function builder(hasChange: HasChange): StreamsBuilder {
   const topology = new StreamsBuilder();
-  const value = versionedSerde(has("value format") ? "v2|" : "");
-  const source = (name: string) => topic(name, { ...text, value });
+  const value = versionedSerde(hasChange("value format") ? "v2|" : "");
+  const source = (name: string) => topic(name, { ...stringSerdes, value });
   const table = (name: string): Table => topology.table(source(name), { store: name });
   const copy = (name: string): void =>
     topology
@@ -76,28 +76,28 @@ function builder(has: Has): StreamsBuilder {
       .selectKey((_id, note) => `note ${note}`)
       .to(results);
   // The joiners remove the padding, so it changes only the stored and hashed bytes.
-  const padded = (plain: string | null): string => (has("function") ? `${plain} ` : plain!);
+  const pad = (plain: string | null): string => (hasChange("function") ? `${plain} ` : plain!);
 
-  if (has("renumbering")) copy("notes");
+  if (hasChange("renumbering")) copy("notes");
 
-  let orders = table("orders").mapValues(padded, { value });
+  let orders = table("orders").mapValues(pad, { value });
   let clicks: Stream = [
     "clicks",
-    has("replaced source") ? "clicks-new" : "clicks-old",
-    ...(has("added source") ? ["clicks-added"] : []),
-    ...(has("removed source") ? [] : ["clicks-removed"]),
+    hasChange("replaced source") ? "clicks-new" : "clicks-old",
+    ...(hasChange("added source") ? ["clicks-added"] : []),
+    ...(hasChange("removed source") ? [] : ["clicks-removed"]),
   ]
     .map((name): Stream => topology.stream(source(name)))
     .reduce((all, stream) => all.merge(stream))
-    .mapValues(padded, { value });
-  if (has("stateless operator")) {
+    .mapValues(pad, { value });
+  if (hasChange("stateless operator")) {
     orders = orders.mapValues((order) => ` ${order}`, { value });
     clicks = clicks.mapValues((click) => ` ${click}`, { value });
   }
-  if (has("output topic")) clicks.to(topic("copies", text));
+  if (hasChange("output topic")) clicks.to(topic("copies", stringSerdes));
 
   joinTables({ orders, details: table("details"), customers: table("customers") });
-  joinStreams({ clicks, views: topology.stream(source("views")) }, has);
+  joinStreams({ clicks, views: topology.stream(source("views")) }, hasChange);
   const pages = topology.globalTable(source("pages"), { store: "pages" });
   for (const kind of ["join", "leftJoin"] as const) {
     writePairs(`table-${kind}`, clicks[kind as "leftJoin"](orders, pair));
@@ -107,9 +107,9 @@ function builder(has: Has): StreamsBuilder {
     );
   }
 
-  if (!has("renumbering")) copy("notes");
-  if (!has("removed sub-topology")) copy("notes-removed");
-  if (has("added sub-topology")) copy("notes-added");
+  if (!hasChange("renumbering")) copy("notes");
+  if (!hasChange("removed sub-topology")) copy("notes-removed");
+  if (hasChange("added sub-topology")) copy("notes-added");
   return topology;
 }
 
@@ -137,7 +137,7 @@ function joinTables({
   const write = (name: string, rows: Table): void =>
     rows.toStream((id) => `row ${name}-${id}`).to(results);
 
-  for (const kind of KINDS) {
+  for (const kind of JOIN_KINDS) {
     write(kind, orders[kind as "outerJoin"](details, pair));
     if (kind === "outerJoin") continue;
 
@@ -149,9 +149,12 @@ function joinTables({
   }
 }
 
-function joinStreams({ clicks, views }: Record<"clicks" | "views", Stream>, has: Has): void {
-  const spanMs = has("windows") ? 2 * HOUR_MS : HOUR_MS;
-  for (const kind of KINDS) {
+function joinStreams(
+  { clicks, views }: Record<"clicks" | "views", Stream>,
+  hasChange: HasChange,
+): void {
+  const spanMs = hasChange("windows") ? 2 * HOUR_MS : HOUR_MS;
+  for (const kind of JOIN_KINDS) {
     const options = { withinMs: spanMs, graceMs: spanMs, name: kind, store: kind };
     writePairs(
       `window-${kind}`,
@@ -171,11 +174,20 @@ function joinStreams({ clicks, views }: Record<"clicks" | "views", Stream>, has:
 }
 
 function writePairs(name: string, pairs: KStream<string | null, string>): void {
-  pairs.selectKey((_id, both) => `${name} ${both}`).to(results);
+  pairs.selectKey((_id, pairText) => `${name} ${pairText}`).to(results);
 }
 
 function firstRecords(nowMs: number): SourceRecord[] {
-  const names = ["pages", "customers", "orders", "details", "views", "clicks", "notes", ...REMOVED];
+  const names = [
+    "pages",
+    "customers",
+    "orders",
+    "details",
+    "views",
+    "clicks",
+    "notes",
+    ...REMOVED_TOPICS,
+  ];
   return names.flatMap((name, at) =>
     FIXED_IDS.map((id) => sourceRecord(name, id, `${id}:${name}`, nowMs + at)),
   );
@@ -199,8 +211,8 @@ function records(random: Random, index: number, nowMs: number): SourceRecord[] {
     row("orders", orderId),
     row("details", random.integer(orderId)),
     row("customers", random.integer(CUSTOMER_COUNT)),
-    ...["views", "clicks", "notes", ADDED[index % ADDED.length]!].map(event),
-    ...(index === 0 ? ADDED : []).flatMap((name) =>
+    ...["views", "clicks", "notes", ADDED_TOPICS[index % ADDED_TOPICS.length]!].map(event),
+    ...(index === 0 ? ADDED_TOPICS : []).flatMap((name) =>
       FIXED_IDS.map((id) => sourceRecord(name, id, `${id}:${name}`, nowMs)),
     ),
   ];
@@ -215,10 +227,10 @@ function lastRecords(nowMs: number): SourceRecord[] {
   ];
 }
 
-function ledger(input: readonly SourceRecord[]): Map<string, string | null> {
-  const of = (name: string) => input.filter((each) => each.topic.startsWith(name));
+function expectedResults(input: readonly SourceRecord[]): Map<string, string | null> {
+  const recordsOf = (name: string) => input.filter((each) => each.topic.startsWith(name));
   const valuesOf = (name: string, id: string) =>
-    of(name)
+    recordsOf(name)
       .filter(({ key }) => key === id)
       .map(({ value }) => value);
   const rowOf = (name: string, id: string) => valuesOf(name, id).at(-1) ?? null;
@@ -228,32 +240,32 @@ function ledger(input: readonly SourceRecord[]): Map<string, string | null> {
   const expectOnce = (name: string, value: string | null): void => {
     if (value !== null) expected.set(`${name} ${value}`, value);
   };
-  const expectJoins = (kind: (typeof KINDS)[number], id: string): void => {
+  const expectJoins = (kind: (typeof JOIN_KINDS)[number], id: string): void => {
     const [order, clicks] = [rowOf("orders", id), valuesOf("clicks", id)];
-    expected.set(`row ${kind}-${id}`, joined(kind, order, rowOf("details", id)));
+    expected.set(`row ${kind}-${id}`, expectedJoin(kind, order, rowOf("details", id)));
     for (const click of orNull(clicks))
       for (const view of orNull(valuesOf("views", id)))
-        expectOnce(`window-${kind}`, joined(kind, click, view));
+        expectOnce(`window-${kind}`, expectedJoin(kind, click, view));
     if (kind === "outerJoin") return;
 
     const customer = order && rowOf("customers", customerOf(order));
-    expected.set(`row foreign-${kind}-${id}`, joined(kind, order, customer));
+    expected.set(`row foreign-${kind}-${id}`, expectedJoin(kind, order, customer));
     for (const click of clicks) {
-      expectOnce(`table-${kind}`, joined(kind, click, order));
-      expectOnce(`global-${kind}`, joined(kind, click, rowOf("pages", id)));
+      expectOnce(`table-${kind}`, expectedJoin(kind, click, order));
+      expectOnce(`global-${kind}`, expectedJoin(kind, click, rowOf("pages", id)));
     }
   };
 
   for (const id of new Set(input.map(({ key }) => key)))
-    for (const kind of KINDS) expectJoins(kind, id);
-  for (const { key } of of("clicks"))
+    for (const kind of JOIN_KINDS) expectJoins(kind, id);
+  for (const { key } of recordsOf("clicks"))
     expected.set(`count ${key}`, String(valuesOf("clicks", key).length));
-  for (const { value } of of("notes")) expectOnce("note", value);
+  for (const { value } of recordsOf("notes")) expectOnce("note", value);
   return expected;
 }
 
-function joined(
-  kind: (typeof KINDS)[number],
+function expectedJoin(
+  kind: (typeof JOIN_KINDS)[number],
   left: string | null,
   right: string | null,
 ): string | null {

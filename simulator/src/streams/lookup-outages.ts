@@ -2,7 +2,13 @@ import { topic } from "@naru/client";
 import type { Random, Runtime } from "@naru/runtime";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import { StreamsBuilder } from "@naru/streams";
-import { results, sourceRecord, text, type Application, type SourceRecord } from "./application.ts";
+import {
+  results,
+  sourceRecord,
+  stringSerdes,
+  type Application,
+  type SourceRecord,
+} from "./application.ts";
 
 const LOOKUP_MS_MAX = 400;
 const USER_COUNT = 6;
@@ -39,7 +45,7 @@ export function lookupOutages(seed: number): Application {
       ["visits", "visits", "searches"].map((name, at) =>
         sourceRecord(name, random.integer(USER_COUNT), `${index}-${at}`, nowMs),
       ),
-    ledger,
+    expectedResults,
   };
 }
 
@@ -58,13 +64,13 @@ function builder(lookUp: (value: unknown) => Promise<string>): StreamsBuilder {
 
   // No state precedes these calls, so commits do not wait for them.
   topology
-    .stream(topic("searches", text))
+    .stream(topic("searches", stringSerdes))
     .map((user, search) => [`search ${search}`, user])
     .mapValuesAsync(lookUp, options)
     .to(results);
 
   // Each visit is written with its rank, which shows whether the store counted a visit twice.
-  const visits = topology.stream(topic("visits", text));
+  const visits = topology.stream(topic("visits", stringSerdes));
   const counts = visits.groupByKey().count({ store: "counts" });
   visits
     .join(counts, (visit, rank) => ({ visit, rank }))
@@ -78,7 +84,7 @@ function builder(lookUp: (value: unknown) => Promise<string>): StreamsBuilder {
   return topology;
 }
 
-function ledger(input: readonly SourceRecord[]): Map<string, string> {
+function expectedResults(input: readonly SourceRecord[]): Map<string, string> {
   const expected = new Map<string, string>();
   for (const { topic: name, key, value } of input) {
     if (name === "searches") expected.set(`search ${value}`, key);

@@ -2,13 +2,19 @@ import { topic } from "@naru/client";
 import type { Random } from "@naru/runtime";
 import { StreamsBuilder } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { results, sourceRecord, text, type Application, type SourceRecord } from "./application.ts";
+import {
+  results,
+  sourceRecord,
+  stringSerdes,
+  type Application,
+  type SourceRecord,
+} from "./application.ts";
 
 const sources = {
-  orders: topic("orders", text),
-  payments: topic("payments", text),
-  clicks: topic("clicks", text),
-  prices: topic("prices", text),
+  orders: topic("orders", stringSerdes),
+  payments: topic("payments", stringSerdes),
+  clicks: topic("clicks", stringSerdes),
+  prices: topic("prices", stringSerdes),
 };
 
 /**
@@ -63,7 +69,7 @@ export const shop: Application = {
   repartitionCount: 2,
   builder: () => builder,
   records: shopRecords,
-  ledger: undisturbedResults,
+  expectedResults: faultFreeResults,
 };
 
 /**
@@ -83,7 +89,7 @@ function shopRecords(random: Random, index: number, nowMs: number): SourceRecord
 /**
  * Returns the final value of each result key without faults, computed with `TopologyTestDriver`.
  */
-function undisturbedResults(records: readonly SourceRecord[]): Map<string | null, string | null> {
+function faultFreeResults(records: readonly SourceRecord[]): Map<string | null, string | null> {
   // Each partition of `clicks` has its own stream time.
   const parts = Map.groupBy(records, (record) =>
     record.topic === "clicks" ? record.partition : -1,
@@ -91,7 +97,8 @@ function undisturbedResults(records: readonly SourceRecord[]): Map<string | null
   return new Map(
     [...parts.values()].flatMap((part) => {
       using driver = new TopologyTestDriver(builder);
-      for (const record of part) driver.inputTopic(topic(record.topic, text)).pipeRecord(record);
+      for (const record of part)
+        driver.inputTopic(topic(record.topic, stringSerdes)).pipeRecord(record);
       return driver.outputTopic(results).readKeyValuesToList();
     }),
   );

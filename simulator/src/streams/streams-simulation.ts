@@ -10,16 +10,16 @@ import {
   type Deployments,
   type SourceRecord,
 } from "./application.ts";
-import { ShopMachine } from "./shop-machine.ts";
+import { StreamsMachine } from "./streams-machine.ts";
 import { shop } from "./shop.ts";
 
 interface FaultContext {
   readonly cluster: SimulatedCluster;
-  readonly machine: ShopMachine;
+  readonly machine: StreamsMachine;
   readonly broker: string;
   readonly random: Random;
   /** Waits for a random fault duration. */
-  readonly last: () => Promise<void>;
+  readonly waitFaultDuration: () => Promise<void>;
 }
 
 interface SimulationOptions {
@@ -33,13 +33,13 @@ interface Run {
   readonly seed: number;
   readonly kafka: Kafka;
   readonly application: Application;
-  readonly machines: readonly ShopMachine[];
+  readonly machines: readonly StreamsMachine[];
   readonly random: Random;
   readonly injectFault: () => Promise<void>;
   readonly log: (line: string) => void;
 }
 
-const MOMENT_COUNT = 24;
+const INPUT_STEP_COUNT = 24;
 const FAULT_COUNT = 5;
 const CHANGES_PER_DEPLOYMENT_MAX = 4;
 const SESSION_MS = 6_000;
@@ -52,34 +52,34 @@ const SETTLE_MS_MAX = 120_000;
 
 const faults: Readonly<Record<string, (context: FaultContext) => Promise<void> | void>> = {
   "killed and started at once": ({ machine }) => machine.kill(),
-  "power cut": async ({ machine, random, last }) => {
+  "power cut": async ({ machine, random, waitFaultDuration }) => {
     machine.kill();
     machine.files.losePower(() => random.integer(3));
-    await last();
+    await waitFaultDuration();
   },
-  leaves: ({ machine, last }) => machine.close().then(last),
-  paused: async ({ cluster, machine, last }) => {
+  leaves: ({ machine, waitFaultDuration }) => machine.close().then(waitFaultDuration),
+  paused: async ({ cluster, machine, waitFaultDuration }) => {
     cluster.machine(machine.name).pause();
-    await last();
+    await waitFaultDuration();
     cluster.machine(machine.name).resume();
   },
-  "responses lost": async ({ cluster, machine, broker, last }) => {
+  "responses lost": async ({ cluster, machine, broker, waitFaultDuration }) => {
     cluster.sim.links.block(broker, machine.name);
-    await last();
+    await waitFaultDuration();
     cluster.sim.links.cut(broker, machine.name);
   },
   "closed while cut off": async ({ cluster, machine }) => {
     cluster.sim.links.partition([machine.name], BROKERS);
     await machine.close();
   },
-  "full disk": async ({ machine, last }) => {
+  "full disk": async ({ machine, waitFaultDuration }) => {
     machine.files.isFull = true;
-    await last();
+    await waitFaultDuration();
     machine.files.isFull = false;
   },
-  "broker killed": async ({ cluster, broker, last }) => {
+  "broker killed": async ({ cluster, broker, waitFaultDuration }) => {
     cluster.kill(broker);
-    await last();
+    await waitFaultDuration();
     await cluster.start(broker);
   },
 };
@@ -101,19 +101,19 @@ export async function simulateStreams({
   const options = optionsOf(seed, pick);
   const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
   const machines = ["m1", "m2", "m3"].map(
-    (name) => new ShopMachine(name, cluster, application, options),
+    (name) => new StreamsMachine(name, cluster, application, options),
   );
   const { deployments } = application;
 
   const log = (line: string): void => report(`${Math.round(clock.monotonicMs())} ms: ${line}`);
-  const last = () => clock.after(random.integer(pick([1_000, 2 * SESSION_MS])));
+  const waitFaultDuration = () => clock.after(random.integer(pick([1_000, 2 * SESSION_MS])));
   const injectFault = async (): Promise<void> => {
     await clock.after(random.integer(4_000));
     const name = pick(Object.keys(faults));
     const machine = pick(machines);
     const broker = pick(BROKERS);
     log(`${name}: ${machine.name}, ${broker}`);
-    await faults[name]!({ cluster, machine, broker, random, last });
+    await faults[name]!({ cluster, machine, broker, random, waitFaultDuration });
     links.heal();
     machine.start();
   };
@@ -133,15 +133,15 @@ export async function simulateStreams({
       );
       const run = { seed, kafka, application, machines, random, injectFault, log };
       const input = await (deployments ? runDeployments(run, deployments) : runFaults(run));
-      const expected = application.ledger(input);
-      await settle(kafka, application, machines);
-      const live = await liveCounts(machines);
+      const expected = application.expectedResults(input);
+      await waitUntilCaughtUp(kafka, application, machines);
+      const queriedCounts = await liveCounts(machines);
       await Promise.all(machines.map((machine) => machine.close()));
       cluster.failures.push(
         ...checkResults(await readAll(kafka, results.name), expected, { isExactlyOnce }),
       );
       cluster.failures.push(
-        ...checkStores(await readAll(kafka, "shop-counts-changelog"), machines, live),
+        ...checkStores(await readAll(kafka, "shop-counts-changelog"), machines, queriedCounts),
       );
     })
     .catch((error: Error) => cluster.failures.push(String(error.stack)));
@@ -157,9 +157,14 @@ async function runFaults({
   injectFault,
 }: Run): Promise<SourceRecord[]> {
   for (const machine of machines.slice(1)) machine.start();
-  const writing = write(kafka, application, random.fork("input"), (step) => step < MOMENT_COUNT);
+  const writing = write(
+    kafka,
+    application,
+    random.fork("input"),
+    (step) => step < INPUT_STEP_COUNT,
+  );
 
-  for (let left = FAULT_COUNT; left > 0; left -= 1) await injectFault();
+  for (let remaining = FAULT_COUNT; remaining > 0; remaining -= 1) await injectFault();
   return writing;
 }
 
@@ -175,7 +180,7 @@ async function runDeployments(
     (name) => !deployments.addedTopics.includes(name),
   );
   await producer.send(first);
-  await settle(kafka, { ...application, sourceTopics }, machines);
+  await waitUntilCaughtUp(kafka, { ...application, sourceTopics }, machines);
 
   const pending = [...deployments.changes];
   const isDeployed = () => machines.at(-1)!.changes.length === deployments.changes.length;
@@ -198,10 +203,10 @@ async function runDeployments(
   }
 
   const written = await writing;
-  await settle(kafka, application, machines);
-  const last = deployments.lastRecords(clock.nowMs());
-  await producer.send(last);
-  return [...first, ...written, ...last];
+  await waitUntilCaughtUp(kafka, application, machines);
+  const finalRecords = deployments.lastRecords(clock.nowMs());
+  await producer.send(finalRecords);
+  return [...first, ...written, ...finalRecords];
 }
 
 function optionsOf(seed: number, pick: <Item>(items: readonly Item[]) => Item): StreamsOptions {
@@ -239,10 +244,10 @@ async function write(
 }
 
 /** Waits until the application has committed the end offsets of all its input topics. */
-async function settle(
+async function waitUntilCaughtUp(
   kafka: Kafka,
   { sourceTopics, repartitionCount }: Application,
-  machines: readonly ShopMachine[],
+  machines: readonly StreamsMachine[],
 ): Promise<void> {
   const admin = kafka.admin();
   for (let waitedMs = 0; waitedMs < SETTLE_MS_MAX; waitedMs += 2_000) {
@@ -260,7 +265,7 @@ async function settle(
   );
 }
 
-async function liveCounts(machines: readonly ShopMachine[]): Promise<Map<string, number>> {
+async function liveCounts(machines: readonly StreamsMachine[]): Promise<Map<string, number>> {
   const rows = new Map<string, number>();
   for (const { streams } of machines)
     for await (const [item, count] of streams!.store<string, number>("counts").all())
@@ -297,22 +302,25 @@ function checkResults(
   const found = Map.groupBy(records, ({ key }) => String(key));
   return [...new Set([...found.keys(), ...expected.keys()])].flatMap((key) => {
     const kind = key!.split(" ")[0];
-    const wanted = expected.get(key);
+    const expectedValue = expected.get(key);
     const values = (found.get(key!) ?? []).map(({ value }) => String(value));
-    const finding = `result ${key}: found ${values.join()}, expected ${wanted}`;
+    const finding = `result ${key}: found ${values.join()}, expected ${expectedValue}`;
     if (kind === "row") {
       // With at-least-once, a replay through the record cache can omit a deletion, as in Java.
-      const isRight =
-        (values.at(-1) ?? "null") === String(wanted) || (!isExactlyOnce && wanted === null);
-      return isRight ? [] : finding;
+      const isCorrect =
+        (values.at(-1) ?? "null") === String(expectedValue) ||
+        (!isExactlyOnce && expectedValue === null);
+      return isCorrect ? [] : finding;
     }
-    const exactly =
-      values.at(-1) === wanted && (values.length === 1 || kind === "count" || kind === "total");
+    const meetsExactlyOnce =
+      values.at(-1) === expectedValue &&
+      (values.length === 1 || kind === "count" || kind === "total");
     // A duplicated table update is added and subtracted twice, so the total has no lower bound.
-    const atLeast = values.some(
-      (value) => kind === "total" || value === wanted || Number(value) > Number(wanted),
+    const meetsAtLeastOnce = values.some(
+      (value) =>
+        kind === "total" || value === expectedValue || Number(value) > Number(expectedValue),
     );
-    return (isExactlyOnce ? exactly : atLeast) ? [] : finding;
+    return (isExactlyOnce ? meetsExactlyOnce : meetsAtLeastOnce) ? [] : finding;
   });
 }
 
@@ -322,19 +330,21 @@ function checkResults(
  */
 function checkStores(
   changelog: readonly ConsumerRecord[],
-  machines: readonly ShopMachine[],
-  live: ReadonlyMap<string, number>,
+  machines: readonly StreamsMachine[],
+  queriedCounts: ReadonlyMap<string, number>,
 ): string[] {
   const differences = (
     subject: string,
     rows: ReadonlyMap<string, number>,
     records: readonly ConsumerRecord[],
   ): string[] => {
-    const logged = new Map(records.map(({ key, value }) => [String(key), value!.readUInt32BE(4)]));
-    return isDeepStrictEqual(rows, logged)
+    const changelogRows = new Map(
+      records.map(({ key, value }) => [String(key), value!.readUInt32BE(4)]),
+    );
+    return isDeepStrictEqual(rows, changelogRows)
       ? []
       : [
-          `${subject} differs from its changelog: ${[...rows].join(" ")}, expected ${[...logged].join(" ")}`,
+          `${subject} differs from its changelog: ${[...rows].join(" ")}, expected ${[...changelogRows].join(" ")}`,
         ];
   };
   const fileFindings = machines.flatMap(({ name, files }) =>
@@ -357,5 +367,5 @@ function checkStores(
         );
       }),
   );
-  return [...differences("the queried store", live, changelog), ...fileFindings];
+  return [...differences("the queried store", queriedCounts, changelog), ...fileFindings];
 }

@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import type { Findings } from "../checkers.ts";
-import { patient, type Stage, type Workload } from "./workload.ts";
+import { longTimeouts, type WorkloadContext, type Workload } from "./workload.ts";
 
 const TOPIC = "marked";
 
@@ -8,19 +8,19 @@ const TOPIC = "marked";
  * Commits offsets, each for a new group, so that a later commit cannot hide the loss of an earlier
  * one.
  */
-export class Commits implements Workload {
+export class CommitWorkload implements Workload {
   readonly topics = [{ name: TOPIC, numPartitions: 1 }];
-  readonly #stage: Stage;
+  readonly #context: WorkloadContext;
   readonly #acknowledged: { readonly groupId: string }[] = [];
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: WorkloadContext) {
+    this.#context = context;
   }
 
   async run(): Promise<void> {
-    const { cluster, faultsEnded } = this.#stage;
+    const { cluster, faultsEnded } = this.#context;
     const { clock, random } = cluster.sim;
-    await using kafka = cluster.kafka("copier", patient);
+    await using kafka = cluster.kafka("copier", longTimeouts);
     while (!faultsEnded.aborted) {
       const groupId = `mark-${this.#acknowledged.length}`;
       await kafka

@@ -1,16 +1,16 @@
 import { serdes, topic, type Kafka, type ProducerOptions, type SendError } from "@naru/client";
 import type { Findings } from "../checkers.ts";
-import { readAll, type Stage, type Workload } from "./workload.ts";
+import { readAll, type WorkloadContext, type Workload } from "./workload.ts";
 
 const TOPIC = "failed-sends";
 const MESSAGE_BYTES_MAX = 1_000;
 const SENDS_PER_PRODUCER = 20;
 
-const impatient = { requestTimeoutMs: 1_000, deliveryTimeoutMs: 3_000, maxBlockMs: 1_000 };
+const shortTimeouts = { requestTimeoutMs: 1_000, deliveryTimeoutMs: 3_000, maxBlockMs: 1_000 };
 const variants: readonly ProducerOptions[] = [
-  impatient,
-  { ...impatient, retries: 1 },
-  { ...impatient, acks: "1" },
+  shortTimeouts,
+  { ...shortTimeouts, retries: 1 },
+  { ...shortTimeouts, acks: "1" },
   { retries: 0 },
 ];
 
@@ -21,17 +21,17 @@ const variants: readonly ProducerOptions[] = [
  */
 export class FailedSends implements Workload {
   readonly topics = [{ name: TOPIC, configs: { "max.message.bytes": `${MESSAGE_BYTES_MAX}` } }];
-  readonly #stage: Stage;
+  readonly #context: WorkloadContext;
   /** By the value of the record. */
   readonly #errors = new Map<string, Pick<SendError, "message" | "mayHaveBeenWritten">>();
   #sentCount = 0;
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: WorkloadContext) {
+    this.#context = context;
   }
 
   async run(): Promise<void> {
-    const { cluster, faultsEnded } = this.#stage;
+    const { cluster, faultsEnded } = this.#context;
     await using kafka = cluster.kafka("writer");
     while (!faultsEnded.aborted) await this.#runProducer(kafka);
   }
@@ -47,7 +47,7 @@ export class FailedSends implements Workload {
   }
 
   async #runProducer(kafka: Kafka): Promise<void> {
-    const { clock, random } = this.#stage.cluster.sim;
+    const { clock, random } = this.#context.cluster.sim;
     const producer = kafka.producer(variants[random.integer(variants.length)]);
     const text = serdes.string;
     const slowText: typeof text = {

@@ -10,9 +10,9 @@ import { tappedNetwork } from "../share-tap.ts";
 import {
   CLIENTS,
   RECOVERY_TIMEOUT_MS,
-  patient,
+  longTimeouts,
   readAll,
-  type Stage,
+  type WorkloadContext,
   type Workload,
 } from "./workload.ts";
 
@@ -24,14 +24,14 @@ const DELIVERY_COUNT_LIMIT = 10;
 const LOCK_MS = 15_000;
 
 /** The members of a share group join and leave. They accept, reject, release and abandon jobs. */
-export class Jobs implements Workload {
+export class ShareGroupWorkload implements Workload {
   readonly topics = [{ name: TOPIC, numPartitions: PARTITION_COUNT }];
-  readonly #stage: Stage;
+  readonly #context: WorkloadContext;
   readonly #history: ShareHistory = { deliveries: [], completions: [], lostFetchTimesMs: [] };
   #isFinished = false;
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: WorkloadContext) {
+    this.#context = context;
   }
 
   async prepare(kafka: Kafka): Promise<void> {
@@ -44,14 +44,14 @@ export class Jobs implements Workload {
   }
 
   run(): Promise<unknown> {
-    return Promise.all([this.#produce(), ...CLIENTS.map((machine) => this.#work(machine))]);
+    return Promise.all([this.#produce(), ...CLIENTS.map((machine) => this.#runMember(machine))]);
   }
 
   async check(kafka: Kafka): Promise<Findings> {
     const history = this.#history;
     const log = await readAll(kafka, TOPIC);
     const exempt = history.deliveries.filter(({ leaderEpoch }) => leaderEpoch === undefined);
-    this.#stage.report(
+    this.#context.report(
       `${log.length} jobs, ${history.deliveries.length} deliveries (${exempt.length} across a leader change), ` +
         `${history.lostFetchTimesMs.length} lost fetches`,
     );
@@ -64,9 +64,9 @@ export class Jobs implements Workload {
   }
 
   async #produce(): Promise<void> {
-    const { cluster, faultsEnded, over } = this.#stage;
+    const { cluster, faultsEnded, deadline } = this.#context;
     const { clock, random } = cluster.sim;
-    await using kafka = cluster.kafka("writer", patient);
+    await using kafka = cluster.kafka("writer", longTimeouts);
     const producer = kafka.producer({
       deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
       maxBlockMs: RECOVERY_TIMEOUT_MS,
@@ -82,12 +82,13 @@ export class Jobs implements Workload {
       await clock.after(random.integer(5_000));
     }
     // A leader that was just elected cannot report its latest offset yet.
-    while (!over.aborted && !(await isDrained(kafka).catch(() => false))) await clock.after(2_000);
+    while (!deadline.aborted && !(await isDrained(kafka).catch(() => false)))
+      await clock.after(2_000);
     this.#isFinished = true;
   }
 
-  async #work(machine: string): Promise<void> {
-    const { faultsEnded, cluster } = this.#stage;
+  async #runMember(machine: string): Promise<void> {
+    const { faultsEnded, cluster } = this.#context;
     const { clock, random } = cluster.sim;
     while (!this.#isFinished) {
       const kafka = this.#tappedClient(machine);
@@ -112,13 +113,13 @@ export class Jobs implements Workload {
       await kafka
         .close({ timeoutMs: 5_000 })
         .catch((error: unknown) =>
-          this.#stage.report(`closing a share consumer: ${String(error)}`),
+          this.#context.report(`closing a share consumer: ${String(error)}`),
         );
     }
   }
 
   async #handle(consumer: ShareConsumer, record: ShareRecord): Promise<void> {
-    const { faultsEnded, cluster } = this.#stage;
+    const { faultsEnded, cluster } = this.#context;
     const { clock, random } = cluster.sim;
     const choice = random.integer(30);
     if (choice === 0 && !faultsEnded.aborted) await clock.after(LOCK_MS + 2_000);
@@ -127,19 +128,21 @@ export class Jobs implements Workload {
   }
 
   #tappedClient(name: string): Kafka {
-    const { cluster } = this.#stage;
+    const { cluster } = this.#context;
     const machine = cluster.machine(name);
     const network = tappedNetwork(machine.network, {
       clock: cluster.sim.clock,
       history: this.#history,
       leaderEpochs: (host) => {
         const { partitions } = cluster.image.topics.byName(TOPIC)!;
-        const led = [...partitions].filter(([, { leader }]) => `b${leader}` === host);
-        return new Map(led.map(([partition, { leaderEpoch }]) => [partition, leaderEpoch]));
+        const ledPartitions = [...partitions].filter(([, { leader }]) => `b${leader}` === host);
+        return new Map(
+          ledPartitions.map(([partition, { leaderEpoch }]) => [partition, leaderEpoch]),
+        );
       },
     });
     const runtime = Object.create(machine, { network: { value: network } }) as typeof machine;
-    return cluster.kafka(name, { ...patient, runtime });
+    return cluster.kafka(name, { ...longTimeouts, runtime });
   }
 }
 

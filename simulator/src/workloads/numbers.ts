@@ -3,49 +3,49 @@ import { deferred } from "@naru/runtime";
 import {
   orderViolations,
   duplicates,
-  fallingWatermarks,
+  watermarkRegressions,
   groupSkips,
   inconsistentOffsets,
   lostWrites,
   nonmonotonicPolls,
   lostReads,
   type Findings,
-  type Read,
-  type Sent,
+  type ConsumedRecord,
+  type SentRecord,
   type Watermark,
 } from "../checkers.ts";
 import { ElectableReplicas } from "../electable-replicas.ts";
 import {
-  follow,
+  tailTopic,
   PARTITIONS,
   RECOVERY_TIMEOUT_MS,
-  patient,
+  longTimeouts,
   readAll,
-  type Stage,
+  type WorkloadContext,
   type Workload,
 } from "./workload.ts";
 
 const TOPIC = "numbers";
-const COPIES = "copies";
+const COPIES_TOPIC = "copies";
 
 /**
  * An idempotent producer writes numbers. A standalone consumer and a consumer group read them, and
  * a transactional copier must copy each one exactly once.
  */
-export class Numbers implements Workload {
-  readonly topics = [{ name: TOPIC, configs: { "segment.ms": "30000" } }, { name: COPIES }];
-  readonly #stage: Stage;
+export class NumbersWorkload implements Workload {
+  readonly topics = [{ name: TOPIC, configs: { "segment.ms": "30000" } }, { name: COPIES_TOPIC }];
+  readonly #context: WorkloadContext;
   readonly #replicas: ElectableReplicas;
-  readonly #sent: Sent[] = [];
-  readonly #polled: Read[] = [];
-  readonly #processed: Read[] = [];
+  readonly #sent: SentRecord[] = [];
+  readonly #polled: ConsumedRecord[] = [];
+  readonly #processed: ConsumedRecord[] = [];
   readonly #watermarks: Watermark[] = [];
   #acknowledgement = deferred<void>();
-  #isWritten = false;
+  #hasSentAll = false;
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
-    this.#replicas = new ElectableReplicas(stage.cluster, TOPIC);
+  constructor(context: WorkloadContext) {
+    this.#context = context;
+    this.#replicas = new ElectableReplicas(context.cluster, TOPIC);
   }
 
   /**
@@ -57,17 +57,17 @@ export class Numbers implements Workload {
   }
 
   run(): Promise<unknown> {
-    const following = follow(this.#stage, TOPIC, (read) => {
+    const tailing = tailTopic(this.#context, TOPIC, (read) => {
       this.#polled.push(read);
-      this.#replicas.promised(read);
+      this.#replicas.expectDurable(read);
     });
-    const watching = this.#replicas.watch(this.#stage.faultsEnded);
+    const watching = this.#replicas.watch(this.#context.faultsEnded);
     return Promise.all([
       this.#write(),
-      following,
+      tailing,
       watching,
       this.#pollEndOffsets(),
-      this.#work(),
+      this.#consumeInGroup(),
       this.#copy(),
     ]);
   }
@@ -87,12 +87,13 @@ export class Numbers implements Workload {
   }
 
   async check(kafka: Kafka): Promise<Findings> {
-    const [numbers, copies] = [await readAll(kafka, TOPIC), await readAll(kafka, COPIES)];
-    const text = (reads: readonly Read[]): string => reads.map(({ value }) => value).join();
+    const [numbers, copies] = [await readAll(kafka, TOPIC), await readAll(kafka, COPIES_TOPIC)];
+    const text = (reads: readonly ConsumedRecord[]): string =>
+      reads.map(({ value }) => value).join();
     return [
       ...(await this.checkLog(kafka)),
       ...nonmonotonicPolls(this.#polled),
-      ...fallingWatermarks(this.#watermarks),
+      ...watermarkRegressions(this.#watermarks),
       ...(text(numbers) === text(copies)
         ? []
         : [`eos copy: ${numbers.length} records, ${copies.length} copies.`]),
@@ -100,18 +101,18 @@ export class Numbers implements Workload {
   }
 
   async #write(): Promise<void> {
-    const { cluster, faultsEnded, report } = this.#stage;
+    const { cluster, faultsEnded, report } = this.#context;
     const { clock, random } = cluster.sim;
-    await using kafka = cluster.kafka("writer", patient);
+    await using kafka = cluster.kafka("writer", longTimeouts);
     const producer = kafka.producer({
       deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
       maxBlockMs: RECOVERY_TIMEOUT_MS,
     });
     const sends: Promise<void>[] = [];
     // The last record is sent after the faults end, and lets the consumers finish.
-    for (let number = 0; !this.#isWritten; number += 1) {
+    for (let number = 0; !this.#hasSentAll; number += 1) {
       if (random.integer(3) === 0) await clock.after(random.integer(3_000));
-      this.#isWritten = faultsEnded.aborted;
+      this.#hasSentAll = faultsEnded.aborted;
       const record = { partition: random.integer(PARTITIONS.length), value: `n${number}` };
       this.#sent.push({ ...record, producer: "writer", offset: undefined });
       const sending = producer.send({ topic: TOPIC, ...record }).then(
@@ -123,16 +124,16 @@ export class Numbers implements Workload {
     await Promise.all(sends);
   }
 
-  #onAcknowledged(number: number, record: Read): void {
+  #onAcknowledged(number: number, record: ConsumedRecord): void {
     this.#sent[number] = { ...record, producer: "writer" };
-    this.#replicas.promised(record);
+    this.#replicas.expectDurable(record);
     this.#acknowledgement.resolve();
     this.#acknowledgement = deferred();
   }
 
   async #pollEndOffsets(): Promise<void> {
-    const { cluster, faultsEnded } = this.#stage;
-    await using kafka = cluster.kafka("reader", patient);
+    const { cluster, faultsEnded } = this.#context;
+    await using kafka = cluster.kafka("reader", longTimeouts);
     const queries = PARTITIONS.map((partition) => ({
       topic: TOPIC,
       partition,
@@ -149,12 +150,12 @@ export class Numbers implements Workload {
   }
 
   /** Consumes in a group whose members keep joining and leaving. */
-  async #work(): Promise<void> {
-    const { cluster, faultsEnded, over } = this.#stage;
+  async #consumeInGroup(): Promise<void> {
+    const { cluster, faultsEnded, deadline } = this.#context;
     const { clock, random } = cluster.sim;
-    const done = new Set<string>();
-    while (!this.#isComplete(done.size)) {
-      const kafka = cluster.kafka("reader", patient);
+    const processedValues = new Set<string>();
+    while (!this.#isComplete(processedValues.size)) {
+      const kafka = cluster.kafka("reader", longTimeouts);
       const consumer = kafka.consumer({
         groupId: "workers",
         clientRack: "b2",
@@ -166,19 +167,19 @@ export class Numbers implements Workload {
       const stop = (): void => consumer.stop();
       // After the faults, one member stays, because each rebalance extends the sessions of dead
       // members.
-      if (faultsEnded.aborted) over.addEventListener("abort", stop);
+      if (faultsEnded.aborted) deadline.addEventListener("abort", stop);
       else clock.schedule(random.integer(60_000), stop);
       for await (const { partition, offset, value } of consumer) {
         this.#processed.push({ partition, offset, value: String(value) });
-        if (this.#isComplete(done.add(String(value)).size)) break;
+        if (this.#isComplete(processedValues.add(String(value)).size)) break;
       }
       await kafka.close({ timeoutMs: 5_000 });
     }
   }
 
   async #copy(): Promise<void> {
-    const { cluster, over } = this.#stage;
-    const kafka = cluster.kafka("copier", patient);
+    const { cluster, deadline } = this.#context;
+    const kafka = cluster.kafka("copier", longTimeouts);
     const consumer = kafka.consumer({
       groupId: "copier",
       clientRack: "b3",
@@ -193,11 +194,11 @@ export class Numbers implements Workload {
       transactionTimeoutMs: RECOVERY_TIMEOUT_MS,
       maxBlockMs: RECOVERY_TIMEOUT_MS,
     });
-    over.addEventListener("abort", () => consumer.stop());
+    deadline.addEventListener("abort", () => consumer.stop());
     let copied = 0;
     for await (const batch of consumer.batches()) {
       const records = batch.records.map(({ partition, value }) => ({
-        topic: COPIES,
+        topic: COPIES_TOPIC,
         partition,
         value,
       }));
@@ -208,6 +209,6 @@ export class Numbers implements Workload {
   }
 
   #isComplete(count: number): boolean {
-    return this.#stage.over.aborted || (this.#isWritten && count >= this.#sent.length);
+    return this.#context.deadline.aborted || (this.#hasSentAll && count >= this.#sent.length);
   }
 }

@@ -1,16 +1,21 @@
 import { batchesIn, RecordCursor } from "@naru/protocol";
 import type { Findings } from "../checkers.ts";
 import { BROKERS } from "../simulated-cluster.ts";
-import { RECOVERY_TIMEOUT_MS, patient, type Stage, type Workload } from "./workload.ts";
+import {
+  RECOVERY_TIMEOUT_MS,
+  longTimeouts,
+  type WorkloadContext,
+  type Workload,
+} from "./workload.ts";
 
 const TOPIC = "prices";
-const KEYS = 8;
+const KEY_COUNT = 8;
 
 /**
  * Writes to a compacted topic. Each replica compacts independently, and all must agree on every
  * key.
  */
-export class Prices implements Workload {
+export class CompactionWorkload implements Workload {
   readonly topics = [
     {
       name: TOPIC,
@@ -22,24 +27,24 @@ export class Prices implements Workload {
       },
     },
   ];
-  readonly #stage: Stage;
+  readonly #context: WorkloadContext;
   readonly #latest = new Map<string, string | null>();
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: WorkloadContext) {
+    this.#context = context;
   }
 
   async run(): Promise<void> {
-    const { cluster, faultsEnded } = this.#stage;
+    const { cluster, faultsEnded } = this.#context;
     const { clock, random } = cluster.sim;
-    await using kafka = cluster.kafka("writer", patient);
+    await using kafka = cluster.kafka("writer", longTimeouts);
     const producer = kafka.producer({
       deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
       maxBlockMs: RECOVERY_TIMEOUT_MS,
     });
     for (let number = 0; !faultsEnded.aborted; number += 1) {
       // Old keys are not written again, so that no later value hides a missed tombstone.
-      const key = `k${Math.floor(number / 4) + random.integer(KEYS)}`;
+      const key = `k${Math.floor(number / 4) + random.integer(KEY_COUNT)}`;
       const value = random.integer(3) === 0 ? null : `${key}=${number}`;
       await producer.send({ topic: TOPIC, key, value });
       this.#latest.set(key, value);
@@ -59,7 +64,7 @@ export class Prices implements Workload {
 
   *#recordsOn(name: string): Generator<[string, string | null]> {
     // During compaction, a segment can have the suffix .log.swap.
-    const segments = this.#stage.cluster
+    const segments = this.#context.cluster
       .disk(name)
       .syncedFiles(`/data/${TOPIC}-0`, /\.log(\.swap)?$/);
     const batches = segments.flatMap((bytes) =>

@@ -1,47 +1,47 @@
 import type { Kafka, Producer } from "@naru/client";
 import {
-  brokenTransactions,
+  atomicityViolations,
   duplicates,
   inconsistentOffsets,
   lostReads,
   type Findings,
-  type Read,
-  type Transacted,
+  type ConsumedRecord,
+  type TransactionResult,
 } from "../checkers.ts";
 import {
-  follow,
+  tailTopic,
   PARTITIONS,
   RECOVERY_TIMEOUT_MS,
-  patient,
+  longTimeouts,
   readAll,
-  type Stage,
+  type WorkloadContext,
   type Workload,
 } from "./workload.ts";
 
 const TOPIC = "transfers";
-const PLANS = ["committed", "committed", "aborted", "fenced"] as const;
+const PLANNED_OUTCOMES = ["committed", "committed", "aborted", "fenced"] as const;
 
 /**
  * Runs transactions across all partitions. Each is committed, aborted, or fenced by a newer
  * producer.
  */
-export class Transfers implements Workload {
+export class TransactionWorkload implements Workload {
   readonly topics = [{ name: TOPIC }];
-  readonly #stage: Stage;
+  readonly #context: WorkloadContext;
   readonly #kafka: Kafka;
-  readonly #transactions: Transacted[] = [];
-  readonly #polled: Read[] = [];
+  readonly #transactions: TransactionResult[] = [];
+  readonly #polled: ConsumedRecord[] = [];
   readonly #findings: Findings = [];
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
-    this.#kafka = stage.cluster.kafka("writer", patient);
+  constructor(context: WorkloadContext) {
+    this.#context = context;
+    this.#kafka = context.cluster.kafka("writer", longTimeouts);
   }
 
   run(): Promise<unknown> {
     return Promise.all([
       this.#write(),
-      follow(this.#stage, TOPIC, (read) => this.#polled.push(read)),
+      tailTopic(this.#context, TOPIC, (read) => this.#polled.push(read)),
     ]);
   }
 
@@ -49,7 +49,7 @@ export class Transfers implements Workload {
     const log = await readAll(kafka, TOPIC);
     return [
       ...this.#findings,
-      ...brokenTransactions(this.#transactions, log),
+      ...atomicityViolations(this.#transactions, log),
       ...duplicates(log),
       ...lostReads(this.#polled, log),
       ...inconsistentOffsets([...this.#polled, ...log]),
@@ -57,11 +57,13 @@ export class Transfers implements Workload {
   }
 
   async #write(): Promise<void> {
-    const { cluster, faultsEnded } = this.#stage;
+    const { cluster, faultsEnded } = this.#context;
     const { clock, random } = cluster.sim;
     while (!faultsEnded.aborted) {
       const producer = this.#producer();
-      while (await this.#transact(producer, PLANS[random.integer(PLANS.length)]!)) {
+      while (
+        await this.#transact(producer, PLANNED_OUTCOMES[random.integer(PLANNED_OUTCOMES.length)]!)
+      ) {
         if (faultsEnded.aborted) break;
         await clock.after(random.integer(8_000));
       }
@@ -72,9 +74,9 @@ export class Transfers implements Workload {
   }
 
   /** Runs one transaction, and resolves to whether the producer is still usable. */
-  async #transact(producer: Producer, plan: (typeof PLANS)[number]): Promise<boolean> {
+  async #transact(producer: Producer, plan: (typeof PLANNED_OUTCOMES)[number]): Promise<boolean> {
     const values = PARTITIONS.map((partition) => `t${this.#transactions.length}-${partition}`);
-    let outcome: Transacted["outcome"] = "aborted";
+    let outcome: TransactionResult["outcome"] = "aborted";
     try {
       const transaction = await producer.beginTransaction();
       await transaction.send(
@@ -88,7 +90,7 @@ export class Transfers implements Workload {
         this.#findings.push(`fencing: the commit of ${values.join()} was acknowledged.`);
       return true;
     } catch (error) {
-      if (outcome !== "fenced") this.#stage.report(`${values.join()} failed: ${String(error)}`);
+      if (outcome !== "fenced") this.#context.report(`${values.join()} failed: ${String(error)}`);
       return false;
     } finally {
       this.#transactions.push({ values, outcome });

@@ -1,21 +1,21 @@
 import type { Kafka, NewTopic } from "@naru/client";
-import type { Findings, Read } from "../checkers.ts";
+import type { Findings, ConsumedRecord } from "../checkers.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 
 export const PARTITIONS = [0, 1, 2];
 /** A client timeout that is longer than any recoverable outage. */
 export const RECOVERY_TIMEOUT_MS = 600_000;
-export const patient = { defaultApiTimeoutMs: RECOVERY_TIMEOUT_MS, requestTimeoutMs: 5_000 };
+export const longTimeouts = { defaultApiTimeoutMs: RECOVERY_TIMEOUT_MS, requestTimeoutMs: 5_000 };
 /** The machines of the clients. */
 export const CLIENTS = ["writer", "reader", "copier"];
 
 /** The simulation context that a workload runs in. */
-export interface Stage {
+export interface WorkloadContext {
   readonly cluster: SimulatedCluster;
   /** Aborts when the faults end. */
   readonly faultsEnded: AbortSignal;
   /** Aborts at the deadline after the faults, when unfinished work counts as missing. */
-  readonly over: AbortSignal;
+  readonly deadline: AbortSignal;
   /** Matches the names of the faults to inject. Undefined allows all. */
   readonly faults?: RegExp | undefined;
   /**
@@ -37,13 +37,13 @@ export interface Workload {
 }
 
 /** Returns the committed records of a topic, sorted by partition and offset. */
-export async function readAll(kafka: Kafka, topic: string): Promise<Read[]> {
+export async function readAll(kafka: Kafka, topic: string): Promise<ConsumedRecord[]> {
   await using consumer = kafka.consumer({
     topics: [topic],
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });
-  const reads: Read[] = [];
+  const reads: ConsumedRecord[] = [];
   for await (const { partition, offset, value } of consumer.records({ until: "end" })) {
     reads.push({ partition, offset, value: String(value) });
   }
@@ -51,12 +51,12 @@ export async function readAll(kafka: Kafka, topic: string): Promise<Read[]> {
 }
 
 /** Consumes the committed records of a topic continuously, until the faults end. */
-export async function follow(
-  { cluster, faultsEnded }: Stage,
+export async function tailTopic(
+  { cluster, faultsEnded }: WorkloadContext,
   topic: string,
-  take: (read: Read) => void,
+  onRecord: (read: ConsumedRecord) => void,
 ): Promise<void> {
-  await using kafka = cluster.kafka("reader", patient);
+  await using kafka = cluster.kafka("reader", longTimeouts);
   const consumer = kafka.consumer({
     topics: [topic],
     autoOffsetReset: "earliest",
@@ -66,5 +66,5 @@ export async function follow(
   });
   faultsEnded.addEventListener("abort", () => consumer.stop());
   for await (const { partition, offset, value } of consumer)
-    take({ partition, offset, value: String(value) });
+    onRecord({ partition, offset, value: String(value) });
 }

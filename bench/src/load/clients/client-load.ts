@@ -4,13 +4,13 @@ export interface MeasuredClient {
   send(key: string, value: Buffer): Promise<unknown>;
   /** Sends several records in one call. */
   sendMany(keys: readonly string[], value: Buffer): Promise<unknown>;
-  /** Consumes from the beginning, in batches if supported, until `take` returns true. */
-  consume(take: Take): Promise<void>;
+  /** Consumes from the beginning, in batches if supported, until `onValue` returns true. */
+  consume(onValue: OnValue): Promise<void>;
   close(): Promise<void>;
 }
 
 /** Called with each consumed value. Returns true to stop consuming. */
-export type Take = (value: Buffer | string | null) => boolean;
+export type OnValue = (value: Buffer | string | null) => boolean;
 
 export type OpenClient = (bootstrap: string, topic: string) => Promise<MeasuredClient>;
 

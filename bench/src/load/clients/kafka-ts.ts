@@ -17,9 +17,9 @@ export const open: OpenClient = async (bootstrap, topic) => {
       const value = String(bytes);
       return producer.send(keys.map((key) => ({ topic, key, value })));
     },
-    async consume(take) {
+    async consume(onValue) {
       let done = (): void => {};
-      const all = new Promise<void>((resolve) => {
+      const allConsumed = new Promise<void>((resolve) => {
         done = resolve;
       });
       const consumer = await kafka.startConsumer({
@@ -28,10 +28,10 @@ export const open: OpenClient = async (bootstrap, topic) => {
         allowTopicAutoCreation: false,
         fromTimestamp: -2n,
         onBatch: (messages) => {
-          for (const { value } of messages) if (take(value)) done();
+          for (const { value } of messages) if (onValue(value)) done();
         },
       });
-      await all;
+      await allConsumed;
       await consumer.close();
     },
     close: () => producer.close(),

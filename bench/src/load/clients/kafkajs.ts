@@ -29,10 +29,10 @@ export const open: OpenClient = async (bootstrap, topic) => {
   return {
     send: (key, value) => send([{ key, value }]),
     sendMany: (keys, value) => send(keys.map((key) => ({ key, value }))),
-    consume: (take) =>
+    consume: (onValue) =>
       consume((done) => ({
         eachBatch: async ({ batch }) => {
-          for (const { value } of batch.messages) if (take(value)) done();
+          for (const { value } of batch.messages) if (onValue(value)) done();
         },
       })),
     close: () => producer.disconnect(),

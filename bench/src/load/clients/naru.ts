@@ -13,9 +13,9 @@ export const open: OpenClient = async (bootstrap, topic) => {
   return {
     send: (key, value) => producer.send({ topic, key, value }),
     sendMany: (keys, value) => producer.send(keys.map((key) => ({ topic, key, value }))),
-    async consume(take) {
+    async consume(onValue) {
       for await (const batch of consumer().batches()) {
-        for (const { value } of batch) if (take(value)) return;
+        for (const { value } of batch) if (onValue(value)) return;
       }
     },
     close: () => kafka.close(),

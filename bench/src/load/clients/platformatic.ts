@@ -8,14 +8,14 @@ export const open: OpenClient = async (bootstrap, topic) => {
     send: (key, value) => producer.send({ messages: [{ topic, key: Buffer.from(key), value }] }),
     sendMany: (keys, value) =>
       producer.send({ messages: keys.map((key) => ({ topic, key: Buffer.from(key), value })) }),
-    async consume(take) {
+    async consume(onValue) {
       const consumer = new Consumer({ ...base, groupId: `${topic}-${process.pid}` });
       const stream = await consumer.consume({
         topics: [topic],
         mode: MessagesStreamModes.EARLIEST,
         autocommit: 5_000,
       });
-      for await (const { value } of stream) if (take(value)) break;
+      for await (const { value } of stream) if (onValue(value)) break;
       await consumer.close(true);
     },
     close: () => producer.close(),

@@ -2,12 +2,12 @@
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
 import { memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
-import type { ClientFigures, ClientName, MeasuredClient, Take } from "./client-load.ts";
+import type { ClientFigures, ClientName, MeasuredClient, OnValue } from "./client-load.ts";
 import { loadClient } from "./load-client.ts";
 
 const OUTSTANDING_SINGLE = 1_000;
 const OUTSTANDING_CALLS = 8;
-const RECORDS_A_CALL = 100;
+const RECORDS_PER_CALL = 100;
 const KEY_COUNT = 50_000;
 const LIVE_PER_SECOND = 200;
 
@@ -26,19 +26,19 @@ console.log(JSON.stringify(figures));
 if (isProducing) await client.close();
 process.exit(0);
 
-async function measure(measured: MeasuredClient): Promise<ClientFigures> {
+async function measure(adapter: MeasuredClient): Promise<ClientFigures> {
   const latencies: number[] = [];
   // Warm up the connections and the JIT compiler before timing starts.
-  if (isProducing) await produce(measured, Math.min(count / 2, 20_000), latencies);
+  if (isProducing) await produce(adapter, Math.min(count / 2, 20_000), latencies);
   latencies.length = 0;
   let [cpu, startMs] = [process.cpuUsage(), performance.now()];
   // As in Java's tool, timing starts at the first record, which excludes joining the group.
   const onFirst = (): void => {
     [cpu, startMs] = [process.cpuUsage(), performance.now()];
   };
-  if (kind === "live") await live(measured, latencies);
-  else if (isProducing) await produce(measured, count, latencies);
-  else await measured.consume(counting(onFirst));
+  if (kind === "live") await measureLatency(adapter, latencies);
+  else if (isProducing) await produce(adapter, count, latencies);
+  else await adapter.consume(recordCounter(onFirst));
   const seconds = (performance.now() - startMs) / 1_000;
   const { user, system } = process.cpuUsage(cpu);
   return {
@@ -52,7 +52,7 @@ async function measure(measured: MeasuredClient): Promise<ClientFigures> {
 }
 
 async function produce(
-  measured: MeasuredClient,
+  adapter: MeasuredClient,
   records: number,
   latencies: number[],
 ): Promise<void> {
@@ -61,16 +61,16 @@ async function produce(
   const work = async (): Promise<void> => {
     while (next < records) {
       const from = next;
-      next += kind === "hundred" ? RECORDS_A_CALL : 1;
+      next += kind === "hundred" ? RECORDS_PER_CALL : 1;
       if (kind === "hundred") {
-        const at = from % (KEY_COUNT - RECORDS_A_CALL);
-        await measured.sendMany(keys.slice(at, at + RECORDS_A_CALL), value);
+        const at = from % (KEY_COUNT - RECORDS_PER_CALL);
+        await adapter.sendMany(keys.slice(at, at + RECORDS_PER_CALL), value);
       } else if (kind === "awaited") {
         const beganMs = performance.now();
-        await measured.send(keys[from % KEY_COUNT]!, value);
+        await adapter.send(keys[from % KEY_COUNT]!, value);
         latencies.push(performance.now() - beganMs);
       } else {
-        await measured.send(keys[from % KEY_COUNT]!, value);
+        await adapter.send(keys[from % KEY_COUNT]!, value);
       }
     }
   };
@@ -78,7 +78,7 @@ async function produce(
 }
 
 /** Returns a callback that counts records and accesses each value, as an application would. */
-function counting(onFirst: () => void): Take {
+function recordCounter(onFirst: () => void): OnValue {
   let read = 0;
   let bytes = 0;
   return (seen) => {
@@ -90,24 +90,24 @@ function counting(onFirst: () => void): Take {
 }
 
 /** Measures the latency from `send` to the consumer at a low rate. The first fifth is warm-up. */
-async function live(measured: MeasuredClient, latencies: number[]): Promise<void> {
-  const own = `${process.pid} `;
+async function measureLatency(adapter: MeasuredClient, latencies: number[]): Promise<void> {
+  const pidPrefix = `${process.pid} `;
   const progress = { seen: 0 };
-  const consuming = measured.consume((each) => {
+  const consuming = adapter.consume((each) => {
     const text = String(each);
-    if (!text.startsWith(own)) return false;
+    if (!text.startsWith(pidPrefix)) return false;
     progress.seen += 1;
-    const sentAtMs = Number(text.slice(own.length));
+    const sentAtMs = Number(text.slice(pidPrefix.length));
     if (progress.seen > count / 5) latencies.push(performance.now() - sentAtMs);
     return progress.seen === count;
   });
   // Send until the first record arrives, which shows that the consumer has joined its group.
   while (progress.seen === 0) {
-    await measured.send("first", Buffer.from(`${own}${performance.now()}`));
+    await adapter.send("first", Buffer.from(`${pidPrefix}${performance.now()}`));
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
   const timer = setInterval(() => {
-    void measured.send("live", Buffer.from(`${own}${performance.now()}`));
+    void adapter.send("live", Buffer.from(`${pidPrefix}${performance.now()}`));
   }, 1_000 / LIVE_PER_SECOND);
   await consuming;
   clearInterval(timer);

@@ -19,25 +19,25 @@ const programs: Record<ListenerKind, () => Promise<void>> = {
   idle,
 };
 
-let began = now();
+let startUsage = currentUsage();
 await programs[kind as ListenerKind]();
-const { user, system } = process.cpuUsage(began.cpu);
+const { user, system } = process.cpuUsage(startUsage.cpu);
 const figures: ListenerFigures = {
-  seconds: (performance.now() - began.atMs) / 1_000,
+  seconds: (performance.now() - startUsage.atMs) / 1_000,
   cpuSeconds: (user + system) / 1e6,
   ...memoryOf(process.pid),
 };
 console.log(JSON.stringify(figures));
 process.exit(0);
 
-function now(): { readonly cpu: NodeJS.CpuUsage; readonly atMs: number } {
+function currentUsage(): { readonly cpu: NodeJS.CpuUsage; readonly atMs: number } {
   return { cpu: process.cpuUsage(), atMs: performance.now() };
 }
 
 /** Resolves when the handler was called `count` times. */
 async function listen(): Promise<void> {
   const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap }));
-  await called((countOne) => {
+  await waitForCalls((countOne) => {
     listeners.listen(topic, { groupId, consumer }, async () => countOne());
     return listeners.start();
   });
@@ -50,7 +50,7 @@ async function eachMessage(): Promise<void> {
   const reader = kafka.consumer({ groupId });
   await reader.connect();
   await reader.subscribe({ topic, fromBeginning: true });
-  await called((countOne) =>
+  await waitForCalls((countOne) =>
     reader.run({
       eachMessage: async () => {
         countOne();
@@ -71,18 +71,18 @@ async function idle(): Promise<void> {
   }
   await listeners.start();
   await new Promise((resolve) => setTimeout(resolve, IDLE_BEFORE_MS));
-  began = now();
+  startUsage = currentUsage();
   await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
 }
 
 /**
  * Resolves after `count` calls. Timing starts at the first, to exclude the initial rebalance delay.
  */
-function called(start: (countOne: () => void) => Promise<unknown>): Promise<void> {
+function waitForCalls(start: (countOne: () => void) => Promise<unknown>): Promise<void> {
   return new Promise((resolve, reject) => {
     let calls = 0;
     const countOne = (): void => {
-      if (calls === 0) began = now();
+      if (calls === 0) startUsage = currentUsage();
       calls += 1;
       if (calls === count) resolve();
     };

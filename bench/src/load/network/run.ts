@@ -17,25 +17,25 @@ process.exit(0);
 
 async function measure(topicName: string): Promise<NetworkFigures> {
   let startMs = performance.now();
-  const producing = await open(bootstrap, topicName);
-  await producing.send("key", value);
+  const producerClient = await open(bootstrap, topicName);
+  await producerClient.send("key", value);
   const firstSendMs = performance.now() - startMs;
 
-  await producing.sendMany(keys, value);
+  await producerClient.sendMany(keys, value);
   startMs = performance.now();
-  for (let count = 0; count < sendCount; count += 1) await producing.sendMany(keys, value);
+  for (let count = 0; count < sendCount; count += 1) await producerClient.sendMany(keys, value);
   const sendMs = performance.now() - startMs;
-  await producing.close();
+  await producerClient.close();
 
   let [count, firstRecordMs, consumeMs] = [0, 0, 0];
   startMs = performance.now();
-  const consuming = await open(bootstrap, topicName);
-  await consuming.consume(() => {
+  const consumerClient = await open(bootstrap, topicName);
+  await consumerClient.consume(() => {
     count += 1;
     if (count === 1) firstRecordMs = performance.now() - startMs;
     if (count === sendCount * recordsPerSend) consumeMs = performance.now() - startMs;
     return consumeMs > 0;
   });
-  await consuming.close();
+  await consumerClient.close();
   return { firstSendMs, sendMs, firstRecordMs, consumeMs };
 }

@@ -4,7 +4,7 @@ export class KeyOrder {
   readonly #running = new Set<string>();
 
   /** Throws if the record may not start now. The sequence numbers of a key count from 0. */
-  started(key: string, sequence: number): void {
+  markStarted(key: string, sequence: number): void {
     if (this.#running.has(key)) throw new Error(`Two records of key ${key} overlap.`);
 
     const expected = this.#finishedCounts.get(key) ?? 0;
@@ -13,7 +13,7 @@ export class KeyOrder {
     this.#running.add(key);
   }
 
-  finished(key: string): void {
+  markFinished(key: string): void {
     this.#running.delete(key);
     this.#finishedCounts.set(key, (this.#finishedCounts.get(key) ?? 0) + 1);
   }

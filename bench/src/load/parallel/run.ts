@@ -38,14 +38,14 @@ process.stdout.write(`${violation ?? `records/s: ${rate}`}\n`, () =>
 async function handle(key: string, value: string): Promise<void> {
   firstCall.resolve();
   try {
-    order.started(key, Number(value));
+    order.markStarted(key, Number(value));
   } catch (error) {
     // A client would retry a thrown error.
     violation ??= (error as Error).message;
   }
 
   await sleep(HANDLER_MS);
-  order.finished(key);
+  order.markFinished(key);
   finishedCount += 1;
 }
 

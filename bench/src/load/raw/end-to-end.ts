@@ -1,9 +1,9 @@
 import { batchesIn } from "@naru/protocol";
 import { calls } from "@naru/harness/wire/calls";
 import { type Address, WireConnection } from "@naru/harness/wire/connection";
-import { nameOf, offsetAt } from "@naru/harness/wire/topic";
+import { errorName, offsetAt } from "@naru/harness/wire/topic";
 import { percentile } from "../../measure/spread.ts";
-import type { Work } from "../work.ts";
+import type { LoadResult } from "../load-result.ts";
 import { FETCH_VERSION, fetchFrom, produceRequests } from "./raw-requests.ts";
 
 const RECORD_BYTES = 100;
@@ -18,7 +18,7 @@ const LATEST = -1;
 export async function endToEnd(
   address: Address,
   options: { topic: string; perSecond: number; acks: number; ms: number },
-): Promise<Work> {
+): Promise<LoadResult> {
   const { topic, perSecond, acks, ms } = options;
   const recordCount = Math.ceil(perSecond / REQUESTS_PER_SECOND_MAX);
   const intervalMs = (1_000 * recordCount) / perSecond;
@@ -46,7 +46,7 @@ export async function endToEnd(
       const nowMs = performance.now();
       const { errorCode, records } = response.responses[0]!.partitions[0]!;
       if (errorCode !== 0 || nowMs > startMs + ms + 30_000)
-        throw new Error(`${latencies.length} of ${count} batches came: ${nameOf(errorCode)}.`);
+        throw new Error(`${latencies.length} of ${count} batches came: ${errorName(errorCode)}.`);
       for (const batch of batchesIn(records ?? new Uint8Array(0))) {
         latencies.push(nowMs - sentMs[latencies.length]!);
         offset = batch.lastOffset + 1;

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import * as net from "node:net";
 import * as tls from "node:tls";
 import type { Address } from "@naru/harness/wire/connection";
-import { nameOf } from "@naru/harness/wire/topic";
-import type { Work } from "../work.ts";
+import { errorName } from "@naru/harness/wire/topic";
+import type { LoadResult } from "../load-result.ts";
 import type { RawRequests } from "./raw-requests.ts";
 
 export interface RawLoadOptions {
@@ -30,7 +30,7 @@ export async function rawLoad(
   address: Address,
   requests: RawRequests,
   { connections, depth, ms = Infinity, count = Infinity, ca, onConnected }: RawLoadOptions,
-): Promise<Work> {
+): Promise<LoadResult> {
   const run: Run = { requests, sentCount: 0, countMax: count, receivedBytes: 0 };
   const streams: RawStream[] = [];
   for (let left = connections; left > 0; left -= 1) {
@@ -77,7 +77,7 @@ class RawStream {
   constructor({ host, port }: Address, run: Run, ca: string | undefined) {
     this.#run = run;
     this.#head = Buffer.alloc(run.requests.errorAt + 2);
-    const onread = { buffer: readBuffer, callback: (bytes: number) => this.#take(bytes) };
+    const onread = { buffer: readBuffer, callback: (bytes: number) => this.#onRead(bytes) };
     const options = { host, port, onread };
     this.socket = ca === undefined ? net.connect(options) : tls.connect({ ...options, ca });
     this.socket.setNoDelay();
@@ -103,7 +103,7 @@ class RawStream {
     if (this.#inFlight === 0) this.#done.resolve();
   }
 
-  #take(bytes: number): boolean {
+  #onRead(bytes: number): boolean {
     const head = this.#head;
     let responseCount = 0;
     for (let at = 0; at < bytes;) {
@@ -113,7 +113,7 @@ class RawStream {
         if (this.#headBytes < head.length) break;
         this.#restBytes = 4 + head.readInt32BE(0) - head.length;
         const error = head.readInt16BE(head.length - 2);
-        if (error !== 0) this.#done.reject(new Error(`a response says ${nameOf(error)}.`));
+        if (error !== 0) this.#done.reject(new Error(`a response says ${errorName(error)}.`));
       }
       const skipped = Math.min(this.#restBytes, bytes - at);
       at += skipped;

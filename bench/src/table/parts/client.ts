@@ -1,17 +1,17 @@
 import { output } from "@naru/harness/processes";
 import type { MeasuredBroker } from "../../brokers/measured-broker.ts";
 import { type ClientFigures, clientNames } from "../../load/clients/client-load.ts";
-import { compiled } from "../../load/compiled.ts";
+import { bundleProgram } from "../../load/bundle-program.ts";
 import { consumerPerfTest } from "../../load/consumer-perf-test.ts";
 import { producerPerfTest } from "../../load/producer-perf-test.ts";
 import { rawLoad } from "../../load/raw/raw-load.ts";
 import { produceRequests } from "../../load/raw/raw-requests.ts";
 import { withTopic } from "../../load/topics.ts";
 import type { Testbed } from "../testbed.ts";
-import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "../figure.ts";
+import { BASELINE, Figure, KAFKA, NARU, NARU_CONTROL } from "../figure.ts";
 import { SMALL_RECORDS } from "../loads.ts";
 import type { Row } from "../row.ts";
-import { interleave, type Setting } from "../setting.ts";
+import { interleave, type TableConfig } from "../table-config.ts";
 
 const PARTITIONS = 6;
 const JAVA = "Java";
@@ -25,7 +25,7 @@ interface Case {
   readonly kind: string;
   readonly records: number;
   /** Lower record counts for slow clients, which would otherwise take minutes. */
-  readonly fewer?: Readonly<Record<string, number>>;
+  readonly recordsByClient?: Readonly<Record<string, number>>;
   /** Whether one of Kafka's perf tools does comparable work. */
   readonly hasJava?: boolean;
 }
@@ -34,7 +34,7 @@ interface Case {
 const single: Case = {
   kind: "single",
   records: 400_000,
-  fewer: { kafkajs: 30_000, platformatic: 30_000 },
+  recordsByClient: { kafkajs: 30_000, platformatic: 30_000 },
   hasJava: true,
 };
 const hundred: Case = { kind: "hundred", records: 600_000 };
@@ -44,11 +44,11 @@ const consume: Case = { kind: "consume", records: 2_000_000, hasJava: true };
  * Compares Naru's client with the others, each in its own process, with acks=all and 100 B values.
  * The broker is Apache Kafka if it is available.
  */
-export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGenerator<Row> {
-  const program = await compiled("clients");
-  const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));
-  if (setting.before !== undefined)
-    programs.set(BEFORE, await compiled("clients", [], setting.before));
+export async function* clientRows(testbed: Testbed, setting: TableConfig): AsyncGenerator<Row> {
+  const program = await bundleProgram("clients");
+  const programs = new Map([NARU, NARU_CONTROL, ...peers].map((name) => [name, program]));
+  if (setting.baselineCheckout !== undefined)
+    programs.set(BASELINE, await bundleProgram("clients", [], setting.baselineCheckout));
   const measure = (each: Case) => measureClients(each, { testbed, setting, programs });
   for (const [name, each] of [
     ["produce, 1 record per send", single],
@@ -56,34 +56,34 @@ export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGene
     ["consume", consume],
   ] as const) {
     const { perSecond: figure, memoryMb } = await measure(each);
-    const peer = best(figure, (rate) => rate);
-    yield { label: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
-    if (each.hasJava) yield { label: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
+    const peer = bestPeer(figure, (rate) => rate);
+    yield { label: `client, ${name}: records/s`, figure, peer, goal: { atLeast: 1.5 } };
+    if (each.hasJava) yield { label: "  the same", figure, peer: JAVA, goal: { atLeast: 1 } };
     const memory = { label: `client, ${name}: peak MB`, figure: memoryMb, peer };
-    yield each === consume ? { ...memory, aim: { atMost: 150, isAbsolute: true } } : memory;
+    yield each === consume ? { ...memory, goal: { atMost: 150, isAbsolute: true } } : memory;
   }
   for (const [name, each] of [
     ["each send awaited", { kind: "awaited", records: 1_000 }],
     ["end to end at 200 records/s", { kind: "live", records: 300 }],
   ] as const) {
     const { p50: figure } = await measure(each);
-    const peer = best(figure, (ms) => -ms);
-    yield { label: `client, ${name}: p50 ms`, figure, peer, aim: { atMost: 1 } };
+    const peer = bestPeer(figure, (ms) => -ms);
+    yield { label: `client, ${name}: p50 ms`, figure, peer, goal: { atMost: 1 } };
   }
 }
 
-function best(figure: Figure, score: (median: number) => number): string {
+function bestPeer(figure: Figure, score: (median: number) => number): string {
   return peers.reduce((a, b) => (score(figure.of(a).median) > score(figure.of(b).median) ? a : b));
 }
 
 async function measureClients(
   each: Case,
-  by: { testbed: Testbed; setting: Setting; programs: ReadonlyMap<string, string> },
+  context: { testbed: Testbed; setting: TableConfig; programs: ReadonlyMap<string, string> },
 ): Promise<Record<"perSecond" | "memoryMb" | "p50", Figure>> {
-  const { testbed, setting, programs } = by;
+  const { testbed, setting, programs } = context;
   setting.progress(`clients, ${each.kind}`);
-  const found = { perSecond: new Figure(), memoryMb: new Figure(), p50: new Figure() };
-  const broker = testbed.brokers.get(KAFKA) ?? testbed.brokers.get(OURS)!;
+  const results = { perSecond: new Figure(), memoryMb: new Figure(), p50: new Figure() };
+  const broker = testbed.brokers.get(KAFKA) ?? testbed.brokers.get(NARU)!;
   const topic = testbed.newTopic();
   await withTopic(broker, { topic, partitions: PARTITIONS }, async () => {
     if (each === consume) await fill(broker, topic);
@@ -96,20 +96,20 @@ async function measureClients(
     )) {
       await testbed.untilIdle();
       if (name === JAVA) {
-        found.perSecond.add(name, await java());
+        results.perSecond.add(name, await java());
         continue;
       }
-      const records = each.fewer?.[name] ?? each.records;
+      const records = each.recordsByClient?.[name] ?? each.records;
       const client = peers.find((peer) => peer === name) ?? "naru";
       const args = [programs.get(name)!, client, each.kind, broker.bootstrap, topic, `${records}`];
       const text = await output(process.execPath, args, { limitMs: LIMIT_MS });
       const figures = JSON.parse(text.trimEnd().split("\n").at(-1)!) as ClientFigures;
-      found.perSecond.add(name, records / figures.seconds);
-      found.memoryMb.add(name, figures.rssMb);
-      if (figures.p50 !== undefined) found.p50.add(name, figures.p50);
+      results.perSecond.add(name, records / figures.seconds);
+      results.memoryMb.add(name, figures.rssMb);
+      if (figures.p50 !== undefined) results.p50.add(name, figures.p50);
     }
   });
-  return found;
+  return results;
 }
 
 function fill(broker: MeasuredBroker, topic: string): Promise<unknown> {

@@ -11,8 +11,8 @@ const WARM_UP_TRIALS = 20;
  */
 export async function* commitRows(testbed: Testbed): AsyncGenerator<Row> {
   const load = rawCommits("offset commits, raw, 20 groups", 20);
-  const commits = await testbed.measure({ ...load, warmUpShare: WARM_UP_TRIALS });
+  const commits = await testbed.measure({ ...load, warmUpScale: WARM_UP_TRIALS });
 
-  yield { ...commits.row("commits/s", commits.perSecond), aim: { atLeast: 1 } };
-  yield { ...commits.row("commits/CPU-s", commits.perCpuSecond), aim: { atLeast: 1.5 } };
+  yield { ...commits.row("commits/s", commits.perSecond), goal: { atLeast: 1 } };
+  yield { ...commits.row("commits/CPU-s", commits.perCpuSecond), goal: { atLeast: 1.5 } };
 }

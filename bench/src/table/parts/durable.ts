@@ -1,6 +1,6 @@
 import type { Testbed } from "../testbed.ts";
 import { KAFKA_FLUSHING } from "../figure.ts";
-import type { Measured } from "../load.ts";
+import type { LoadMeasurements } from "../load.ts";
 import { LARGE_RECORDS, rawProduce, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
@@ -24,12 +24,12 @@ export async function* durableRows(testbed: Testbed): AsyncGenerator<Row> {
   }
 }
 
-function rowsOf(found: Measured): Row[] {
-  const rate = found.row("MB/s", found.mbPerSecond);
+function rowsOf(measured: LoadMeasurements): Row[] {
+  const rate = measured.row("MB/s", measured.mbPerSecond);
   return [
-    { ...rate, aim: { atLeast: 1 } },
-    { ...rate, label: "  the same, both on disk", peer: KAFKA_FLUSHING, aim: { atLeast: 10 } },
-    { ...rate, label: "  MB/CPU-s", figure: found.mbPerCpuSecond, aim: { atLeast: 1.5 } },
-    { ...rate, label: "  MB/CPU-s of the machine", figure: found.mbPerMachineSecond },
+    { ...rate, goal: { atLeast: 1 } },
+    { ...rate, label: "  the same, both on disk", peer: KAFKA_FLUSHING, goal: { atLeast: 10 } },
+    { ...rate, label: "  MB/CPU-s", figure: measured.mbPerCpuSecond, goal: { atLeast: 1.5 } },
+    { ...rate, label: "  MB/CPU-s of the machine", figure: measured.mbPerMachineSecond },
   ];
 }

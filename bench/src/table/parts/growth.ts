@@ -1,21 +1,21 @@
 import type { Testbed } from "../testbed.ts";
 import { Figure } from "../figure.ts";
-import type { Load, Measured } from "../load.ts";
+import type { Load, LoadMeasurements } from "../load.ts";
 import { ONE_RECORD, rawCommits, rawProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
-import type { Setting } from "../setting.ts";
+import type { TableConfig } from "../table-config.ts";
 
 interface Growth {
   readonly sizes: readonly number[];
   readonly unit: string;
   load(size: number): Load;
-  cost(found: Measured): Figure;
+  cost(measured: LoadMeasurements): Figure;
 }
 
 const perRequest = {
   sizes: [1, 10, 100, 1_000],
   unit: "CPU-us a request",
-  cost: (found: Measured) => found.microsEach,
+  cost: (measured: LoadMeasurements) => measured.microsEach,
 };
 
 const growths: readonly Growth[] = [
@@ -32,7 +32,7 @@ const growths: readonly Growth[] = [
   {
     sizes: [1, 10, 100, 1_000],
     unit: "CPU-ms a MB",
-    cost: (found) => found.cpuMsPerMb,
+    cost: (measured) => measured.cpuMsPerMb,
     load: (kilobytes) =>
       rawProduce(`records of ${kilobytes} KB`, {
         recordBytes: kilobytes * 1_000,
@@ -42,17 +42,17 @@ const growths: readonly Growth[] = [
 ];
 
 /** Runs each load at increasing sizes. The target is at most twice the smallest size's cost. */
-export async function* growthRows(testbed: Testbed, setting: Setting): AsyncGenerator<Row> {
+export async function* growthRows(testbed: Testbed, setting: TableConfig): AsyncGenerator<Row> {
   for (const growth of growths) {
     const costs: Figure[] = [];
     for (const size of setting.sizesOf(growth.sizes)) {
       const load = growth.load(size);
-      const found = await testbed.measure({ ...load, name: `growth, ${load.name}` });
-      costs.push(growth.cost(found));
-      yield found.row(growth.unit, costs.at(-1)!);
+      const measured = await testbed.measure({ ...load, name: `growth, ${load.name}` });
+      costs.push(growth.cost(measured));
+      yield measured.row(growth.unit, costs.at(-1)!);
     }
-    const slowest = costs.slice(1).reduce((a, b) => (a.ours.median > b.ours.median ? a : b));
+    const slowest = costs.slice(1).reduce((a, b) => (a.naru.median > b.naru.median ? a : b));
     const figure = Figure.ratio(slowest, costs[0]!);
-    yield { label: "  slowest / first", figure, aim: { atMost: 2, isAbsolute: true } };
+    yield { label: "  slowest / first", figure, goal: { atMost: 2, isAbsolute: true } };
   }
 }

@@ -1,5 +1,5 @@
 import type { Testbed } from "../testbed.ts";
-import { LIMIT } from "../figure.ts";
+import { UPPER_BOUND } from "../figure.ts";
 import { ONE_RECORD, rawProduce, SMALL_RECORDS, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
@@ -11,10 +11,10 @@ const toolSizes = [
 /** Measures batched produce with acks=1. */
 export async function* produceRows(testbed: Testbed): AsyncGenerator<Row> {
   const load = rawProduce("produce, raw, batches of 16 KiB with records of 100 B", SMALL_RECORDS);
-  const raw = await testbed.measure({ ...load, others: [LIMIT] });
+  const raw = await testbed.measure({ ...load, others: [UPPER_BOUND] });
   const row = raw.row("MB/CPU-s", raw.mbPerCpuSecond);
-  yield { ...row, aim: { atLeast: 3 } };
-  yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast: 0.8 } };
+  yield { ...row, goal: { atLeast: 3 } };
+  yield { ...row, label: "  the same", peer: UPPER_BOUND, goal: { atLeast: 0.8 } };
   yield raw.row("MB/s", raw.mbPerSecond);
   if (testbed.tools === undefined) return;
   const cases = toolSizes.flatMap((size) =>
@@ -25,8 +25,8 @@ export async function* produceRows(testbed: Testbed): AsyncGenerator<Row> {
   for (const each of cases) {
     const name = `produce, Kafka's tool, ${each.size}, ${each.partitions} partition(s), ${each.codec}`;
     const producer = { acks: "1", "compression.type": each.codec };
-    const found = await testbed.measure(toolProduce(name, testbed.tools, { ...each, producer }));
-    yield { ...found.row("MB/CPU-s", found.mbPerCpuSecond), aim: { atLeast: 3 } };
+    const measured = await testbed.measure(toolProduce(name, testbed.tools, { ...each, producer }));
+    yield { ...measured.row("MB/CPU-s", measured.mbPerCpuSecond), goal: { atLeast: 3 } };
   }
 }
 
@@ -40,18 +40,18 @@ export async function* smallRequestRows(testbed: Testbed): AsyncGenerator<Row> {
       ...ONE_RECORD,
       depth,
     });
-    const found = await testbed.measure({ ...load, others: [LIMIT] });
-    const row = found.row("requests/CPU-s", found.perCpuSecond);
+    const measured = await testbed.measure({ ...load, others: [UPPER_BOUND] });
+    const row = measured.row("requests/CPU-s", measured.perCpuSecond);
     yield row;
-    yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast } };
+    yield { ...row, label: "  the same", peer: UPPER_BOUND, goal: { atLeast } };
   }
   if (testbed.tools === undefined) return;
   const options = { partitions: 1, records: 15_000, recordBytes: 100 };
-  const found = await testbed.measure(
+  const measured = await testbed.measure(
     toolProduce("one record per request, Kafka's tool", testbed.tools, {
       ...options,
       producer: { acks: "1", "batch.size": "0" },
     }),
   );
-  yield { ...found.row("requests/CPU-s", found.perCpuSecond), aim: { atLeast: 2.5 } };
+  yield { ...measured.row("requests/CPU-s", measured.perCpuSecond), goal: { atLeast: 2.5 } };
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
+import { outputWithoutWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import type { Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "losing-a-broker", "src", "main.ts");
@@ -19,7 +19,7 @@ export const losingABroker: Suite = {
       const args = ["--conditions=@naru/source", example];
       const stdout = await outputWithoutWarnings(process.execPath, args, {
         limitMs: LIMIT_MS,
-        expected: REPORTS,
+        expected: UNCODED_WARNINGS,
       });
       assert.match(stdout, /^acknowledged +20,000 +20,000$/m);
       assert.match(stdout, /^acknowledged, and lost +0 +[1-9][\d,]*$/m);

@@ -7,7 +7,7 @@ import { describeFailure, RunningProcess } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import { until } from "@naru/harness/waiting";
-import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
+import { outputWithoutWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "orders-and-payments", "src", "main.ts");
@@ -37,7 +37,7 @@ export const ordersAndPayments: Suite = {
         const args = argsFor(broker, 4);
         const stdout = await outputWithoutWarnings(process.execPath, args, {
           limitMs: RUN_LIMIT_MS,
-          expected: REPORTS,
+          expected: UNCODED_WARNINGS,
         });
         assert.equal(stdout.match(/^killed/gm)?.length, 4);
         note(RESULT.exec(stdout)![0]);

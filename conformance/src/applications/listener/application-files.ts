@@ -75,7 +75,7 @@ spring:
   },
 ];
 
-const container = {
+const containerEnv = {
   KAFKA_SERVERS: "c:3",
   SPRING_KAFKA_CLIENT_ID: "me",
   SPRING_KAFKA_PRODUCER_BATCHSIZE: "5",
@@ -85,15 +85,15 @@ const container = {
 const kubernetes = { KUBERNETES_SERVICE_HOST: "h", KUBERNETES_SERVICE_PORT: "1" };
 
 const SERVERS = 'spring.kafka.bootstrap-servers: "a:1"\n';
-const id = (value: string): string => `spring.kafka.client-id: ${value}\n`;
+const clientId = (value: string): string => `spring.kafka.client-id: ${value}\n`;
 const active = (names: string): Variables => ({ SPRING_PROFILES_ACTIVE: names });
-const when = (condition: string): string =>
-  `${id("base")}---\nspring.config.activate.${condition}\n${id("conditional")}`;
+const activatedWhen = (condition: string): string =>
+  `${clientId("base")}---\nspring.config.activate.${condition}\n${clientId("conditional")}`;
 const invalid = (application: Application): Application => ({ ...application, isInvalid: true });
 
-function yaml(name: string, text: string, env: Variables = {}, others = {}): Application {
+function yaml(name: string, text: string, env: Variables = {}, extraFiles = {}): Application {
   const first = text.includes("bootstrap") ? "" : `${SERVERS}---\n`;
-  return { name, files: { "application.yml": first + text, ...others }, env };
+  return { name, files: { "application.yml": first + text, ...extraFiles }, env };
 }
 
 function properties(name: string, lines: readonly string[], env: Variables = {}): Application {
@@ -105,36 +105,48 @@ const activation = [
   yaml("no-profile", profiles),
   yaml("profile", profiles, active("prod")),
   yaml("two-profiles", profiles, active("prod, eu")),
-  yaml("relaxed-condition", when("onProfile: prod")),
-  yaml("list-condition", when("on-profile: [a, b]"), active("b")),
-  yaml("parentheses", when('on-profile: "a & !(b | c)"'), active("a")),
-  yaml("parentheses-false", when('on-profile: "a & !(b | c)"'), active("a,c")),
-  invalid(yaml("mixed-operators", when("on-profile: a & b | c"))),
-  yaml("empty-condition", when("on-profile:")),
-  yaml("default-profile", when("on-profile: default")),
-  yaml("other-default", `spring.profiles.default: dev\n${when("on-profile: dev")}`),
-  yaml("include-ends-default", `spring.profiles.include: x\n${when("on-profile: default")}`),
-  yaml("include-adds-up", `spring.profiles.include: x\n${when("on-profile: x & y")}`, {
+  yaml("relaxed-condition", activatedWhen("onProfile: prod")),
+  yaml("list-condition", activatedWhen("on-profile: [a, b]"), active("b")),
+  yaml("parentheses", activatedWhen('on-profile: "a & !(b | c)"'), active("a")),
+  yaml("parentheses-false", activatedWhen('on-profile: "a & !(b | c)"'), active("a,c")),
+  invalid(yaml("mixed-operators", activatedWhen("on-profile: a & b | c"))),
+  yaml("empty-condition", activatedWhen("on-profile:")),
+  yaml("default-profile", activatedWhen("on-profile: default")),
+  yaml("other-default", `spring.profiles.default: dev\n${activatedWhen("on-profile: dev")}`),
+  yaml(
+    "include-ends-default",
+    `spring.profiles.include: x\n${activatedWhen("on-profile: default")}`,
+  ),
+  yaml("include-adds-up", `spring.profiles.include: x\n${activatedWhen("on-profile: x & y")}`, {
     SPRING_PROFILES_INCLUDE: "y",
   }),
-  yaml("active-placeholder", `spring.profiles.active: \${STAGE:dev}\n${when("on-profile: dev")}`),
-  yaml("active-emptied", `spring.profiles.active: dev\n${when("on-profile: dev")}`, active("")),
-  yaml("active-list", `spring.profiles.active: [a, dev]\n${when("on-profile: dev")}`),
-  yaml("profile-case", when("on-profile: Prod"), active("prod")),
+  yaml(
+    "active-placeholder",
+    `spring.profiles.active: \${STAGE:dev}\n${activatedWhen("on-profile: dev")}`,
+  ),
+  yaml(
+    "active-emptied",
+    `spring.profiles.active: dev\n${activatedWhen("on-profile: dev")}`,
+    active(""),
+  ),
+  yaml("active-list", `spring.profiles.active: [a, dev]\n${activatedWhen("on-profile: dev")}`),
+  yaml("profile-case", activatedWhen("on-profile: Prod"), active("prod")),
   yaml(
     "group",
-    `spring.profiles.group: { a: [b], b: "c, d" }\n${when("on-profile: d")}`,
+    `spring.profiles.group: { a: [b], b: "c, d" }\n${activatedWhen("on-profile: d")}`,
     active("a"),
   ),
-  invalid(yaml("include-in-profile", `${when("on-profile: a")}spring.profiles.include: b`)),
-  yaml("laptop", when("on-cloud-platform: kubernetes")),
-  yaml("kubernetes", when("on-cloud-platform: kubernetes"), kubernetes),
-  yaml("no-platform", when("on-cloud-platform: none")),
+  invalid(
+    yaml("include-in-profile", `${activatedWhen("on-profile: a")}spring.profiles.include: b`),
+  ),
+  yaml("laptop", activatedWhen("on-cloud-platform: kubernetes")),
+  yaml("kubernetes", activatedWhen("on-cloud-platform: kubernetes"), kubernetes),
+  yaml("no-platform", activatedWhen("on-cloud-platform: none")),
   yaml(
     "enforced-platform",
-    `spring.main.cloud-platform: heroku\n${when("on-cloud-platform: HEROKU")}`,
+    `spring.main.cloud-platform: heroku\n${activatedWhen("on-cloud-platform: HEROKU")}`,
   ),
-  invalid(yaml("unknown-platform", when("on-cloud-platform: moon"))),
+  invalid(yaml("unknown-platform", activatedWhen("on-cloud-platform: moon"))),
 ];
 
 const placeholders = [
@@ -157,7 +169,7 @@ const placeholders = [
 ].map((value, index) =>
   yaml(
     `placeholder-${index}`,
-    `app: { kafkaName: camel, other-name: kebab, list: [p, q] }\n${id(value)}`,
+    `app: { kafkaName: camel, other-name: kebab, list: [p, q] }\n${clientId(value)}`,
     { KEY: "app.other-name", MY_ENV_NAME: "env" },
   ),
 );
@@ -175,7 +187,7 @@ const scalars = [
   "2024-01-02",
   "'010'",
   "заказы",
-].map((value, index) => yaml(`scalar-${index}`, id(value)));
+].map((value, index) => yaml(`scalar-${index}`, clientId(value)));
 
 const namesAndValues = [
   yaml(
@@ -184,7 +196,7 @@ const namesAndValues = [
       .map((line) => `spring.kafka.${line}\n`)
       .join("---\n"),
   ),
-  yaml("two-spellings", `${id("a")}spring.kafka.clientId: b`),
+  yaml("two-spellings", `${clientId("a")}spring.kafka.clientId: b`),
   yaml(
     "upper-case",
     "Spring: { KAFKA: { Consumer: { GROUP_ID: g, Properties: { fetch.max.bytes: 7 } } } }",
@@ -193,17 +205,17 @@ const namesAndValues = [
     "shorter-list",
     'spring.kafka.bootstrap-servers: ["a:1", "b:2"]\n---\nspring.kafka.bootstrapServers: ["c:3"]',
   ),
-  yaml("indexed-variables", id("a"), {
+  yaml("indexed-variables", clientId("a"), {
     SPRING_KAFKA_BOOTSTRAPSERVERS_0: "x:1",
     SPRING_KAFKA_BOOTSTRAPSERVERS_1: "y:2",
   }),
-  yaml("dotted-variable", id("a"), { "spring.kafka.client-id": "b" }),
-  yaml("security-variable", id("a"), { SPRING_KAFKA_SECURITY_PROTOCOL: "SSL" }),
-  yaml("json-variable", id("a"), {
+  yaml("dotted-variable", clientId("a"), { "spring.kafka.client-id": "b" }),
+  yaml("security-variable", clientId("a"), { SPRING_KAFKA_SECURITY_PROTOCOL: "SSL" }),
+  yaml("json-variable", clientId("a"), {
     SPRING_KAFKA_CLIENTID: "b",
     SPRING_APPLICATION_JSON: '{"spring":{"kafka":{"clientId":"c"}}}',
   }),
-  yaml("overridden-placeholder", id("${NOWHERE}"), { SPRING_KAFKA_CLIENTID: "b" }),
+  yaml("overridden-placeholder", clientId("${NOWHERE}"), { SPRING_KAFKA_CLIENTID: "b" }),
   yaml("emptied", "spring.kafka.producer.retries: 3\n---\nspring.kafka.producer.retries:"),
   yaml(
     "merge",
@@ -221,9 +233,9 @@ const namesAndValues = [
       SERVERS,
   ),
   invalid(yaml("wrong-size", "spring.kafka.producer.batch-size: 1.5MB")),
-  invalid(yaml("duplicate-key", id("a") + id("b"))),
-  invalid(yaml("circular", id("${spring.kafka.client-id}"))),
-  invalid(yaml("list-with-gap", id("a"), { SPRING_KAFKA_BOOTSTRAPSERVERS_1: "x:1" })),
+  invalid(yaml("duplicate-key", clientId("a") + clientId("b"))),
+  invalid(yaml("circular", clientId("${spring.kafka.client-id}"))),
+  invalid(yaml("list-with-gap", clientId("a"), { SPRING_KAFKA_BOOTSTRAPSERVERS_1: "x:1" })),
 ];
 
 const documents = [
@@ -247,12 +259,12 @@ const propertiesFiles = [
 ];
 
 const imported = {
-  "a.yml": `${id("a")}spring.kafka.consumer.group-id: a`,
-  "a-prod.yml": id("a-prod"),
+  "a.yml": `${clientId("a")}spring.kafka.consumer.group-id: a`,
+  "a-prod.yml": clientId("a-prod"),
   "b.properties": "spring.kafka.client-id=b",
   "sub/c.yml": "spring.config.import: d.yml\nspring.profiles.active: prod",
-  "sub/d.yml": id("d"),
-  "sub/application.yml": id("sub"),
+  "sub/d.yml": clientId("d"),
+  "sub/application.yml": clientId("sub"),
   "vars.env": "NAME=from-file",
 };
 const imports = [
@@ -266,26 +278,36 @@ const imports = [
   "${FILE:a}.yml",
   "vars.env[.properties]",
 ].flatMap((location, index) => {
-  const text = `spring.config.import: ${location}\n${id("${NAME:main}")}`;
+  const text = `spring.config.import: ${location}\n${clientId("${NAME:main}")}`;
   return [
     yaml(`import-${index}`, text, {}, imported),
     yaml(`import-${index}-prod`, text, active("prod"), imported),
   ];
 });
 const variants = {
-  "application-a.yml": id("a"),
+  "application-a.yml": clientId("a"),
   "application-b.properties": "spring.kafka.client-id=b",
 };
 const otherFiles = [
-  yaml("import-then-document", `spring.config.import: a.yml\n---\n${id("later")}`, {}, imported),
-  yaml("import-inactive", `${when("on-profile: x")}spring.config.import: none.yml`),
+  yaml(
+    "import-then-document",
+    `spring.config.import: a.yml\n---\n${clientId("later")}`,
+    {},
+    imported,
+  ),
+  yaml("import-inactive", `${activatedWhen("on-profile: x")}spring.config.import: none.yml`),
   invalid(yaml("import-missing", "spring.config.import: none.yml")),
-  yaml("profile-files", when("on-profile: a"), active("b,a"), variants),
-  yaml("profile-files-reversed", id("main"), active("a,b"), variants),
+  yaml("profile-files", activatedWhen("on-profile: a"), active("b,a"), variants),
+  yaml("profile-files-reversed", clientId("main"), active("a,b"), variants),
   yaml("profile-files-included", "spring.profiles.include: b", active("a"), variants),
-  yaml("default-profile-file", id("main"), {}, { "application-default.yml": id("default") }),
+  yaml(
+    "default-profile-file",
+    clientId("main"),
+    {},
+    { "application-default.yml": clientId("default") },
+  ),
   invalid(
-    yaml("active-in-profile-file", id("main"), active("a"), {
+    yaml("active-in-profile-file", clientId("main"), active("a"), {
       "application-a.yml": "spring.profiles.active: b",
     }),
   ),
@@ -294,7 +316,7 @@ const otherFiles = [
 export const applications: readonly Application[] = [
   ...samples.flatMap((sample) => [
     yaml(sample.name, sample.yaml),
-    yaml(`${sample.name}-in-a-container`, sample.yaml, container),
+    yaml(`${sample.name}-in-a-container`, sample.yaml, containerEnv),
   ]),
   ...activation,
   ...placeholders,

@@ -5,7 +5,7 @@ import { librariesOf, springKafkaDirectory, type SpringBootVersion } from "./spr
 
 /** A delivery attempt for an email, or its arrival in the dead-letter topic. */
 export interface EmailEvent {
-  readonly side: string;
+  readonly application: string;
   readonly event: "tried" | "dead";
   readonly email: string;
   readonly topic: string;
@@ -40,7 +40,7 @@ export function startEmailConsumer(options: {
       onLine: (line) => {
         const [event, email, topic] = line.split("\t");
         if ((event !== "tried" && event !== "dead") || !email || !topic) return;
-        onEvent({ side: `Spring Boot ${version}`, event, email, topic });
+        onEvent({ application: `Spring Boot ${version}`, event, email, topic });
       },
     },
   );

@@ -3,7 +3,7 @@ import { Kafka, type ConsumerKeyOptions } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { ledgerScenarios } from "../../../../packages/listener/test/ledger-scenarios.ts";
 import { listenerScenarios } from "../../../../packages/listener/test/scenarios.ts";
-import { Stage } from "../../../../packages/listener/test/scenario-context.ts";
+import { ScenarioContext } from "../../../../packages/listener/test/scenario-context.ts";
 import { transactionScenarios } from "../../../../packages/listener/test/transaction-scenarios.ts";
 import { bothTargets, type Check, type Suite } from "../../runner/suite.ts";
 
@@ -20,7 +20,7 @@ const settings = {
   "group.consumer.heartbeat.interval.ms": String(HEARTBEAT_MS),
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
 };
-const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
+const optionsByProtocol: Readonly<Record<string, ConsumerKeyOptions>> = {
   classic: {
     sessionTimeoutMs: LIMIT_MS,
     heartbeatIntervalMs: HEARTBEAT_MS,
@@ -51,13 +51,18 @@ const scenarios = [...listenerScenarios, ...transactionScenarios, ...ledgerScena
 /** Runs all scenarios concurrently, because they spend most of their time waiting. */
 async function runAll(bootstrapServers: string, check: Check): Promise<void> {
   const checks: Promise<void>[] = [];
-  for (const [protocol, consumer] of Object.entries(memberships)) {
+  for (const [protocol, consumer] of Object.entries(optionsByProtocol)) {
     for (const [index, { name, run }] of scenarios.entries()) {
       const connect = (): Kafka => new Kafka({ bootstrapServers, logger: silentLogger });
-      const options = { name: `${protocol}-${index}`, connect, consumer, longMs: LONG_MS };
+      const options = {
+        name: `${protocol}-${index}`,
+        connect,
+        consumer,
+        beyondTimeoutsMs: LONG_MS,
+      };
       checks.push(
         check(`${name}, with the ${protocol} protocol`, async () => {
-          await using stage = new Stage(options);
+          await using stage = new ScenarioContext(options);
           await run(stage);
         }),
       );

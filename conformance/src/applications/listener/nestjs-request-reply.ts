@@ -16,9 +16,9 @@ const REPLIES = "to-naru.reply";
 const JOIN_LIMIT_MS = 30_000;
 
 /** A NestJS application that both sends requests and replies to them. */
-export interface NestSide extends AsyncDisposable {
+export interface NestPeer extends AsyncDisposable {
   /** Sends a request to the topic to-naru. Rejects if the reply contains an error. */
-  ask(request: unknown): Promise<unknown>;
+  sendRequest(request: unknown): Promise<unknown>;
 }
 
 class Responder {
@@ -32,7 +32,7 @@ class Responder {
 class Application {}
 
 /** Starts a NestJS server for the topic to-nest, and a client for the topic to-naru. */
-export async function startNest(bootstrap: string): Promise<NestSide> {
+export async function startNest(bootstrap: string): Promise<NestPeer> {
   decorate();
   const options: KafkaOptions = {
     transport: Transport.KAFKA,
@@ -56,7 +56,7 @@ export async function startNest(bootstrap: string): Promise<NestSide> {
     () => client.getConsumerAssignments()[REPLIES],
   );
   return {
-    ask: (request) => lastValueFrom(client.send("to-naru", request)),
+    sendRequest: (request) => lastValueFrom(client.send("to-naru", request)),
     async [Symbol.asyncDispose]() {
       await Promise.all([application.close(), client.close()]);
     },

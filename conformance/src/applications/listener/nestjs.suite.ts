@@ -28,13 +28,13 @@ interface Project {
   readonly type: "commonjs" | "module";
   readonly make: () => Promise<string>;
   /** Whether the application is compiled and run only with `--all`. */
-  readonly isBrief?: boolean;
+  readonly isLongRunOnly?: boolean;
 }
 
 const projects: readonly Project[] = [
   { version: ownNestVersion, type: "module", make: async () => (await packedProject()).directory },
   commonJsProject("11.2.14"),
-  { ...commonJsProject("10.4.22"), isBrief: true },
+  { ...commonJsProject("10.4.22"), isLongRunOnly: true },
 ];
 
 function commonJsProject(version: string): Project {
@@ -59,22 +59,24 @@ export const nestjs: Suite = {
     if (isLong) await check("naru installs beside unsupported peers", installsBesideOldPeers);
     await check("the guide's readiness check reports a stuck record and an outage", runReadiness);
 
-    for (const { version, type, make, isBrief = false } of projects) {
-      const installed = await make();
+    for (const { version, type, make, isLongRunOnly = false } of projects) {
+      const projectDirectory = await make();
       await check(`NestJS ${version}: shutdown order and global guards`, async () => {
         await using broker = await target.start({ settings });
-        fs.cpSync(programs, installed, { recursive: true });
-        const options = { cwd: installed, limitMs: LIMIT_MS };
+        fs.cpSync(programs, projectDirectory, { recursive: true });
+        const options = { cwd: projectDirectory, limitMs: LIMIT_MS };
         await output(process.execPath, ["internals.cjs", broker.bootstrap], options);
       });
-      if (isBrief && !isLong) continue;
+      if (isLongRunOnly && !isLong) continue;
 
       if (type === "commonjs") {
-        await check(`NestJS ${version}: the guide's test passes`, () => runGuideTest(installed));
+        await check(`NestJS ${version}: the guide's test passes`, () =>
+          runGuideTest(projectDirectory),
+        );
       }
       for (const prefix of ["naru/", "@naru/"]) {
         const directory = path.join(
-          installed,
+          projectDirectory,
           prefix === "naru/" ? "application" : "scoped-application",
         );
         const title = `NestJS ${version} with ${prefix}nestjs`;
@@ -82,7 +84,7 @@ export const nestjs: Suite = {
         await check(`${title} compiles`, () => compile(directory, type));
         await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
           await using broker = await target.start();
-          await endsCommitted(directory, broker.bootstrap);
+          await checkCommitOnSigterm(directory, broker.bootstrap);
         });
         if (type === "module") continue;
         await check(`${title} runs in Jest`, async () => {
@@ -103,9 +105,9 @@ async function installsBesideOldPeers(): Promise<void> {
 }
 
 /** Runs the guide's Jest test against the classes of the guide's first example. */
-async function runGuideTest(installed: string): Promise<void> {
+async function runGuideTest(projectDirectory: string): Promise<void> {
   const page = fs.readFileSync(guide, "utf8");
-  const cwd = path.join(installed, "guide");
+  const cwd = path.join(projectDirectory, "guide");
   fs.mkdirSync(cwd);
   fs.writeFileSync(path.join(cwd, "email.consumer.ts"), /^```ts\n(.*?)^@Module/ms.exec(page)![1]!);
   fs.writeFileSync(
@@ -152,7 +154,7 @@ async function compile(directory: string, type: string, file = "main.ts"): Promi
  * Sends SIGTERM during processing and checks the committed offset. With one partition, that offset
  * equals the number of processed records.
  */
-async function endsCommitted(directory: string, bootstrapServers: string): Promise<void> {
+async function checkCommitOnSigterm(directory: string, bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   const admin = kafka.admin();
   for (const name of ["email.send", "email.sent"])
@@ -162,11 +164,11 @@ async function endsCommitted(directory: string, bootstrapServers: string): Promi
     cwd: directory,
     limitMs: LIMIT_MS,
   });
-  const begun = (): number => application.stdout.match(/^attempt/gm)?.length ?? 0;
+  const attemptCount = (): number => application.stdout.match(/^attempt/gm)?.length ?? 0;
   for (let number = 0; number < EMAILS; number += 1) {
     await producer.send({ topic: "email.send", value: JSON.stringify({ to: String(number) }) });
     if (number === EMAILS / 2) {
-      await until("the first email", LIMIT_MS, () => begun() > 0 || undefined).catch(() =>
+      await until("the first email", LIMIT_MS, () => attemptCount() > 0 || undefined).catch(() =>
         assert.fail(`No email was processed.\n${application.output}`),
       );
       application.signal("SIGTERM");
@@ -175,6 +177,6 @@ async function endsCommitted(directory: string, bootstrapServers: string): Promi
   const { signal } = await application.exited;
   assert.equal(signal, "SIGTERM", application.stderr);
   const [committed] = await admin.listConsumerGroupOffsets("email-send-group");
-  assert.equal(committed?.offset, begun());
+  assert.equal(committed?.offset, attemptCount());
   assert.match(application.stdout, /other providers end\n$/);
 }

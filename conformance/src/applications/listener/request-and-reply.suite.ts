@@ -33,17 +33,20 @@ export const requestAndReply: Suite = {
     const template = new KafkaTemplate(kafka);
 
     await check("a NestJS client receives the listener's reply or error", async () => {
-      assert.equal(await nest.ask("one"), "one, says Naru");
-      const replies = await Promise.all(["a", "b", "c"].map((each) => nest.ask(each)));
+      assert.equal(await nest.sendRequest("one"), "one, says Naru");
+      const replies = await Promise.all(["a", "b", "c"].map((each) => nest.sendRequest(each)));
       assert.deepEqual(replies, ["a, says Naru", "b, says Naru", "c, says Naru"]);
-      await assert.rejects(nest.ask("fail"), { name: "RangeError", message: "no such question" });
+      await assert.rejects(nest.sendRequest("fail"), {
+        name: "RangeError",
+        message: "no such question",
+      });
     });
     await check("a NestJS server replies with data or an error", async () => {
       const serde = serdes.json<{ greeting: string }>();
       const reply = await template.sendAndReceive("to-nest", "k", { name: "one" }, { serde });
       assert.deepEqual(reply, { greeting: "one, says NestJS" });
-      const refused = template.sendAndReceive("to-nest", "k", { anonymous: true });
-      await assert.rejects(refused, {
+      const rejectedRequest = template.sendAndReceive("to-nest", "k", { anonymous: true });
+      await assert.rejects(rejectedRequest, {
         message: "no name",
         cause: { code: 17, message: "no name" },
       });
@@ -53,9 +56,9 @@ export const requestAndReply: Suite = {
       assert.equal(reply, "one, says Spring");
     });
     await check("Spring's ReplyingKafkaTemplate receives replies and detects errors", async () => {
-      assert.equal(await spring.ask("one"), "one, says Naru");
+      assert.equal(await spring.sendRequest("one"), "one, says Naru");
       const error = '{"name":"RangeError","message":"no such question"}';
-      assert.equal(await spring.ask("fail"), `error: ${error}`);
+      assert.equal(await spring.sendRequest("fail"), `error: ${error}`);
     });
   },
 };

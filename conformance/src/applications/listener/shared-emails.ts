@@ -15,7 +15,7 @@ const emails = Array.from({ length: EMAIL_COUNT }, (_, index) => {
 });
 
 const group = "email-send-group";
-const chain = ["", "-retry-100", "-retry-200", "-retry-400", "-retry-800", ".dlt"];
+const topicSuffixes = ["", "-retry-100", "-retry-200", "-retry-400", "-retry-800", ".dlt"];
 
 /**
  * Partitions are assigned in order of member id, which starts with the client id. These client ids
@@ -25,8 +25,8 @@ const chain = ["", "-retry-100", "-retry-200", "-retry-400", "-retry-800", ".dlt
  *   -retry-200               Spring Boot 4, Spring Boot 3, Naru
  *   -retry-400, -retry-800   Spring Boot 4, Naru, Spring Boot 3 (consumer-GROUP-1)
  */
-const springBoot4Name = `consumer-${group}-retry-2`;
-const ourName = `consumer-${group}-retry-3`;
+const springBoot4ClientId = `consumer-${group}-retry-2`;
+const naruClientId = `consumer-${group}-retry-3`;
 
 /**
  * Two Spring applications and a Naru listener that process emails as members of the same groups.
@@ -40,14 +40,14 @@ export class SharedEmails implements AsyncDisposable {
   private constructor(bootstrap: string, directory: string) {
     this.kafka = new Kafka({
       bootstrapServers: bootstrap,
-      clientId: ourName,
+      clientId: naruClientId,
       logger: silentLogger,
     });
     this.#listeners = new KafkaListeners(this.kafka);
     const onEvent = (event: EmailEvent): void => void this.#events.push(event);
     // A partition that was paused for a retry is not fetched until the in-flight fetch completes.
     const settings = ["--spring.kafka.consumer.fetch-max-wait=20ms"];
-    const namedSettings = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
+    const namedSettings = [...settings, `--spring.kafka.consumer.client-id=${springBoot4ClientId}`];
     this.#springs = [
       startEmailConsumer({ version: 3, bootstrap, directory, settings, onEvent }),
       startEmailConsumer({ version: 4, bootstrap, directory, settings: namedSettings, onEvent }),
@@ -57,7 +57,10 @@ export class SharedEmails implements AsyncDisposable {
   /** Resolves when all three applications are assigned partitions of every topic. */
   static async start(bootstrap: string, directory: string): Promise<SharedEmails> {
     const kafka = new Kafka({ bootstrapServers: bootstrap, logger: silentLogger });
-    const topics = chain.map((suffix) => ({ name: `email.send${suffix}`, numPartitions: 6 }));
+    const topics = topicSuffixes.map((suffix) => ({
+      name: `email.send${suffix}`,
+      numPartitions: 6,
+    }));
     await kafka.admin().createTopics(topics);
     await kafka.close();
     const emails = new SharedEmails(bootstrap, directory);
@@ -67,7 +70,7 @@ export class SharedEmails implements AsyncDisposable {
 
   async #listen(): Promise<void> {
     const record = (event: EmailEvent["event"], email: string, topic: string): void => {
-      this.#events.push({ side: "ours", event, email, topic });
+      this.#events.push({ application: "ours", event, email, topic });
     };
     this.#listeners.listen(
       "email.send",
@@ -86,7 +89,7 @@ export class SharedEmails implements AsyncDisposable {
       },
     );
     await this.#listeners.start();
-    const groups = chain.map((suffix) => group + suffix);
+    const groups = topicSuffixes.map((suffix) => group + suffix);
     await until("every side has its part", LIMIT_MS, async () => {
       const described = await this.kafka.admin().describeClassicGroups(groups);
       const isShared = described.every(({ state, members }) => {
@@ -101,25 +104,26 @@ export class SharedEmails implements AsyncDisposable {
   async send(): Promise<void> {
     const template = new KafkaTemplate(this.kafka);
     await Promise.all(emails.map((email) => template.send("email.send", email, email)));
-    await this.#done({ attempts: ATTEMPTS, deaths: 1 });
+    await this.#waitUntilProcessed({ attempts: ATTEMPTS, deaths: 1 });
   }
 
   /** Redrives the dead letters, which must be retried whichever application dead-lettered them. */
   async redrive(): Promise<void> {
     await deadLetters(this.kafka, "email.send.dlt").redrive();
-    await this.#done({ attempts: 2 * ATTEMPTS - 1, deaths: 2 });
+    await this.#waitUntilProcessed({ attempts: 2 * ATTEMPTS - 1, deaths: 2 });
   }
 
   /** Returns the applications that retried an email after it failed in another application. */
-  takenOver(): Set<string> {
-    const taken = new Set<string>();
+  crossRetryingApps(): Set<string> {
+    const applications = new Set<string>();
     const last = new Map<string, EmailEvent>();
-    for (const event of this.#tried.toSorted((a, b) => chainIndex(a) - chainIndex(b))) {
+    for (const event of this.#attemptEvents.toSorted((a, b) => chainIndex(a) - chainIndex(b))) {
       const before = last.get(event.email);
-      if (before !== undefined && before.side !== event.side) taken.add(event.side);
+      if (before !== undefined && before.application !== event.application)
+        applications.add(event.application);
       last.set(event.email, event);
     }
-    return taken;
+    return applications;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -129,12 +133,12 @@ export class SharedEmails implements AsyncDisposable {
     await Promise.all(this.#springs.map(({ exited }) => exited));
   }
 
-  get #tried(): EmailEvent[] {
+  get #attemptEvents(): EmailEvent[] {
     return this.#events.filter(({ event }) => event === "tried");
   }
 
   /** Waits until all emails are processed, and checks the number of attempts for each. */
-  async #done(deadLetterCounts: {
+  async #waitUntilProcessed(deadLetterCounts: {
     readonly attempts: number;
     readonly deaths: number;
   }): Promise<void> {
@@ -162,5 +166,5 @@ function failuresOf(email: string): number {
 }
 
 function chainIndex({ topic }: EmailEvent): number {
-  return chain.indexOf(topic.slice("email.send".length));
+  return topicSuffixes.indexOf(topic.slice("email.send".length));
 }

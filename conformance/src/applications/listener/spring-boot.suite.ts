@@ -8,7 +8,7 @@ import type { Suite } from "../../runner/suite.ts";
 import { applications, type Application } from "./application-files.ts";
 import { runSpringBoot, springBoot } from "./spring-boot.ts";
 
-const sides = ["producer", "consumer", "streams"] as const;
+const clientScopes = ["producer", "consumer", "streams"] as const;
 
 /** Compares `fromSpring` with Spring Boot's binder: both give the same options, or both reject. */
 export const springBootSettings: Suite = {
@@ -27,7 +27,7 @@ export const springBootSettings: Suite = {
 
 function compare({ files, env, isInvalid = false }: Application, directory: string): void {
   const main = path.join(directory, Object.keys(files)[0]!);
-  const read = (side: (typeof sides)[number]): object => {
+  const read = (side: (typeof clientScopes)[number]): object => {
     const { spring: _, ...options } = fromSpring(fs.readFileSync(main), {
       path: main,
       env,
@@ -36,11 +36,13 @@ function compare({ files, env, isInvalid = false }: Application, directory: stri
     });
     return options;
   };
-  const rejected = path.join(directory, "rejected.out");
-  const rejection = fs.existsSync(rejected) ? fs.readFileSync(rejected, "utf8") : undefined;
+  const rejectionFile = path.join(directory, "rejected.out");
+  const rejection = fs.existsSync(rejectionFile)
+    ? fs.readFileSync(rejectionFile, "utf8")
+    : undefined;
   assert.equal(rejection !== undefined, isInvalid, `Spring Boot: ${rejection ?? "accepted"}`);
-  if (isInvalid) return assert.throws(() => sides.map(read), { code: "INVALID_CONFIG" });
-  for (const side of sides) {
+  if (isInvalid) return assert.throws(() => clientScopes.map(read), { code: "INVALID_CONFIG" });
+  for (const side of clientScopes) {
     // Spring always sets `isolation.level`, to Kafka's default.
     const text = fs
       .readFileSync(path.join(directory, `${side}.out`), "utf8")

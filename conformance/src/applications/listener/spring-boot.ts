@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { run } from "@naru/harness/processes";
 import type { Application } from "./application-files.ts";
 
@@ -10,7 +10,7 @@ const sourceDirectory = path.join(import.meta.dirname, "../../../programs/spring
 const libraries = path.join(cacheDirectory, "spring-boot", "libs");
 
 /** Spring Boot's jars. Maven downloads them if they are not cached. */
-export const springBoot: Need = {
+export const springBoot: Prerequisite = {
   missing: () =>
     downloadJars({ name: "Spring Boot", pom: path.join(sourceDirectory, "pom.xml"), libraries }),
 };

@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 
 /** Spring Boot 3 includes Spring Kafka 3.3, and Spring Boot 4 includes Spring Kafka 4.1. */
 export type SpringBootVersion = 3 | 4;
@@ -18,7 +18,7 @@ export function librariesOf(version: SpringBootVersion): string {
 }
 
 /** The jars of both Spring Boot versions. Maven downloads them if they are not cached. */
-export const springKafka: Need = {
+export const springKafka: Prerequisite = {
   async missing() {
     for (const version of springBootVersions) {
       const missing = await downloadJars({

@@ -43,7 +43,7 @@ export const springRetryTopics: Suite = {
       emails.send(),
     );
     await check("each application retries records that failed in another application", () => {
-      assert.equal(emails.takenOver().size, 3);
+      assert.equal(emails.crossRetryingApps().size, 3);
     });
     await check("the dead letters of every application can be redriven", () => emails.redrive());
   },

@@ -1,5 +1,5 @@
 import * as fs from "node:fs";
-import type { Served } from "@naru/harness/http-process";
+import type { HttpProcess } from "@naru/harness/http-process";
 import { output } from "@naru/harness/processes";
 import type { OutageHealth } from "@naru/monitor";
 import { monitoringDirectory } from "./dashboard-queries.ts";
@@ -17,7 +17,7 @@ export function writeRules(directory: string, freeDiskThreshold: number): string
 }
 
 /** Returns the result of a PromQL expression. */
-export async function query({ url }: Served, expression: string): Promise<unknown[]> {
+export async function query({ url }: HttpProcess, expression: string): Promise<unknown[]> {
   const response = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(expression)}`);
   return ((await response.json()) as { data: { result: unknown[] } }).data.result;
 }

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
 import { MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
-import type { Served } from "@naru/harness/http-process";
+import type { HttpProcess } from "@naru/harness/http-process";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output, run, RunningProcess } from "@naru/harness/processes";
@@ -42,17 +42,17 @@ export const brokerAlerts: Suite = {
 
 async function checkBrokerAlerts({ check, directory }: SuiteContext): Promise<void> {
   const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
-  await using running = new AsyncDisposableStack();
-  const others = await startOtherLayouts(running, directory);
+  await using stack = new AsyncDisposableStack();
+  const others = await startOtherLayouts(stack, directory);
   const flags = [
     `--port=${controllerPort}`,
     `--metrics-port=${ports[0]}`,
     `--data-dir=${directory}/100`,
   ];
   const controller = new RunningProcess(naruCommand, ["start", "--role=controller", ...flags]);
-  running.defer(() => controller.signal("SIGKILL"));
+  stack.defer(() => controller.signal("SIGKILL"));
   const start = async (id: number) =>
-    running.use(
+    stack.use(
       await startNaru({
         directory: `${directory}/${id}`,
         settings: {
@@ -108,12 +108,12 @@ async function checkBrokerAlerts({ check, directory }: SuiteContext): Promise<vo
 }
 
 /** Starts a single node, and two brokers under Apache Kafka controllers that are not scraped. */
-async function startOtherLayouts(running: AsyncDisposableStack, directory: string) {
-  const quorum = running.use(await MixedNodes.create({ controllers: 2, brokers: 2 }));
+async function startOtherLayouts(stack: AsyncDisposableStack, directory: string) {
+  const quorum = stack.use(await MixedNodes.create({ controllers: 2, brokers: 2 }));
   const ports = await Promise.all(Array.from({ length: 3 }, freePort));
   const { bavail, bsize } = fs.statfsSync(directory);
   const reserve = { "naru.disk.reserve.bytes": String((bavail * bsize) / 2) };
-  const single = running.use(
+  const single = stack.use(
     await startNaru({
       directory: `${directory}/single`,
       settings: { ...reserve, "naru.metrics.port": String(ports[0]) },
@@ -127,7 +127,11 @@ async function startOtherLayouts(running: AsyncDisposableStack, directory: strin
   return { single, quorum, targets: { [SINGLE]: [singleNodeTarget], [QUORUM]: quorumTargets } };
 }
 
-async function checkHealthy(prometheus: Served, job: string, nodeCount: number): Promise<void> {
+async function checkHealthy(
+  prometheus: HttpProcess,
+  job: string,
+  nodeCount: number,
+): Promise<void> {
   const queries = brokerDashboardQueries({ job, __rate_interval: "1m" }).filter(
     (each) => !QUORUM_QUERY.test(each),
   );
@@ -146,7 +150,7 @@ async function checkHealthy(prometheus: Served, job: string, nodeCount: number):
 
 /** The single node reserves half of the free space, so it alone crosses the first threshold. */
 async function checkDiskAlert(
-  prometheus: Served,
+  prometheus: HttpProcess,
   directory: string,
   single: string,
 ): Promise<void> {
@@ -167,7 +171,7 @@ async function checkDiskAlert(
   }
 }
 
-async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Promise<void> {
+async function checkControllerOutage(prometheus: HttpProcess, quorum: MixedNodes): Promise<void> {
   const { leaderId } = await quorum.admin.describeMetadataQuorum();
   await quorum.end(
     quorum.controllerIds.find((id) => id !== leaderId)!,
@@ -197,7 +201,7 @@ async function checkWithPromtool(targets: readonly string[]): Promise<void> {
 }
 
 async function untilFiring(
-  { url }: Served,
+  { url }: HttpProcess,
   expected: readonly string[],
   job = "naru",
 ): Promise<void> {

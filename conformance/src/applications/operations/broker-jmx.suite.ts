@@ -47,11 +47,13 @@ export const brokerJmx: Suite = {
   checkLimitMs: 400_000,
   async run({ check, note }) {
     await check("records in, bytes in and replica counts match Kafka's JMX", async () => {
-      const found = await measureNaru();
+      const naruValues = await measureNaru();
       note(
-        [...TOPIC_METERS, ...GAUGES].map((name, at) => `${name}=${String(found[at])}`).join(" "),
+        [...TOPIC_METERS, ...GAUGES]
+          .map((name, at) => `${name}=${String(naruValues[at])}`)
+          .join(" "),
       );
-      assert.deepEqual(found, await measureKafka());
+      assert.deepEqual(naruValues, await measureKafka());
     });
   },
 };

@@ -27,7 +27,7 @@ export class Visitor {
     );
   }
 
-  static async arrive(browser: Browser, url: string, locale = "en-US"): Promise<Visitor> {
+  static async create(browser: Browser, url: string, locale = "en-US"): Promise<Visitor> {
     return new Visitor(
       await browser.newPage({ locale, viewport: { width: 1280, height: 800 } }),
       url,

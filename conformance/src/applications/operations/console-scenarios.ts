@@ -8,7 +8,7 @@ import type { Visitor } from "./console-browser.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 
-export const visits: Readonly<
+export const consoleScenarios: Readonly<
   Record<string, (visitor: Visitor, kafka: Kafka, size: { isLong: boolean }) => Promise<void>>
 > = {
   async "an empty cluster shows the first steps; a topic is created, extended, configured and deleted"(
@@ -101,18 +101,18 @@ export const visits: Readonly<
     visitor,
     kafka,
   ) {
-    const stage = new LagFixture(kafka, "billing");
-    await stage.create();
-    await stage.commit(0);
+    const fixture = new LagFixture(kafka, "billing");
+    await fixture.create();
+    await fixture.commit(0);
     await visitor.open("groups/billing");
     await visitor.waitForText("from 0 to 0, maximum 0");
-    await stage.write(1_200);
+    await fixture.write(1_200);
     await visitor.waitForText("from 0 to 1,200, maximum 1,200");
-    await stage.commit(900);
+    await fixture.commit(900);
     await visitor.waitForText("from 0 to 300, maximum 1,200");
     await visitor.page.getByText("Show as table").first().press("Enter");
     await visitor.audit("group");
-    const member = await stage.join();
+    const member = await fixture.join();
     await visitor.press("button", "Reset offsets");
     await visitor.waitForText("Stop its consumers first.");
     await member.close();
@@ -120,7 +120,7 @@ export const visits: Readonly<
     await visitor.waitForText("Records to reprocess: 900.");
     await visitor.audit("reset");
     const committed = async (): Promise<number> =>
-      (await stage.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
+      (await fixture.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
     assert.equal(await committed(), 900);
     await visitor.press("button", "Commit these offsets");
     await visitor.page.getByRole("dialog").waitFor({ state: "detached" });

@@ -16,7 +16,7 @@ import {
   emptyTopicAndDeleteGroup,
   findTopicAmongMany,
   resetShareGroup,
-  visits,
+  consoleScenarios,
 } from "./console-scenarios.ts";
 import { compareSchemas, produceWithSchema } from "./console-schemas.ts";
 import { WAIT_MS } from "./metrics-backends.ts";
@@ -53,7 +53,7 @@ export const consoleSuite: Suite = {
       "/burrow/admin/ready",
     );
     await using browser = await launchChromium();
-    const visitor = await Visitor.arrive(browser, served.url);
+    const visitor = await Visitor.create(browser, served.url);
     await check("a user logs in with the token", async () => {
       await visitor.open("");
       await logIn(visitor, "wrong");
@@ -62,7 +62,7 @@ export const consoleSuite: Suite = {
       await logIn(visitor, TOKEN);
       await visitor.waitForText("Connected");
     });
-    for (const [name, visit] of Object.entries(visits))
+    for (const [name, visit] of Object.entries(consoleScenarios))
       await check(name, () => visit(visitor, kafka, { isLong }));
     // The harness formats Apache Kafka's storage with share groups disabled.
     if (target.name === "naru")
@@ -79,7 +79,7 @@ export const consoleSuite: Suite = {
       readOverview(visitor, kafka),
     );
     await check("a Korean browser gets Korean text, including the lag reason", async () =>
-      readKorean(await Visitor.arrive(browser, served.url, "ko-KR")),
+      readKorean(await Visitor.create(browser, served.url, "ko-KR")),
     );
     await check("without its broker the console shows the last data with its age", async () => {
       await visitor.open("");

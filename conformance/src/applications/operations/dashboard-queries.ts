@@ -12,7 +12,7 @@ const CLUSTER = 'namespace="$namespace",cluster_name="$cluster"';
 const GROUPS = `{${CLUSTER},group=~"$group",group!=""}`;
 
 /** Queries of Grafana dashboard 7589 and the kafka-lag-exporter dashboard, except JVM panels. */
-const foreignQueries = [
+const thirdPartyQueries = [
   `sum(rate(kafka_topic_partition_current_offset${TOPICS}[1m])) by (topic)`,
   `sum(kafka_consumergroup_lag${TOPICS}) by (consumergroup, topic)`,
   `sum(delta(kafka_topic_partition_current_offset${TOPICS}[5m])/5) by (topic)`,
@@ -33,7 +33,7 @@ const foreignQueries = [
  * A variable that is not supplied matches everything.
  */
 export function dashboardQueries(variables: Readonly<Record<string, string>>): string[] {
-  return withVariables([...foreignQueries, ...queriesOf("grafana-dashboard.json")], variables);
+  return withVariables([...thirdPartyQueries, ...queriesOf("grafana-dashboard.json")], variables);
 }
 
 /** Returns the queries of the broker dashboard, with variables substituted. */

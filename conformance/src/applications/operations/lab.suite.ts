@@ -20,7 +20,8 @@ producerRate: 200
 testDurationMinutes: 5
 `;
 /** Keeps some objects alive, because V8 grows the semi-space only if new objects survive. */
-const GARBAGE = "const kept = []; for (let i = 0; i < 1e6; i++) kept[i % 2e4] = Array(20).fill(i)";
+const ALLOCATING_SCRIPT =
+  "const kept = []; for (let i = 0; i < 1e6; i++) kept[i % 2e4] = Array(20).fill(i)";
 
 /**
  * Runs the `naru lab` commands as real processes. Unit tests check their figures in virtual time.
@@ -68,7 +69,7 @@ export const lab: Suite = {
         "lab heap --heap=--max-semi-space-size=1 --heap=--max-semi-space-size=64 --",
         process.execPath,
         "-e",
-        GARBAGE,
+        ALLOCATING_SCRIPT,
       );
       const [small, large] = Array.from(table.matchAll(/^--\S+ +(\d+)/gm), ([, count]) =>
         Number(count),
@@ -80,16 +81,16 @@ export const lab: Suite = {
     });
     fs.writeFileSync(workload!, WORKLOAD);
     const serverArg = `--bootstrap-server ${broker.bootstrap}`;
-    const running = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${serverArg}`;
+    const runCommand = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${serverArg}`;
     const hasTopics = async (): Promise<boolean> =>
       (await output(`topic list ${serverArg}`)).includes("naru-lab-");
     await check("lab run writes its result in OpenMessaging Benchmark's format", async () => {
-      await output(`${running} --time 2s`);
+      await output(`${runCommand} --time 2s`);
       const { topics, publishErrorRate } = JSON.parse(fs.readFileSync(result!, "utf8"));
       assert.deepEqual([topics, publishErrorRate, await hasTopics()], [2, [0], false]);
     });
     await check("Ctrl-C deletes the lab's topics", async () => {
-      const child = new RunningProcess(naru, running.split(" "));
+      const child = new RunningProcess(naru, runCommand.split(" "));
       await until("the lab's topics", LIMIT_MS, async () => (await hasTopics()) || undefined);
       child.signal("SIGINT");
       assert.deepEqual([(await child.exited).code, await hasTopics()], [130, false]);

@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
-import { serve, type Served } from "@naru/harness/http-process";
+import { serve, type HttpProcess } from "@naru/harness/http-process";
 import { output } from "@naru/harness/processes";
 import { openTelemetryProto } from "../../runner/toolchains.ts";
 
@@ -22,7 +22,7 @@ function configFlag(directory: string, name: string, config: object): string {
 export function startPrometheus(
   directory: string,
   { target, token }: { target: string; token: string },
-): Promise<Served> {
+): Promise<HttpProcess> {
   const jobs = [{}, { namespace: "shop" }].map((labels, index) => ({
     job_name: `job-${index}`,
     scrape_interval: "1s",
@@ -33,7 +33,7 @@ export function startPrometheus(
 }
 
 /** Starts Prometheus with the given configuration, and waits until it is ready. */
-export function servePrometheus(directory: string, config: object): Promise<Served> {
+export function servePrometheus(directory: string, config: object): Promise<HttpProcess> {
   const args = [
     configFlag(directory, "prometheus", config),
     `--storage.tsdb.path=${directory}/tsdb`,
@@ -42,7 +42,7 @@ export function servePrometheus(directory: string, config: object): Promise<Serv
   return serve("prometheus", args, "/-/ready");
 }
 
-export function startAlertmanager(directory: string, webhook: string): Promise<Served> {
+export function startAlertmanager(directory: string, webhook: string): Promise<HttpProcess> {
   const config = {
     route: { receiver: "naru", group_by: ["cluster_name"], group_wait: "0s" },
     receivers: [{ name: "naru", webhook_configs: [{ url: webhook }] }],
@@ -57,7 +57,7 @@ export function startAlertmanager(directory: string, webhook: string): Promise<S
 }
 
 /** Builds statsd_exporter with Go, which takes about a minute, and starts it. */
-export async function startStatsdExporter(udpPort: number): Promise<Served> {
+export async function startStatsdExporter(udpPort: number): Promise<HttpProcess> {
   await output("go", ["install", "github.com/prometheus/statsd_exporter@v0.28.0"], {
     env: { GOBIN: cacheDirectory },
     limitMs: BUILD_MS,

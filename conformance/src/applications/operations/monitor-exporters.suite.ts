@@ -32,7 +32,7 @@ const ODD_GROUP = 'a "b"\\\n|#,한글';
 /** An HTTP server that records the first request body posted to each path. */
 interface Inbox extends AsyncDisposable {
   readonly url: string;
-  at(path: string): Promise<string>;
+  waitForPost(path: string): Promise<string>;
 }
 
 export const monitorExporters: Suite = {
@@ -71,7 +71,7 @@ export const monitorExporters: Suite = {
     await Promise.all([checkPrometheus(context, monitor.url), checkAlerts(context, inbox)]);
     await check("the OTLP export decodes with OpenTelemetry's definitions", async () => {
       assert.match(
-        await readOtlp(await inbox.at("/v1/metrics")),
+        await readOtlp(await inbox.waitForPost("/v1/metrics")),
         /^kafka.consumer_group.lag group=orders topic=orders partition=0 8$/m,
       );
     });
@@ -95,15 +95,15 @@ export const monitorExporters: Suite = {
  * Gives the group `orders` a lag of 8, and deletes 3 of those records. Other groups have no lag.
  */
 async function loseRecords(bootstrapServers: string): Promise<void> {
-  await using stage = new LagFixture(
+  await using fixture = new LagFixture(
     new Kafka({ bootstrapServers, logger: silentLogger }),
     "orders",
   );
-  await stage.create(2);
-  await stage.write(10);
-  await stage.commit(2);
-  for (const groupId of [ODD_GROUP, "audit"]) await stage.commit(10, { groupId });
-  await stage.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 5 }]);
+  await fixture.create(2);
+  await fixture.write(10);
+  await fixture.commit(2);
+  for (const groupId of [ODD_GROUP, "audit"]) await fixture.commit(10, { groupId });
+  await fixture.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 5 }]);
 }
 
 async function metricsAt(url: string): Promise<string> {
@@ -162,7 +162,7 @@ async function checkAlerts({ check, directory }: SuiteContext, inbox: Inbox): Pr
             ? /^[\da-f]{16}$/.test(value)
             : value;
       });
-    const naruAlert = await inbox.at("/ours");
+    const naruAlert = await inbox.waitForPost("/ours");
     assert.match(naruAlert, /orders is losing records/);
     await using alertmanager = await startAlertmanager(directory, `${inbox.url}/theirs`);
     const body = JSON.stringify(JSON.parse(naruAlert).alerts);
@@ -171,7 +171,7 @@ async function checkAlerts({ check, directory }: SuiteContext, inbox: Inbox): Pr
       body,
       headers: { "content-type": "application/json" },
     });
-    assert.deepEqual(comparable(naruAlert), comparable(await inbox.at("/theirs")));
+    assert.deepEqual(comparable(naruAlert), comparable(await inbox.waitForPost("/theirs")));
   });
   await check(
     "--test-alert calls each receiver, and reports a failure without its secret",
@@ -190,7 +190,7 @@ async function checkAlerts({ check, directory }: SuiteContext, inbox: Inbox): Pr
       assert.equal(code, 1);
       assert.match(stderr, /^webhook at [\d.:]+ connect ECONNREFUSED [\d.:]+\n$/);
       for (const body of [
-        await inbox.at("/slack"),
+        await inbox.waitForPost("/slack"),
         fs.readFileSync(`${directory}/receive.json`, "utf8"),
       ])
         assert.match(body, /This is a test/);
@@ -229,7 +229,7 @@ async function openInbox(): Promise<Inbox> {
   await once(server.listen(port, "127.0.0.1"), "listening");
   return {
     url: `http://127.0.0.1:${port}`,
-    at: (path) => until(`a post to ${path}`, WAIT_MS, () => bodies.get(path)),
+    waitForPost: (path) => until(`a post to ${path}`, WAIT_MS, () => bodies.get(path)),
     [Symbol.asyncDispose]: () => server[Symbol.asyncDispose](),
   };
 }

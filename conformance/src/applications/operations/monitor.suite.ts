@@ -31,10 +31,10 @@ export const monitor: Suite = {
     ).values()) {
       const checks = batch.map(([index, [name, scenario]]) =>
         check(name, async () => {
-          await using stage = new LagFixture(new Kafka(client), `stage-${index}`, {
+          await using fixture = new LagFixture(new Kafka(client), `stage-${index}`, {
             intervalMs: 400,
           });
-          await scenario(stage);
+          await scenario(fixture);
         }),
       );
       await Promise.all(checks);
@@ -53,8 +53,8 @@ export const monitor: Suite = {
           stdout.matchAll(/^(stage-\d+) +\S+ +(\d+) +\d+ +\d+ +(-?\d+)/gm),
           ([, group, partition, lag]) => `${group} ${partition} ${Math.max(0, Number(lag))}`,
         );
-        await using watching = await startMonitor(client);
-        const actual = watching
+        await using lagMonitor = await startMonitor(client);
+        const actual = lagMonitor
           .groups()
           .flatMap(({ groupId, partitions }) =>
             partitions.map(({ partition, lag }) => `${groupId} ${partition} ${lag}`),

@@ -23,9 +23,9 @@ import { append, audit, ledgerTables, writeConcurrently, type Audit } from "./le
 import { postgres, startPostgres } from "./postgres-server.ts";
 
 const WAIT_MS = 30_000;
-const FLAWLESS: Audit = { lost: 0, repeated: 0, uncommitted: 0, reordered: 0 };
+const CLEAN_AUDIT: Audit = { lost: 0, repeated: 0, uncommitted: 0, reordered: 0 };
 
-interface Rig {
+interface Fixture {
   readonly database: Database;
   readonly kafka: Kafka;
   readonly spawnRelay: () => RunningProcess;
@@ -39,9 +39,11 @@ export const postgresOutbox: Suite = {
   checkLimitMs: 120_000,
   async run({ check, note }) {
     await using server = await startPostgres();
-    const play = (title: string, body: (rig: Rig) => Promise<void>): Promise<void> =>
-      check(title, () => withRig(server.url, body));
-    const expectFlaw = (kind: keyof Audit, found: Audit): void => {
+    const checkWithFixture = (
+      title: string,
+      body: (fixture: Fixture) => Promise<void>,
+    ): Promise<void> => check(title, () => withFixture(server.url, body));
+    const expectAuditErrors = (kind: keyof Audit, found: Audit): void => {
       note(`${found[kind]} events were ${kind}`);
       assert.ok(found[kind] > 0);
     };
@@ -53,44 +55,53 @@ export const postgresOutbox: Suite = {
           /Received tea.*Received tea.*Invoices: tea, book\./s,
         );
     });
-    await play(
+    await checkWithFixture(
       "killed relays repeat events, and the inbox applies each once, in order",
-      async (rig) => {
+      async (fixture) => {
         for (let round = 0; round < 3; round += 1)
-          await Promise.all([writeConcurrently(rig.database, addEvent), killRelayAfterSend(rig)]);
-        await using _first = startRelay(rig.database, rig.kafka);
-        await using _second = startRelay(rig.database, rig.kafka);
-        await writeConcurrently(rig.database, addEvent);
-        await untilOutboxHas(rig, 0);
-        assert.deepEqual(await consume(rig, applyOnce), FLAWLESS);
-        expectFlaw(
+          await Promise.all([
+            writeConcurrently(fixture.database, addEvent),
+            killRelayAfterSend(fixture),
+          ]);
+        await using _first = startRelay(fixture.database, fixture.kafka);
+        await using _second = startRelay(fixture.database, fixture.kafka);
+        await writeConcurrently(fixture.database, addEvent);
+        await untilOutboxHas(fixture, 0);
+        assert.deepEqual(await consume(fixture, applyOnce), CLEAN_AUDIT);
+        expectAuditErrors(
           "repeated",
-          await consume(rig, (database, _, apply) => database.transaction(apply)),
+          await consume(fixture, (database, _, apply) => database.transaction(apply)),
         );
       },
     );
-    await play("an event that Kafka rejects holds back only its key", rejectedEvent);
-    await play(
+    await checkWithFixture(
+      "an event that Kafka rejects holds back only its key",
+      checkRejectedEvent,
+    );
+    await checkWithFixture(
       "a swallowed SQL error or a lost connection fails the transaction",
       async ({ database }) => {
         for (const sql of ["SELECT 1 / 0", "SELECT pg_terminate_backend(pg_backend_pid())"])
           await assert.rejects(database.transaction((tx) => tx.query(sql).catch(() => {})));
       },
     );
-    await play("the audit detects an outbox without the lock on the key", async (rig) => {
-      await writeConcurrently(rig.database, addWithoutLock);
-      await using _relay = startRelay(rig.database, rig.kafka);
-      await untilOutboxHas(rig, 0);
-      expectFlaw("reordered", await consume(rig, applyOnce));
-    });
-    await play("the audit detects a relay with a cursor", async (rig) => {
-      await relayWithCursor(rig, writeConcurrently(rig.database, addEvent));
-      expectFlaw("lost", await consume(rig, applyOnce));
+    await checkWithFixture(
+      "the audit detects an outbox without the lock on the key",
+      async (fixture) => {
+        await writeConcurrently(fixture.database, addWithoutLock);
+        await using _relay = startRelay(fixture.database, fixture.kafka);
+        await untilOutboxHas(fixture, 0);
+        expectAuditErrors("reordered", await consume(fixture, applyOnce));
+      },
+    );
+    await checkWithFixture("the audit detects a relay with a cursor", async (fixture) => {
+      await relayWithCursor(fixture, writeConcurrently(fixture.database, addEvent));
+      expectAuditErrors("lost", await consume(fixture, applyOnce));
     });
   },
 };
 
-async function withRig(url: string, body: (rig: Rig) => Promise<void>): Promise<void> {
+async function withFixture(url: string, body: (fixture: Fixture) => Promise<void>): Promise<void> {
   await using broker = await startBroker({ memory: true });
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers });
   await using database = connect(url);
@@ -104,7 +115,7 @@ async function withRig(url: string, body: (rig: Rig) => Promise<void>): Promise<
 }
 
 /** Kills a relay between Kafka's acknowledgement and its DELETE, which a row lock blocks. */
-function killRelayAfterSend({ database, spawnRelay }: Rig): Promise<void> {
+function killRelayAfterSend({ database, spawnRelay }: Fixture): Promise<void> {
   return database.transaction(async (tx) => {
     const untilRow = (sql: string) =>
       until(sql, WAIT_MS, async () => (await tx.query(sql)).rows[0]);
@@ -119,8 +130,8 @@ function killRelayAfterSend({ database, spawnRelay }: Rig): Promise<void> {
   });
 }
 
-async function rejectedEvent(rig: Rig): Promise<void> {
-  const { database, kafka } = rig;
+async function checkRejectedEvent(fixture: Fixture): Promise<void> {
+  const { database, kafka } = fixture;
   const limitTo = (bytes: number) =>
     kafka
       .admin()
@@ -139,17 +150,20 @@ async function rejectedEvent(rig: Rig): Promise<void> {
   await add("a", 1);
   await add("b", 1);
   await using _relay = startRelay(database, kafka);
-  await untilOutboxHas(rig, 2);
+  await untilOutboxHas(fixture, 2);
   await limitTo(10_000);
-  await untilOutboxHas(rig, 0);
-  assert.deepEqual(await consume(rig, applyOnce), FLAWLESS);
+  await untilOutboxHas(fixture, 0);
+  assert.deepEqual(await consume(fixture, applyOnce), CLEAN_AUDIT);
 }
 
 async function addWithoutLock(tx: Transaction, { topic, key, value }: OutboxEvent): Promise<void> {
   await tx.query("INSERT INTO outbox (topic, key, value) VALUES ($1, $2, $3)", [topic, key, value]);
 }
 
-async function relayWithCursor({ database, kafka }: Rig, writing: Promise<void>): Promise<void> {
+async function relayWithCursor(
+  { database, kafka }: Fixture,
+  writing: Promise<void>,
+): Promise<void> {
   const producer = kafka.producer();
   let cursor = "0";
   for (let isLast = false; !isLast;) {
@@ -168,7 +182,7 @@ async function relayWithCursor({ database, kafka }: Rig, writing: Promise<void>)
 
 /** Applies the whole topic to an empty table, and compares the result with the ledger. */
 async function consume(
-  { database, kafka }: Rig,
+  { database, kafka }: Fixture,
   apply: (...args: Parameters<typeof applyOnce>) => Promise<unknown>,
 ): Promise<Audit> {
   await database.transaction((tx) => tx.query("TRUNCATE applied"));
@@ -180,7 +194,7 @@ async function consume(
   return await database.transaction(audit);
 }
 
-async function untilOutboxHas({ database }: Rig, rowCount: number): Promise<void> {
+async function untilOutboxHas({ database }: Fixture, rowCount: number): Promise<void> {
   await until(`${rowCount} rows in the outbox`, WAIT_MS, async () => {
     const { rows } = await database.transaction((tx) => tx.query("SELECT FROM outbox"));
     return rows.length === rowCount || undefined;

@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { freePort } from "@naru/harness/ports";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { hasCommand, output, RunningProcess } from "@naru/harness/processes";
-import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
+import { newDirectory, removeDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
 /** Debian installs the server's programs outside the PATH. */
@@ -11,7 +11,7 @@ const directory = fs.globSync("/usr/lib/postgresql/*/bin/initdb")[0]?.replace(/i
 const isRoot = process.getuid?.() === 0;
 
 /** Requires PostgreSQL's server programs. */
-export const postgres: Need = {
+export const postgres: Prerequisite = {
   missing: async () =>
     directory !== "" || (await hasCommand("initdb")) ? undefined : "there is no PostgreSQL",
 };
@@ -31,7 +31,7 @@ export async function startPostgres(): Promise<{ url: string } & AsyncDisposable
     async [Symbol.asyncDispose]() {
       server.signal("SIGINT");
       await server.exited;
-      removeFolder(cwd);
+      removeDirectory(cwd);
     },
   };
 }

@@ -5,7 +5,7 @@ import type { SeededRandom } from "@naru/harness/seeded-random";
 import type { StreamsOptions } from "@naru/streams";
 import { sqliteOpener } from "../../../../packages/streams/src/node/sqlite-storage.ts";
 import type { Storage } from "../../../../packages/streams/src/state/storage.ts";
-import { Stage } from "../../../../packages/streams/test/test-cluster.ts";
+import { StreamsFixture } from "../../../../packages/streams/test/test-cluster.ts";
 import { buildSteps } from "../../../../packages/streams/test/random-topologies/build-steps.ts";
 import {
   lineOf,
@@ -29,7 +29,7 @@ const BROKER_CONFIG = {
  * Runs a trial in an instance with SQLite files in `directory`, against a broker in virtual time.
  * Between records, the instance is sometimes closed or killed, and sometimes loses its files.
  */
-export async function liveTopics(
+export async function runTrialOnBroker(
   trial: Trial,
   random: SeededRandom,
   directory: string,
@@ -46,7 +46,7 @@ export async function liveTopics(
   // A restart resets the schedule of a punctuator, as it does in Java.
   const restartProbability = trial.steps.some(({ operator }) => operator === "process") ? 0 : 0.2;
 
-  const run = async (stage: Stage): Promise<void> => {
+  const run = async (stage: StreamsFixture): Promise<void> => {
     const admin = stage.kafka.admin();
     const producer = stage.kafka.producer();
     const names = new Set(trial.steps.flatMap(({ topic }) => topic ?? []));
@@ -61,7 +61,7 @@ export async function liveTopics(
 
       if (random.chance(0.5)) await streams.close();
       else stage.kill();
-      files.close({ deletes: random.chance(0.3) });
+      files.close({ deleteFiles: random.chance(0.3) });
       streams = await stage.start(buildSteps(trial.steps), options);
     }
     await streams.close();
@@ -73,7 +73,7 @@ export async function liveTopics(
     }
   };
 
-  await Stage.run(1, run, BROKER_CONFIG).finally(() => files.close({ deletes: true }));
+  await StreamsFixture.run(1, run, BROKER_CONFIG).finally(() => files.close({ deleteFiles: true }));
   return topics;
 }
 
@@ -103,8 +103,8 @@ class StoreFiles {
     return storage;
   };
 
-  close({ deletes }: { deletes: boolean }): void {
+  close({ deleteFiles }: { deleteFiles: boolean }): void {
     for (const storage of this.#opened.splice(0)) storage.close();
-    if (deletes) fs.rmSync(this.#directory, { recursive: true, force: true });
+    if (deleteFiles) fs.rmSync(this.#directory, { recursive: true, force: true });
   }
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
+import { outputWithoutWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import { RestartableCluster } from "../../cluster/restartable-cluster.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -38,7 +38,7 @@ export const streamsKills: Suite = {
         ...size,
       ];
       const stdout = await outputWithoutWarnings(process.execPath, args, {
-        expected: REPORTS,
+        expected: UNCODED_WARNINGS,
         limitMs: isLong ? LIMIT_MS : LIMIT_MS / 4,
       });
       assert.match(stdout, /^Each of \d+ paid orders was shipped once\.$/m);

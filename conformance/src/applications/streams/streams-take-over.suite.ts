@@ -8,11 +8,11 @@ import { startKafka } from "@naru/harness/apache-kafka/server";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import {
-  compiledProgram,
+  compileProgram,
   javaStreams,
   QUICK_START,
 } from "@naru/harness/kafka-streams/java-programs";
-import { hasCaughtUp, wholeShop } from "@naru/harness/kafka-streams/shop";
+import { hasCaughtUp, shopTopology } from "@naru/harness/kafka-streams/shop";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { PermanentError, until } from "@naru/harness/waiting";
@@ -35,7 +35,7 @@ export const streamsTakeOver: Suite = {
   limitMs: 3 * LIMIT_MS,
   checkLimitMs: 2 * LIMIT_MS,
   async run({ check, directory, isLong }) {
-    const program = await compiledProgram("Shop", directory);
+    const program = await compileProgram("Shop", directory);
     const smallInternalTopics = {
       "offsets.topic.num.partitions": "1",
       "transaction.state.log.num.partitions": "1",
@@ -67,9 +67,9 @@ export const streamsTakeOver: Suite = {
       stateDir: `${directory}/ours`,
     } as const;
     const runNaru = async (): Promise<void> => {
-      await using streams = new KafkaStreams(kafka, wholeShop(), options);
+      await using streams = new KafkaStreams(kafka, shopTopology(), options);
       await streams.start();
-      await Promise.race([caughtUp(admin), streams.ended]);
+      await Promise.race([waitUntilCaughtUp(admin), streams.ended]);
     };
     await check("counts, windows, sessions and a join match an uninterrupted run", async () => {
       const phases = inputPhases(Date.now() - 600_000);
@@ -80,7 +80,7 @@ export const streamsTakeOver: Suite = {
       await compareResults(kafka, phases.flat());
     });
     await check("internal topics have Java's names, partitions and configuration", async () => {
-      await using streams = new KafkaStreams(kafka, wholeShop(), {
+      await using streams = new KafkaStreams(kafka, shopTopology(), {
         ...options,
         applicationId: "ours",
       });
@@ -121,12 +121,12 @@ function inputPhases(startMs: number): Input[][] {
 
 async function runJava(args: readonly string[], admin: Admin): Promise<void> {
   const java = new RunningProcess("java", args, { limitMs: LIMIT_MS });
-  await caughtUp(admin, java);
+  await waitUntilCaughtUp(admin, java);
   java.endInput();
   assert.equal((await java.exited).code, 0, java.output);
 }
 
-async function caughtUp(admin: Admin, java?: RunningProcess): Promise<void> {
+async function waitUntilCaughtUp(admin: Admin, java?: RunningProcess): Promise<void> {
   await until("all input is committed", LIMIT_MS, async () => {
     if (java?.isRunning === false) throw new PermanentError(java.output);
     return (await hasCaughtUp(admin, "shop", (inputs.length + 1) * PARTITIONS)) || undefined;
@@ -134,7 +134,7 @@ async function caughtUp(admin: Admin, java?: RunningProcess): Promise<void> {
 }
 
 async function compareResults(kafka: Kafka, records: readonly Input[]): Promise<void> {
-  using driver = new TopologyTestDriver(wholeShop());
+  using driver = new TopologyTestDriver(shopTopology());
   for (const record of records) driver.inputTopic(topic(record.topic)).pipeRecord(record);
   for (const name of outputs) {
     const summary = (results: readonly Result[]): string[] => {
@@ -193,6 +193,6 @@ async function compareResetTools(bootstrap: string): Promise<void> {
     path.join(repository, "bin", "kafka-streams-application-reset.sh"),
     args,
   );
-  const pieces = (text: string): string[] => text.split(/[\n[\]]|, /).sort();
-  assert.deepEqual(pieces(actual), pieces(kafkaOutput.stdout));
+  const sortedTokens = (text: string): string[] => text.split(/[\n[\]]|, /).sort();
+  assert.deepEqual(sortedTokens(actual), sortedTokens(kafkaOutput.stdout));
 }

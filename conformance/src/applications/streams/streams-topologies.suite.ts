@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
-  compiledProgram,
+  compileProgram,
   javaStreams,
   QUICK_START,
 } from "@naru/harness/kafka-streams/java-programs";
@@ -10,28 +10,32 @@ import { output } from "@naru/harness/processes";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import type { Suite } from "../../runner/suite.ts";
-import { liveTopics } from "./live-topics.ts";
+import { runTrialOnBroker } from "./live-topics.ts";
 import {
   KEY_CHANGES,
-  losesTopicBelow,
+  losesRepartition,
   PROCESS_VALUES,
 } from "../../../../packages/streams/test/random-topologies/merge-checks.ts";
 import {
-  comparable,
-  ourOutcome,
+  normalizeOutcome,
+  runOnNaru,
   outcomeWithoutResubscribing,
   withCachedLookups,
   type Outcome,
 } from "../../../../packages/streams/test/random-topologies/outcome.ts";
 import {
-  branchesMeet,
+  branchesRejoin,
   randomTrial,
   type Step,
   type Trial,
 } from "../../../../packages/streams/test/random-topologies/trial.ts";
 
 const LIMIT_MS = 3_000_000;
-const parts = ["reuse.ktable.source.topics", "merge.repartition.topics", "single.store.self.join"];
+const optimizations = [
+  "reuse.ktable.source.topics",
+  "merge.repartition.topics",
+  "single.store.self.join",
+];
 
 /** Compares the test driver and a running instance with Java's driver, on random topologies. */
 export const streamsTopologies: Suite = {
@@ -43,7 +47,7 @@ export const streamsTopologies: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, directory, isLong }) {
-    const args = [...QUICK_START, ...(await compiledProgram("Topologies", directory)), directory];
+    const args = [...QUICK_START, ...(await compileProgram("Topologies", directory)), directory];
 
     const compare = async (
       count: number,
@@ -70,15 +74,18 @@ export const streamsTopologies: Suite = {
 
     await check("random topologies match Java's with each optimization setting", () =>
       compare(isLong ? 2_000 : 100, (seed) =>
-        trialsOf(seed).flatMap((trial) => runsOf(seed, trial, { isLong }).map(inDriver)),
+        trialsOf(seed).flatMap((trial) => runsOf(seed, trial, { isLong }).map(driverComparison)),
       ),
     );
     await check("they match with functions that throw, and in an instance that restarts", () =>
       compare(isLong ? 450 : 24, (seed) => {
         const trial = withFailures(seed);
-        const naruOutcome = ourOutcome(trial);
+        const naruOutcome = runOnNaru(trial);
         const run = { seed, trial, naruOutcome, none: naruOutcome };
-        return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, directory) : [])];
+        return [
+          driverComparison(run),
+          ...(seed % 3 === 0 ? instanceComparisons(run, directory) : []),
+        ];
       }),
     );
   },
@@ -97,13 +104,13 @@ interface Run {
   readonly none: Outcome;
 }
 
-function inDriver(run: Run): Comparison {
+function driverComparison(run: Run): Comparison {
   const verdict: Comparison["verdict"] = (java) => {
     const first = verdictWithForeignKeys(run, java);
     if (!first.startsWith("different")) return first;
 
     const second = withCachedLookups(() =>
-      verdictWithForeignKeys({ ...run, naruOutcome: ourOutcome(run.trial) }, java),
+      verdictWithForeignKeys({ ...run, naruOutcome: runOnNaru(run.trial) }, java),
     );
     return second.startsWith("equal")
       ? "equal, but Java's table join reads a cached update"
@@ -116,25 +123,29 @@ function inDriver(run: Run): Comparison {
  * Compares a running instance with Java's driver, which runs all sub-topologies as one task and
  * commits after each record. Skips the trials whose results depend on that, or differ by design.
  */
-function inInstance(
+function instanceComparisons(
   { seed, trial: originalTrial, naruOutcome }: Run,
   directory: string,
 ): Comparison[] {
   const { steps } = originalTrial;
   const repartitions = /-repartition|-topic/.test(naruOutcome.description);
   const dependsOnTasks = steps.some(
-    ({ operator }, index) => operator === "process" || branchesMeet(steps, index),
+    ({ operator }, index) => operator === "process" || branchesRejoin(steps, index),
   );
   if (repartitions && dependsOnTasks) return [];
 
   const trial = { ...originalTrial, isInMemory: false, ...(repartitions && { cacheBytes: 0 }) };
   const asInJava = withCachedLookups(() => outcomeWithoutResubscribing(trial));
-  if (!isDeepStrictEqual(ourOutcome(trial), asInJava)) return [];
+  if (!isDeepStrictEqual(runOnNaru(trial), asInJava)) return [];
 
   const verdict: Comparison["verdict"] = async (java) => {
     if ("error" in java) return `different: ${java.error.slice(0, 200)}`;
 
-    const topics = await liveTopics(trial, new SeededRandom(seed), path.join(directory, "sqlite"));
+    const topics = await runTrialOnBroker(
+      trial,
+      new SeededRandom(seed),
+      path.join(directory, "sqlite"),
+    );
     const isEqual = isDeepStrictEqual(withoutOffsets(topics), withoutOffsets(java.topics));
     return `${isEqual ? "equal" : "different"} in a running instance`;
   };
@@ -147,7 +158,7 @@ function withoutOffsets(topics: Outcome["topics"]): object {
     name,
     lines.map((line) => line.replace(/^(\w+ \w{16})\w{16}(?=.* v=03$)/, "$1")),
   ]);
-  return comparable({ description: "", dropped: 0, topics: Object.fromEntries(entries) });
+  return normalizeOutcome({ description: "", dropped: 0, topics: Object.fromEntries(entries) });
 }
 
 /** Returns a trial in which the functions of about half of the steps sometimes throw. */
@@ -178,11 +189,11 @@ function joinsOnForeignKey({ steps }: Trial): boolean {
   return steps.some(({ hasForeignKey }) => hasForeignKey);
 }
 
-function runsOf(seed: number, plain: Trial, { isLong }: { isLong: boolean }): Run[] {
-  const none = ourOutcome(plain);
-  const runs = ["none", "all", ...parts].map((optimization, index) => {
-    const trial = { ...plain, optimization };
-    return { seed, trial, none, naruOutcome: index === 0 ? none : ourOutcome(trial) };
+function runsOf(seed: number, baseTrial: Trial, { isLong }: { isLong: boolean }): Run[] {
+  const none = runOnNaru(baseTrial);
+  const runs = ["none", "all", ...optimizations].map((optimization, index) => {
+    const trial = { ...baseTrial, optimization };
+    return { seed, trial, none, naruOutcome: index === 0 ? none : runOnNaru(trial) };
   });
   // The short form skips optimizations that do not change Naru's outcome. If one changes Java's
   // outcome, the "all" run detects it.
@@ -193,30 +204,30 @@ function runsOf(seed: number, plain: Trial, { isLong }: { isLong: boolean }): Ru
 
 /** If Naru has recovered a stale deletion, the run must match Java's without that recovery. */
 function verdictWithForeignKeys(run: Run, java: Outcome | { error: string }): string {
-  if (!joinsOnForeignKey(run.trial)) return verdictOn(run, java);
+  if (!joinsOnForeignKey(run.trial)) return classifyRun(run, java);
   const naruOutcome = outcomeWithoutResubscribing(run.trial);
   const remark = isDeepStrictEqual(naruOutcome, run.naruOutcome)
     ? "with a foreign-key join"
     : "but Java's foreign-key join drops a stale deletion";
-  return `${verdictOn({ ...run, naruOutcome }, java)}, ${remark}`;
+  return `${classifyRun({ ...run, naruOutcome }, java)}, ${remark}`;
 }
 
 /**
  * Classifies a run. A difference is accepted only if Java's error or topology description shows a
  * bug in its merging of repartition topics.
  */
-function verdictOn(
+function classifyRun(
   { trial: { steps }, naruOutcome, none }: Run,
   java: Outcome | { error: string },
 ): string {
-  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: naruOutcome }))
+  if (losesRepartition(KEY_CHANGES, steps, { none, merged: naruOutcome }))
     return "different: a new key misses its repartition topic here";
   if ("error" in java) {
     return java.error.includes("Found a null keyChangingChild")
       ? "Java's build throws: Found a null keyChangingChild node"
       : `different: ${java.error.slice(0, 200)}`;
   }
-  if (isDeepStrictEqual(comparable(naruOutcome), comparable(java))) {
+  if (isDeepStrictEqual(normalizeOutcome(naruOutcome), normalizeOutcome(java))) {
     // Java's dropped-records count includes rows that a store drops as past retention.
     const expiresRows = steps.some(
       ({ windows }) => windows !== undefined && !("sizeMs" in windows),
@@ -225,9 +236,9 @@ function verdictOn(
       ? "equal"
       : "different dropped-records-total";
   }
-  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: java }))
+  if (losesRepartition(KEY_CHANGES, steps, { none, merged: java }))
     return "in Java a new key misses its repartition topic";
-  if (losesTopicBelow(PROCESS_VALUES, steps, { none, merged: java }))
+  if (losesRepartition(PROCESS_VALUES, steps, { none, merged: java }))
     return "Java merges across processValues";
   const joinsGlobalTable = steps.some(({ kind }) => kind === "globalTable");
   const isMerged = naruOutcome.description !== none.description;
@@ -248,5 +259,5 @@ function withoutQuotes(outcome: Outcome): object {
       ? lines.map((line) => line.replace(/^(\w+) 22(\w*)22 /, "$1 $2 "))
       : lines,
   ]);
-  return comparable({ ...outcome, topics: Object.fromEntries(topics) });
+  return normalizeOutcome({ ...outcome, topics: Object.fromEntries(topics) });
 }

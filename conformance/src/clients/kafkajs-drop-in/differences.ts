@@ -1,6 +1,6 @@
 /**
- * A known difference between KafkaJS and the drop-in in one observation (`note`) of a program. The
- * kinds are:
+ * A known difference between KafkaJS and the drop-in in one observation (`observation`) of a
+ * program. The kinds are:
  *
  *   fixed     the drop-in fixes a KafkaJS bug
  *   added     the drop-in has a feature that KafkaJS lacks
@@ -8,132 +8,132 @@
  */
 export interface Difference {
   readonly program: string;
-  readonly note: string;
+  readonly observation: string;
   readonly kafkajs: unknown;
   readonly ours: unknown;
   readonly kind: "fixed" | "added" | "left out";
-  readonly because: string;
+  readonly reason: string;
 }
 
 export const differences: readonly Difference[] = [
   {
     program: "errors of the language",
-    note: "story",
+    observation: "story",
     kafkajs: "a STOP DISCONNECT CRASH",
     ours: "a a b b c c d d",
     kind: "fixed",
-    because: "One record that is not valid JSON must not stop a consumer permanently.",
+    reason: "One record that is not valid JSON must not stop a consumer permanently.",
   },
   {
     program: "three records that fail once each",
-    note: "story",
+    observation: "story",
     kafkajs: "a a b b c STOP DISCONNECT asked CRASH CONNECT GROUP_JOIN c d",
     ours: "a a b b c c d",
     kind: "fixed",
-    because: "Retries are counted for each record.",
+    reason: "Retries are counted for each record.",
   },
   {
     program: "a partition that waits for its next try",
-    note: "otherGoesOn",
+    observation: "otherGoesOn",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "A backoff applies only to its partition.",
+    reason: "A backoff applies only to its partition.",
   },
   {
     program: "disconnect that a handler awaits",
-    note: "returns",
+    observation: "returns",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "KafkaJS deadlocks, because it waits for the handler.",
+    reason: "KafkaJS deadlocks, because it waits for the handler.",
   },
   {
     program: "a handler that takes longer than rebalanceTimeout",
-    note: "heartbeatsGoOn",
+    observation: "heartbeatsGoOn",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "Heartbeats have a timer of their own.",
+    reason: "Heartbeats have a timer of their own.",
   },
   {
     program: "a handler that takes longer than rebalanceTimeout",
-    note: "becomesStale",
+    observation: "becomesStale",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "A handler must be able to learn that another member has its records.",
+    reason: "A handler must be able to learn that another member has its records.",
   },
   {
     program: "disconnect while the broker is silent",
-    note: "returns",
+    observation: "returns",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "A process must be able to exit while its cluster is unreachable.",
+    reason: "A process must be able to exit while its cluster is unreachable.",
   },
   {
     program: "a lost response among the sends of an idempotent producer",
-    note: "isOnceAndInOrder",
+    observation: "isOnceAndInOrder",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "KafkaJS gives the sequence number of a failed send to the next one.",
+    reason: "KafkaJS gives the sequence number of a failed send to the next one.",
   },
   {
     program: "events of requests",
-    note: "warnings",
+    observation: "warnings",
     kafkajs: ["TimeoutNegativeWarning"],
     ours: [],
     kind: "fixed",
-    because: "KafkaJS sets a timer in the past after each response.",
+    reason: "KafkaJS sets a timer in the past after each response.",
   },
   {
     program: "sends of an idempotent producer that are made together",
-    note: "requests",
+    observation: "requests",
     kafkajs: 10,
     ours: 1,
     kind: "fixed",
-    because: "Concurrent sends share a batch.",
+    reason: "Concurrent sends share a batch.",
   },
   {
     program: "sends that are refused",
-    note: "missingPartition",
+    observation: "missingPartition",
     kafkajs: "",
     ours: 'KafkaJSNonRetriableError: Invalid partition 9 for topic "NAME", expected 0 to 1',
     kind: "fixed",
-    because: "KafkaJS drops the record and resolves.",
+    reason: "KafkaJS drops the record and resolves.",
   },
   {
     program: "sends that are refused",
-    note: "undefinedHeader",
+    observation: "undefinedHeader",
     kafkajs: false,
     ours: true,
     kind: "fixed",
-    because: "KafkaJS's types allow a header that is undefined, and its encoder throws.",
+    reason: "KafkaJS's types allow a header that is undefined, and its encoder throws.",
   },
   {
     program: "codecs",
-    note: "read",
+    observation: "read",
     kafkajs: "abc",
     ours: "abc234",
     kind: "added",
-    because: "Snappy, LZ4 and zstd are built in.",
+    reason: "Snappy, LZ4 and zstd are built in.",
   },
   {
     program: "exports and error classes",
-    note: "assigners",
+    observation: "assigners",
     kafkajs: ["roundRobin"],
     ours: ["roundRobin", "range", "cooperativeSticky"],
     kind: "added",
-    because: "They allow a group to include Java and librdkafka members.",
+    reason: "They allow a group to include Java and librdkafka members.",
   },
   {
     program: "an assigner of the program's",
-    note: "broker",
+    observation: "broker",
     kafkajs: "a broker",
     ours: "KafkaJSNotImplemented",
     kind: "left out",
-    because: "A Broker is KafkaJS's whole protocol layer.",
+    reason: "A Broker is KafkaJS's whole protocol layer.",
   },
 ];

@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { output } from "@naru/harness/processes";
 import { differences } from "./differences.ts";
 import { rollingMigration } from "./rolling-migration.ts";
-import type { Notes, Side } from "./program-context.ts";
+import type { Observations, Side } from "./program-context.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const program = path.join(import.meta.dirname, "run-programs.ts");
@@ -34,8 +34,8 @@ export const fromKafkajs: Suite = {
       note(`${records} records in ${calls} calls of handlers`);
     });
     const [kafkajs, naru] = await Promise.all([
-      notesOf("kafkajs", broker.bootstrap),
-      notesOf("ours", broker.bootstrap),
+      observationsOf("kafkajs", broker.bootstrap),
+      observationsOf("ours", broker.bootstrap),
     ]);
     for (const title of new Set([
       ...Object.keys(naru),
@@ -52,7 +52,10 @@ export const fromKafkajs: Suite = {
 };
 
 /** Returns each program's observations, or its stack trace if it failed. */
-async function notesOf(side: Side, bootstrap: string): Promise<Record<string, Notes | string>> {
+async function observationsOf(
+  side: Side,
+  bootstrap: string,
+): Promise<Record<string, Observations | string>> {
   return JSON.parse(
     await output(process.execPath, ["--conditions=@naru/source", program, side, bootstrap], {
       limitMs: LIMIT_MS,
@@ -64,12 +67,15 @@ async function notesOf(side: Side, bootstrap: string): Promise<Record<string, No
 function withoutKnownDifferences(
   title: string,
   side: Side,
-  notes: Notes | string = "there is no such program",
-): Notes {
-  if (typeof notes === "string") assert.fail(`${side}: ${notes}`);
+  observations: Observations | string = "there is no such program",
+): Observations {
+  if (typeof observations === "string") assert.fail(`${side}: ${observations}`);
   const listed = differences.filter((each) => each.program === title);
-  for (const each of listed) assert.deepEqual({ [side]: notes[each.note] }, { [side]: each[side] });
+  for (const each of listed)
+    assert.deepEqual({ [side]: observations[each.observation] }, { [side]: each[side] });
   return Object.fromEntries(
-    Object.entries(notes).filter(([name]) => !listed.some(({ note }) => note === name)),
+    Object.entries(observations).filter(
+      ([name]) => !listed.some(({ observation }) => observation === name),
+    ),
   );
 }

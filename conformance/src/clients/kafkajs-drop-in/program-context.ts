@@ -4,17 +4,17 @@ import { until, within } from "@naru/harness/waiting";
 
 export type Side = "kafkajs" | "ours";
 /** The observations of one program, keyed by name. */
-export type Notes = Record<string, unknown>;
+export type Observations = Record<string, unknown>;
 /** Test programs, keyed by title. Each runs once with each package. */
-export type Programs = Record<string, (stage: Stage) => Promise<Notes>>;
+export type Programs = Record<string, (stage: ProgramFixture) => Promise<Observations>>;
 
 const LIMIT_MS = 90_000;
 /** Wait for an event that a KafkaJS bug prevents. A slow machine cannot change the result. */
-const NEVER_MS = 2_000;
+const KAFKAJS_BUG_WAIT_MS = 2_000;
 export const quickRetry = { initialRetryTime: 20, maxRetryTime: 200, retries: 2 };
 
 /** Fixture for one program and package. Its two-partition topic and its group are called `name`. */
-export class Stage {
+export class ProgramFixture {
   readonly kafkajs: typeof KafkaJs;
   readonly name: string;
   readonly bootstrap: string;
@@ -115,10 +115,10 @@ export class Stage {
    * Returns whether a condition becomes true in time. Waits only briefly with KafkaJS, where it
    * never does.
    */
-  happens(condition: () => unknown): Promise<boolean> {
+  becomesTrue(condition: () => unknown): Promise<boolean> {
     return until(
       "it",
-      this.#side === "ours" ? LIMIT_MS : NEVER_MS,
+      this.#side === "ours" ? LIMIT_MS : KAFKAJS_BUG_WAIT_MS,
       () => Boolean(condition()) || undefined,
     ).catch(() => false);
   }
@@ -141,7 +141,7 @@ export function socketFactory({ host, port, onConnect }: KafkaJs.ISocketFactoryA
 }
 
 /** Returns the type of each field, for comparing objects whose values vary between runs. */
-export function shape(object: object | undefined): Record<string, string> {
+export function fieldTypes(object: object | undefined): Record<string, string> {
   return Object.fromEntries(Object.entries(object!).map(([name, value]) => [name, typeof value]));
 }
 

@@ -30,8 +30,8 @@ export async function rollingMigration(
   // KafkaJS crashes if the group coordinator is still loading.
   await until("the coordinator", LIMIT_MS, () => admin.fetchOffsets({ groupId }));
   await producer.connect();
-  const end = new AbortController();
-  const load = writeUntil(producer, end.signal);
+  const stopLoad = new AbortController();
+  const load = writeUntil(producer, stopLoad.signal);
   const members = await Promise.all(
     Array.from({ length: MEMBERS }, () => group.join(real as never)),
   );
@@ -50,7 +50,7 @@ export async function rollingMigration(
         );
       }
     }
-    end.abort();
+    stopLoad.abort();
     const rounds = await load;
     await until("all is committed", LIMIT_MS, async () => {
       const [list] = await admin.fetchOffsets({ groupId, topics: [topic] });
@@ -60,7 +60,7 @@ export async function rollingMigration(
     assert.deepEqual(new Set(group.next), new Set([rounds]));
     return { records: rounds * PARTITIONS, calls: group.callCount };
   } finally {
-    end.abort();
+    stopLoad.abort();
     await Promise.all(
       [admin, producer, ...members.map(({ consumer }) => consumer)].map((client) =>
         client.disconnect(),

@@ -5,9 +5,9 @@
 import * as ours from "@naru/kafkajs";
 import real from "kafkajs";
 import { programs } from "./programs/all.ts";
-import { Stage, type Side } from "./program-context.ts";
+import { ProgramFixture, type Side } from "./program-context.ts";
 
-const AT_ONCE = 6;
+const CONCURRENCY = 6;
 const ERROR_FIELDS = [
   "name",
   "message",
@@ -39,25 +39,25 @@ await admin.createTopics({
   topics: all.map(({ name }) => ({ topic: name, numPartitions: 2 })),
 });
 
-const notes: Record<string, unknown> = {};
-const open = all.values();
+const observations: Record<string, unknown> = {};
+const pending = all.values();
 await Promise.all(
-  Array.from({ length: AT_ONCE }, async () => {
-    for (const { title, program, name } of open) {
-      const stage = new Stage(kafkajs, { side, name, bootstrap });
+  Array.from({ length: CONCURRENCY }, async () => {
+    for (const { title, program, name } of pending) {
+      const stage = new ProgramFixture(kafkajs, { side, name, bootstrap });
       try {
         await Promise.all([stage.admin.connect(), stage.producer.connect()]);
-        notes[title] = JSON.parse(
+        observations[title] = JSON.parse(
           JSON.stringify(await program(stage), jsonReplacer).replaceAll(name, "NAME"),
         );
         await stage.close();
       } catch (error) {
-        notes[title] = (error as Error).stack;
+        observations[title] = (error as Error).stack;
       }
     }
   }),
 );
-process.stdout.write(JSON.stringify(notes), () => process.exit(0));
+process.stdout.write(JSON.stringify(observations), () => process.exit(0));
 
 function jsonReplacer(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];

@@ -28,7 +28,7 @@ export function writeTypePrograms(project: string): { files: string[]; nameCount
     "all-names.ts": [
       'import type * as ours from "kafkajs/types";',
       'import type * as real from "real-kafkajs/types";',
-      ...names.flatMap(fits),
+      ...names.flatMap(assignabilityAssertions),
     ].join("\n"),
   };
   for (const [file, text] of Object.entries(files))
@@ -40,7 +40,7 @@ export function writeTypePrograms(project: string): { files: string[]; nameCount
  * Returns assertions that a type is mutually assignable between the packages and has all of
  * KafkaJS's keys. A value of the drop-in may have extra members.
  */
-function fits([, kind, name, bracket]: RegExpExecArray): string[] {
+function assignabilityAssertions([, kind, name, bracket]: RegExpExecArray): string[] {
   const type = `${name}${bracket === "" ? "" : (typeArguments[name!] ?? "<{ a: 1 }>")}`;
   const asValue = [`void ((it: typeof ours.${name}): typeof real.${name} => it);`];
   const asType = [

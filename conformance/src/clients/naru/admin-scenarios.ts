@@ -19,7 +19,7 @@ export const adminScenarios: readonly ClientScenario[] = [
   scenario("groups are listed and described, and members are removed", groups),
   scenario("transactions and producers are described, and fenced", transactions),
   scenario("brokers, log directories, features and the quorum are described", describesCluster),
-  scenario("a call is aborted by its signal, and fails at its timeout", endings),
+  scenario("a call is aborted by its signal, and fails at its timeout", abortedCalls),
   scenario("ACLs are created, described and deleted if there is an authorizer", acls),
   scenario("quotas and credentials are set, described and removed", quotasAndCredentials),
   scenario("elections, reassignments and directory moves are requested", replicas),
@@ -123,8 +123,10 @@ async function configs(admin: Admin): Promise<void> {
     ["5000", false],
     ["delete,compact", false],
   ]);
-  const wrong = admin.incrementalAlterConfigs([{ ...resource, set: { "retention.ms": "x" } }]);
-  assert.deepEqual(await failuresOf(wrong), [[0, "INVALID_CONFIG"]]);
+  const invalidChange = admin.incrementalAlterConfigs([
+    { ...resource, set: { "retention.ms": "x" } },
+  ]);
+  assert.deepEqual(await failuresOf(invalidChange), [[0, "INVALID_CONFIG"]]);
   const { nodes } = await admin.describeCluster();
   const [broker] = await admin.describeConfigs([
     { type: "broker", name: String(nodes[0]!.nodeId) },
@@ -160,11 +162,11 @@ async function groupOffsets(admin: Admin): Promise<void> {
   assert.deepEqual([group!.groupState, group!.isSimpleConsumerGroup], ["Empty", true]);
   await admin.deleteConsumerGroupOffsets(groupId, [{ topic, partition: 0 }]);
   const partitions = [1, 0].map((partition) => ({ topic, partition }));
-  const [left, none] = await admin.listConsumerGroupOffsets([
+  const [remaining, none] = await admin.listConsumerGroupOffsets([
     { groupId, partitions },
     { groupId: "admin-nobody" },
   ]);
-  assert.deepEqual([left?.map(({ offset }) => offset), none], [[8, -1], []]);
+  assert.deepEqual([remaining?.map(({ offset }) => offset), none], [[8, -1], []]);
   assert.deepEqual(await failuresOf(admin.deleteConsumerGroups([groupId, "admin-nobody"])), [
     [1, "GROUP_ID_NOT_FOUND"],
   ]);
@@ -197,8 +199,8 @@ async function groups(admin: Admin, kafka: Kafka): Promise<void> {
 async function transactions(admin: Admin, kafka: Kafka): Promise<void> {
   const topic = "admin-transactions";
   await kafka.producer().send({ topic, value: "x" });
-  const [where] = await admin.describeProducers([{ topic, partition: 0 }]);
-  assert.equal(where!.producers[0]!.transactionStartOffset, undefined);
+  const [partitionState] = await admin.describeProducers([{ topic, partition: 0 }]);
+  assert.equal(partitionState!.producers[0]!.transactionStartOffset, undefined);
   const [first] = await admin.fenceProducers(["admin-id"]);
   await admin.forceTerminateTransaction("admin-id");
   const [described] = await admin.describeTransactions(["admin-id"]);
@@ -232,7 +234,7 @@ async function describesCluster(admin: Admin, kafka: Kafka): Promise<void> {
   assert.ok(quorum.voters.some(({ replicaId }) => replicaId === quorum.leaderId));
 }
 
-async function endings(admin: Admin): Promise<void> {
+async function abortedCalls(admin: Admin): Promise<void> {
   const reason = new Error("enough");
   const signal = AbortSignal.abort(reason);
   await assert.rejects(admin.listTopics({ signal }), reason);
@@ -251,16 +253,16 @@ async function acls(admin: Admin): Promise<void> {
     operation: "read",
     permissionType: "allow",
   } as const;
-  const isKept = await admin.createAcls([acl]).then(
+  const hasAuthorizer = await admin.createAcls([acl]).then(
     () => true,
     ({ code }: { code: string }) => code !== "SECURITY_DISABLED",
   );
-  if (!isKept) {
+  if (!hasAuthorizer) {
     await assert.rejects(admin.describeAcls(), { code: "SECURITY_DISABLED" });
     return;
   }
-  const wrong = { ...acl, principal: "alice" };
-  assert.equal((await failuresOf(admin.createAcls([acl, wrong])))[0]?.[0], 1);
+  const invalidAcl = { ...acl, principal: "alice" };
+  assert.equal((await failuresOf(admin.createAcls([acl, invalidAcl])))[0]?.[0], 1);
   const match = { resourceName: "admin-x", patternType: "match" } as const;
   await until(async () => (await admin.describeAcls(match)).length === 1);
   assert.deepEqual(await admin.describeAcls({ principal: "User:alice" }), [acl]);
@@ -300,11 +302,11 @@ async function replicas(admin: Admin): Promise<void> {
   await admin.alterPartitionReassignments([{ ...topicPartition, targetReplicas: [brokerId!] }]);
   assert.deepEqual(await admin.listPartitionReassignments([topicPartition]), []);
   assert.deepEqual(await admin.listPartitionReassignments(), []);
-  const wrong = [
+  const invalidMoves = [
     { ...topicPartition, targetReplicas: [999] },
     { ...topicPartition, partition: 5, targetReplicas: null },
   ];
-  assert.deepEqual(await failuresOf(admin.alterPartitionReassignments(wrong)), [
+  assert.deepEqual(await failuresOf(admin.alterPartitionReassignments(invalidMoves)), [
     [0, "INVALID_REPLICA_ASSIGNMENT"],
     [1, "UNKNOWN_TOPIC_OR_PARTITION"],
   ]);

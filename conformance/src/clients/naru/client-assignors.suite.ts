@@ -13,7 +13,7 @@ import type { Suite } from "../../runner/suite.ts";
 import { RandomClientGroup } from "./random-groups.ts";
 
 const GROUP_COUNT = 150;
-const TURN_COUNT = 6;
+const GENERATION_COUNT = 6;
 const assignors = [
   "RangeAssignor",
   "RoundRobinAssignor",
@@ -33,7 +33,7 @@ export const clientAssignors: Suite = {
     const seed = seedOfRun();
     note(`seed ${seed}`);
     for (const assignor of assignors) {
-      await check(`${assignor}: ${GROUP_COUNT * TURN_COUNT} assignments match Kafka's`, () =>
+      await check(`${assignor}: ${GROUP_COUNT * GENERATION_COUNT} assignments match Kafka's`, () =>
         compareAssignments(assignor, seed),
       );
     }
@@ -48,7 +48,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
   const actual: PartitionsByMember[] = [];
   for (let count = GROUP_COUNT; count > 0; count -= 1) {
     const randomGroup = new RandomClientGroup(random, assignor);
-    for (let turn = 0; turn < TURN_COUNT; turn += 1) {
+    for (let generation = 0; generation < GENERATION_COUNT; generation += 1) {
       const { group } = randomGroup;
       const assignment = assignor.assign(group);
       groups.push(group);
@@ -78,9 +78,12 @@ type PartitionsByMember = Readonly<Record<string, readonly string[]>>;
  * StickyAssignor occasionally does this if a member missed a generation and changed its
  * subscription.
  */
-function assignsUnsubscribedTopic({ members }: GroupToAssign, shares: PartitionsByMember): boolean {
+function assignsUnsubscribedTopic(
+  { members }: GroupToAssign,
+  assignment: PartitionsByMember,
+): boolean {
   return members.some(({ memberId, topics }) =>
-    (shares[memberId] ?? []).some((name) => !topics.includes(name.replace(/-\d+$/, ""))),
+    (assignment[memberId] ?? []).some((name) => !topics.includes(name.replace(/-\d+$/, ""))),
   );
 }
 

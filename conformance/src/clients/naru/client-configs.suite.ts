@@ -32,7 +32,7 @@ const clients: readonly Client[] = [
 ];
 
 /** Keys whose default in Naru differs from that of at least one Java client. */
-const otherDefaults = new Set([
+const keysWithDifferentDefault = new Set([
   // Kafka has no default.
   "bootstrap.servers",
   "client.id",
@@ -63,7 +63,7 @@ export const clientConfigs: Suite = {
           if (definition === undefined) return [`${key} is missing`];
           if (definition.type !== type)
             return [`${key} is of type ${type}, here ${definition.type}`];
-          if (otherDefaults.has(key) || definition.default === text) return [];
+          if (keysWithDifferentDefault.has(key) || definition.default === text) return [];
           return [`${key} is ${text} by default, here ${definition.default}`];
         });
         assert.deepEqual(differences, []);

@@ -32,7 +32,7 @@ export const clientFailover: Suite = {
       await admin.createTopic({ name, numPartitions: PARTITION_COUNT, replicationFactor: 3 });
     }
     await check("with client.rack a consumer reads from the replica in its rack", () =>
-      readNearby(kafka, cluster),
+      checkFollowerFetching(kafka, cluster),
     );
     const count = isLong ? RECORD_COUNT.all : RECORD_COUNT.some;
     const killer = new Killer(cluster, admin);
@@ -53,8 +53,9 @@ export const clientFailover: Suite = {
         await copy(kafka, count);
         // A commit becomes visible when its markers are written, shortly after the response.
         await until("the last markers", MARKERS_LIMIT_MS, async () => {
-          const end = await endOf(kafka, "copies");
-          const isSeen = end > 0 && end === (await endOf(kafka, "copies", "read_uncommitted"));
+          const end = await sumEndOffsets(kafka, "copies");
+          const isSeen =
+            end > 0 && end === (await sumEndOffsets(kafka, "copies", "read_uncommitted"));
           return isSeen || undefined;
         });
         assertNumbers(await readAll(kafka, "copies"), count);
@@ -69,7 +70,7 @@ export const clientFailover: Suite = {
  * Checks that a consumer in rack 3 fetches once from the leader in rack 1, then from its local
  * replica.
  */
-async function readNearby(kafka: Kafka, cluster: KafkaCluster): Promise<void> {
+async function checkFollowerFetching(kafka: Kafka, cluster: KafkaCluster): Promise<void> {
   await kafka.admin().createTopic({ name: "near", replicasAssignments: [[1, 2, 3]] });
   const fetches: string[] = [];
   const onRequest = (message: unknown): void => {
@@ -95,8 +96,8 @@ async function readNearby(kafka: Kafka, cluster: KafkaCluster): Promise<void> {
     diagnosticsChannel.unsubscribe("naru:connection:request", onRequest);
     await consumer.close();
   }
-  const [leader, , near] = cluster.bootstrap.split(",");
-  assert.deepEqual([...new Set(fetches)], [leader, near]);
+  const [leader, , localReplica] = cluster.bootstrap.split(",");
+  assert.deepEqual([...new Set(fetches)], [leader, localReplica]);
   assert.equal(fetches.lastIndexOf(leader!), 0, "the leader was asked again");
 }
 
@@ -156,7 +157,7 @@ function assertNumbers(records: readonly ConsumerRecord[], count: number): void 
 }
 
 /** Returns the sum of the end offsets of all partitions. */
-async function endOf(
+async function sumEndOffsets(
   kafka: Kafka,
   topic: string,
   isolationLevel: "read_committed" | "read_uncommitted" = "read_committed",
@@ -185,10 +186,10 @@ async function readInGroup(
 ): Promise<void> {
   const seen = new Set<number>();
   const options = { groupProtocol, groupId: `readers-${groupProtocol}`, topics: ["numbers"] };
-  const read = async (until: number): Promise<void> => {
+  const read = async (stopCount: number): Promise<void> => {
     await using kafka = new Kafka({ bootstrapServers: cluster.bootstrap });
     await using consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
-    const timer = setInterval(() => seen.size >= until && consumer.stop(), 50);
+    const timer = setInterval(() => seen.size >= stopCount && consumer.stop(), 50);
     try {
       for await (const record of consumer) seen.add(Number(record.value));
     } finally {

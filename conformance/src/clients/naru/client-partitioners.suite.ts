@@ -18,7 +18,7 @@ const LIBRDKAFKA_KEY_COUNT = 20_000;
 const LIBRDKAFKA_PARTITION_COUNT = 4;
 const LIMIT_MS = 120_000;
 
-const librdkafkas: readonly (readonly [PartitionerName, string])[] = [
+const librdkafkaPartitioners: readonly (readonly [PartitionerName, string])[] = [
   ["consistent", "consistent"],
   ["murmur2", "murmur2"],
   ["fnv1a", "fnv1a"],
@@ -40,7 +40,7 @@ export const clientPartitioners: Suite = {
       `${KEY_COUNT} keys map as in Java, with ${PARTITION_COUNTS.join(", ")} partitions`,
       () => compareWithJava(),
     );
-    for (const [name, librdkafkaName] of librdkafkas) {
+    for (const [name, librdkafkaName] of librdkafkaPartitioners) {
       await check(`${name} partitions keys like librdkafka's ${librdkafkaName}`, () =>
         compareWithLibrdkafka(name, librdkafkaName),
       );

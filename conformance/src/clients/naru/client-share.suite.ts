@@ -36,7 +36,7 @@ export const clientShare: Suite = {
       ? target.start({ settings })
       : startKafka({ settings, format: [] }));
     let count = 0;
-    const play = (title: string, scenario: ShareScenario): Promise<void> =>
+    const runScenario = (title: string, scenario: ShareScenario): Promise<void> =>
       check(title, async () => {
         const kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
         count += 1;
@@ -44,17 +44,17 @@ export const clientShare: Suite = {
         await scenario(queue);
       });
     // This runs alone, so that no short lock is held while the broker creates its internal topics.
-    await play("the first share group of a cluster receives a record", async (queue) => {
+    await runScenario("the first share group of a cluster receives a record", async (queue) => {
       await queue.create(["a"]);
       const consumer = queue.consumer();
       await consumer.accept(await take(consumer, 1));
-      await queue.drained();
+      await queue.untilDrained();
     });
     const scenarios = Object.entries({ ...shareScenarios, ...shareListenerScenarios });
     for (const [title, scenario] of Object.entries(jobQueueScenarios)) {
       scenarios.push([title, (queue) => scenario(queue, () => spawn(queue, broker.bootstrap))]);
     }
-    await Promise.all(scenarios.map(([title, scenario]) => play(title, scenario)));
+    await Promise.all(scenarios.map(([title, scenario]) => runScenario(title, scenario)));
     if (target.name !== "naru") return;
     await check("examples/job-queue runs", async () => {
       const args = ["--conditions=@naru/source", example];

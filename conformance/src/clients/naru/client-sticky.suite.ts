@@ -19,7 +19,7 @@ const PARTITION_COUNT = 3;
 /** Relative tolerance for the records per partition and the batch count, which are both random. */
 const TOLERANCE = 0.1;
 
-const sendings: Readonly<Record<string, SendPlan>> = {
+const sendPlans: Readonly<Record<string, SendPlan>> = {
   "sticky, without keys": { partitioner: "sticky", flushEvery: NEVER, keyEvery: NEVER },
   "sticky, with some keys": { partitioner: "sticky", flushEvery: 5, keyEvery: 3 },
   "uniformSticky, batches fill up": {
@@ -50,20 +50,20 @@ export const clientSticky: Suite = {
     const server = broker.bootstrapServers;
     const { hostname: host, port } = new URL(`kafka://${server}`);
     await using kafka = new Kafka({ bootstrapServers: server });
-    for (const [index, [name, sending]] of Object.entries(sendings).entries()) {
+    for (const [index, [name, plan]] of Object.entries(sendPlans).entries()) {
       await check(name, async () => {
         const names = [`java-${index}`, `ours-${index}`] as const;
         const topics = names.map((topic) => ({ name: topic, numPartitions: PARTITION_COUNT }));
         await kafka.admin().createTopics(topics);
-        await sendWithJava(server, names[0], sending);
-        await sendWithNaru(kafka, names[1], sending);
+        await sendWithJava(server, names[0], plan);
+        await sendWithNaru(kafka, names[1], plan);
         using connection = await WireConnection.open({ host, port: Number(port) });
         const expected = await batchesOf(connection, names[0], PARTITION_COUNT);
         const actual = await batchesOf(connection, names[1], PARTITION_COUNT);
-        const comparesPartitions = sending.partitioner === "sticky" && sending.keyEvery !== NEVER;
+        const comparesPartitions = plan.partitioner === "sticky" && plan.keyEvery !== NEVER;
         for (const batches of [expected, actual]) {
-          assertShares(batches);
-          if (!comparesPartitions) assertOneAfterTheOther(batches);
+          assertEvenDistribution(batches);
+          if (!comparesPartitions) assertConsecutiveBatches(batches);
         }
         assertNear(actual.length, expected.length);
       });
@@ -72,16 +72,16 @@ export const clientSticky: Suite = {
 };
 
 /** Asserts that each batch holds consecutive records, and that the next uses another partition. */
-function assertOneAfterTheOther(batches: readonly SentBatch[]): void {
-  for (const [index, { partition, first, recordCount }] of batches.slice(0, -1).entries()) {
+function assertConsecutiveBatches(batches: readonly SentBatch[]): void {
+  for (const [index, { partition, firstValue, recordCount }] of batches.slice(0, -1).entries()) {
     const next = batches[index + 1]!;
-    assert.equal(next.first, first + recordCount);
+    assert.equal(next.firstValue, firstValue + recordCount);
     assert.notEqual(next.partition, partition);
   }
 }
 
 /** Asserts that no record is missing and that the partitions have similar record counts. */
-function assertShares(batches: readonly SentBatch[]): void {
+function assertEvenDistribution(batches: readonly SentBatch[]): void {
   const counts = Array.from({ length: PARTITION_COUNT }, () => 0);
   for (const { partition, recordCount } of batches) counts[partition]! += recordCount;
   assert.equal(

@@ -67,7 +67,10 @@ async function bill(kafka: Kafka): Promise<void> {
 }
 
 /** @public An example of Amazon MSK IAM authentication. It is compiled, not run. */
-export function withLogin(credentials: { accessKeyId: string; secretAccessKey: string }): Kafka {
+export function kafkaWithMskIam(credentials: {
+  accessKeyId: string;
+  secretAccessKey: string;
+}): Kafka {
   const token = mskIamToken({ region: "eu-west-1", credentials });
   return new Kafka({
     bootstrapServers: "b-1.example:9098",
@@ -77,14 +80,14 @@ export function withLogin(credentials: { accessKeyId: string; secretAccessKey: s
 }
 
 /** @public An example of reading a Spring configuration file. It is compiled, not run. */
-export async function asInJava(file: string): Promise<Kafka> {
+export async function kafkaFromSpringFile(file: string): Promise<Kafka> {
   return new Kafka(
     fromSpring(await readFile(file, "utf8"), { env: process.env, profiles: ["prod"] }),
   );
 }
 
 /** @public Compiled, and not run. The compiler must reject each call. */
-export async function refused(producer: Producer): Promise<void> {
+export async function rejectedByCompiler(producer: Producer): Promise<void> {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<Order>() });
   // @ts-expect-error -- Order requires `total`
   await producer.send({ topic: orders, key: "100", value: { amount: 12 } });

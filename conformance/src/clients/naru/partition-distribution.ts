@@ -28,20 +28,16 @@ const javaClasses = {
 };
 
 /** Sends the records with the Java client's partitioners, which were removed after 3.9. */
-export async function sendWithJava(
-  server: string,
-  topic: string,
-  sending: SendPlan,
-): Promise<void> {
-  const { partitioner, flushEvery, keyEvery } = sending;
+export async function sendWithJava(server: string, topic: string, plan: SendPlan): Promise<void> {
+  const { partitioner, flushEvery, keyEvery } = plan;
   const numbers = [BATCH_SIZE, RECORD_COUNT, flushEvery, keyEvery].map(String);
   const main = [program, server, topic, javaClasses[partitioner], ...numbers];
   await output("java", javaArgs(main, { version: olderKafkaVersion }), { limitMs: LIMIT_MS });
 }
 
 /** Sends the same records as `sendWithJava`, with Naru's client. */
-export async function sendWithNaru(kafka: Kafka, topic: string, sending: SendPlan): Promise<void> {
-  const { partitioner, flushEvery, keyEvery } = sending;
+export async function sendWithNaru(kafka: Kafka, topic: string, plan: SendPlan): Promise<void> {
+  const { partitioner, flushEvery, keyEvery } = plan;
   const settings = { partitionerClass: partitioner, batchSize: BATCH_SIZE, lingerMs: 60_000 };
   await using producer = kafka.producer(settings);
   const sent: Promise<unknown>[] = [];
@@ -59,7 +55,7 @@ export interface SentBatch {
   readonly partition: number;
   readonly recordCount: number;
   /** The number in the value of the batch's first record. */
-  readonly first: number;
+  readonly firstValue: number;
 }
 
 /** Returns the batches of a topic in creation order. */
@@ -73,9 +69,9 @@ export async function batchesOf(
     const { bytes } = await fetchBytes(connection, { topic, partition }, 0);
     for (const batch of batchesIn(bytes)) {
       const [record] = readRecords(batch);
-      const first = Number(Buffer.from(record!.value!).toString());
-      found.push({ partition, recordCount: batch.count, first });
+      const firstValue = Number(Buffer.from(record!.value!).toString());
+      found.push({ partition, recordCount: batch.count, firstValue });
     }
   }
-  return found.toSorted((a, b) => a.first - b.first);
+  return found.toSorted((a, b) => a.firstValue - b.firstValue);
 }

@@ -12,7 +12,7 @@ interface Member {
   readonly groupInstanceId: string | null;
   readonly rackId: string | null;
   topics: readonly string[];
-  last: { readonly partitions: readonly TopicPartition[]; readonly generationId: number };
+  lastAssignment: { readonly partitions: readonly TopicPartition[]; readonly generationId: number };
 }
 
 const RACKS = ["r1", "r2", "r3"];
@@ -22,18 +22,18 @@ export class RandomClientGroup {
   readonly #random: SeededRandom;
   readonly #assignor: PartitionAssignor;
   readonly #hasRacks: boolean;
-  readonly #isMixed: boolean;
+  readonly #hasMixedSubscriptions: boolean;
   readonly #topics = new Map<string, ReadonlySet<string>[]>();
   readonly #members: Member[] = [];
   #generationId = 0;
-  #joined = 0;
+  #joinCount = 0;
 
   constructor(random: SeededRandom, assignor: PartitionAssignor) {
     this.#random = random;
     this.#assignor = assignor;
     this.#hasRacks = random.chance(0.4);
-    this.#isMixed = random.chance(0.5);
-    const names = random.some(
+    this.#hasMixedSubscriptions = random.chance(0.5);
+    const names = random.sample(
       ["orders", "payments", "t", "Z", "a.b-c", "t2"],
       random.between(1, 4),
     );
@@ -43,7 +43,7 @@ export class RandomClientGroup {
         ? count
         : random.between(1, random.chance(0.2) ? 40 : 9);
       this.#topics.set(name, []);
-      this.#grow(name, subscribedCount);
+      this.#addPartitions(name, subscribedCount);
     }
     for (let left = random.between(1, 7); left > 0; left -= 1) this.#join();
   }
@@ -55,17 +55,17 @@ export class RandomClientGroup {
           this.#members.some(({ topics }) => topics.includes(name)),
         ),
       ),
-      members: this.#members.map(({ topics, last, ...member }): SubscribedMember => {
+      members: this.#members.map(({ topics, lastAssignment, ...member }): SubscribedMember => {
         const isCooperative = this.#assignor.isCooperative === true;
         return {
           ...member,
           topics,
           // Partitions of unsubscribed topics are revoked before the member rejoins.
           ownedPartitions: isCooperative
-            ? last.partitions.filter(({ topic }) => topics.includes(topic))
+            ? lastAssignment.partitions.filter(({ topic }) => topics.includes(topic))
             : [],
-          generationId: last.generationId,
-          userData: this.#assignor.userData?.(last) ?? null,
+          generationId: lastAssignment.generationId,
+          userData: this.#assignor.userData?.(lastAssignment) ?? null,
         };
       }),
     };
@@ -77,7 +77,7 @@ export class RandomClientGroup {
     for (const member of this.#members) {
       if (this.#random.chance(0.1)) continue;
       const partitions = assignment.get(member.memberId) ?? [];
-      member.last = {
+      member.lastAssignment = {
         partitions: partitions.map(({ topic, partition }) => ({ topic, partition })),
         generationId: this.#generationId,
       };
@@ -94,36 +94,38 @@ export class RandomClientGroup {
         if (this.#members.length > 1) this.#members.splice(random.below(this.#members.length), 1);
         return;
       case "subscribe":
-        if (this.#isMixed) random.pick(this.#members).topics = this.#subscription();
+        if (this.#hasMixedSubscriptions) random.pick(this.#members).topics = this.#subscription();
         return;
       case "grow":
-        return this.#grow(random.pick([...this.#topics.keys()]), random.between(1, 3));
+        return this.#addPartitions(random.pick([...this.#topics.keys()]), random.between(1, 3));
     }
   }
 
-  #grow(topic: string, count: number): void {
+  #addPartitions(topic: string, count: number): void {
     const partitions = Array.from({ length: count }, () => {
-      const racks = this.#hasRacks ? this.#random.some(RACKS, this.#random.between(1, 2)) : [];
+      const racks = this.#hasRacks ? this.#random.sample(RACKS, this.#random.between(1, 2)) : [];
       return new Set(racks);
     });
     this.#topics.get(topic)!.push(...partitions);
   }
 
   #join(): void {
-    this.#joined += 1;
+    this.#joinCount += 1;
     const random = this.#random;
     const suffix = random.below(2 ** 31).toString(36);
     this.#members.push({
-      memberId: `consumer-${this.#joined}-${suffix}`,
+      memberId: `consumer-${this.#joinCount}-${suffix}`,
       groupInstanceId: random.chance(0.2) ? `instance-${suffix}` : null,
       rackId: this.#hasRacks && random.chance(0.8) ? random.pick(RACKS) : null,
       topics: this.#subscription(),
-      last: { partitions: [], generationId: -1 },
+      lastAssignment: { partitions: [], generationId: -1 },
     });
   }
 
   #subscription(): string[] {
     const names = [...this.#topics.keys()];
-    return this.#isMixed ? this.#random.some(names, this.#random.between(1, names.length)) : names;
+    return this.#hasMixedSubscriptions
+      ? this.#random.sample(names, this.#random.between(1, names.length))
+      : names;
   }
 }

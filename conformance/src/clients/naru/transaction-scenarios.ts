@@ -7,18 +7,18 @@ import type { ClientScenario } from "./scenario.ts";
  * level.
  */
 export function transactionScenarios(level: 0 | 1 | 2): ClientScenario[] {
-  const at = `transaction.version ${level}`;
+  const levelLabel = `transaction.version ${level}`;
   // Brokers without the `transaction.version` feature behave as level 0.
   const since = level === 0 ? {} : ({ since: "4.0" } as const);
   return [
     {
       ...since,
-      name: `${at} can be set`,
+      name: `${levelLabel} can be set`,
       run: (bootstrapServers) => setLevel(bootstrapServers, level),
     },
     ...scenarios.map(({ name, run }, index) => ({
       ...since,
-      name: `${name}, with ${at}`,
+      name: `${name}, with ${levelLabel}`,
       run: async (bootstrapServers: string) => {
         await using kafka = new Kafka({ bootstrapServers });
         await run(kafka, `transaction-${level}-${index}`);
@@ -106,8 +106,8 @@ const scenarios: readonly TransactionScenario[] = [
       await aborted.sendOffsets([{ ...offsets[0]!, offset: 9 }], group);
       await aborted.abort();
       const unknownMember = { ...group, memberId: "stranger", generationId: 4 };
-      const refused = producer.transaction((tx) => tx.sendOffsets(offsets, unknownMember));
-      await assert.rejects(refused, { abortable: true });
+      const rejectedCommit = producer.transaction((tx) => tx.sendOffsets(offsets, unknownMember));
+      await assert.rejects(rejectedCommit, { abortable: true });
       const [found] = await kafka.admin().listConsumerGroupOffsets(name);
       assert.equal(found?.offset, 7);
     },
@@ -130,7 +130,7 @@ function writeOne(producer: Producer, topic: string, value: string): Promise<unk
 
 /** Returns the committed values of a single-partition topic, by reading up to a sentinel record. */
 async function committedValues(kafka: Kafka, topic: string): Promise<string[]> {
-  await kafka.producer().send({ topic, value: END });
+  await kafka.producer().send({ topic, value: SENTINEL });
   await using consumer = kafka.consumer({
     topics: [topic],
     autoOffsetReset: "earliest",
@@ -138,10 +138,10 @@ async function committedValues(kafka: Kafka, topic: string): Promise<string[]> {
   });
   const values: string[] = [];
   for await (const record of consumer) {
-    if (String(record.value) === END) break;
+    if (String(record.value) === SENTINEL) break;
     values.push(String(record.value));
   }
   return values;
 }
 
-const END = "the end";
+const SENTINEL = "the end";

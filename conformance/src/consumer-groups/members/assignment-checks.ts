@@ -17,8 +17,9 @@ export function assignmentViolation(
 ): string | undefined {
   const owners = Array.from({ length: partitions }, () => [] as string[]);
   for (const [member, owned] of assignment) for (const one of owned) owners[one]?.push(member);
-  const wrong = owners.findIndex((members) => members.length !== 1);
-  if (wrong >= 0) return `partition ${wrong} is owned by [${owners[wrong]!.join(", ")}]`;
+  const badPartition = owners.findIndex((members) => members.length !== 1);
+  if (badPartition >= 0)
+    return `partition ${badPartition} is owned by [${owners[badPartition]!.join(", ")}]`;
   const sizes = [...assignment.values()].map(({ length }) => length);
   if (Math.max(...sizes) - Math.min(...sizes) > 1) return `uneven: ${sizes.join(", ")}`;
   if (assignor === "range") return rangeViolation(owners.flat());
@@ -37,15 +38,15 @@ function rangeViolation(owners: readonly string[]): string | undefined {
   if (new Set(runs.map(({ owner }) => owner)).size < runs.length) {
     return `not one run each: ${owners.join(", ")}`;
   }
-  const isFalling = runs.every(
+  const isDescending = runs.every(
     ({ length }, index) => length <= (runs[index - 1]?.length ?? length),
   );
-  return isFalling ? undefined : `the longer runs are not the first: ${owners.join(", ")}`;
+  return isDescending ? undefined : `the longer runs are not the first: ${owners.join(", ")}`;
 }
 
 /** Checks that consecutive partitions cycle through the members. */
 function roundRobinViolation(owners: readonly string[], members: number): string | undefined {
-  const wrong = owners.findIndex((owner, index) => owner !== owners[index % members]);
-  if (wrong < 0) return undefined;
-  return `partition ${wrong} is not of the member of ${wrong % members}: ${owners.join(", ")}`;
+  const badPartition = owners.findIndex((owner, index) => owner !== owners[index % members]);
+  if (badPartition < 0) return undefined;
+  return `partition ${badPartition} is not of the member of ${badPartition % members}: ${owners.join(", ")}`;
 }

@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { command } from "@naru/harness/prerequisites";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import type { Assignor } from "./assignment-checks.ts";
 import {
   confluentKafka,
@@ -19,7 +19,7 @@ export interface Client {
   readonly name: string;
   readonly protocol: "classic" | "consumer";
   readonly assignor: Assignor;
-  readonly need: Need;
+  readonly need: Prerequisite;
   /**
    * kcat runs one member per process and has its own output format. On shutdown it commits a record
    * that it has not printed, so it may leave only after all records are consumed.
@@ -114,7 +114,7 @@ export const rangeClients = {
 } as const;
 
 /** Clients that can migrate a live group between the classic and consumer (KIP-848) protocols. */
-export const movingClients = {
+export const migrationClients = {
   classic: client("Java", "classic", "cooperative-sticky", java),
   consumer: client("Java", "consumer", "uniform", java),
   confluent: client("confluent-kafka", "consumer", "uniform", confluent),
@@ -140,11 +140,11 @@ export const clients: readonly Client[] = [
   rangeClients.kcat,
   rangeClients.confluent,
   rangeClients.java,
-  movingClients.classic,
+  migrationClients.classic,
   client("franz-go", "classic", "cooperative-sticky", franz),
   client("@platformatic/kafka", "consumer", "uniform", platformatic),
-  movingClients.confluent,
-  movingClients.consumer,
+  migrationClients.confluent,
+  migrationClients.consumer,
   client("Java", "consumer", "range", java),
   client("franz-go", "consumer", "uniform", franz),
 ];

@@ -20,7 +20,7 @@ export class CommitMonitor {
   #isStopped = false;
   #running: Promise<unknown> | undefined;
 
-  private constructor(connection: WireConnection, options: WatchOptions) {
+  private constructor(connection: WireConnection, options: CommitMonitorOptions) {
     this.#connection = connection;
     this.#group = options.group;
     this.#topic = options.topic;
@@ -28,15 +28,17 @@ export class CommitMonitor {
     this.committed = Array.from({ length: options.partitions }, () => 0);
   }
 
-  static async start(address: Address, options: WatchOptions): Promise<CommitMonitor> {
+  static async start(address: Address, options: CommitMonitorOptions): Promise<CommitMonitor> {
     using first = await WireConnection.open(address);
     const coordinator = await until("the group's coordinator", FIND_LIMIT_MS, async () => {
       const found = await first.response(calls.findCoordinator, 3, { key: options.group });
       return found.errorCode === 0 ? found : undefined;
     });
-    const watch = new CommitMonitor(await WireConnection.open(coordinator), options);
-    watch.#running = watch.#run().catch((error: unknown) => watch.violations.push(String(error)));
-    return watch;
+    const monitor = new CommitMonitor(await WireConnection.open(coordinator), options);
+    monitor.#running = monitor.#run().catch((error: unknown) =>
+      monitor.violations.push(String(error)),
+    );
+    return monitor;
   }
 
   async stop(): Promise<void> {
@@ -71,7 +73,7 @@ export class CommitMonitor {
   }
 }
 
-export interface WatchOptions extends Omit<PartitionName, "partition"> {
+export interface CommitMonitorOptions extends Omit<PartitionName, "partition"> {
   readonly group: string;
   readonly partitions: number;
   /** Called when a partition's committed offset increases. */

@@ -2,7 +2,7 @@ import { SkipError, type SuiteContext } from "../../runner/suite.ts";
 import type { Client } from "./clients.ts";
 
 /** Skips the current check if any of these clients is unavailable. */
-export async function needClients(clients: readonly Client[]): Promise<void> {
+export async function skipUnlessAvailable(clients: readonly Client[]): Promise<void> {
   for (const { need } of clients) {
     const missing = await need.missing();
     if (missing !== undefined) throw new SkipError(missing);
@@ -10,12 +10,13 @@ export async function needClients(clients: readonly Client[]): Promise<void> {
 }
 
 /**
- * Runs one check per client, `atOnce` at a time. Each gets a unique name for its group and topic.
+ * Runs one check per client, `concurrency` at a time. Each gets a unique name for its group and
+ * topic.
  */
-export async function eachClient(
+export async function checkEachClient(
   { check }: SuiteContext,
   clients: readonly Client[],
-  atOnce: number,
+  concurrency: number,
   body: (client: Client, name: string) => Promise<void>,
 ): Promise<void> {
   const queue = [...clients.entries()];
@@ -23,10 +24,10 @@ export async function eachClient(
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [index, client] = next;
       await check(client.name, async () => {
-        await needClients([client]);
+        await skipUnlessAvailable([client]);
         await body(client, `group-${index}`);
       });
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
 }

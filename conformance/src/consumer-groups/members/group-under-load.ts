@@ -9,7 +9,7 @@ import { GroupLedger } from "./ledger.ts";
 import { TopicWriter } from "./writer.ts";
 
 /** Broker settings with short rebalance delays and session timeouts. */
-export const quickGroups = {
+export const quickGroupSettings = {
   "group.initial.rebalance.delay.ms": "300",
   "offsets.topic.num.partitions": "5",
   "group.consumer.session.timeout.ms": "6000",
@@ -30,7 +30,7 @@ export interface TrialOptions {
   /** The name of the group and of its topic. */
   readonly name: string;
   readonly partitions: number;
-  /** The expected assignor, unless `stable` is called with another. */
+  /** The expected assignor, unless `untilStable` is called with another. */
   readonly assignor: Assignor;
 }
 
@@ -40,20 +40,20 @@ export class GroupUnderLoad implements AsyncDisposable {
   readonly #options: TrialOptions;
   readonly #ledger: GroupLedger;
   readonly #writer: TopicWriter;
-  readonly #watch: CommitMonitor;
+  readonly #commitMonitor: CommitMonitor;
   readonly #allProcesses = new Set<MemberProcesses>();
-  readonly #present = new Set<MemberProcesses>();
+  readonly #activeProcesses = new Set<MemberProcesses>();
 
   private constructor(
     broker: RunningBroker,
     options: TrialOptions,
-    parts: { ledger: GroupLedger; writer: TopicWriter; watch: CommitMonitor },
+    parts: { ledger: GroupLedger; writer: TopicWriter; commitMonitor: CommitMonitor },
   ) {
     this.#broker = broker;
     this.#options = options;
     this.#ledger = parts.ledger;
     this.#writer = parts.writer;
-    this.#watch = parts.watch;
+    this.#commitMonitor = parts.commitMonitor;
   }
 
   static async open(broker: RunningBroker, options: TrialOptions): Promise<GroupUnderLoad> {
@@ -62,11 +62,11 @@ export class GroupUnderLoad implements AsyncDisposable {
     const writer = await TopicWriter.start(broker, name, partitions);
     const onCommit = (partition: number, offset: number): void => {
       const at = performance.timeOrigin + performance.now();
-      ledger.take({ at, member: "the broker", event: "committed", partition, offset });
+      ledger.record({ at, member: "the broker", event: "committed", partition, offset });
     };
-    const watching = { group: name, topic: name, partitions, onCommit };
-    const watch = await CommitMonitor.start(broker, watching);
-    return new GroupUnderLoad(broker, options, { ledger, writer, watch });
+    const monitorOptions = { group: name, topic: name, partitions, onCommit };
+    const commitMonitor = await CommitMonitor.start(broker, monitorOptions);
+    return new GroupUnderLoad(broker, options, { ledger, writer, commitMonitor });
   }
 
   /** Starts `members` members that join the group. */
@@ -87,60 +87,60 @@ export class GroupUnderLoad implements AsyncDisposable {
       this.#ledger,
     );
     this.#allProcesses.add(processes);
-    this.#present.add(processes);
+    this.#activeProcesses.add(processes);
     return processes;
   }
 
   async leave(processes: MemberProcesses): Promise<void> {
     if (processes.client.isKcat === true) {
       await this.#writer.pause();
-      await this.#allRead();
+      await this.#untilAllRead();
     }
-    this.#present.delete(processes);
+    this.#activeProcesses.delete(processes);
     await processes.leave();
     this.#writer.resume();
   }
 
   async kill(processes: MemberProcesses): Promise<void> {
-    this.#present.delete(processes);
+    this.#activeProcesses.delete(processes);
     await processes.kill();
   }
 
   /** Suspends the members with SIGSTOP, so that the broker must expire them. */
   pause(processes: MemberProcesses): void {
-    this.#present.delete(processes);
+    this.#activeProcesses.delete(processes);
     processes.pause();
   }
 
   resume(processes: MemberProcesses): void {
     processes.resume();
-    this.#present.add(processes);
+    this.#activeProcesses.add(processes);
   }
 
   /**
    * Waits until the active members have a valid assignment, and checks that new records are
    * consumed exactly once. Returns the assignment.
    */
-  async stable(when: string, assignor = this.#options.assignor): Promise<Assignment> {
+  async untilStable(description: string, assignor = this.#options.assignor): Promise<Assignment> {
     const { partitions } = this.#options;
-    const members = [...this.#present].flatMap((processes) => processes.members);
-    const { assignment, from, to } = await until(when, STABLE_MS, async () => {
+    const members = [...this.#activeProcesses].flatMap((processes) => processes.members);
+    const { assignment, from, to } = await until(description, STABLE_MS, async () => {
       const found = this.#ledger.assignment(members);
       const violation = assignmentViolation(found, assignor, partitions);
       if (violation !== undefined) throw new Error(`${violation}\n${this.#recentErrors()}`);
-      const { changes } = this.#ledger;
-      const start = [...this.#writer.ends];
+      const { changeCount } = this.#ledger;
+      const start = [...this.#writer.endOffsets];
       await this.#waitForNewRecords(start);
-      const end = [...this.#writer.ends];
+      const end = [...this.#writer.endOffsets];
       await until("what was written is read", READ_MS, () =>
-        this.#ledger.notRead(0, start, end).length === 0 ? true : undefined,
+        this.#ledger.findMiscounted(0, start, end).length === 0 ? true : undefined,
       );
-      if (changes !== this.#ledger.changes) throw new Error("the group changed again");
+      if (changeCount !== this.#ledger.changeCount) throw new Error("the group changed again");
       return { assignment: found, from: start, to: end };
     });
     if (!this.#redelivers) {
-      const wrong = this.#ledger.notRead(1, from, to);
-      assert.deepEqual(wrong, [], `${when}: what a stable group reads, it reads once`);
+      const notReadOnce = this.#ledger.findMiscounted(1, from, to);
+      assert.deepEqual(notReadOnce, [], `${description}: what a stable group reads, it reads once`);
     }
     return assignment;
   }
@@ -148,30 +148,30 @@ export class GroupUnderLoad implements AsyncDisposable {
   /** Stops the load, and checks that all records were consumed and committed with no violation. */
   async finish(): Promise<void> {
     await this.#writer.stop();
-    const { ends } = this.#writer;
-    await this.#allRead();
+    const { endOffsets } = this.#writer;
+    await this.#untilAllRead();
     await until("all is committed", READ_MS, () => {
-      const { committed } = this.#watch;
-      if (committed.every((offset, partition) => offset === ends[partition])) return true;
-      throw new Error(`committed are ${committed.join(", ")}, expected ${ends.join(", ")}`);
+      const { committed } = this.#commitMonitor;
+      if (committed.every((offset, partition) => offset === endOffsets[partition])) return true;
+      throw new Error(`committed are ${committed.join(", ")}, expected ${endOffsets.join(", ")}`);
     });
-    for (const processes of this.#present) await this.leave(processes);
+    for (const processes of this.#activeProcesses) await this.leave(processes);
     if (!this.#redelivers) {
-      assert.deepEqual(this.#watch.violations, [], "committed offsets must not go back");
+      assert.deepEqual(this.#commitMonitor.violations, [], "committed offsets must not go back");
     }
     this.#ledger.check({ redelivers: this.#redelivers });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     for (const processes of this.#allProcesses) await processes.kill();
-    await Promise.all([this.#writer.stop(), this.#watch.stop()]);
+    await Promise.all([this.#writer.stop(), this.#commitMonitor.stop()]);
   }
 
-  async #allRead(): Promise<void> {
-    const ends = [...this.#writer.ends];
+  async #untilAllRead(): Promise<void> {
+    const ends = [...this.#writer.endOffsets];
     const start = ends.map(() => 0);
     await until("every record is read", STABLE_MS, () => {
-      const unread = this.#ledger.notRead(0, start, ends);
+      const unread = this.#ledger.findMiscounted(0, start, ends);
       if (unread.length === 0) return true;
       const examples = unread.slice(0, 20).join(", ");
       throw new Error(`${unread.length} are not: ${examples}\n${this.#recentErrors()}`);
@@ -184,7 +184,7 @@ export class GroupUnderLoad implements AsyncDisposable {
 
   async #waitForNewRecords(start: readonly number[]): Promise<void> {
     await until("records are written", READ_MS, () =>
-      this.#writer.ends.every((end, index) => end >= start[index]! + ROUND_RECORDS)
+      this.#writer.endOffsets.every((end, index) => end >= start[index]! + ROUND_RECORDS)
         ? true
         : undefined,
     );

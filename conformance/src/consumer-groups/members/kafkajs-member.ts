@@ -1,6 +1,6 @@
 /** Runs group members with KafkaJS. `member-program.ts` defines the input and output. */
 import kafkaJs, { type Consumer } from "kafkajs";
-import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
+import { untilStdinCloses, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
 const { topic } = options;
@@ -36,7 +36,7 @@ async function startMember(printer: EventPrinter): Promise<Consumer> {
         await consumer.commitOffsets([{ topic, partition, offset: String(offset) }]);
         printer.print({ event: "committed", partition, offset });
       } catch (error) {
-        printer.refused(error);
+        printer.printError(error);
       }
     },
   });
@@ -46,6 +46,6 @@ async function startMember(printer: EventPrinter): Promise<Consumer> {
 const members = Array.from({ length: options.members }, (_, index) =>
   startMember(new EventPrinter(`${options.name}-${index}`)),
 );
-await inputEnded();
+await untilStdinCloses();
 for (const member of await Promise.all(members)) await member.disconnect();
 process.exit(0);

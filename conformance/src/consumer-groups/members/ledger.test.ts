@@ -15,7 +15,7 @@ function ledgerOf(...lines: EventFields[]): GroupLedger {
       records: { partition: 0, offsets: numbers },
       committed: { partition: 0, offset: numbers[0] },
     }[event];
-    ledger.take({ at, member, event, ...rest } as MemberEvent);
+    ledger.record({ at, member, event, ...rest } as MemberEvent);
   }
   return ledger;
 }
@@ -49,8 +49,8 @@ test("check detects an offset gap within one event and between events", () => {
 
 test("reports unread and duplicate records, and the current assignment", () => {
   const ledger = ledgerOf(...begun, ["b", "assigned"], ["b", "records", 2]);
-  assert.deepEqual(ledger.notRead(0, [0], [5]), ["0-3: 0", "0-4: 0"]);
-  assert.deepEqual(ledger.notRead(1, [0], [3]), ["0-2: 2"]);
+  assert.deepEqual(ledger.findMiscounted(0, [0], [5]), ["0-3: 0", "0-4: 0"]);
+  assert.deepEqual(ledger.findMiscounted(1, [0], [3]), ["0-2: 2"]);
   assert.equal(ledger.timesRead(0, 2), 2);
   assert.deepEqual([...ledger.assignment(["a", "b", "c"]).values()], [[0], [0], []]);
 });

@@ -17,27 +17,27 @@ import type { MemberEvent } from "./member-program.ts";
 export class GroupLedger {
   readonly #events: MemberEvent[] = [];
   readonly #owned = new Map<string, Set<number>>();
-  readonly #times: Map<number, number>[];
-  #changes = 0;
+  readonly #readCounts: Map<number, number>[];
+  #changeCount = 0;
 
   constructor(partitions: number) {
-    this.#times = Array.from({ length: partitions }, () => new Map<number, number>());
+    this.#readCounts = Array.from({ length: partitions }, () => new Map<number, number>());
   }
 
   /** Number of assignment and revocation events so far. */
-  get changes(): number {
-    return this.#changes;
+  get changeCount(): number {
+    return this.#changeCount;
   }
 
-  take(event: MemberEvent): void {
+  record(event: MemberEvent): void {
     this.#events.push(event);
     const owned = this.#owned.get(event.member) ?? new Set();
     this.#owned.set(event.member, owned);
     if (event.event === "records") {
-      const times = this.#times[event.partition]!;
+      const times = this.#readCounts[event.partition]!;
       for (const offset of event.offsets) times.set(offset, (times.get(offset) ?? 0) + 1);
     } else if (event.event === "assigned" || event.event === "revoked") {
-      this.#changes += 1;
+      this.#changeCount += 1;
       for (const one of event.partitions) {
         if (event.event === "assigned") owned.add(one);
         else owned.delete(one);
@@ -57,14 +57,14 @@ export class GroupLedger {
 
   /** Returns how many times a record was consumed. */
   timesRead(partition: number, offset: number): number {
-    return this.#times[partition]!.get(offset) ?? 0;
+    return this.#readCounts[partition]!.get(offset) ?? 0;
   }
 
   /**
    * Lists the offsets in [from, to) of each partition that were not consumed exactly `times` times.
    * If `times` is 0, lists the offsets that were never consumed.
    */
-  notRead(times: number, from: readonly number[], to: readonly number[]): string[] {
+  findMiscounted(times: number, from: readonly number[], to: readonly number[]): string[] {
     const found: string[] = [];
     for (const [partition, end] of to.entries()) {
       for (let offset = from[partition]!; offset < end; offset += 1) {
@@ -78,7 +78,7 @@ export class GroupLedger {
 
   /** Verifies the events in time order. With `redelivers`, members may rewind but not skip. */
   check({ redelivers }: { readonly redelivers: boolean } = { redelivers: false }): void {
-    const checks = this.#times.map(
+    const checks = this.#readCounts.map(
       (_, partition) => new PartitionCheck(`partition ${partition}`, redelivers),
     );
     for (const event of this.#events.toSorted((a, b) => a.at - b.at)) {
@@ -103,7 +103,7 @@ interface ReadPosition {
 class PartitionCheck {
   readonly #name: string;
   readonly #redelivers: boolean;
-  readonly #readings = new Map<string, ReadPosition>();
+  readonly #positions = new Map<string, ReadPosition>();
   readonly #commits: { readonly at: number; readonly offset: number }[] = [];
   #highestRead = -1;
 
@@ -113,11 +113,11 @@ class PartitionCheck {
   }
 
   assigned({ member, at }: MemberEvent): void {
-    this.#readings.set(member, { assignedAt: at, next: undefined });
+    this.#positions.set(member, { assignedAt: at, next: undefined });
   }
 
   revoked({ member }: MemberEvent): void {
-    this.#readings.delete(member);
+    this.#positions.delete(member);
   }
 
   committed(at: number, offset: number): void {
@@ -125,18 +125,18 @@ class PartitionCheck {
   }
 
   read(member: string, offsets: readonly number[]): void {
-    const reading = this.#readings.get(member);
+    const position = this.#positions.get(member);
     // A member may still deliver buffered records of a revoked partition. Their order is not
     // checked.
-    if (reading !== undefined) this.#follow(member, reading, offsets);
+    if (position !== undefined) this.#checkContinuity(member, position, offsets);
     this.#highestRead = Math.max(this.#highestRead, offsets.at(-1)!);
   }
 
-  #follow(member: string, reading: ReadPosition, offsets: readonly number[]): void {
+  #checkContinuity(member: string, position: ReadPosition, offsets: readonly number[]): void {
     const [first] = offsets as [number, ...number[]];
     const memberLabel = `${this.#name}: ${member}`;
-    if (reading.next === undefined) {
-      const before = this.#commits.filter(({ at }) => at < reading.assignedAt);
+    if (position.next === undefined) {
+      const before = this.#commits.filter(({ at }) => at < position.assignedAt);
       const committed = Math.max(0, ...before.map(({ offset }) => offset));
       assert.ok(
         this.#redelivers || first >= committed,
@@ -147,15 +147,15 @@ class PartitionCheck {
         first <= end,
         `${memberLabel} begins at ${first}, but no member has read beyond ${end}`,
       );
-    } else if (!this.#redelivers || first > reading.next) {
+    } else if (!this.#redelivers || first > position.next) {
       assert.equal(
         first,
-        reading.next,
-        `${memberLabel} continues at ${first}, after ${reading.next - 1}`,
+        position.next,
+        `${memberLabel} continues at ${first}, after ${position.next - 1}`,
       );
     }
     const expected = offsets.map((_, index) => first + index);
     assert.deepEqual(offsets, expected, `${memberLabel} reads without gaps`);
-    reading.next = first + offsets.length;
+    position.next = first + offsets.length;
   }
 }

@@ -8,7 +8,7 @@ export class MemberProcesses {
   readonly client: Client;
   readonly members: readonly string[];
   readonly #processes: readonly RunningProcess[];
-  readonly #refused: string[] = [];
+  readonly #errorMessages: string[] = [];
 
   constructor(client: Client, options: MemberOptions, ledger: GroupLedger) {
     this.client = client;
@@ -16,18 +16,18 @@ export class MemberProcesses {
       { length: options.members },
       (_, index) => `${options.name}-${index}`,
     );
-    const take = (event: MemberEvent): void => {
-      if (event.event === "refused") this.#refused.push(event.message);
-      ledger.take(event);
+    const onEvent = (event: MemberEvent): void => {
+      if (event.event === "refused") this.#errorMessages.push(event.message);
+      ledger.record(event);
     };
     const [command = "", ...args] = client.program(options);
     if (client.isKcat !== true) {
-      const onLine = (line: string): void => takeJson(line, take);
+      const onLine = (line: string): void => parseJsonLine(line, onEvent);
       this.#processes = [new RunningProcess(command, args, { onLine })];
       return;
     }
     this.#processes = this.members.map((member) => {
-      const onLine = (line: string): void => takeKcat(line, member, take);
+      const onLine = (line: string): void => parseKcatLine(line, member, onEvent);
       return new RunningProcess(command, args, { onLine });
     });
   }
@@ -35,7 +35,7 @@ export class MemberProcesses {
   /** Recent errors and standard error output, for failure messages. */
   get recentErrors(): string {
     const stderrTails = this.#processes.map(({ stderr }) => stderr.slice(-500)).join("");
-    return `${this.members[0]}...: ${[...new Set(this.#refused.slice(-20))].join("; ")} ${stderrTails}`;
+    return `${this.members[0]}...: ${[...new Set(this.#errorMessages.slice(-20))].join("; ")} ${stderrTails}`;
   }
 
   /** Makes the members leave the group, and waits for their processes to exit. */
@@ -65,17 +65,17 @@ export class MemberProcesses {
   }
 }
 
-function takeJson(line: string, take: (event: MemberEvent) => void): void {
+function parseJsonLine(line: string, onEvent: (event: MemberEvent) => void): void {
   // Other lines come from the language runtime, and remain in the process output.
-  if (line.startsWith("{")) take(JSON.parse(line) as MemberEvent);
+  if (line.startsWith("{")) onEvent(JSON.parse(line) as MemberEvent);
 }
 
 /** Parses a line of kcat's output, which is a `partition-offset` pair or a rebalance message. */
-function takeKcat(line: string, member: string, take: (event: MemberEvent) => void): void {
+function parseKcatLine(line: string, member: string, onEvent: (event: MemberEvent) => void): void {
   const at = performance.timeOrigin + performance.now();
   const record = /^(\d+)-(\d+)$/.exec(line);
   if (record !== null) {
-    take({
+    onEvent({
       at,
       member,
       event: "records",
@@ -87,5 +87,5 @@ function takeKcat(line: string, member: string, take: (event: MemberEvent) => vo
   const change = / rebalanced \(.*?\): (assigned|revoked)/.exec(line);
   if (change === null) return;
   const partitions = [...line.matchAll(/\[(\d+)\]/g)].map(([, index]) => Number(index));
-  take({ at, member, event: change[1] as "assigned" | "revoked", partitions });
+  onEvent({ at, member, event: change[1] as "assigned" | "revoked", partitions });
 }

@@ -85,7 +85,7 @@ export class EventPrinter {
     this.#owned = partitions;
   }
 
-  refused(error: unknown): void {
+  printError(error: unknown): void {
     this.print({
       event: "refused",
       message: error instanceof Error ? error.message : String(error),
@@ -94,6 +94,6 @@ export class EventPrinter {
 }
 
 /** Resolves when standard input closes, which is the signal to exit. */
-export async function inputEnded(): Promise<void> {
+export async function untilStdinCloses(): Promise<void> {
   for await (const _ of process.stdin);
 }

@@ -1,13 +1,13 @@
 /** Runs group members with @naru/client. `member-program.ts` defines the input and output. */
 import { Kafka, type Consumer, type PartitionAssignor } from "@naru/client";
-import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
+import { untilStdinCloses, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
 const { topic } = options;
 const kafka = new Kafka({ bootstrapServers: options.bootstrap, clientId: options.name });
 
 /** KafkaJS's round-robin assignor. A member must offer this name to share a group with KafkaJS. */
-const asKafkaJs: PartitionAssignor = {
+const kafkaJsAssignor: PartitionAssignor = {
   name: "RoundRobinAssigner",
   assign({ members, topics }) {
     const sorted = members.map(({ memberId }) => memberId).toSorted();
@@ -28,13 +28,13 @@ function newConsumer(printer: EventPrinter): Consumer {
   const classic = {
     sessionTimeoutMs: sessionMs,
     heartbeatIntervalMs: heartbeatMs,
-    partitionAssignmentStrategy: assignor === "roundrobin" ? [asKafkaJs, assignor] : assignor,
+    partitionAssignmentStrategy: assignor === "roundrobin" ? [kafkaJsAssignor, assignor] : assignor,
   };
   const onAssigned = (partitions: readonly { readonly partition: number }[]): void => {
     for (const { partition } of partitions) owned.add(partition);
     printer.setAssignment([...owned]);
   };
-  const gone = (partitions: readonly { readonly partition: number }[]): void => {
+  const onRemoved = (partitions: readonly { readonly partition: number }[]): void => {
     for (const { partition } of partitions) owned.delete(partition);
     printer.setAssignment([...owned]);
   };
@@ -45,8 +45,8 @@ function newConsumer(printer: EventPrinter): Consumer {
     enableAutoCommit: false,
     fetchMaxWaitMs: 200,
     onPartitionsAssigned: onAssigned,
-    onPartitionsRevoked: gone,
-    onPartitionsLost: gone,
+    onPartitionsRevoked: onRemoved,
+    onPartitionsLost: onRemoved,
     ...(options.protocol === "consumer"
       ? { groupProtocol: "consumer", groupRemoteAssignor: assignor }
       : classic),
@@ -62,7 +62,7 @@ async function read(consumer: Consumer, printer: EventPrinter): Promise<void> {
       await consumer.commit(batch);
       printer.print({ event: "committed", partition, offset: offsets.at(-1)! + 1 });
     } catch (error) {
-      printer.refused(error);
+      printer.printError(error);
     }
   }
 }
@@ -72,7 +72,7 @@ const members = Array.from({ length: options.members }, (_, index) => {
   const consumer = newConsumer(printer);
   return { consumer, reading: read(consumer, printer) };
 });
-await inputEnded();
+await untilStdinCloses();
 await Promise.all(members.map(({ consumer }) => consumer.close()));
 await Promise.all(members.map(({ reading }) => reading));
 process.exit(0);

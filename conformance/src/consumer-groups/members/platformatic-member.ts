@@ -2,7 +2,7 @@
  * Runs group members with @platformatic/kafka. `member-program.ts` defines the input and output.
  */
 import { Consumer } from "@platformatic/kafka";
-import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
+import { untilStdinCloses, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
 const POLL_MS = 20;
@@ -29,7 +29,7 @@ class Member {
       try {
         await this.#consume(consumer);
       } catch (error) {
-        this.#printer.refused(error);
+        this.#printer.printError(error);
       }
       // A failed consumer keeps its old assignments.
       this.#consumer = undefined;
@@ -72,10 +72,10 @@ class Member {
     });
     // After the broker removes a member, the library would keep using the old epoch forever.
     consumer.on("consumer:heartbeat:error", ({ error }) => {
-      const isForgotten = JSON.stringify(error, Object.getOwnPropertyNames(error)).includes(
+      const isUnknownMember = JSON.stringify(error, Object.getOwnPropertyNames(error)).includes(
         "UNKNOWN_MEMBER",
       );
-      if (isForgotten) stream.destroy(error);
+      if (isUnknownMember) stream.destroy(error);
     });
     // After UNKNOWN_MEMBER_ID, the library commits with a null member ID. Brokers close the
     // connection on that malformed request, so the rejoin on the same connection fails too.
@@ -92,7 +92,7 @@ class Member {
       this.#printer.print({ event: "records", partition, offsets: [offset - 1] });
       void Promise.resolve(message.commit()).then(
         () => this.#printer.print({ event: "committed", partition, offset }),
-        (error: unknown) => this.#printer.refused(error),
+        (error: unknown) => this.#printer.printError(error),
       );
     }
   }
@@ -122,6 +122,6 @@ const members = Array.from(
   (_, index) => new Member(new EventPrinter(`${options.name}-${index}`)),
 );
 for (const member of members) void member.run();
-await inputEnded();
+await untilStdinCloses();
 await Promise.all(members.map((member) => member.stop()));
 process.exit(0);

@@ -10,7 +10,7 @@ const VALUES = ["0", "1", "2"];
 /** Continuously produces a few records to every partition of a topic. */
 export class TopicWriter {
   /** The end offset of each partition. */
-  readonly ends: number[];
+  readonly endOffsets: number[];
   readonly #kafka: Kafka;
   readonly #producer: Producer;
   readonly #topic: string;
@@ -24,7 +24,7 @@ export class TopicWriter {
     this.#kafka = new Kafka({ bootstrapServers: `${host}:${port}`, logger: silentLogger });
     this.#producer = this.#kafka.producer();
     this.#topic = topic;
-    this.ends = Array.from({ length: partitions }, () => 0);
+    this.endOffsets = Array.from({ length: partitions }, () => 0);
   }
 
   /** Creates the topic and starts producing. */
@@ -65,10 +65,10 @@ export class TopicWriter {
   }
 
   async #writeAll(): Promise<void> {
-    const records = this.ends.flatMap((_, partition) =>
+    const records = this.endOffsets.flatMap((_, partition) =>
       VALUES.map((value) => ({ topic: this.#topic, partition, value })),
     );
     const sent = await this.#producer.send(records);
-    for (const { partition, offset } of sent) this.ends[partition] = offset + 1;
+    for (const { partition, offset } of sent) this.endOffsets[partition] = offset + 1;
   }
 }

@@ -23,13 +23,13 @@ export async function compareScripts<S extends Script>(
   const bySettings = Map.groupBy(scripts, ({ settings }) => JSON.stringify(settings));
   for (const group of bySettings.values()) {
     const settings = { ...options.settings, ...group[0]!.settings };
-    await using actual = await target.start({ settings });
-    await using kafkaResult = await kafkaTarget.start({ settings });
+    await using targetBroker = await target.start({ settings });
+    await using kafkaBroker = await kafkaTarget.start({ settings });
     for (const script of group) {
       await check(script.name, async () => {
         const [transcript, expected] = await Promise.all([
-          options.transcriptOf(actual, script),
-          options.transcriptOf(kafkaResult, script),
+          options.transcriptOf(targetBroker, script),
+          options.transcriptOf(kafkaBroker, script),
         ]);
         assert.equal(differences(transcript, expected), "");
       });

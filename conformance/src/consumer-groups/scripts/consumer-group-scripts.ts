@@ -19,14 +19,15 @@ const shortSessions = {
   "group.consumer.min.session.timeout.ms": "1000",
   "group.consumer.session.timeout.ms": "5000",
 };
-const small = { ...immediateAssignment, "group.consumer.max.size": "2" };
+const maxTwoMembers = { ...immediateAssignment, "group.consumer.max.size": "2" };
 
 /** Sends enough heartbeats for the members to reconcile to their target assignments. */
-const settle = async (
+const reconcile = async (
   session: ConsumerGroupSession,
   ...names: readonly string[]
 ): Promise<void> => {
-  for (let round = 0; round < 3; round += 1) for (const name of names) await session.beat(name);
+  for (let round = 0; round < 3; round += 1)
+    for (const name of names) await session.consumerHeartbeat(name);
 };
 
 const oneMember: GroupScript = {
@@ -35,7 +36,7 @@ const oneMember: GroupScript = {
   async run(session) {
     await session.create("orders", 3);
     await session.join("a", { topics: ["orders"] });
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.commit("a", { "orders-0": 1, "orders-1": 2, "orders-2": 3 });
     await session.describe();
     await session.describeAndList();
@@ -56,20 +57,20 @@ const secondMember: GroupScript = {
     await session.create("orders", 3);
     await session.join("a", { topics: ["orders"] });
     await session.join("b", { topics: ["orders"] });
-    await session.beat("a");
-    await session.beat("b");
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("b");
     await session.describe();
     await session.elapse(3_100);
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.describe();
-    await session.beat("b");
-    await session.beat("a");
-    await session.beat("b");
+    await session.consumerHeartbeat("b");
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("b");
     await session.describe();
     await session.leave("a");
-    await session.beat("b");
+    await session.consumerHeartbeat("b");
     await session.elapse(3_100);
-    await settle(session, "b");
+    await reconcile(session, "b");
   },
 };
 
@@ -79,18 +80,18 @@ const epochs: GroupScript = {
   async run(session) {
     await session.create("orders", 4);
     await session.join("a", { topics: ["orders"] });
-    await session.beat("a", { epoch: 99 });
-    await session.beat("a", { epoch: 1 });
+    await session.consumerHeartbeat("a", { epoch: 99 });
+    await session.consumerHeartbeat("a", { epoch: 1 });
     // Simulate a lost response. Member a then sends its previous epoch.
     await session.join("b", { topics: ["orders"] });
-    await session.beat("a", { says: "nothing" });
-    await session.beat("a");
-    await session.beat("a", { epoch: 2 });
-    await session.beat("a", { epoch: 2, says: "nothing" });
+    await session.consumerHeartbeat("a", { reports: "nothing" });
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("a", { epoch: 2 });
+    await session.consumerHeartbeat("a", { epoch: 2, reports: "nothing" });
     await session.commit("a", { "orders-0": 1 });
     await session.commit("a", { "orders-0": 2 }, { epoch: 2 });
     await session.commit("b", { "orders-0": 3 });
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     for (const partition of [0, 1, 2, 3]) {
       await session.commit("a", { [`orders-${partition}`]: 4 }, { epoch: 2 });
       await session.commit("b", { [`orders-${partition}`]: 5 }, { epoch: 2 });
@@ -109,7 +110,7 @@ const epochs: GroupScript = {
   },
 };
 
-const wrongRequests: GroupScript = {
+const invalidRequests: GroupScript = {
   name: "wrong-requests",
   settings: immediateAssignment,
   async run(session) {
@@ -148,14 +149,14 @@ const staticMembers: GroupScript = {
     await session.create("orders", 4);
     await session.join("a1", { topics: ["orders"], instanceId: "a" });
     await session.join("b1", { topics: ["orders"], instanceId: "b" });
-    await settle(session, "a1", "b1");
+    await reconcile(session, "a1", "b1");
     await session.join("a2", { topics: ["orders"], instanceId: "a" });
     await session.leave("a1", -2);
     await session.describe();
-    await session.beat("b1");
+    await session.consumerHeartbeat("b1");
     await session.join("a2", { topics: ["orders"], instanceId: "a" });
-    await session.beat("a1");
-    await settle(session, "a2", "b1");
+    await session.consumerHeartbeat("a1");
+    await reconcile(session, "a2", "b1");
     await session.sendHeartbeat("a3", { memberEpoch: 3, instanceId: "a" });
     await session.sendHeartbeat("a3", { memberEpoch: 3, instanceId: "z" });
     await session.sendHeartbeat("a3", { memberEpoch: -1, instanceId: "a" });
@@ -163,7 +164,7 @@ const staticMembers: GroupScript = {
     await session.leave("a2", -2);
     await session.join("a3", { topics: ["orders"], instanceId: "a", assignor: "range" });
     await session.leave("b1");
-    await settle(session, "a3");
+    await reconcile(session, "a3");
     await session.leaveClassic([
       { memberId: "", groupInstanceId: "a" },
       { memberId: "nobody" },
@@ -181,39 +182,39 @@ const subscriptions: GroupScript = {
     await session.create("payments", 2);
     await session.join("a", { topics: ["orders", "absent"] });
     await session.join("b", { topics: ["payments", "orders"], assignor: "range" });
-    await settle(session, "a", "b");
-    await session.change("a", { topics: ["payments"] });
-    await settle(session, "a", "b");
-    await session.change("b", { topics: [] });
-    await settle(session, "a", "b");
-    await session.change("b", { topics: ["orders", "orders"], assignor: "uniform" });
-    await settle(session, "b", "a");
+    await reconcile(session, "a", "b");
+    await session.changeSubscription("a", { topics: ["payments"] });
+    await reconcile(session, "a", "b");
+    await session.changeSubscription("b", { topics: [] });
+    await reconcile(session, "a", "b");
+    await session.changeSubscription("b", { topics: ["orders", "orders"], assignor: "uniform" });
+    await reconcile(session, "b", "a");
     await session.describe();
     await session.create("absent", 1);
-    await session.change("a", { topics: ["payments", "absent"] });
-    await session.grow("payments", 3);
-    await settle(session, "a", "b");
+    await session.changeSubscription("a", { topics: ["payments", "absent"] });
+    await session.addPartitions("payments", 3);
+    await reconcile(session, "a", "b");
     await session.remove("orders");
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     await session.describe();
     await session.join("a", { topics: ["payments"] });
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
   },
 };
 
-const topicComes: GroupScript = {
+const topicCreatedLater: GroupScript = {
   name: "topic-comes",
   settings: immediateAssignment,
   async run(session) {
     await session.join("a", { topics: ["late"] });
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.create("late", 2);
-    await session.beat("a");
-    await session.grow("late", 3);
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
+    await session.addPartitions("late", 3);
+    await session.consumerHeartbeat("a");
     await session.remove("late");
-    await session.beat("a");
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("a");
     await session.describe();
   },
 };
@@ -227,33 +228,33 @@ const patterns: GroupScript = {
     const pattern = session.topic("ord.*").replaceAll("-", "[-]");
     await session.join("a", { pattern });
     await session.untilPatternsResolved(1);
-    await session.beat("a");
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("a");
     await session.describe();
     await session.join("b", { pattern });
-    await settle(session, "a", "b");
-    await session.change("b", { pattern: "", topics: ["orders"] });
-    await settle(session, "a", "b");
-    await session.change("b", { pattern: "(" });
-    await session.change("b", { pattern: `${pattern}s` });
-    await session.beat("b");
+    await reconcile(session, "a", "b");
+    await session.changeSubscription("b", { pattern: "", topics: ["orders"] });
+    await reconcile(session, "a", "b");
+    await session.changeSubscription("b", { pattern: "(" });
+    await session.changeSubscription("b", { pattern: `${pattern}s` });
+    await session.consumerHeartbeat("b");
     // The coordinator resolves regular expressions at most once every ten seconds.
     await session.elapse(10_000);
-    await session.beat("b");
+    await session.consumerHeartbeat("b");
     await session.untilPatternsResolved(2);
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     await session.create("ordeal", 1);
     await session.elapse(10_500);
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.untilPatternsResolved(3);
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     await session.leave("b");
     await session.describe();
     await session.leave("a");
   },
 };
 
-const deaths: GroupScript = {
+const memberTimeouts: GroupScript = {
   name: "deaths",
   settings: shortSessions,
   async run(session) {
@@ -261,36 +262,36 @@ const deaths: GroupScript = {
     await session.create("orders", 6);
     await session.join("a", { topics: ["orders"] });
     await session.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     await session.elapse(2_500);
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.untilMemberCount(1);
-    await session.beat("a");
-    await session.beat("b");
+    await session.consumerHeartbeat("a");
+    await session.consumerHeartbeat("b");
     await session.describe();
     await session.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
-    await settle(session, "a", "b");
+    await reconcile(session, "a", "b");
     // Member b must revoke a partition, but never acknowledges the revocation.
     await session.join("c", { topics: ["orders"] });
-    await settle(session, "a", "c");
-    await session.beat("b", { says: "nothing" });
-    await session.beat("b", { says: "nothing" });
+    await reconcile(session, "a", "c");
+    await session.consumerHeartbeat("b", { reports: "nothing" });
+    await session.consumerHeartbeat("b", { reports: "nothing" });
     await session.untilMemberCount(2);
-    await settle(session, "a", "c");
-    await session.beat("b");
+    await reconcile(session, "a", "c");
+    await session.consumerHeartbeat("b");
     await session.describe();
   },
 };
 
-const sizes: GroupScript = {
+const maxGroupSize: GroupScript = {
   name: "sizes",
-  settings: small,
+  settings: maxTwoMembers,
   async run(session) {
     await session.create("orders", 1);
     await session.join("a", { topics: ["orders"] });
     await session.join("b", { topics: ["orders"] });
     await session.join("c", { topics: ["orders"] });
-    await session.beat("a");
+    await session.consumerHeartbeat("a");
     await session.leave("a");
     await session.join("c", { topics: ["orders"] });
   },
@@ -317,12 +318,12 @@ export const groupScripts: readonly GroupScript[] = [
   oneMember,
   secondMember,
   epochs,
-  wrongRequests,
+  invalidRequests,
   staticMembers,
   subscriptions,
-  topicComes,
+  topicCreatedLater,
   patterns,
-  sizes,
+  maxGroupSize,
   otherProtocol,
-  deaths,
+  memberTimeouts,
 ];

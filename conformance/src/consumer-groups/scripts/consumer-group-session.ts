@@ -5,7 +5,7 @@ import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import { untilMetadataApplied } from "@naru/harness/wire/metadata-barrier";
-import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import { createTopic, errorName } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -50,14 +50,14 @@ export class ConsumerGroupSession {
   /** Continues the session with another broker that has taken over the data directory. */
   async moveTo(connection: WireConnection): Promise<void> {
     this.#connection = connection;
-    await this.#coordinatorServes("NONE");
+    await this.#untilCoordinatorReady("NONE");
   }
 
   async begin(): Promise<void> {
-    await this.#coordinatorServes("GROUP_ID_NOT_FOUND");
+    await this.#untilCoordinatorReady("GROUP_ID_NOT_FOUND");
   }
 
-  async #coordinatorServes(expected: string): Promise<void> {
+  async #untilCoordinatorReady(expected: string): Promise<void> {
     await until("the coordinator", TIMEOUT_MS, async () => {
       const found = await this.#connection.response(groupCalls.findCoordinator, 4, {
         keyType: 0,
@@ -70,7 +70,7 @@ export class ConsumerGroupSession {
         groupIds: [this.groupId],
         includeAuthorizedOperations: false,
       });
-      return nameOf(response.groups[0]!.errorCode) === expected ? true : undefined;
+      return errorName(response.groups[0]!.errorCode) === expected ? true : undefined;
     });
   }
 
@@ -83,7 +83,7 @@ export class ConsumerGroupSession {
     await untilMetadataApplied(this.#connection);
   }
 
-  async grow(name: string, count: number): Promise<void> {
+  async addPartitions(name: string, count: number): Promise<void> {
     await this.#connection.response(calls.createPartitions, 3, {
       topics: [{ name: this.topic(name), count, assignments: null }],
       timeoutMs: TIMEOUT_MS,
@@ -151,16 +151,19 @@ export class ConsumerGroupSession {
   }
 
   /** Sends a regular heartbeat with the member epoch and, by default, the owned partitions. */
-  beat(name: string, options: { says?: "owned" | "nothing"; epoch?: number } = {}): Promise<void> {
+  consumerHeartbeat(
+    name: string,
+    options: { reports?: "owned" | "nothing"; epoch?: number } = {},
+  ): Promise<void> {
     const member = this.#members.get(name);
     return this.sendHeartbeat(name, {
       memberEpoch: options.epoch ?? member?.epoch ?? -7,
       instanceId: member?.options.instanceId ?? null,
-      topicPartitions: options.says === "nothing" ? null : (member?.owned ?? []),
+      topicPartitions: options.reports === "nothing" ? null : (member?.owned ?? []),
     });
   }
 
-  change(name: string, options: HeartbeatOptions): Promise<void> {
+  changeSubscription(name: string, options: HeartbeatOptions): Promise<void> {
     const member = this.#members.get(name)!;
     return this.sendHeartbeat(name, {
       memberEpoch: member.epoch,
@@ -197,7 +200,7 @@ export class ConsumerGroupSession {
     const epoch = response.errorCode === 0 ? ` epoch ${response.memberEpoch}` : "";
     const interval = ` every ${response.heartbeatIntervalMs}`;
     this.#record(
-      `${name} <- ${nameOf(response.errorCode)}${message}${epoch}${assigned}${interval}`,
+      `${name} <- ${errorName(response.errorCode)}${message}${epoch}${assigned}${interval}`,
     );
   }
 
@@ -225,7 +228,7 @@ export class ConsumerGroupSession {
       },
     );
     const codes = response.topics.flatMap(({ partitions }) => partitions.map((p) => p.errorCode));
-    this.#record(`${name} commits <- ${codes.map(nameOf).join()}`);
+    this.#record(`${name} commits <- ${codes.map(errorName).join()}`);
   }
 
   async fetch(name: string | null, epoch: number): Promise<void> {
@@ -237,7 +240,7 @@ export class ConsumerGroupSession {
     const offsets = topics.flatMap((topic) =>
       topic.partitions.map((p) => `${topic.name}-${p.partitionIndex}:${p.committedOffset}`),
     );
-    this.#record(`${name} fetches <- ${nameOf(errorCode)} ${offsets.toSorted().join()}`);
+    this.#record(`${name} fetches <- ${errorName(errorCode)} ${offsets.toSorted().join()}`);
   }
 
   async describe(): Promise<void> {
@@ -247,13 +250,13 @@ export class ConsumerGroupSession {
     });
     for (const group of response.groups) {
       const { members, errorCode, ...state } = group;
-      this.#record(`${nameOf(errorCode)} ${JSON.stringify(state)}`);
+      this.#record(`${errorName(errorCode)} ${JSON.stringify(state)}`);
       for (const member of members.toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))) {
         const { assignment, targetAssignment, subscribedTopicNames, ...rest } = member;
-        const facts = { ...rest, subscribedTopicNames: subscribedTopicNames.toSorted() };
-        const has = this.#formatAssignment(assignment);
+        const fields = { ...rest, subscribedTopicNames: subscribedTopicNames.toSorted() };
+        const assigned = this.#formatAssignment(assignment);
         this.#record(
-          `  ${JSON.stringify(facts)} has ${has} of ${this.#formatAssignment(targetAssignment)}`,
+          `  ${JSON.stringify(fields)} has ${assigned} of ${this.#formatAssignment(targetAssignment)}`,
         );
       }
     }
@@ -280,13 +283,13 @@ export class ConsumerGroupSession {
     const draft = { groupId: this.groupId, topics };
     const response = await this.#connection.response(groupCalls.deleteOffsets, 0, draft);
     const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
-    this.#record(`offset of ${topic}-${partitionIndex} deleted <- ${nameOf(code)}`);
+    this.#record(`offset of ${topic}-${partitionIndex} deleted <- ${errorName(code)}`);
   }
 
   async delete(): Promise<void> {
     const groupsNames = [this.groupId];
     const response = await this.#connection.response(groupCalls.delete, 2, { groupsNames });
-    this.#record(`deleted <- ${response.results.map((r) => nameOf(r.errorCode)).join()}`);
+    this.#record(`deleted <- ${response.results.map((r) => errorName(r.errorCode)).join()}`);
   }
 
   /** Sends the first JoinGroup request of a classic member, which has no member id. */
@@ -299,7 +302,7 @@ export class ConsumerGroupSession {
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: new Uint8Array(0) }],
     });
-    this.#record(`classic member <- ${nameOf(response.errorCode)}`);
+    this.#record(`classic member <- ${errorName(response.errorCode)}`);
   }
 
   async leaveClassic(
@@ -307,8 +310,8 @@ export class ConsumerGroupSession {
   ): Promise<void> {
     const draft = { groupId: this.groupId, members };
     const response = await this.#connection.response(groupCalls.leave, 5, draft);
-    const codes = response.members.map(({ errorCode }) => nameOf(errorCode));
-    this.#record(`taken out <- ${nameOf(response.errorCode)} ${codes.join()}`);
+    const codes = response.members.map(({ errorCode }) => errorName(errorCode));
+    this.#record(`taken out <- ${errorName(response.errorCode)} ${codes.join()}`);
   }
 
   /** Appends the group's `__consumer_offsets` records to the transcript, batch by batch. */

@@ -17,17 +17,17 @@ const policy = (value: string): Record<string, string> => ({
 });
 
 /** Creates a classic group whose only member owns all partitions. */
-async function classicGroup(session: MixedProtocolSession): Promise<void> {
+async function createClassicGroup(session: MixedProtocolSession): Promise<void> {
   await session.create("orders", 3);
   await session.joinClassicAs("a");
   await session.sync("a", { a: "orders:0,1,2" });
 }
 
-const upAndDown: MixedScript = {
+const upgradeAndDowngrade: MixedScript = {
   name: "up-and-down",
   settings: immediateAssignment,
   async run(session) {
-    await classicGroup(session);
+    await createClassicGroup(session);
     await session.commitAs("a", 5);
     await session.join("x", { topics: ["orders"] });
     await session.commitAs("a", 6);
@@ -37,7 +37,7 @@ const upAndDown: MixedScript = {
     await session.heartbeat("a");
     await session.heartbeat("a", 7);
     await session.sync("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.joinClassicAs("a", { owned: "orders:0,1,2" });
     await session.sync("a", {}, "roundrobin");
     await session.sync("a");
@@ -45,7 +45,7 @@ const upAndDown: MixedScript = {
     await session.joinClassicAs("a", { owned: "orders:0,1" });
     await session.sync("a");
     await session.heartbeat("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.describe();
     await session.leave("x");
     await session.describe();
@@ -55,7 +55,7 @@ const upAndDown: MixedScript = {
     await session.heartbeat("a");
     await session.join("y", { topics: ["orders"] });
     await session.leaveAs("a");
-    await session.beat("y");
+    await session.consumerHeartbeat("y");
     await session.leave("y");
     await session.describe();
   },
@@ -71,8 +71,8 @@ const secondClassic: MixedScript = {
     await session.joinClassicAs("b", { protocols: ["roundrobin"] });
     await session.joinClassicAs("b", { protocols: ["cooperative-sticky"], version: 3 });
     await session.sync("a");
-    await session.beat("x");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
+    await session.consumerHeartbeat("x");
     await session.heartbeat("a");
     await session.joinClassicAs("a", { protocols: ["range", "cooperative-sticky"] });
     await session.sync("a");
@@ -84,7 +84,7 @@ const secondClassic: MixedScript = {
     await session.leaveAs("b");
     // The new owner of b's partitions would be random, so leave only one member.
     await session.leaveAs("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.describe();
     await session.leave("x");
   },
@@ -98,7 +98,7 @@ const whileRebalancing: MixedScript = {
     await session.create("orders", 1);
     await session.joinClassicAs("a");
     await session.sync("a", { a: "orders:0" });
-    const waiting = session.joinClassicAs("b", { waits: true });
+    const waiting = session.joinClassicAs("b", { isBlocking: true });
     await session.untilListedAs("PreparingRebalance");
     await session.heartbeat("a");
     await session.join("x", { topics: ["orders"] });
@@ -109,7 +109,7 @@ const whileRebalancing: MixedScript = {
     await session.sync("a");
     await session.joinClassicAs("b");
     await session.sync("b");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.describe();
   },
 };
@@ -121,8 +121,8 @@ const staticMembers: MixedScript = {
     await session.create("orders", 2);
     await session.join("x", { topics: ["orders"], instanceId: "i" });
     await session.joinClassicAs("a", { instanceId: "j" });
-    await session.beat("x");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
+    await session.consumerHeartbeat("x");
     await session.heartbeat("a");
     await session.joinClassicAs("a", { instanceId: "j" });
     await session.sync("a");
@@ -141,7 +141,7 @@ const staticMembers: MixedScript = {
   },
 };
 
-const stayingAway: MixedScript = {
+const rebalanceTimeouts: MixedScript = {
   name: "staying-away",
   settings: immediateAssignment,
   async run(session) {
@@ -163,7 +163,7 @@ const stayingAway: MixedScript = {
   },
 };
 
-const sessions: MixedScript = {
+const sessionTimeouts: MixedScript = {
   name: "sessions",
   settings: {
     ...immediateAssignment,
@@ -180,7 +180,7 @@ const sessions: MixedScript = {
     await session.sync("a");
     await session.untilMemberCount(1);
     await session.heartbeat("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
     await session.sync("b");
     // The last consumer-protocol member expires, which downgrades the group to classic.
@@ -206,12 +206,12 @@ const unconvertible: MixedScript = {
   },
 };
 
-function forbidden(value: string): MixedScript {
+function migrationPolicyScript(value: string): MixedScript {
   return {
     name: `policy-${value}`,
     settings: policy(value),
     async run(session) {
-      await classicGroup(session);
+      await createClassicGroup(session);
       await session.join("x", { topics: ["orders"] });
       await session.leaveAs("a");
       await session.join("x", { topics: ["orders"] });
@@ -229,7 +229,7 @@ export const brokerHandover = {
   name: "two-lives",
   settings: immediateAssignment,
   async before(session: MixedProtocolSession): Promise<void> {
-    await classicGroup(session);
+    await createClassicGroup(session);
     await session.join("x", { topics: ["orders"] });
     await session.heartbeat("a");
     await session.joinClassicAs("a", { owned: "orders:0,1,2" });
@@ -239,11 +239,11 @@ export const brokerHandover = {
   async after(session: MixedProtocolSession): Promise<void> {
     await session.describe();
     await session.heartbeat("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.joinClassicAs("a", { owned: "orders:0,1" });
     await session.sync("a");
     await session.commitAs("a", 3);
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.describe();
     await session.leave("x");
     await session.joinClassicAs("a", { owned: "orders:0,1" });
@@ -252,14 +252,14 @@ export const brokerHandover = {
 } as const;
 
 export const mixedScripts: readonly MixedScript[] = [
-  upAndDown,
+  upgradeAndDowngrade,
   secondClassic,
   whileRebalancing,
   staticMembers,
-  stayingAway,
-  sessions,
+  rebalanceTimeouts,
+  sessionTimeouts,
   unconvertible,
-  forbidden("disabled"),
-  forbidden("upgrade"),
-  forbidden("DOWNGRADE"),
+  migrationPolicyScript("disabled"),
+  migrationPolicyScript("upgrade"),
+  migrationPolicyScript("DOWNGRADE"),
 ];

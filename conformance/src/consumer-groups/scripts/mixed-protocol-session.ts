@@ -8,7 +8,7 @@ import {
   subscriptionBytes,
 } from "@naru/harness/wire/embedded-protocol";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
 import { ConsumerGroupSession } from "./consumer-group-session.ts";
 
@@ -27,7 +27,7 @@ export interface ClassicJoinOptions {
   readonly rebalanceTimeoutMs?: number;
   readonly version?: number;
   /** Whether the request blocks until other members act, and so needs its own connection. */
-  readonly waits?: boolean;
+  readonly isBlocking?: boolean;
 }
 
 const defaultJoinOptions = {
@@ -61,16 +61,19 @@ export class MixedProtocolSession extends ConsumerGroupSession {
 
   /** Sends JoinGroup, and repeats it with the new member id after MEMBER_ID_REQUIRED. */
   async joinClassicAs(name: string, options: ClassicJoinOptions = {}): Promise<void> {
-    const { topics, protocols, owned, version, ...times } = { ...defaultJoinOptions, ...options };
+    const { topics, protocols, owned, version, ...timeouts } = {
+      ...defaultJoinOptions,
+      ...options,
+    };
     const topicNames = topics.map((topic) => this.topic(topic));
     const metadata = subscriptionBytes(topicNames, this.#parsePartitions(owned));
     if (options.instanceId !== undefined) this.#instances.set(name, options.instanceId);
-    const connection = options.waits === true ? this.#blockingConnection : this.#connection;
+    const connection = options.isBlocking === true ? this.#blockingConnection : this.#connection;
     const { groupId, memberId, groupInstanceId } = this.#identityOf(name);
     const response = await connection.response(groupCalls.join, version, {
       groupId,
-      sessionTimeoutMs: times.sessionTimeoutMs,
-      rebalanceTimeoutMs: times.rebalanceTimeoutMs,
+      sessionTimeoutMs: timeouts.sessionTimeoutMs,
+      rebalanceTimeoutMs: timeouts.rebalanceTimeoutMs,
       memberId: this.#ids.has(name) ? memberId : "",
       groupInstanceId,
       protocolType: "consumer",
@@ -78,12 +81,12 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     });
     if (response.memberId !== "") this.#ids.set(name, response.memberId);
     this.#recordJoin(name, response);
-    if (nameOf(response.errorCode) === "MEMBER_ID_REQUIRED")
+    if (errorName(response.errorCode) === "MEMBER_ID_REQUIRED")
       await this.joinClassicAs(name, options);
   }
 
   #recordJoin(name: string, response: JoinGroupResponse): void {
-    const error = nameOf(response.errorCode);
+    const error = errorName(response.errorCode);
     if (error !== "NONE") {
       this.transcript.push(`${name} joins <- ${error}`);
       return;
@@ -115,7 +118,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
         return { memberId: this.#ids.get(other) ?? "", assignment };
       }),
     });
-    const error = nameOf(response.errorCode);
+    const error = errorName(response.errorCode);
     const assigned = error === "NONE" ? assignmentText(response.assignment) : "";
     this.transcript.push(`${name} syncs <- ${error} ${response.protocolName} ${assigned}`);
   }
@@ -126,7 +129,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       ...identity,
       generationId: generationId ?? identity.generationId,
     });
-    this.transcript.push(`${name} beats <- ${nameOf(response.errorCode)}`);
+    this.transcript.push(`${name} beats <- ${errorName(response.errorCode)}`);
   }
 
   async leaveAs(name: string): Promise<void> {
@@ -135,8 +138,8 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       groupId: this.groupId,
       members,
     });
-    const codes = response.members.map(({ errorCode }) => nameOf(errorCode));
-    this.transcript.push(`${name} leaves <- ${nameOf(response.errorCode)} ${codes.join()}`);
+    const codes = response.members.map(({ errorCode }) => errorName(errorCode));
+    this.transcript.push(`${name} leaves <- ${errorName(response.errorCode)} ${codes.join()}`);
   }
 
   async commitAs(name: string, offset: number, generationId?: number): Promise<void> {
@@ -150,7 +153,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       topics: [{ name: this.topic("orders"), partitions }],
     });
     const codes = response.topics.flatMap((topic) => topic.partitions.map((p) => p.errorCode));
-    this.transcript.push(`${name} commits <- ${codes.map(nameOf).join()}`);
+    this.transcript.push(`${name} commits <- ${codes.map(errorName).join()}`);
   }
 
   override async describe(): Promise<void> {
@@ -163,7 +166,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   /** Appends the group's records to the transcript, and replaces member ids with names. */
   override async records(): Promise<void> {
     for (const batch of await groupRecords(this.#connection, this.groupId)) {
-      const lines = batch.map((record) => this.normalize(JSON.stringify(sortLines(record))));
+      const lines = batch.map((record) => this.normalize(JSON.stringify(normalizeMembers(record))));
       this.transcript.push(`  batch: ${lines.toSorted().join("\n         ")}`);
     }
     this.transcript.splice(
@@ -197,7 +200,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
 }
 
 /** Normalizes the member order and the leader, which are arbitrary after a downgrade to classic. */
-function sortLines(record: unknown): unknown {
+function normalizeMembers(record: unknown): unknown {
   const { type, value } = record as { type: string; value: StoredGroup | null };
   if (type !== "GroupMetadata" || value === null || value.members.length < 2) return record;
   const members = value.members.toSorted((a, b) =>

@@ -7,12 +7,13 @@ import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 export type CommandCase = readonly [tool: ToolName, argLine: string, options?: CommandOptions];
 
 const lines = { input: "one\ntwo\nthree\n" };
-const ids = { plain: withoutIds };
-const numbers = { plain: (text: string): string => withoutNumbers(withoutIds(text)) };
-const status = {
-  plain: (text: string): string => numbers.plain(text.replace(/CONTROLLER:[^"]*/, "<endpoint>")),
+const maskIds = { normalize: withoutIds };
+const maskNumbers = { normalize: (text: string): string => withoutNumbers(withoutIds(text)) };
+const maskStatus = {
+  normalize: (text: string): string =>
+    maskNumbers.normalize(text.replace(/CONTROLLER:[^"]*/, "<endpoint>")),
 };
-const part = { isSubset: true, isKafkaToolOnly: true } as const;
+const subsetOnly = { isSubset: true, isKafkaToolOnly: true } as const;
 
 export const topicCommands: readonly CommandCase[] = [
   ["kafka-topics", "--create --topic %-first --partitions 3 --config retention.ms=90000"],
@@ -26,14 +27,14 @@ export const topicCommands: readonly CommandCase[] = [
   ["kafka-topics", "--create --topic %-wide --replication-factor 2"],
   ["kafka-topics", "--list --topic %-.*"],
   ["kafka-topics", "--list --exclude-internal --topic %-first|%-second"],
-  ["kafka-topics", "--describe --topic %-first", ids],
-  ["kafka-topics", "--describe --topic %-second", ids],
+  ["kafka-topics", "--describe --topic %-first", maskIds],
+  ["kafka-topics", "--describe --topic %-second", maskIds],
   ["kafka-topics", "--describe --topic %-first --topic-id-type nonsense"],
-  ["kafka-topics", "--describe --topic %-(first|second) --exclude-internal", ids],
-  ["kafka-topics", "--describe --topics-with-overrides --topic %-first", ids],
+  ["kafka-topics", "--describe --topic %-(first|second) --exclude-internal", maskIds],
+  ["kafka-topics", "--describe --topics-with-overrides --topic %-first", maskIds],
   ["kafka-topics", "--describe --unavailable-partitions --topic %-first"],
   ["kafka-topics", "--describe --under-min-isr-partitions --topic %-first"],
-  ["kafka-topics", "--describe --at-min-isr-partitions --topic %-second", ids],
+  ["kafka-topics", "--describe --at-min-isr-partitions --topic %-second", maskIds],
   ["kafka-topics", "--describe --topic %-nowhere"],
   ["kafka-topics", "--describe --if-exists --topic %-nowhere"],
   ["kafka-topics", "--alter --topic %-first --partitions 5"],
@@ -115,30 +116,30 @@ export const configCommands: readonly CommandCase[] = [
 ].map((argLine) => [
   "kafka-configs",
   argLine,
-  argLine.includes("--all") ? part : { plain: sortLines },
+  argLine.includes("--all") ? subsetOnly : { normalize: sortLines },
 ]);
 
 export const transactionCommands: readonly CommandCase[] = transactionArgLines.map((argLine) => [
   "kafka-transactions",
   argLine,
-  { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
+  { normalize: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
 ]);
 
 export const clusterCommands: readonly CommandCase[] = [
-  ["kafka-features", "describe", { plain: commonFeatures }],
+  ["kafka-features", "describe", { normalize: commonFeatures }],
   ["kafka-features", "version-mapping --release-version 4.0"],
   ["kafka-features", "feature-dependencies --feature transaction.version=2"],
-  ["kafka-metadata-quorum", "describe --status", status],
-  ["kafka-metadata-quorum", "describe --replication", numbers],
-  ["kafka-metadata-quorum", "describe --replication --human-readable", numbers],
-  ["kafka-cluster", "cluster-id", ids],
-  ["kafka-cluster", "list-endpoints", numbers],
-  ["kafka-broker-api-versions", "", { ...part, plain: servedApis }],
-  ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutDirectory }],
+  ["kafka-metadata-quorum", "describe --status", maskStatus],
+  ["kafka-metadata-quorum", "describe --replication", maskNumbers],
+  ["kafka-metadata-quorum", "describe --replication --human-readable", maskNumbers],
+  ["kafka-cluster", "cluster-id", maskIds],
+  ["kafka-cluster", "list-endpoints", maskNumbers],
+  ["kafka-broker-api-versions", "", { ...subsetOnly, normalize: supportedApis }],
+  ["kafka-log-dirs", "--describe --topic-list k-second", { normalize: withoutDirectory }],
   [
     "kafka-log-dirs",
     "--describe --broker-list 7 --topic-list k-second",
-    { plain: withoutDirectory },
+    { normalize: withoutDirectory },
   ],
   // Without an authorizer, Kafka's tool prints a stack trace and Naru's prints only the error.
   ["kafka-acls", "--list", { isKafkaToolOnly: true }],
@@ -155,7 +156,7 @@ export const clusterCommands: readonly CommandCase[] = [
   ["kafka-cluster", "unregister --id 7"],
 ];
 
-export const listedGroups: readonly CommandCase[] = [
+export const listGroupCommands: readonly CommandCase[] = [
   "--list",
   "--list --group-type classic",
   "--list --group-type consumer",
@@ -165,7 +166,7 @@ export const listedGroups: readonly CommandCase[] = [
   "--list --share",
   "--list --streams",
   "--list --consumer --share",
-].map((argLine) => ["kafka-groups", argLine, { plain: sortLines }]);
+].map((argLine) => ["kafka-groups", argLine, { normalize: sortLines }]);
 
 function withoutDirectory(text: string): string {
   return text.replaceAll(/"logDir":"[^"]*"/g, '"logDir":"<folder>"');
@@ -177,14 +178,14 @@ export const performanceCommands: readonly CommandCase[] = [
   [
     "kafka-producer-perf-test",
     "--topic k-perf --num-records 2000 --record-size 100 --throughput -1",
-    numbers,
+    maskNumbers,
   ],
   [
     "kafka-producer-perf-test",
     "--topic k-perf --num-records 100 --record-size 10 --throughput 500 --transactional-id perf --transaction-duration-ms 50",
-    numbers,
+    maskNumbers,
   ],
-  ["kafka-consumer-perf-test", "--topic k-perf --num-records 2000 --timeout 20000", numbers],
+  ["kafka-consumer-perf-test", "--topic k-perf --num-records 2000 --timeout 20000", maskNumbers],
 ];
 
 /** Commands that terminate open transactions. A separate suite runs them with Naru's tool. */
@@ -198,7 +199,7 @@ export const abortCommands: readonly CommandCase[] = [
   "kafka-transactions",
   argLine,
   {
-    plain: (text) => sortLines(text.replace(/^(.*\t0 *\t)[\d<>a-z]*( *\t\t)$/m, "$1$2")),
+    normalize: (text) => sortLines(text.replace(/^(.*\t0 *\t)[\d<>a-z]*( *\t\t)$/m, "$1$2")),
     isKafkaToolOnly: true,
   },
 ]);
@@ -219,7 +220,7 @@ function commonFeatures(text: string): string {
     .join("\n");
 }
 
-function servedApis(text: string): string {
+function supportedApis(text: string): string {
   const lines = withoutNewerApis(text)
     .split("\n")
     .map((line) => line.replace(/,$/, ""));

@@ -4,7 +4,7 @@ import * as path from "node:path";
 import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
-import type { Finished } from "@naru/harness/processes";
+import type { ProcessResult } from "@naru/harness/processes";
 import { BothTools } from "../parity/both-tools.ts";
 import { maskVariableText } from "./normalize-output.ts";
 
@@ -12,7 +12,7 @@ import { maskVariableText } from "./normalize-output.ts";
 export interface CommandOptions {
   readonly input?: string;
   /** Normalizes output that varies between runs. */
-  readonly plain?: (text: string) => string;
+  readonly normalize?: (text: string) => string;
   /**
    * Accepts a subset of Kafka's output lines, because Naru has fewer APIs and configuration keys.
    */
@@ -43,7 +43,11 @@ export class OutputComparison implements Disposable {
     this.#kafka = new BothTools(kafka);
   }
 
-  async ask(tool: ToolName, args: readonly string[], options: CommandOptions = {}): Promise<void> {
+  async compare(
+    tool: ToolName,
+    args: readonly string[],
+    options: CommandOptions = {},
+  ): Promise<void> {
     const input = options.input ?? "";
     const kafkaArgs = args.map((arg) => arg.replaceAll("%", "k"));
     const [expected, javaResult] = await Promise.all(
@@ -79,8 +83,8 @@ export class OutputComparison implements Disposable {
 }
 
 function normalizeResult(
-  { code, stdout, stderr }: Finished,
-  { plain = (text) => text }: CommandOptions,
+  { code, stdout, stderr }: ProcessResult,
+  { normalize = (text) => text }: CommandOptions,
 ): ToolOutput {
   // The driver intercepts exits by throwing an exception, which some tools catch and report.
   const printed = stdout.replace(
@@ -89,7 +93,7 @@ function normalizeResult(
   );
   return {
     code,
-    stdout: plain(maskVariableText(printed)),
+    stdout: normalize(maskVariableText(printed)),
     stderr: maskVariableText(withoutNoise(stderr)),
   };
 }
@@ -110,7 +114,7 @@ const noise = new RegExp(
   String.raw`^(\t|Caused by:|\[.*\] WARN | at \[Source|` +
     String.raw`(java|org\.apache|joptsimple|com\.fasterxml)[\w.]*(Exception|Error)\b)`,
 );
-const lists = /^(Invalid (state|types) list|Option '\[reset-offsets\]' requires one)/;
+const unorderedListLine = /^(Invalid (state|types) list|Option '\[reset-offsets\]' requires one)/;
 
 /** Removes Java stack traces, the usage text after an error, and the driver's own messages. */
 function withoutNoise(stderr: string): string {
@@ -119,15 +123,15 @@ function withoutNoise(stderr: string): string {
     .filter((line) => !noise.test(line))
     // Sort these lists, because set iteration order differs between processes.
     .map((line) =>
-      lists.test(line)
+      unorderedListLine.test(line)
         ? line
             .split(/[^\w-]+/)
             .toSorted()
             .join(" ")
         : line,
     );
-  const exited = lines.indexOf("Tools$Exited");
-  if (exited >= 0) lines.splice(exited - 1, 2);
+  const exitLineIndex = lines.indexOf("Tools$Exited");
+  if (exitLineIndex >= 0) lines.splice(exitLineIndex - 1, 2);
   const usage = lines.findIndex((line) => /^Option( \(\* = required\))? +Description/.test(line));
   return (usage < 0 ? lines : lines.slice(0, usage)).join("\n").trim();
 }

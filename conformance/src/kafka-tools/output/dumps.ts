@@ -49,12 +49,12 @@ function recordsOf(name: string, dumped: string): string[] {
     .filter((line) => line.startsWith("|") && line.includes(`"${name}"`))
     .map((line) => withoutIds(maskVariableText(line.slice(line.indexOf("key:")))))
     .map((line) => line.replace(/"metadataHash":-?\d+/, '"metadataHash":<hash>'))
-    .map((line) => line.replaceAll(/\[[\d,]+\]/g, inOrder))
+    .map((line) => line.replaceAll(/\[[\d,]+\]/g, sortIdList))
     .toSorted();
 }
 
 /** Sorts a list of partitions that is in hash table order. */
-function inOrder(ids: string): string {
+function sortIdList(ids: string): string {
   const numbers = JSON.parse(ids) as number[];
   return JSON.stringify(numbers.toSorted((a, b) => a - b));
 }

@@ -23,21 +23,21 @@ const committed = { "orders-0": 1, "orders-1": 2, "orders-2": 4 };
 export const groups: Readonly<Record<string, (session: MixedProtocolSession) => Promise<void>>> = {
   simple: (session) => session.commit("", committed),
   "classic-empty": async (session) => {
-    await aloneInClassic(session);
+    await joinSoleClassicMember(session);
     await session.commitAs("a", 3);
     await session.leaveAs("a");
   },
   "classic-live": async (session) => {
-    await aloneInClassic(session);
+    await joinSoleClassicMember(session);
     await session.commitAs("a", 3);
   },
-  "classic-static": (session) => aloneInClassic(session, "till-a"),
+  "classic-static": (session) => joinSoleClassicMember(session, "till-a"),
   // No member has sent SyncGroup yet.
   "classic-joined": (session) => session.joinClassicAs("a", classic),
   "classic-waiting": async (session) => {
-    await aloneInClassic(session);
+    await joinSoleClassicMember(session);
     // This JoinGroup never completes, because the other member does not rejoin.
-    session.joinClassicAs("b", { ...classic, waits: true }).catch(() => undefined);
+    session.joinClassicAs("b", { ...classic, isBlocking: true }).catch(() => undefined);
     await session.untilListedAs("PreparingRebalance");
   },
   "new-empty": async (session) => {
@@ -53,39 +53,39 @@ export const groups: Readonly<Record<string, (session: MixedProtocolSession) => 
     await session.join("x", consumer);
     await session.commit("x", committed);
     await session.join("y", consumer);
-    for (const name of ["x", "y", "x", "y"]) await session.beat(name);
+    for (const name of ["x", "y", "x", "y"]) await session.consumerHeartbeat(name);
   },
   "new-static": async (session) => {
     await session.join("x", { ...consumer, instanceId: "till-x", assignor: "range" });
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
   },
   // Member x has not yet revoked the partitions that are moving to y.
   "new-moving": async (session) => {
     await session.join("x", consumer);
     await session.join("y", consumer);
-    await session.beat("x", { says: "nothing" });
+    await session.consumerHeartbeat("x", { reports: "nothing" });
   },
   mixed: async (session) => {
-    await aloneInClassic(session);
+    await joinSoleClassicMember(session);
     await session.join("x", consumer);
     await session.joinClassicAs("a", { ...classic, owned: "orders:0,1,2" });
     await session.sync("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
     await session.joinClassicAs("a", { ...classic, owned: "orders:0,1" });
     await session.sync("a");
-    await session.beat("x");
+    await session.consumerHeartbeat("x");
   },
   "of-a-rather-long-name-for-widths": (session) => session.commit("", { "orders-1": 5 }),
 };
 
 /** Creates two copies of every group, one for Kafka's tools to modify and one for Naru's. */
 export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
-  const open = new DisposableStack();
+  const stack = new DisposableStack();
   const names = Object.keys(groups).flatMap((name) => [`k-${name}`, `n-${name}`]);
   await Promise.all(
     names.map(async (groupId) => {
-      const connection = open.use(await WireConnection.open(broker));
-      const blockingConnection = open.use(await WireConnection.open(broker));
+      const connection = stack.use(await WireConnection.open(broker));
+      const blockingConnection = stack.use(await WireConnection.open(broker));
       const session = new MixedProtocolSession(groupId, connection, blockingConnection);
       await session.begin();
       await session.create("orders", 3);
@@ -96,17 +96,20 @@ export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
       await groups[groupId.slice(2)]!(session);
     }),
   );
-  return open;
+  return stack;
 }
 
-async function aloneInClassic(session: MixedProtocolSession, instanceId?: string): Promise<void> {
+async function joinSoleClassicMember(
+  session: MixedProtocolSession,
+  instanceId?: string,
+): Promise<void> {
   const options = instanceId === undefined ? classic : { ...classic, instanceId };
   await session.joinClassicAs("a", options);
   await session.sync("a", { a: "orders:0,1,2" });
 }
 
 /** Arguments that select all groups. The tool prints a separate table for each. */
-const all = Object.keys(groups)
+const allGroupArgs = Object.keys(groups)
   .map((name) => `--group %-${name}`)
   .join(" ");
 
@@ -128,7 +131,7 @@ export const groupCommands: readonly string[] = [
     " --members --verbose",
     " --state",
     " --state --verbose",
-  ].map((mode) => `--describe ${all}${mode}`),
+  ].map((mode) => `--describe ${allGroupArgs}${mode}`),
   "--describe --group %-classic-live",
   "--describe --group %-new-live --members --verbose",
   "--describe --group %-mixed --members --verbose",

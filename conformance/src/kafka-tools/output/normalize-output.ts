@@ -15,11 +15,11 @@ export function maskVariableText(text: string): string {
   // Splitting on a capture group puts the IDs at the odd indexes.
   return text
     .split(ID)
-    .map((part, index) => (index % 2 === 1 ? part : masked(part)))
+    .map((part, index) => (index % 2 === 1 ? part : applyMasks(part)))
     .join("");
 }
 
-function masked(text: string): string {
+function applyMasks(text: string): string {
   return masks.reduce((normalized, [pattern, mask]) => normalized.replaceAll(pattern, mask), text);
 }
 

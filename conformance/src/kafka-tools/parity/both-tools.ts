@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { KafkaTools, type ToolName } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
-import { type Finished, run } from "@naru/harness/processes";
+import { type ProcessResult, run } from "@naru/harness/processes";
 
 const LIMIT_MS = 30_000;
 
@@ -13,7 +13,7 @@ export interface CommandCase {
   /** The expected exit code. If omitted, the two exit codes only have to be equal. */
   readonly code?: number;
   /** Normalizes output that varies between runs. */
-  readonly plain?: (stdout: string) => string;
+  readonly normalize?: (stdout: string) => string;
 }
 
 /** Runs a Kafka tool and Naru's script of the same name against one broker. */
@@ -27,18 +27,18 @@ export class BothTools implements Disposable {
     this.#server = ["--bootstrap-server", broker.bootstrap];
   }
 
-  runNaru(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+  runNaru(tool: ToolName, args: readonly string[], input = ""): Promise<ProcessResult> {
     const script = path.join(repository, "bin", `${tool}.sh`);
     return run(script, this.#withBootstrapServer(tool, args), { limitMs: LIMIT_MS, input });
   }
 
-  runKafka(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+  runKafka(tool: ToolName, args: readonly string[], input = ""): Promise<ProcessResult> {
     return this.#tools.run(tool, this.#withBootstrapServer(tool, args), input);
   }
 
   /** Like `runKafka`, but in a separate JVM, for a tool that exits the process. */
-  runKafkaInNewJvm(tool: ToolName, args: readonly string[]): Promise<Finished> {
-    return this.#tools.runAlone(tool, this.#withBootstrapServer(tool, args));
+  runKafkaInNewJvm(tool: ToolName, args: readonly string[]): Promise<ProcessResult> {
+    return this.#tools.runInNewJvm(tool, this.#withBootstrapServer(tool, args));
   }
 
   /** Adds --bootstrap-server, which kafka-cluster expects after the subcommand. */
@@ -47,18 +47,18 @@ export class BothTools implements Disposable {
   }
 
   /** Asserts that both tools have the same exit code and standard output. */
-  async same(
+  async assertSameOutput(
     tool: ToolName,
     args: readonly string[],
-    { input, code, plain = (stdout) => stdout }: CommandCase = {},
+    { input, code, normalize = (stdout) => stdout }: CommandCase = {},
   ): Promise<void> {
     const [expected, actual] = await Promise.all([
       this.runKafka(tool, args, input),
       this.runNaru(tool, args, input),
     ]);
     assert.deepEqual(
-      { code: actual.code, stdout: plain(actual.stdout) },
-      { code: expected.code, stdout: plain(expected.stdout) },
+      { code: actual.code, stdout: normalize(actual.stdout) },
+      { code: expected.code, stdout: normalize(expected.stdout) },
       actual.stderr,
     );
     if (code !== undefined) assert.equal(actual.code, code, actual.stderr);

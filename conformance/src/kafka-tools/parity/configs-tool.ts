@@ -4,7 +4,7 @@ import * as os from "node:os";
 import * as path from "node:path";
 import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
-import { type Finished, run } from "@naru/harness/processes";
+import { type ProcessResult, run } from "@naru/harness/processes";
 import type { Check } from "../../runner/suite.ts";
 
 const script = path.join(repository, "bin", "kafka-configs.sh");
@@ -100,7 +100,7 @@ export async function checkConfigs(
   server: readonly string[],
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },
 ): Promise<void> {
-  const runNaruTool = (args: readonly string[]): Promise<Finished> =>
+  const runNaruTool = (args: readonly string[]): Promise<ProcessResult> =>
     run(script, [...server, ...args], { limitMs: 20_000 });
   for (const argLine of cases) {
     await check(`kafka-configs ${argLine}`, async () => {
@@ -125,22 +125,25 @@ export async function checkConfigs(
       "second",
     ]);
     assert.match(described, /\n {2}flush\.ms=8 .*\n {2}retention\.ms=7777 /);
-    const serverless = ["--describe", "--topic", "second"];
-    const actual = await run(script, serverless, { limitMs: 20_000 });
-    assert.deepEqual(comparable(actual), comparable(await tools.run("kafka-configs", serverless)));
+    const argsWithoutServer = ["--describe", "--topic", "second"];
+    const actual = await run(script, argsWithoutServer, { limitMs: 20_000 });
+    assert.deepEqual(
+      comparable(actual),
+      comparable(await tools.run("kafka-configs", argsWithoutServer)),
+    );
   });
 }
 
 /** Returns the comparable part of a result, without stack traces or the option list. */
-function comparable({ code, stdout, stderr }: Finished): {
+function comparable({ code, stdout, stderr }: ProcessResult): {
   code: number | null;
   stdout: string;
   stderr: readonly string[];
 } {
   const lines = stderr.split("\n").filter((line) => line !== "" && !/^(\t|Caused by:)/.test(line));
   // Kafka's tool catches and prints the exception that the driver throws to intercept an exit.
-  const noise = lines.indexOf("Tools$Exited");
-  if (noise >= 0) lines.splice(noise - 1, 2);
+  const exitLineIndex = lines.indexOf("Tools$Exited");
+  if (exitLineIndex >= 0) lines.splice(exitLineIndex - 1, 2);
   const usage = lines.findIndex((line) => /^Option +Description/.test(line));
   return { code, stdout, stderr: usage < 0 ? lines : lines.slice(0, usage) };
 }

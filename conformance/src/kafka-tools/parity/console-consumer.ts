@@ -3,10 +3,10 @@ import type { Check } from "../../runner/suite.ts";
 import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-console-consumer";
-const TYPES = "org.apache.kafka.common.serialization";
+const SERDE_PACKAGE = "org.apache.kafka.common.serialization";
 const FORMATTERS = "org.apache.kafka.tools.consumer";
 
-/** Producer input for the topic `read`: six records with headers, keys and nulls. */
+/** Producer input for the topic `readArgs`: six records with headers, keys and nulls. */
 const INPUT =
   "h1:v1,h2:NUL|k1;one\nNUL|NUL;two\nh:|k;\nNUL|1234;5678\nNUL|k2;NUL\nNUL|k3;last word\n";
 const INPUT_ARGS =
@@ -14,7 +14,7 @@ const INPUT_ARGS =
   "--reader-property headers.delimiter=| --reader-property null.marker=NUL";
 
 /** Arguments that consume one partition without a group, until a message count or a timeout. */
-const readings: readonly string[] = [
+const consumeArgLines: readonly string[] = [
   "--from-beginning --max-messages 6",
   "--offset 2 --max-messages 2",
   "--offset EARLIEST --max-messages 0",
@@ -34,17 +34,17 @@ const readings: readonly string[] = [
     "--formatter-property line.separator=# --formatter-property headers.separator=+ --formatter-property null.literal=NO",
   `--from-beginning --max-messages 6 --formatter ${FORMATTERS}.NoOpMessageFormatter`,
   `--from-beginning --max-messages 6 --formatter ${FORMATTERS}.LoggingMessageFormatter --formatter-property print.key=true`,
-  `--from-beginning --max-messages 6 --key-deserializer ${TYPES}.StringDeserializer --formatter-property print.key=true`,
-  `--from-beginning --max-messages 6 --value-deserializer ${TYPES}.BytesDeserializer`,
-  `--from-beginning --max-messages 6 --value-deserializer ${TYPES}.ByteBufferDeserializer`,
-  `--offset 3 --max-messages 1 --value-deserializer ${TYPES}.IntegerDeserializer`,
-  `--offset 3 --max-messages 1 --value-deserializer ${TYPES}.FloatDeserializer`,
-  `--offset 4 --max-messages 1 --value-deserializer ${TYPES}.IntegerDeserializer`,
-  `--from-beginning --max-messages 6 --value-deserializer ${TYPES}.LongDeserializer`,
-  `--from-beginning --timeout-ms 3000 --skip-message-on-error --value-deserializer ${TYPES}.IntegerDeserializer`,
-  `--from-beginning --timeout-ms 3000 --skip-message-on-error --value-deserializer ${TYPES}.ShortDeserializer`,
-  `--from-beginning --max-messages 1 --value-deserializer ${TYPES}.UUIDDeserializer`,
-  `--from-beginning --max-messages 1 --value-deserializer ${TYPES}.VoidDeserializer`,
+  `--from-beginning --max-messages 6 --key-deserializer ${SERDE_PACKAGE}.StringDeserializer --formatter-property print.key=true`,
+  `--from-beginning --max-messages 6 --value-deserializer ${SERDE_PACKAGE}.BytesDeserializer`,
+  `--from-beginning --max-messages 6 --value-deserializer ${SERDE_PACKAGE}.ByteBufferDeserializer`,
+  `--offset 3 --max-messages 1 --value-deserializer ${SERDE_PACKAGE}.IntegerDeserializer`,
+  `--offset 3 --max-messages 1 --value-deserializer ${SERDE_PACKAGE}.FloatDeserializer`,
+  `--offset 4 --max-messages 1 --value-deserializer ${SERDE_PACKAGE}.IntegerDeserializer`,
+  `--from-beginning --max-messages 6 --value-deserializer ${SERDE_PACKAGE}.LongDeserializer`,
+  `--from-beginning --timeout-ms 3000 --skip-message-on-error --value-deserializer ${SERDE_PACKAGE}.IntegerDeserializer`,
+  `--from-beginning --timeout-ms 3000 --skip-message-on-error --value-deserializer ${SERDE_PACKAGE}.ShortDeserializer`,
+  `--from-beginning --max-messages 1 --value-deserializer ${SERDE_PACKAGE}.UUIDDeserializer`,
+  `--from-beginning --max-messages 1 --value-deserializer ${SERDE_PACKAGE}.VoidDeserializer`,
 ];
 
 const invalidArgs: readonly string[] = [
@@ -79,14 +79,14 @@ export async function compareConsoleConsumers(both: BothTools, check: Check): Pr
     const { code, stderr } = await both.runKafka("kafka-console-producer", args, INPUT);
     assert.equal(code, 0, stderr);
   });
-  for (const argLine of readings) {
+  for (const argLine of consumeArgLines) {
     await check(`${TOOL} ${argLine}`, () =>
-      both.same(TOOL, `--topic read --partition 0 ${argLine}`.split(" ")),
+      both.assertSameOutput(TOOL, `--topic read --partition 0 ${argLine}`.split(" ")),
     );
   }
   for (const argLine of invalidArgs) {
     await check(`${TOOL} ${argLine}: rejected`, () =>
-      both.same(TOOL, argLine === "" ? [] : argLine.split(" ")),
+      both.assertSameOutput(TOOL, argLine === "" ? [] : argLine.split(" ")),
     );
   }
   await compareGroups(both, check);
@@ -121,11 +121,11 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
     };
     assert.equal(await offsets("ours"), await offsets("theirs"));
   });
-  const read =
+  const readArgs =
     "--topic __consumer_offsets --partition 0 --from-beginning --timeout-ms 3000 --formatter";
   for (const name of ["OffsetsMessageFormatter", "GroupMetadataMessageFormatter"]) {
     await check(`${TOOL} with ${name}`, () =>
-      both.same(TOOL, `${read} ${FORMATTERS}.${name}`.split(" "), { code: 0 }),
+      both.assertSameOutput(TOOL, `${readArgs} ${FORMATTERS}.${name}`.split(" "), { code: 0 }),
     );
   }
   for (const args of [
@@ -133,7 +133,7 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
     "--topic read --from-beginning --max-messages 6 --timeout-ms 30000",
   ]) {
     await check(`${TOOL} ${args}, with a generated group id`, () =>
-      both.same(TOOL, args.split(" ")),
+      both.assertSameOutput(TOOL, args.split(" ")),
     );
   }
 }

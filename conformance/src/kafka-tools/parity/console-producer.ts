@@ -7,13 +7,13 @@ import { lineOf } from "../../storage/sample-batches.ts";
 import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-console-producer";
-const APPENDED_MS = 3_000;
+const APPEND_WAIT_MS = 3_000;
 const KEY = "--reader-property parse.key=true";
 const HEADERS = "--reader-property parse.headers=true";
 const LENIENT = "--reader-property ignore.error=true --reader-property null.marker=NULL";
 
 /** Pairs of producer arguments and standard input. */
-const writings: readonly (readonly [argLine: string, input: string])[] = [
+const produceCases: readonly (readonly [argLine: string, input: string])[] = [
   ["", "one\r\ntwo\rthree\n\nlast"],
   ["", ""],
   ["", "나루 \u{1f6f6}\n"],
@@ -62,7 +62,7 @@ const invalidArgs: readonly string[] = [
 /** Compares bin/kafka-console-producer.sh with Kafka's tool. Each writes to a separate topic. */
 export async function compareConsoleProducers(both: BothTools, check: Check): Promise<void> {
   using connection = await WireConnection.open(both.broker);
-  for (const [index, [argLine, input]] of writings.entries()) {
+  for (const [index, [argLine, input]] of produceCases.entries()) {
     await check(`${TOOL} ${argLine}: ${JSON.stringify(input)}`, async () => {
       const argsFor = (topic: string): string[] => `--topic ${topic} ${argLine}`.trim().split(" ");
       const topics = { kafka: `theirs-${index}`, naru: `ours-${index}` };
@@ -77,7 +77,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
         actual.stderr,
       );
       // With acks=0, a tool may exit before its records are appended.
-      await until("the same records", APPENDED_MS, async () => {
+      await until("the same records", APPEND_WAIT_MS, async () => {
         const written = await dumpTopic(connection, topics.naru);
         assert.deepEqual(written, await dumpTopic(connection, topics.kafka));
         return true;
@@ -86,14 +86,14 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
   }
   for (const argLine of invalidArgs) {
     await check(`${TOOL} ${argLine}: rejected`, () =>
-      both.same(TOOL, argLine === "" ? [] : argLine.split(" "), { input: "x\n" }),
+      both.assertSameOutput(TOOL, argLine === "" ? [] : argLine.split(" "), { input: "x\n" }),
     );
   }
   await check(`${TOOL} reports keyless records on a compacted topic as Kafka does`, async () => {
     const create = "--create --topic compacted --config cleanup.policy=compact".split(" ");
     assert.equal((await both.runNaru("kafka-topics", create)).code, 0);
-    await both.same(TOOL, ["--topic", "compacted"], { input: "a\nb\n" });
-    await both.same(TOOL, ["--topic", "compacted", "--sync"], { input: "a\nb\n" });
+    await both.assertSameOutput(TOOL, ["--topic", "compacted"], { input: "a\nb\n" });
+    await both.assertSameOutput(TOOL, ["--topic", "compacted", "--sync"], { input: "a\nb\n" });
   });
 }
 

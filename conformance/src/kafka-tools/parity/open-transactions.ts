@@ -23,7 +23,7 @@ export async function makeTransactions(connection: WireConnection): Promise<void
   const before = await produce(connection, hung, batchOf([textRecord(null, "before")]));
   assert.equal(before?.error, "NONE");
   const hanging = await transactionalProducer(connection, "hanging");
-  await produceIn(connection, hung, { ...hanging, transactionalId: "hanging" });
+  await produceInTransaction(connection, hung, { ...hanging, transactionalId: "hanging" });
   await transactionalProducer(connection, "ended");
   const open = await transactionalProducer(connection, "open");
   const partitions = Array.from({ length: 12 }, (_, partition) => partition);
@@ -38,14 +38,16 @@ export async function makeTransactions(connection: WireConnection): Promise<void
   assert.ok(errors.every(({ partitionErrorCode }) => partitionErrorCode === 0));
 }
 
-async function produceIn(
+async function produceInTransaction(
   connection: WireConnection,
-  at: PartitionName,
+  topicPartition: PartitionName,
   producer: { transactionalId: string; producerId: number; producerEpoch: number },
 ): Promise<void> {
   const { transactionalId, producerId, producerEpoch } = producer;
   const records = [textRecord(null, "lost", Date.now() - HOUR_MS)];
   const options = { producerId, producerEpoch, baseSequence: 0, isTransactional: true };
-  const appended = await produce(connection, at, batchOf(records, options), { transactionalId });
+  const appended = await produce(connection, topicPartition, batchOf(records, options), {
+    transactionalId,
+  });
   assert.equal(appended?.error, "NONE");
 }

@@ -47,16 +47,18 @@ const invalidArgs: readonly string[] = [
 export async function compareTransactions(both: BothTools, check: Check): Promise<void> {
   for (const argLine of transactionArgLines) {
     await check(`${TOOL} ${argLine}`, () =>
-      both.same(TOOL, argLine.split(" "), { code: 0, plain: withDurationInHours }),
+      both.assertSameOutput(TOOL, argLine.split(" "), { code: 0, normalize: withDurationInHours }),
     );
   }
   for (const argLine of invalidArgs) {
     await check(`${TOOL} ${argLine}: rejected`, () =>
-      both.same(TOOL, argLine === "" ? [] : argLine.split(" "), { code: 1 }),
+      both.assertSameOutput(TOOL, argLine === "" ? [] : argLine.split(" "), { code: 1 }),
     );
   }
   await check(`${TOOL} describes an open transaction`, () =>
-    both.same(TOOL, ["describe", "--transactional-id", "open"], { plain: withoutDuration }),
+    both.assertSameOutput(TOOL, ["describe", "--transactional-id", "open"], {
+      normalize: withoutDuration,
+    }),
   );
   await check(`${TOOL} abort ends the hanging transaction`, async () => {
     const aborted = await both.runNaru(
@@ -73,12 +75,15 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     assert.deepEqual([ended.code, ended.stdout], [0, ""], ended.stderr);
     const { stdout } = await both.runKafka(TOOL, "describe --transactional-id open".split(" "));
     assert.match(stdout, /\tEmpty *\t/);
-    await both.same(TOOL, ["list"]);
+    await both.assertSameOutput(TOOL, ["list"]);
   });
   await check("the transaction log is printed as JSON", () => {
     const read = "--topic __transaction_state --partition 0 --from-beginning --timeout-ms 1500";
     const formatter = "org.apache.kafka.tools.consumer.TransactionLogMessageFormatter";
-    return both.same("kafka-console-consumer", `${read} --formatter ${formatter}`.split(" "));
+    return both.assertSameOutput(
+      "kafka-console-consumer",
+      `${read} --formatter ${formatter}`.split(" "),
+    );
   });
 }
 

@@ -4,7 +4,7 @@ import { cleaningReproductions } from "./cleaning.ts";
 import { limitReproductions } from "./limits.ts";
 import { unusualRequestReproductions } from "./unusual-requests.ts";
 import { restartReproductions } from "./restarts.ts";
-import type { RestartReproduction, Stage, Reproduction } from "./reproduction.ts";
+import type { RestartReproduction, ReproductionContext, Reproduction } from "./reproduction.ts";
 import { timestampReproductions } from "./timestamps.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
@@ -36,15 +36,15 @@ export const bugReports: Suite = {
       ...unusualRequestReproductions,
       ...cleaningReproductions,
     ]) {
-      await context.check(nameOf(reproduction), () => onStage(first, reproduction.run));
+      await context.check(nameOf(reproduction), () => withConnection(first, reproduction.run));
     }
-    await using second = await acrossRestart(context, first, "stop");
-    await using _third = await acrossRestart(context, second, "kill");
+    await using second = await runRestartReproductions(context, first, "stop");
+    await using _third = await runRestartReproductions(context, second, "kill");
   },
 };
 
 /** Runs the reproductions that need a stop or a kill, and returns the restarted broker. */
-async function acrossRestart(
+async function runRestartReproductions(
   { target, check }: SuiteContext,
   broker: RunningBroker,
   shutdown: RestartReproduction["shutdown"],
@@ -52,19 +52,22 @@ async function acrossRestart(
   const reproductions = restartReproductions.filter(
     (reproduction) => reproduction.shutdown === shutdown,
   );
-  for (const reproduction of reproductions) await onStage(broker, reproduction.before);
+  for (const reproduction of reproductions) await withConnection(broker, reproduction.before);
   await broker[shutdown]();
   const { directory, port } = broker;
   for (const reproduction of reproductions) reproduction.whileStopped?.(directory);
   const restarted = await target.start({ directory, port, settings: restartSettings });
   for (const reproduction of reproductions)
-    await check(nameOf(reproduction), () => onStage(restarted, reproduction.after));
+    await check(nameOf(reproduction), () => withConnection(restarted, reproduction.after));
   return restarted;
 }
 
-async function onStage(broker: RunningBroker, act: (stage: Stage) => Promise<void>): Promise<void> {
+async function withConnection(
+  broker: RunningBroker,
+  body: (stage: ReproductionContext) => Promise<void>,
+): Promise<void> {
   using connection = await WireConnection.open(broker);
-  await act({ broker, connection });
+  await body({ broker, connection });
 }
 
 function nameOf({ behaviour, report }: Reproduction | RestartReproduction): string {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { RecordBatch } from "@naru/protocol";
 import { until } from "@naru/harness/waiting";
 import { batchOf, produce, readAll, textRecord } from "@naru/harness/wire/topic";
-import { configValue, everyBroker, setConfig, topicResource } from "./config-steps.ts";
+import { configValue, brokerDefaults, setConfig, topicResource } from "./config-steps.ts";
 import { LIMIT_MS, type Reproduction } from "./reproduction.ts";
 import { append, batchAt, newPartition, offsetsIn, untilOffsets } from "./topic-steps.ts";
 
@@ -47,12 +47,12 @@ export const cleaningReproductions: readonly Reproduction[] = [
     report: "confluentinc/ksql#5560",
     async run({ connection }) {
       const kept = await newPartition(connection, "for-ever", { "retention.ms": LONG_MAX });
-      const witness = await newPartition(connection, "for-a-moment", { "retention.ms": "1" });
+      const expiring = await newPartition(connection, "for-a-moment", { "retention.ms": "1" });
       await append(connection, kept, batchAt([1]));
       // Two expirations prove that a full retention pass has run since the append above.
       for (const timeMs of [1, 2]) {
-        await append(connection, witness, batchAt([timeMs]));
-        await untilOffsets(connection, witness, []);
+        await append(connection, expiring, batchAt([timeMs]));
+        await untilOffsets(connection, expiring, []);
       }
       assert.deepEqual(await offsetsIn(connection, kept), [0]);
       const shown = await configValue(connection, topicResource(kept.topic), "retention.ms");
@@ -102,17 +102,17 @@ export const cleaningReproductions: readonly Reproduction[] = [
         ["1200000", "NONE"],
         ["1050000", "MESSAGE_TOO_LARGE"],
       ] as const) {
-        await setConfig(connection, everyBroker, { name: "message.max.bytes", value });
+        await setConfig(connection, brokerDefaults, { name: "message.max.bytes", value });
         await until(`the default of ${value}`, LIMIT_MS, async () => {
           return (await produce(connection, plain, large))?.error === error || undefined;
         });
       }
-      const refused = await produce(
+      const rejected = await produce(
         connection,
         limitedPartition,
         batchOf([textRecord(null, "v".repeat(5000))]),
       );
-      assert.equal(refused?.error, "MESSAGE_TOO_LARGE");
+      assert.equal(rejected?.error, "MESSAGE_TOO_LARGE");
     },
   },
 ];

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import { LIMIT_MS } from "./reproduction.ts";
 
 interface Resource {
@@ -18,7 +18,7 @@ interface Setting {
 const operations = { set: 0, append: 2 } as const;
 
 /** The configuration resource for cluster-wide broker defaults. */
-export const everyBroker: Resource = { resourceType: 4, resourceName: "" };
+export const brokerDefaults: Resource = { resourceType: 4, resourceName: "" };
 
 /** Returns the configuration resource for a topic. */
 export function topicResource(topic: string): Resource {
@@ -34,7 +34,7 @@ export async function alterConfig(
   const configs = [{ ...setting, configOperation: operations[operation] }];
   const request = { resources: [{ ...resource, configs }], validateOnly: false };
   const { responses } = await connection.response(calls.alterConfigs, 1, request);
-  return nameOf(responses[0]!.errorCode);
+  return errorName(responses[0]!.errorCode);
 }
 
 /** Sets one configuration key, and waits until DescribeConfigs returns the new value. */

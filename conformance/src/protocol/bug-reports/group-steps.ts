@@ -3,7 +3,7 @@ import type { JoinGroupRequestDraft } from "@naru/protocol/messages/join-group";
 import { until } from "@naru/harness/waiting";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { nameOf, type PartitionName } from "@naru/harness/wire/topic";
+import { errorName, type PartitionName } from "@naru/harness/wire/topic";
 import { findCoordinator, stableOffset } from "../../transactions/transactional-writer.ts";
 import { LIMIT_MS } from "./reproduction.ts";
 
@@ -44,7 +44,7 @@ export async function commit(
   ];
   const request = { groupId, memberId: "", topics: [{ name: at.topic, partitions }] };
   const response = await connection.response(groupCalls.commit, 8, request);
-  assert.equal(nameOf(response.topics[0]!.partitions[0]!.errorCode), "NONE");
+  assert.equal(errorName(response.topics[0]!.partitions[0]!.errorCode), "NONE");
 }
 
 /** Returns a JoinGroup request for version 3, which has no MEMBER_ID_REQUIRED round trip. */
@@ -65,7 +65,7 @@ export async function join(connection: WireConnection, joiner: Joiner): Promise<
   await findCoordinator(connection, GROUP_KEY_TYPE, groupId);
   return until(`a member of ${groupId}`, LIMIT_MS, async () => {
     const joined = await connection.response(groupCalls.join, 3, joinRequest(joiner));
-    assert.equal(nameOf(joined.errorCode), "NONE");
+    assert.equal(errorName(joined.errorCode), "NONE");
     return { groupId, memberId: joined.memberId, generationId: joined.generationId };
   });
 }
@@ -78,5 +78,5 @@ export async function sync(
 ): Promise<{ error: string; sizeBytes: number }> {
   const request = { ...member, assignments: [{ memberId: member.memberId, assignment }] };
   const synced = await connection.response(groupCalls.sync, 3, request);
-  return { error: nameOf(synced.errorCode), sizeBytes: synced.assignment.length };
+  return { error: errorName(synced.errorCode), sizeBytes: synced.assignment.length };
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import { calls } from "@naru/harness/wire/calls";
-import { createTopic, nameOf, newProducer, produce } from "@naru/harness/wire/topic";
+import { createTopic, errorName, newProducer, produce } from "@naru/harness/wire/topic";
 import { transactionalProducer } from "@naru/harness/wire/transactions";
 import { transactionCalls } from "../differential/transaction-calls.ts";
 import { alterConfig, configValue, setConfig, topicResource } from "./config-steps.ts";
@@ -46,7 +46,7 @@ export const limitReproductions: readonly Reproduction[] = [
         const request = { topics, timeoutMs: LIMIT_MS };
         const response = await connection.response(calls.createTopics, 5, request);
         assert.deepEqual(
-          response.topics.map(({ errorCode }) => nameOf(errorCode)),
+          response.topics.map(({ errorCode }) => errorName(errorCode)),
           counts.map(() => "POLICY_VIOLATION"),
         );
       }
@@ -87,7 +87,7 @@ export const limitReproductions: readonly Reproduction[] = [
       });
       const request = { ...identity, groupId, topics: [{ name, partitions }] };
       const { topics } = await connection.response(transactionCalls.commitOffsets, 5, request);
-      const errors = topics[0]!.partitions.map(({ errorCode }) => nameOf(errorCode));
+      const errors = topics[0]!.partitions.map(({ errorCode }) => errorName(errorCode));
       assert.deepEqual(errors, ["NONE", "OFFSET_METADATA_TOO_LARGE"]);
       await connection.response(transactionCalls.end, 5, { ...identity, committed: true });
       assert.deepEqual([await offsetOf(0), await offsetOf(1)], [7, -1]);
@@ -99,10 +99,10 @@ export const limitReproductions: readonly Reproduction[] = [
     report: "apache/kafka#1484",
     async run({ connection }) {
       const member = await join(connection, { groupId: "outgrown" });
-      const refused = await sync(connection, member, new Uint8Array(2_000_000));
-      assert.deepEqual(refused, { error: "UNKNOWN_SERVER_ERROR", sizeBytes: 0 });
-      const taken = await sync(connection, await join(connection, member), new Uint8Array(10));
-      assert.deepEqual(taken, { error: "NONE", sizeBytes: 10 });
+      const rejected = await sync(connection, member, new Uint8Array(2_000_000));
+      assert.deepEqual(rejected, { error: "UNKNOWN_SERVER_ERROR", sizeBytes: 0 });
+      const accepted = await sync(connection, await join(connection, member), new Uint8Array(10));
+      assert.deepEqual(accepted, { error: "NONE", sizeBytes: 10 });
     },
   },
   {
@@ -112,13 +112,13 @@ export const limitReproductions: readonly Reproduction[] = [
       const at = await newPartition(connection, "wrapping");
       await append(connection, at, batchAt([1]));
       const { producerId, producerEpoch } = await newProducer(connection);
-      const threeFrom = (baseSequence: number): Uint8Array =>
+      const batchOfThree = (baseSequence: number): Uint8Array =>
         batchAt([1, 2, 3], { producerId, producerEpoch, baseSequence });
-      assert.equal(await append(connection, at, threeFrom(INT32_MAX - 1)), 1);
-      const gap = await produce(connection, at, threeFrom(2));
+      assert.equal(await append(connection, at, batchOfThree(INT32_MAX - 1)), 1);
+      const gap = await produce(connection, at, batchOfThree(2));
       assert.equal(gap?.error, "OUT_OF_ORDER_SEQUENCE_NUMBER");
-      assert.equal(await append(connection, at, threeFrom(1)), 4);
-      assert.equal(await append(connection, at, threeFrom(INT32_MAX - 1)), 1);
+      assert.equal(await append(connection, at, batchOfThree(1)), 4);
+      assert.equal(await append(connection, at, batchOfThree(INT32_MAX - 1)), 1);
       assert.equal((await offsetsIn(connection, at)).length, 7);
     },
   },

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { nameOf, offsetAt, readAll, type PartitionName } from "@naru/harness/wire/topic";
+import { errorName, offsetAt, readAll, type PartitionName } from "@naru/harness/wire/topic";
 import { eagerlyCompacted } from "./cleaning.ts";
-import { everyBroker, setConfig } from "./config-steps.ts";
+import { brokerDefaults, setConfig } from "./config-steps.ts";
 import { commit, committedOffset, join, sync } from "./group-steps.ts";
 import type { RestartReproduction } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, deleteTopic, EARLIEST, LATEST } from "./topic-steps.ts";
@@ -27,8 +27,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
       }
     },
     async after({ connection }) {
-      assert.equal(await offsetAt(connection, first("zeroed"), 25), 2);
-      const records = await readAll(connection, first("zeroed"), 2);
+      assert.equal(await offsetAt(connection, partitionZero("zeroed"), 25), 2);
+      const records = await readAll(connection, partitionZero("zeroed"), 2);
       assert.deepEqual(
         records.map(({ timestamp }) => timestamp),
         [30, 40],
@@ -47,7 +47,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
     },
     async after({ connection }) {
       assert.ok(!(await topicNames(connection)).includes("a.b-1.c"));
-      assert.deepEqual(await offsetsIn(connection, first("a.b-1.c-delete")), [0]);
+      assert.deepEqual(await offsetsIn(connection, partitionZero("a.b-1.c-delete")), [0]);
     },
   },
   {
@@ -61,11 +61,11 @@ export const restartReproductions: readonly RestartReproduction[] = [
       const { results } = await connection.response(groupCalls.delete, 2, {
         groupsNames: ["gone"],
       });
-      assert.equal(nameOf(results[0]!.errorCode), "NONE");
+      assert.equal(errorName(results[0]!.errorCode), "NONE");
     },
     async after({ connection }) {
-      assert.equal(await committedOffset(connection, "stays", first("read-by-two")), 3);
-      assert.equal(await committedOffset(connection, "gone", first("read-by-two")), -1);
+      assert.equal(await committedOffset(connection, "stays", partitionZero("read-by-two")), 3);
+      assert.equal(await committedOffset(connection, "gone", partitionZero("read-by-two")), -1);
       const { groups } = await connection.response(groupCalls.list, 4, {});
       assert.ok(!groups.some(({ groupId }) => groupId === "gone"));
     },
@@ -79,7 +79,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
       assert.equal((await sync(connection, member, new Uint8Array(900_000))).error, "NONE");
     },
     async after({ connection }) {
-      await committedOffset(connection, "bulky", first("any"));
+      await committedOffset(connection, "bulky", partitionZero("any"));
       const request = { groups: ["bulky"] };
       const { groups } = await connection.response(groupCalls.describeClassic, 5, request);
       assert.equal(groups[0]!.members[0]?.memberAssignment.length, 900_000);
@@ -96,8 +96,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
       fs.rmSync(path.join(directory, "without-id-0", "partition.metadata"));
     },
     async after({ connection }) {
-      assert.equal(await offsetAt(connection, first("without-id"), LATEST), 0);
-      assert.equal(await append(connection, first("without-id"), batchAt([1])), 0);
+      assert.equal(await offsetAt(connection, partitionZero("without-id"), LATEST), 0);
+      assert.equal(await append(connection, partitionZero("without-id"), batchAt([1])), 0);
     },
   },
   {
@@ -113,8 +113,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
       for (const file of fs.globSync(path.join(directory, "emptied-0", "0*"))) fs.rmSync(file);
     },
     async after({ connection }) {
-      assert.equal(await offsetAt(connection, first("emptied"), EARLIEST), 3);
-      assert.equal(await append(connection, first("emptied"), batchAt([6])), 3);
+      assert.equal(await offsetAt(connection, partitionZero("emptied"), EARLIEST), 3);
+      assert.equal(await append(connection, partitionZero("emptied"), batchAt([6])), 3);
     },
   },
   {
@@ -127,8 +127,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
       await untilOffsets(connection, at, []);
     },
     async after({ connection }) {
-      assert.equal(await offsetAt(connection, first("expired"), EARLIEST), 3);
-      assert.equal(await append(connection, first("expired"), batchAt([Date.now()])), 3);
+      assert.equal(await offsetAt(connection, partitionZero("expired"), EARLIEST), 3);
+      assert.equal(await append(connection, partitionZero("expired"), batchAt([Date.now()])), 3);
     },
   },
   {
@@ -136,7 +136,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
     report: "apache/kafka#17232",
     shutdown: "stop",
     async before({ connection }) {
-      await setConfig(connection, everyBroker, { name: "log.cleaner.backoff.ms", value: "150" });
+      await setConfig(connection, brokerDefaults, { name: "log.cleaner.backoff.ms", value: "150" });
     },
     async after({ connection }) {
       const at = await newPartition(connection, "cleaned-soon", eagerlyCompacted);
@@ -146,6 +146,6 @@ export const restartReproductions: readonly RestartReproduction[] = [
   },
 ];
 
-function first(topic: string): PartitionName {
+function partitionZero(topic: string): PartitionName {
   return { topic, partition: 0 };
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { RecordBatch, type CompressionType, type Writer } from "@naru/protocol";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
-import { nameOf, offsetAt, type PartitionName } from "@naru/harness/wire/topic";
+import { errorName, offsetAt, type PartitionName } from "@naru/harness/wire/topic";
 import { TransactionalWriter } from "../../transactions/transactional-writer.ts";
 import type { Reproduction } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, MAX_TIMESTAMP, newPartition } from "./topic-steps.ts";
@@ -98,7 +98,7 @@ export const timestampReproductions: readonly Reproduction[] = [
       for (const timestamp of [windowsFileTime, 2n ** 63n - 1n]) {
         const response = await connection.response(listOffsetsOf64Bits, 1, { at, timestamp });
         const { errorCode, offset } = response.topics[0]!.partitions[0]!;
-        assert.deepEqual([nameOf(errorCode), offset], ["NONE", NOT_FOUND]);
+        assert.deepEqual([errorName(errorCode), offset], ["NONE", NOT_FOUND]);
       }
     },
   },
@@ -137,6 +137,6 @@ async function listOffset(
   const request = { replicaId: -1, isolationLevel, topics };
   const response = await connection.response(calls.listOffsets, 7, request);
   const { errorCode, offset } = response.topics[0]!.partitions[0]!;
-  assert.equal(nameOf(errorCode), "NONE");
+  assert.equal(errorName(errorCode), "NONE");
   return offset;
 }

@@ -3,7 +3,7 @@ import type { BatchOptions } from "@naru/protocol";
 import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
-import { batchOf, createTopic, nameOf, offsetAt, produce } from "@naru/harness/wire/topic";
+import { batchOf, createTopic, errorName, offsetAt, produce } from "@naru/harness/wire/topic";
 import { readAll, textRecord, type PartitionName } from "@naru/harness/wire/topic";
 import { LIMIT_MS } from "./reproduction.ts";
 
@@ -68,14 +68,14 @@ export async function deleteRecords(
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
   const request = { topics, timeoutMs: LIMIT_MS };
   const response = await connection.response(calls.deleteRecords, 2, request);
-  assert.equal(nameOf(response.topics[0]!.partitions[0]!.errorCode), "NONE");
+  assert.equal(errorName(response.topics[0]!.partitions[0]!.errorCode), "NONE");
 }
 
 /** Deletes a topic and waits until the broker no longer lists it. */
 export async function deleteTopic(connection: WireConnection, topic: string): Promise<void> {
   const request = { topicNames: [topic], timeoutMs: LIMIT_MS };
   const response = await connection.response(calls.deleteTopics, 5, request);
-  assert.equal(nameOf(response.responses[0]!.errorCode), "NONE");
+  assert.equal(errorName(response.responses[0]!.errorCode), "NONE");
   await until(`the end of ${topic}`, LIMIT_MS, async () => {
     return (await topicNames(connection)).includes(topic) ? undefined : true;
   });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Reader, Writer } from "@naru/protocol";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import { commit, committedOffset, joinRequest } from "./group-steps.ts";
 import type { Reproduction } from "./reproduction.ts";
 import { newPartition } from "./topic-steps.ts";
@@ -16,7 +16,7 @@ export const unusualRequestReproductions: readonly Reproduction[] = [
       await commit(connection, "", { ...at, offset: 5 });
       assert.equal(await committedOffset(connection, "", at), 5);
       const { groups } = await connection.response(groupCalls.describeClassic, 5, { groups: [""] });
-      assert.deepEqual([nameOf(groups[0]!.errorCode), groups[0]!.groupState], ["NONE", "Empty"]);
+      assert.deepEqual([errorName(groups[0]!.errorCode), groups[0]!.groupState], ["NONE", "Empty"]);
     },
   },
   {
@@ -38,7 +38,7 @@ export const unusualRequestReproductions: readonly Reproduction[] = [
       const reader = new Reader((await connection.frame()) ?? assert.fail("no response"));
       reader.int32("correlationId");
       const { errorCode, memberId } = groupCalls.join.decode(reader, version);
-      assert.equal(nameOf(errorCode), "NONE");
+      assert.equal(errorName(errorCode), "NONE");
       assert.match(memberId, /^-/);
       const request = { groups: [groupId] };
       const { groups } = await connection.response(groupCalls.describeClassic, 5, request);

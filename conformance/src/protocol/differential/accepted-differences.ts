@@ -16,11 +16,11 @@ export interface AcceptedDifference {
   readonly kafka: RegExp;
   /** Restricts the rule to matching scenarios and steps. */
   readonly at?: RegExp;
-  readonly because: string;
+  readonly reason: string;
 }
 
 const ANY = /^/;
-const REFUSED = new RegExp(
+const PRODUCE_ERROR = new RegExp(
   `^(${[
     "INVALID_RECORD",
     "CORRUPT_MESSAGE",
@@ -40,7 +40,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /^errorMessage$/,
     naru: /^Group authorization failed\.$/,
     kafka: /^null$/,
-    because: "Naru adds the error's standard message.",
+    reason: "Naru adds the error's standard message.",
   },
   {
     kind: "decision",
@@ -48,7 +48,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /groupEpoch$/,
     naru: ANY,
     kafka: /^1$/,
-    because: "Decision 0047: an offset reset raises the group epoch.",
+    reason: "Decision 0047: an offset reset raises the group epoch.",
   },
   {
     kind: "decision",
@@ -57,7 +57,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^none$/,
     kafka: /^id of /,
     at: /^security/,
-    because: "Naru does not reveal the id of a topic that the client may not read.",
+    reason: "Naru does not reveal the id of a topic that the client may not read.",
   },
   {
     kind: "decision",
@@ -65,7 +65,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /(SCRAM, unknown user|old librdkafka|wrong token|after the handshake|another mechanism)$/,
     naru: ANY,
     kafka: ANY,
-    because: "Decision 0031: where authentication differs from Kafka's.",
+    reason: "Decision 0031: where authentication differs from Kafka's.",
   },
   {
     kind: "decision",
@@ -73,7 +73,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /errorMessage$/,
     naru: /^Cluster authorization failed\.$/,
     kafka: /^(null$|Request Request\()/,
-    because: "Kafka sends no message, or shows a rejected client its internal request object.",
+    reason: "Kafka sends no message, or shows a rejected client its internal request object.",
   },
   {
     kind: "kafka",
@@ -82,7 +82,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^\d+$/,
     kafka: /^\d+$/,
     at: /^transactions /,
-    because: "After a marker it is the time at which the broker wrote it.",
+    reason: "After a marker it is the time at which the broker wrote it.",
   },
   {
     kind: "decision",
@@ -90,7 +90,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /errorMessage$/,
     naru: ANY,
     kafka: /^null$/,
-    because:
+    reason:
       "We say what was wrong with a batch; Kafka leaves it to the description of the " + "error.",
   },
   {
@@ -100,7 +100,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^NONE$/,
     kafka: /^(UNKNOWN_SERVER_ERROR|CORRUPT_MESSAGE|INVALID_RECORD|INVALID_TIMESTAMP)$/,
     at: /field at 21 is [1-4]|(gzip|snappy|lz4|zstd) /,
-    because:
+    reason:
       "A compressed batch stays closed (decision 0003): what is wrong inside is not " + "seen.",
   },
   {
@@ -110,8 +110,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^INVALID_TIMESTAMP$/,
     kafka: /^NONE$/,
     at: /field at (27|35) is|field at 21 is [1-4]|(gzip|snappy|lz4|zstd) /,
-    because:
-      "Of a compressed batch we know the timestamps of the header only (decision " + "0003).",
+    reason: "Of a compressed batch we know the timestamps of the header only (decision " + "0003).",
   },
   {
     kind: "decision",
@@ -120,7 +119,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: ANY,
     kafka: ANY,
     at: /field at 21 is [1-4]|(gzip|snappy|lz4|zstd) /,
-    because:
+    reason:
       "Of a compressed batch the header is judged, and every record named (decision " + "0003).",
   },
   {
@@ -129,7 +128,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /recordErrors.*Message$/,
     naru: /^Timestamp -?\d+ of message with offset \d+ is out of range/,
     kafka: /^Timestamp -?\d+ of message with offset \d+ is out of range/,
-    because: "Each broker reports the range by its own clock.",
+    reason: "Each broker reports the range by its own clock.",
   },
   {
     kind: "kafka",
@@ -138,7 +137,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^\d+$/,
     kafka: /^-1$/,
     at: /as codec [5-7]|field at 21 is [5-7]/,
-    because:
+    reason:
       "Before version 7 Kafka fails at a codec that it does not know before it asks the log, " +
       "and the whole request with it.",
   },
@@ -149,7 +148,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /attributes [1-4] /,
     kafka: /attributes [1-4] /,
     at: /^(?!recompression)/,
-    because:
+    reason:
       "Kafka opens a compressed batch and puts the largest timestamp right in its " +
       "header; we keep it (decision 0003).",
   },
@@ -159,7 +158,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: ANY,
     naru: /attributes 1[2-9]\d /,
     kafka: /attributes (8|9|1[0-2]) /,
-    because: "Kafka clears attribute bits without a meaning where it stamps its own time.",
+    reason: "Kafka clears attribute bits without a meaning where it stamps its own time.",
   },
   {
     kind: "decision",
@@ -168,24 +167,23 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^INVALID_RECORD$/,
     kafka: /^NONE$/,
     at: /byte \d+ \d+ is|field at 57/,
-    because: "Offset deltas that are not consecutive are rejected, with or without compression.",
+    reason: "Offset deltas that are not consecutive are rejected, with or without compression.",
   },
   {
     kind: "kafka",
     api: /^Produce$/,
     path: /errorCode$/,
-    naru: REFUSED,
+    naru: PRODUCE_ERROR,
     kafka: /^UNKNOWN_SERVER_ERROR$/,
-    because:
-      "Kafka fails with an internal exception on corrupt bytes. Naru reports the corruption.",
+    reason: "Kafka fails with an internal exception on corrupt bytes. Naru reports the corruption.",
   },
   {
     kind: "kafka",
     api: /^Produce$/,
     path: /errorCode$/,
-    naru: REFUSED,
-    kafka: REFUSED,
-    because: "Both reject a request with two errors, but they report a different one first.",
+    naru: PRODUCE_ERROR,
+    kafka: PRODUCE_ERROR,
+    reason: "Both reject a request with two errors, but they report a different one first.",
   },
   {
     kind: "kafka",
@@ -193,7 +191,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /abortedTransactions/,
     naru: /^(null|missing)$/,
     kafka: /^(0|missing)$/,
-    because: "A partition with an error has either no list or an empty one.",
+    reason: "A partition with an error has either no list or an empty one.",
   },
   {
     kind: "kafka",
@@ -202,7 +200,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^\d+$/,
     kafka: /^-1$/,
     at: /^offsets.*after DeleteRecords|^(after|restart) /,
-    because:
+    reason:
       "After DeleteRecords Kafka looks for a time in the first segment that is new " +
       "enough, and gives up when what it finds there is deleted.",
   },
@@ -212,7 +210,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /errorCode$/,
     naru: /^UNKNOWN_LEADER_EPOCH$/,
     kafka: /^(NONE|UNKNOWN_TOPIC_OR_PARTITION)$/,
-    because: "Naru rejects a ListOffsets request with the replica id of a broker.",
+    reason: "Naru rejects a ListOffsets request with the replica id of a broker.",
   },
   {
     kind: "kafka",
@@ -220,7 +218,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /, 2\]/,
     naru: /^(INVALID_REQUEST|missing|-?\d+)$/,
     kafka: /^missing$/,
-    because:
+    reason:
       "A partition that is asked for twice gets one error from Kafka, from us one for " + "each.",
   },
   {
@@ -230,7 +228,7 @@ export const accepted: readonly AcceptedDifference[] = [
     naru: /^\d+$/,
     kafka: /^-1$/,
     at: /^after kill/,
-    because:
+    reason:
       "After DeleteRecords and a kill Kafka's log starts before its epochs do, and it " +
       "knows no epoch there.",
   },
@@ -240,7 +238,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /\[(2|0|99) [^\]]?\]\.error(Code|Message)$/,
     naru: /^(INVALID_REQUEST|Unknown resource type \d+|Default topic resources .*)$/,
     kafka: /^(INVALID_CONFIG|UNKNOWN_SERVER_ERROR|.*(not supported|duplicate|SUBTRACT|APPEND).*)$/,
-    because:
+    reason:
       "An invalid resource with an invalid setting: the brokers report a different error first.",
   },
   {
@@ -249,7 +247,7 @@ export const accepted: readonly AcceptedDifference[] = [
     path: /\[log\.dirs\]/,
     naru: /^\//,
     kafka: /^\//,
-    because: "Each broker has its own directory.",
+    reason: "Each broker has its own directory.",
   },
   {
     kind: "kafka",
@@ -257,12 +255,12 @@ export const accepted: readonly AcceptedDifference[] = [
     path: ANY,
     naru: ANY,
     kafka: /^(UNKNOWN_SERVER_ERROR|missing|null)$/,
-    because: "An empty topic name makes Kafka fail the whole request.",
+    reason: "An empty topic name makes Kafka fail the whole request.",
   },
 ];
 
 /** The rules that have matched at least one difference in this process. */
-export const met = new Set<AcceptedDifference>();
+export const matchedRules = new Set<AcceptedDifference>();
 
 /** Returns the rule that accepts a difference, or undefined if the difference is a failure. */
 export function acceptedBy(difference: Difference): AcceptedDifference | undefined {
@@ -274,6 +272,6 @@ export function acceptedBy(difference: Difference): AcceptedDifference | undefin
       kafka.test(difference.kafka) &&
       (at === undefined || at.test(difference.at)),
   );
-  if (rule !== undefined) met.add(rule);
+  if (rule !== undefined) matchedRules.add(rule);
   return rule;
 }

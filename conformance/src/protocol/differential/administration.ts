@@ -14,7 +14,7 @@ const FIRST_DELETION_BY_ID = 6;
 export const administration: Scenario = {
   name: "admin",
   async run(pair, random, scope) {
-    await new Operator(pair, random, scope).run();
+    await new AdminRun(pair, random, scope).run();
   },
 };
 
@@ -41,7 +41,7 @@ const configValues: Readonly<Record<string, readonly (string | null)[]>> = {
   "remote.storage.enable": ["false"],
 };
 
-class Operator {
+class AdminRun {
   readonly #pair: BrokerPair;
   readonly #random: SeededRandom;
   readonly #prefix: string;
@@ -68,15 +68,15 @@ class Operator {
     }
   }
 
-  #name(): string {
+  #randomName(): string {
     const random = this.#random;
     if (random.chance(0.88)) return random.pick(this.#names);
     return random.pick(["", ".", "..", "a b", "y".repeat(250), `${this.#prefix}/`, "__x y"]);
   }
 
-  #someNames(): string[] {
+  #randomNames(): string[] {
     const random = this.#random;
-    const names = Array.from({ length: random.between(1, 3) }, () => this.#name());
+    const names = Array.from({ length: random.between(1, 3) }, () => this.#randomName());
     if (random.chance(0.06)) names.push(names[0]!);
     return names;
   }
@@ -85,10 +85,10 @@ class Operator {
     const random = this.#random;
     const version = random.between(2, 7);
     // Which of two colliding names Kafka creates depends on its hash table order.
-    const names = this.#someNames().filter((name, _, all) => !isSecondOfPair(name, all));
+    const names = this.#randomNames().filter((name, _, all) => !collidesWithOther(name, all));
     const topics = names.map((name) => this.#newTopic(name, version));
     this.#pair.step("create topics");
-    await this.#pair.ask(calls.createTopics, version, {
+    await this.#pair.send(calls.createTopics, version, {
       topics,
       timeoutMs: TIMEOUT_MS,
       validateOnly: random.chance(0.2),
@@ -102,13 +102,15 @@ class Operator {
   ): Parameters<typeof calls.createTopics.encode>[1]["topics"][number] {
     const random = this.#random;
     const isAssigned = random.chance(0.2);
-    const least = version >= 4 ? [-1] : [1];
+    const defaultValue = version >= 4 ? [-1] : [1];
     return {
       name,
       numPartitions:
-        isAssigned && random.chance(0.8) ? -1 : random.pick([1, 2, 3, 0, -2, ...least]),
+        isAssigned && random.chance(0.8) ? -1 : random.pick([1, 2, 3, 0, -2, ...defaultValue]),
       replicationFactor:
-        isAssigned && random.chance(0.8) ? -1 : random.pick([1, 1, 1, 1, 0, 2, -2, ...least]),
+        isAssigned && random.chance(0.8)
+          ? -1
+          : random.pick([1, 1, 1, 1, 0, 2, -2, ...defaultValue]),
       assignments: isAssigned ? this.#assignments() : [],
       configs: random.chance(0.4) ? this.#settings(1) : [],
     };
@@ -125,24 +127,24 @@ class Operator {
   #settings(count: number): { name: string; value: string | null }[] {
     const random = this.#random;
     return random
-      .some(Object.keys(configValues), count)
+      .sample(Object.keys(configValues), count)
       .map((name) => ({ name, value: random.pick(configValues[name]!) }));
   }
 
   async #deleteTopics(): Promise<void> {
     const random = this.#random;
     const version = random.between(1, 6);
-    const names = this.#someNames();
+    const names = this.#randomNames();
     this.#pair.step("delete topics");
     if (version < FIRST_DELETION_BY_ID) {
-      await this.#pair.ask(calls.deleteTopics, version, {
+      await this.#pair.send(calls.deleteTopics, version, {
         topicNames: names,
         timeoutMs: TIMEOUT_MS,
       });
       return;
     }
     const kinds = names.map(() => random.next());
-    await this.#pair.ask(calls.deleteTopics, version, (side) => ({
+    await this.#pair.send(calls.deleteTopics, version, (side) => ({
       topics: names.map((name, index) => {
         const kind = kinds[index]!;
         if (kind < 0.45) return { name, topicId: ZERO_UUID };
@@ -157,7 +159,7 @@ class Operator {
 
   async #createPartitions(): Promise<void> {
     const random = this.#random;
-    const topics = this.#someNames().map((name) => ({
+    const topics = this.#randomNames().map((name) => ({
       name,
       count: random.pick([1, 2, 3, 4, 5, 0, -1]),
       assignments: random.chance(0.8)
@@ -167,7 +169,7 @@ class Operator {
           })),
     }));
     this.#pair.step("create partitions");
-    await this.#pair.ask(calls.createPartitions, random.between(0, 3), {
+    await this.#pair.send(calls.createPartitions, random.between(0, 3), {
       topics,
       timeoutMs: TIMEOUT_MS,
       validateOnly: random.chance(0.2),
@@ -176,7 +178,7 @@ class Operator {
 
   #resource(): { resourceType: number; resourceName: string } {
     const random = this.#random;
-    if (random.chance(0.85)) return { resourceType: TOPIC, resourceName: this.#name() };
+    if (random.chance(0.85)) return { resourceType: TOPIC, resourceName: this.#randomName() };
     return random.pick([
       { resourceType: 4, resourceName: "1" },
       { resourceType: 4, resourceName: "2" },
@@ -189,8 +191,8 @@ class Operator {
 
   async #incrementalAlterConfigs(): Promise<void> {
     const random = this.#random;
-    const wanted = [this.#resource(), ...(random.chance(0.3) ? [this.#resource()] : [])];
-    const resources = withoutDuplicates(wanted).map(({ resourceType, resourceName }) => {
+    const candidates = [this.#resource(), ...(random.chance(0.3) ? [this.#resource()] : [])];
+    const resources = withoutDuplicates(candidates).map(({ resourceType, resourceName }) => {
       const configs = this.#settings(1).map(({ name, value }) => ({
         name,
         value,
@@ -201,7 +203,7 @@ class Operator {
       return { resourceType, resourceName, configs: resourceType === 4 ? [] : configs };
     });
     this.#pair.step("alter configurations");
-    await this.#pair.ask(calls.alterConfigs, random.between(0, 1), {
+    await this.#pair.send(calls.alterConfigs, random.between(0, 1), {
       resources,
       validateOnly: random.chance(0.2),
     });
@@ -212,7 +214,7 @@ class Operator {
     const { resourceType, resourceName } = this.#resource();
     const configs = this.#settings(random.between(0, 1));
     this.#pair.step("alter all configurations");
-    await this.#pair.ask(adminCalls.alterConfigs, random.between(0, 2), {
+    await this.#pair.send(adminCalls.alterConfigs, random.between(0, 2), {
       resources: [{ resourceType, resourceName, configs: resourceType === 4 ? [] : configs }],
       validateOnly: random.chance(0.2),
     });
@@ -225,9 +227,9 @@ class Operator {
     const configurationKeys =
       resourceType === TOPIC && random.chance(0.5)
         ? null
-        : random.some([...Object.keys(configValues), "log.dirs"], 3);
+        : random.sample([...Object.keys(configValues), "log.dirs"], 3);
     this.#pair.step("describe configurations");
-    await this.#pair.ask(calls.describeConfigs, version, {
+    await this.#pair.send(calls.describeConfigs, version, {
       resources: [{ resourceType, resourceName, configurationKeys }],
       includeSynonyms: random.chance(0.5),
       ...(version >= 3 ? { includeDocumentation: false } : {}),
@@ -238,11 +240,11 @@ class Operator {
    * Refreshes the topic ids, which differ between the brokers and change when a topic is recreated.
    */
   async #refreshTopicIds(): Promise<void> {
-    for (const side of this.#pair.sides) await side.learnTopics(this.#names);
+    for (const side of this.#pair.sides) await side.loadTopicIds(this.#names);
   }
 }
 
-function isSecondOfPair(name: string, all: readonly string[]): boolean {
+function collidesWithOther(name: string, all: readonly string[]): boolean {
   return name.endsWith("c_d") && all.some((other) => other.endsWith("c.d"));
 }
 

@@ -36,7 +36,7 @@ export class BrokerPair implements AsyncDisposable {
   readonly differences: Difference[] = [];
   requestCount = 0;
   /** The current position in the sequence, for reporting differences. */
-  #at = "";
+  #position = "";
   #step = "";
 
   private constructor(naru: BrokerSide, kafka: BrokerSide) {
@@ -66,7 +66,7 @@ export class BrokerPair implements AsyncDisposable {
 
   /** Sets the position that is reported with subsequent differences. */
   at(label: string): void {
-    this.#at = label;
+    this.#position = label;
     this.#step = "";
   }
 
@@ -79,7 +79,7 @@ export class BrokerPair implements AsyncDisposable {
    * Sends a request to both brokers, records the differences, and returns both responses. A
    * response is undefined if the connection closed or the request timed out.
    */
-  async ask<Draft, Response>(
+  async send<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
     draft: DraftFor<Draft>,
@@ -88,14 +88,14 @@ export class BrokerPair implements AsyncDisposable {
     const draftFor = (side: BrokerSide): Draft =>
       typeof draft === "function" ? (draft as (side: BrokerSide) => Draft)(side) : draft;
     const [naruResponse, kafkaResponse] = await Promise.all([
-      this.naru.ask(call, version, draftFor(this.naru)),
-      this.kafka.ask(call, version, draftFor(this.kafka)),
+      this.naru.send(call, version, draftFor(this.naru)),
+      this.kafka.send(call, version, draftFor(this.kafka)),
     ]);
     if (metadataWrites.has(call.api.name)) await this.kafka.untilMetadataApplied();
-    const found = differencesOf(this.naru.leaves(naruResponse), this.kafka.leaves(kafkaResponse));
+    const found = differencesOf(this.naru.flatten(naruResponse), this.kafka.flatten(kafkaResponse));
     for (const { path, naru, kafka } of found) {
       this.differences.push({
-        at: `${this.#at}${this.#step}`,
+        at: `${this.#position}${this.#step}`,
         api: call.api.name,
         version,
         path,
@@ -111,7 +111,7 @@ export class BrokerPair implements AsyncDisposable {
   compare(subject: string, naru: unknown, kafka: unknown): void {
     if (isDeepStrictEqual(naru, kafka)) return;
     this.differences.push({
-      at: `${this.#at}${this.#step}`,
+      at: `${this.#position}${this.#step}`,
       api: subject,
       version: 0,
       path: "",

@@ -3,14 +3,14 @@ import { until, within } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { type Call, requestFrame, WireConnection } from "@naru/harness/wire/connection";
 import { untilMetadataApplied } from "@naru/harness/wire/metadata-barrier";
-import { newProducer, untilLed } from "@naru/harness/wire/topic";
-import { type Leaves, leavesOf, type OwnNames } from "./normalize-response.ts";
+import { newProducer, untilLeadersElected } from "@naru/harness/wire/topic";
+import { type FlatResponse, flattenResponse, type IdNamer } from "./normalize-response.ts";
 
-const METADATA_WITH_IDS = 12;
+const METADATA_VERSION = 12;
 const LATEST = -1;
 const RESPONSE_TIMEOUT_MS = 3_000;
-const LED_LIMIT_MS = 10_000;
-const UNANSWERED = 0x7fff_0000;
+const LEADER_WAIT_MS = 10_000;
+const UNUSED_CORRELATION_ID = 0x7fff_0000;
 
 export interface ProducerIdentity {
   readonly id: number;
@@ -18,7 +18,7 @@ export interface ProducerIdentity {
 }
 
 /** One broker of the pair, with the producer, session and topic ids that it has issued. */
-export class BrokerSide implements OwnNames {
+export class BrokerSide implements IdNamer {
   readonly name: "naru" | "kafka";
   broker: RunningBroker;
   /** Producer ids in the order of their creation. */
@@ -42,7 +42,7 @@ export class BrokerSide implements OwnNames {
     return this.#connection;
   }
 
-  async ask<Draft, Response>(
+  async send<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
     draft: Draft,
@@ -52,7 +52,7 @@ export class BrokerSide implements OwnNames {
       return await within(
         "an answer",
         RESPONSE_TIMEOUT_MS,
-        this.#connection.ask(call, version, draft),
+        this.#connection.tryRequest(call, version, draft),
       );
     } catch {
       if (this.#connection.isClosed) return undefined;
@@ -68,7 +68,7 @@ export class BrokerSide implements OwnNames {
     draft: Draft,
   ): Promise<void> {
     if (this.#connection.isClosed) await this.reconnect();
-    this.#connection.send(requestFrame(call, version, draft, UNANSWERED));
+    this.#connection.send(requestFrame(call, version, draft, UNUSED_CORRELATION_ID));
   }
 
   async reconnect(): Promise<void> {
@@ -81,10 +81,10 @@ export class BrokerSide implements OwnNames {
   }
 
   /** Fetches and stores the ids of the topics that exist. */
-  async learnTopics(names: readonly string[]): Promise<void> {
+  async loadTopicIds(names: readonly string[]): Promise<void> {
     const topics = names.map((name) => ({ name }));
     if (this.#connection.isClosed) await this.reconnect();
-    const response = await this.#connection.response(calls.metadata, METADATA_WITH_IDS, {
+    const response = await this.#connection.response(calls.metadata, METADATA_VERSION, {
       topics,
       allowAutoTopicCreation: false,
     });
@@ -99,22 +99,22 @@ export class BrokerSide implements OwnNames {
     await untilMetadataApplied(this.#connection);
   }
 
-  async untilLed(name: string, partitions: number): Promise<void> {
+  async untilLeadersReady(name: string, partitions: number): Promise<void> {
     if (this.#connection.isClosed) await this.reconnect();
-    await untilLed(this.#connection, name, partitions);
-    await this.#untilServed(name, partitions);
-    await this.learnTopics([name]);
+    await untilLeadersElected(this.#connection, name, partitions);
+    await this.#untilListOffsetsSucceeds(name, partitions);
+    await this.loadTopicIds([name]);
   }
 
   /**
    * Waits for ListOffsets to succeed, because Kafka's metadata lists a leader before it is ready.
    */
-  async #untilServed(name: string, partitions: number): Promise<void> {
+  async #untilListOffsetsSucceeds(name: string, partitions: number): Promise<void> {
     const requested = Array.from({ length: partitions }, (_, partitionIndex) => ({
       partitionIndex,
       timestamp: LATEST,
     }));
-    await until(`${name} is served`, LED_LIMIT_MS, async () => {
+    await until(`${name} is served`, LEADER_WAIT_MS, async () => {
       const topics = [{ name, partitions: requested }];
       const response = await this.#connection.response(calls.listOffsets, 5, {
         replicaId: -1,
@@ -131,7 +131,7 @@ export class BrokerSide implements OwnNames {
   }
 
   /** Adopts the other broker's ids, after the brokers have swapped data directories. */
-  takeOver(other: BrokerSide): void {
+  adoptIds(other: BrokerSide): void {
     this.producers = [...other.producers];
     for (const [name, id] of other.#topicIds) this.#topicIds.set(name, id);
   }
@@ -141,8 +141,8 @@ export class BrokerSide implements OwnNames {
     this.producers.push({ id: producerId, epoch: producerEpoch });
   }
 
-  leaves(response: unknown): Leaves {
-    if (typeof response === "object") return leavesOf(response, this);
+  flatten(response: unknown): FlatResponse {
+    if (typeof response === "object") return flattenResponse(response, this);
     return new Map([["", typeof response === "string" ? response : "closed"]]);
   }
 

@@ -15,7 +15,7 @@ const JOIN_LIMIT_MS = 10_000;
 /** A timeout that never expires during a run. */
 const LONG_MS = 300_000;
 const MEMBER_ID_REQUIRED = 79;
-const GONE = new Set([25, 82]);
+const MEMBER_REMOVED_CODES = new Set([25, 82]);
 
 function subscriptionBytes(topics: readonly string[]): Uint8Array {
   const writer = new Writer();
@@ -82,11 +82,11 @@ async function joinInOrder(
 ): Promise<JoinResult[]> {
   const joins: Promise<JoinResult>[] = [];
   /** The original members that have not sent their request yet. */
-  let absent: string[] | undefined;
+  let notYetJoined: string[] | undefined;
   for (const member of members) {
     const before = await describe(side, member.groupId);
     const { memberId } = member.state(side);
-    absent = (absent ?? before.memberIds).filter((id) => id !== memberId);
+    notYetJoined = (notYetJoined ?? before.memberIds).filter((id) => id !== memberId);
     let hasResponse = false;
     joins.push(join(member, side, topics).finally(() => (hasResponse = true)));
     await until("the JoinGroup request", JOIN_LIMIT_MS, async () => {
@@ -94,7 +94,7 @@ async function joinInOrder(
       // The request of a known member is not visible, but its order does not matter while the
       // rebalance waits for another member.
       const isWaiting = before.memberIds.includes(memberId)
-        ? isRebalancing && memberIds.some((id) => absent!.includes(id))
+        ? isRebalancing && memberIds.some((id) => notYetJoined!.includes(id))
         : memberIds.some((id) => !before.memberIds.includes(id)) && isRebalancing;
       return hasResponse || isWaiting || undefined;
     });
@@ -127,7 +127,7 @@ async function join(
     const request = joinRequest(member, side, topics);
     let response;
     try {
-      const pending = connection.ask(groupCalls.join, JOIN_VERSION, request);
+      const pending = connection.tryRequest(groupCalls.join, JOIN_VERSION, request);
       response = await within("the others", WAIT_LIMIT_MS, pending);
     } catch {
       connection[Symbol.dispose]();
@@ -139,7 +139,7 @@ async function join(
       state.memberId = memberId;
       continue;
     }
-    if (GONE.has(errorCode) && state.memberId !== "") {
+    if (MEMBER_REMOVED_CODES.has(errorCode) && state.memberId !== "") {
       state.memberId = "";
       continue;
     }

@@ -50,8 +50,8 @@ async function metadata(
   const others =
     version < FIRST_METADATA_WITH_AUTO_CREATION ? unusualNames.slice(0, -1) : unusualNames;
   const requested = [
-    ...random.some(names, random.below(3)),
-    ...random.some(others, random.below(3)),
+    ...random.sample(names, random.below(3)),
+    ...random.sample(others, random.below(3)),
   ];
   if (requested.length > 0 && random.chance(0.1)) requested.push(requested[0]!);
   const isById = version >= FIRST_METADATA_BY_ID && random.chance(0.3);
@@ -62,7 +62,7 @@ async function metadata(
   };
   // In version 0, an empty list means all topics, including those of other sequences.
   if (requested.length === 0 && version === 0) return;
-  await pair.ask(calls.metadata, version, (side) => ({
+  await pair.send(calls.metadata, version, (side) => ({
     topics: topics(side),
     ...(version >= FIRST_METADATA_WITH_AUTO_CREATION ? { allowAutoTopicCreation: false } : {}),
     ...(version >= FIRST_METADATA_WITH_OPERATIONS
@@ -80,8 +80,8 @@ async function describeTopicPartitions(
   { names, unusualNames }: Topics,
 ): Promise<void> {
   const requested = [
-    ...random.some(names, random.between(1, 3)),
-    ...random.some(unusualNames, random.below(2)),
+    ...random.sample(names, random.between(1, 3)),
+    ...random.sample(unusualNames, random.below(2)),
   ];
   if (random.chance(0.1)) requested.push(requested[0]!);
   const cursor = random.chance(0.3)
@@ -90,7 +90,7 @@ async function describeTopicPartitions(
         partitionIndex: random.pick([0, 1, 2, -1, 9]),
       }
     : null;
-  await pair.ask(adminCalls.describeTopicPartitions, 0, {
+  await pair.send(adminCalls.describeTopicPartitions, 0, {
     topics: requested.map((name) => ({ name })),
     responsePartitionLimit: random.pick([2000, 1, 2, 3, 5]),
     cursor,
@@ -99,7 +99,7 @@ async function describeTopicPartitions(
 
 async function describeCluster(pair: BrokerPair, random: SeededRandom): Promise<void> {
   const version = random.between(0, 2);
-  await pair.ask(adminCalls.describeCluster, version, {
+  await pair.send(adminCalls.describeCluster, version, {
     includeClusterAuthorizedOperations: random.chance(0.5),
     ...(version >= 1 ? { endpointType: random.pick([1, 1, 2, 0, 3]) } : {}),
     ...(version >= 2 ? { includeFencedBrokers: random.chance(0.5) } : {}),
@@ -109,8 +109,8 @@ async function describeCluster(pair: BrokerPair, random: SeededRandom): Promise<
 async function listConfigResources(pair: BrokerPair, random: SeededRandom): Promise<void> {
   // Type 2 lists the topics of all sequences, which exist on both brokers.
   const version = random.between(0, 1);
-  const resourceTypes = random.some([4, 8, 16, 32, 2, 99], random.between(1, 2));
-  await pair.ask(adminCalls.listConfigResources, version, version === 0 ? {} : { resourceTypes });
+  const resourceTypes = random.sample([4, 8, 16, 32, 2, 99], random.between(1, 2));
+  await pair.send(adminCalls.listConfigResources, version, version === 0 ? {} : { resourceTypes });
 }
 
 async function describeLogDirs(
@@ -119,7 +119,7 @@ async function describeLogDirs(
   names: readonly string[],
 ): Promise<void> {
   const topics = [{ topic: random.pick([...names, "nowhere"]), partitions: [0, 7] }];
-  await pair.ask(adminCalls.describeLogDirs, random.between(1, 4), { topics });
+  await pair.send(adminCalls.describeLogDirs, random.between(1, 4), { topics });
 }
 
 async function describeProducersOf(
@@ -128,7 +128,7 @@ async function describeProducersOf(
   { names, unusualNames }: Topics,
 ): Promise<void> {
   const topics = random
-    .some([...names, ...unusualNames], 2)
-    .map((name) => ({ name, partitionIndexes: random.some([0, 1, 5, -1], 2) }));
-  await pair.ask(adminCalls.describeProducers, 0, { topics });
+    .sample([...names, ...unusualNames], 2)
+    .map((name) => ({ name, partitionIndexes: random.sample([0, 1, 5, -1], 2) }));
+  await pair.send(adminCalls.describeProducers, 0, { topics });
 }

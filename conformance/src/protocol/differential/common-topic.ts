@@ -14,7 +14,7 @@ export interface CommonTopic {
 export async function createCommonTopic(pair: BrokerPair, topic: CommonTopic): Promise<void> {
   const partitions = topic.partitions ?? 1;
   const configs = Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value }));
-  await pair.ask(calls.createTopics, CREATE_VERSION, {
+  await pair.send(calls.createTopics, CREATE_VERSION, {
     topics: [
       {
         name: topic.name,
@@ -27,5 +27,5 @@ export async function createCommonTopic(pair: BrokerPair, topic: CommonTopic): P
     timeoutMs: TIMEOUT_MS,
     validateOnly: false,
   });
-  for (const side of pair.sides) await side.untilLed(topic.name, partitions);
+  for (const side of pair.sides) await side.untilLeadersReady(topic.name, partitions);
 }

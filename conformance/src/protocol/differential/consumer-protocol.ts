@@ -8,7 +8,7 @@ import { createCommonTopic } from "./common-topic.ts";
 import { GroupMember, type OwnedTopic } from "./group-member.ts";
 import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
-import { GROUP, untilCoordinated } from "./transactional-ids.ts";
+import { GROUP_KEY_TYPE, untilCoordinated } from "./transactional-ids.ts";
 
 const STEPS = 50;
 const MEMBERS_MAX = 4;
@@ -53,7 +53,7 @@ class GroupRun {
       await createCommonTopic(this.#pair, { name, partitions: 3 - index });
     }
     for (const side of this.#pair.sides) {
-      for (const groupId of this.#groups) await untilCoordinated(side, GROUP, groupId);
+      for (const groupId of this.#groups) await untilCoordinated(side, GROUP_KEY_TYPE, groupId);
     }
   }
 
@@ -68,7 +68,7 @@ class GroupRun {
     if (member === undefined || (roll < 0.16 && this.#members.length < MEMBERS_MAX)) {
       await this.#addMember();
     } else if (roll < 0.5) {
-      await this.#act(member);
+      await this.#sendMemberRequest(member);
     } else if (roll < 0.6) {
       await this.#leave(member);
     } else if (roll < 0.76) {
@@ -110,10 +110,10 @@ class GroupRun {
     await this.#joinClassic(member);
   }
 
-  async #act(member: GroupMember): Promise<void> {
-    if (member.protocol === "classic") return this.#actClassic(member);
+  async #sendMemberRequest(member: GroupMember): Promise<void> {
+    if (member.protocol === "classic") return this.#sendClassicRequest(member);
     if (this.#random.chance(0.15)) return this.#join(member);
-    await this.#beat(member);
+    await this.#regularHeartbeat(member);
   }
 
   async #join(member: GroupMember): Promise<void> {
@@ -128,9 +128,9 @@ class GroupRun {
     }));
   }
 
-  async #beat(member: GroupMember): Promise<void> {
+  async #regularHeartbeat(member: GroupMember): Promise<void> {
     const random = this.#random;
-    const off = random.pick([0, 0, 0, 0, 0, 0, 0, -1, -1, 1]);
+    const epochDelta = random.pick([0, 0, 0, 0, 0, 0, 0, -1, -1, 1]);
     const kind = random.next();
     const isFull = random.chance(0.1);
     const changes = random.chance(0.15) ? { subscribedTopicNames: this.#someTopics() } : {};
@@ -138,7 +138,7 @@ class GroupRun {
     await this.#heartbeat(member, "beat", (side) => {
       const { epoch, owned } = member.state(side);
       return {
-        memberEpoch: epoch + off,
+        memberEpoch: epoch + epochDelta,
         topicPartitions: kind < 0.7 ? owned : this.#wrongOwnedPartitions(side, kind, owned),
         ...(isFull
           ? { rebalanceTimeoutMs: LONG_MS, subscribedTopicNames: [...this.#topics].toReversed() }
@@ -161,7 +161,7 @@ class GroupRun {
   }
 
   #someTopics(): string[] {
-    return this.#random.some([...this.#topics, "nowhere"], this.#random.between(1, 2));
+    return this.#random.sample([...this.#topics, "nowhere"], this.#random.between(1, 2));
   }
 
   /** Returns random values for the optional heartbeat fields. */
@@ -194,10 +194,10 @@ class GroupRun {
     const random = this.#random;
     if (member.protocol === "classic" || random.chance(0.2)) return this.#leaveClassic(member);
     const memberEpoch = random.pick([-1, -1, -1, -2, -2, -3]);
-    const isNamed = random.chance(0.85);
+    const sendsInstanceId = random.chance(0.85);
     await this.#heartbeat(member, `leave ${memberEpoch}`, () => ({
       memberEpoch,
-      ...(isNamed ? {} : { instanceId: null }),
+      ...(sendsInstanceId ? {} : { instanceId: null }),
     }));
   }
 
@@ -216,7 +216,7 @@ class GroupRun {
     }));
     if (version === 0) for (const draft of drafts) delete draft.subscribedTopicRegex;
     this.#pair.step(`${description} of ${member.state(this.#pair.kafka).memberId} ${instanceId}`);
-    const responses = await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
+    const responses = await this.#pair.send(groupCalls.heartbeat, version, (side) => {
       return drafts[this.#pair.sides.indexOf(side)]! as HeartbeatDraft;
     });
     for (const [index, side] of this.#pair.sides.entries()) {
@@ -228,11 +228,11 @@ class GroupRun {
       if (response.memberEpoch < 0) state.owned = [];
       if (response.assignment !== null) state.owned = response.assignment.topicPartitions;
     }
-    if (drafts[0]!.subscribedTopicRegex !== undefined) await this.#untilLookedUp(groupId);
+    if (drafts[0]!.subscribedTopicRegex !== undefined) await this.#untilPatternsResolved(groupId);
   }
 
   /** Both brokers resolve a pattern after they respond, and then increment the group epoch. */
-  async #untilLookedUp(groupId: string): Promise<void> {
+  async #untilPatternsResolved(groupId: string): Promise<void> {
     // Naru resolves it on its only thread, so it has finished once later writes are applied.
     await untilMetadataApplied(this.#pair.naru.connection);
     const epochOf = async (side: BrokerSide): Promise<number> => {
@@ -251,7 +251,7 @@ class GroupRun {
   async #joinClassic(member: GroupMember): Promise<void> {
     const { groupId } = member;
     this.#pair.step(`classic join of ${member.instanceId}`);
-    if ((await this.#stateOf(groupId)) === "consumer") {
+    if ((await this.#groupTypeOf(groupId)) === "consumer") {
       await this.#joinConsumerGroup(member);
       return;
     }
@@ -268,7 +268,7 @@ class GroupRun {
   /**
    * Returns whether this is a non-empty consumer group. In any other group, JoinGroup may block.
    */
-  async #stateOf(groupId: string): Promise<"consumer" | "other"> {
+  async #groupTypeOf(groupId: string): Promise<"consumer" | "other"> {
     const { connection } = this.#pair.kafka;
     const response = await connection.response(groupCalls.describeConsumer, 1, {
       groupIds: [groupId],
@@ -280,7 +280,7 @@ class GroupRun {
 
   async #joinConsumerGroup(member: GroupMember): Promise<void> {
     const topics = this.#someTopics();
-    const responses = await this.#pair.ask(groupCalls.join, 9, (side) =>
+    const responses = await this.#pair.send(groupCalls.join, 9, (side) =>
       joinRequest(member, side, topics),
     );
     for (const [index, side] of this.#pair.sides.entries()) {
@@ -293,26 +293,26 @@ class GroupRun {
     }
   }
 
-  async #actClassic(member: GroupMember): Promise<void> {
+  async #sendClassicRequest(member: GroupMember): Promise<void> {
     const random = this.#random;
-    const off = random.pick([0, 0, 0, 0, -1, 1]);
+    const epochDelta = random.pick([0, 0, 0, 0, -1, 1]);
     const roll = random.next();
     const { groupId, instanceId: groupInstanceId } = member;
     const identityOn = (side: BrokerSide): ClassicDraft => {
       const { memberId, epoch } = member.state(side);
-      return { groupId, groupInstanceId, memberId, generationId: epoch + off };
+      return { groupId, groupInstanceId, memberId, generationId: epoch + epochDelta };
     };
     if (roll < 0.4) {
       this.#pair.step(`classic heartbeat of ${groupInstanceId}`);
-      await this.#pair.ask(groupCalls.classicHeartbeat, 4, identityOn);
+      await this.#pair.send(groupCalls.classicHeartbeat, 4, identityOn);
       return;
     }
     if (roll < 0.7) return this.#joinClassic(member);
-    if ((await this.#stateOf(groupId)) !== "consumer") return;
+    if ((await this.#groupTypeOf(groupId)) !== "consumer") return;
     const protocolName = random.pick(["range", "range", null, "roundrobin"]);
     const protocolType = random.pick(["consumer", "consumer", null, "connect"]);
     this.#pair.step(`classic sync of ${groupInstanceId}`);
-    await this.#pair.ask(groupCalls.sync, 5, (side) => {
+    await this.#pair.send(groupCalls.sync, 5, (side) => {
       return { ...identityOn(side), protocolName, protocolType, assignments: [] };
     });
   }
@@ -323,7 +323,7 @@ class GroupRun {
     const isByInstance = instanceId !== null && random.chance(0.4);
     const groupInstanceId = random.chance(0.9) ? instanceId : null;
     this.#pair.step(`classic leave of ${instanceId}`);
-    await this.#pair.ask(groupCalls.leave, 5, (side) => ({
+    await this.#pair.send(groupCalls.leave, 5, (side) => ({
       groupId,
       members: [
         { memberId: isByInstance ? "" : member.state(side).memberId, groupInstanceId },
@@ -338,23 +338,23 @@ class GroupRun {
   async #commit(member: GroupMember): Promise<void> {
     const random = this.#random;
     const version = random.between(2, 10);
-    const off = random.pick([0, 0, 0, 0, -1, -1, -2, 1]);
+    const epochDelta = random.pick([0, 0, 0, 0, -1, -1, -2, 1]);
     const isAnonymous = random.chance(0.15);
     const name = random.pick(this.#topics);
-    const partitions = random.some([0, 1, 2], random.between(1, 2)).map((partitionIndex) => ({
+    const partitions = random.sample([0, 1, 2], random.between(1, 2)).map((partitionIndex) => ({
       partitionIndex,
       committedOffset: random.below(1_000),
       committedMetadata: random.pick(["", null, "m"]),
     }));
     const isStatic = version >= 7 && random.chance(0.7);
     this.#pair.step(`commit of ${member.state(this.#pair.kafka).memberId} ${member.instanceId}`);
-    await this.#pair.ask(groupCalls.commit, version, (side) => {
+    await this.#pair.send(groupCalls.commit, version, (side) => {
       const { memberId, epoch } = member.state(side);
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
       return {
         groupId: member.groupId,
         memberId: isAnonymous ? "" : memberId,
-        generationIdOrMemberEpoch: isAnonymous ? -1 : epoch + off,
+        generationIdOrMemberEpoch: isAnonymous ? -1 : epoch + epochDelta,
         ...(isStatic ? { groupInstanceId: member.instanceId } : {}),
         topics: [{ ...topic, partitions }],
       };
@@ -364,16 +364,16 @@ class GroupRun {
   async #fetch(member: GroupMember): Promise<void> {
     const random = this.#random;
     const version = random.between(1, 10);
-    const off = random.pick([0, 0, -1, 1]);
+    const epochDelta = random.pick([0, 0, -1, 1]);
     const isMember = version >= 9 && random.chance(0.7);
     const name = random.pick(this.#topics);
     const partitionIndexes = [0, 1, 2];
     const { groupId } = member;
     this.#pair.step(`fetch of ${groupId}`);
-    await this.#pair.ask(groupCalls.fetchOffsets, version, (side) => {
+    await this.#pair.send(groupCalls.fetchOffsets, version, (side) => {
       if (version < 8) return { groupId, topics: [{ name, partitionIndexes }] };
       const { memberId, epoch } = member.state(side);
-      const identity = isMember ? { memberId, memberEpoch: epoch + off } : {};
+      const identity = isMember ? { memberId, memberEpoch: epoch + epochDelta } : {};
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
       return { groups: [{ groupId, ...identity, topics: [{ ...topic, partitionIndexes }] }] };
     });
@@ -382,7 +382,7 @@ class GroupRun {
   /** Sends an invalid heartbeat that no real client would send. */
   async #sendInvalidHeartbeat(member: GroupMember): Promise<void> {
     const random = this.#random;
-    const odd: Partial<HeartbeatDraft> = random.pick<Partial<HeartbeatDraft>>([
+    const invalidFields: Partial<HeartbeatDraft> = random.pick<Partial<HeartbeatDraft>>([
       { groupId: "" },
       { groupId: " " },
       { memberId: "" },
@@ -401,10 +401,10 @@ class GroupRun {
     ]);
     const version = random.below(2);
     const { groupId, instanceId } = member;
-    this.#pair.step(`strange ${JSON.stringify(odd)}`);
-    await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
+    this.#pair.step(`strange ${JSON.stringify(invalidFields)}`);
+    await this.#pair.send(groupCalls.heartbeat, version, (side) => {
       const { memberId, epoch } = member.state(side);
-      return { groupId, instanceId, memberId, memberEpoch: epoch, ...odd };
+      return { groupId, instanceId, memberId, memberEpoch: epoch, ...invalidFields };
     });
   }
 
@@ -413,11 +413,11 @@ class GroupRun {
     const groupId = random.pick(this.#groups);
     this.#pair.step(`delete of ${groupId}`);
     if (random.chance(0.5)) {
-      await this.#pair.ask(groupCalls.delete, 2, { groupsNames: [groupId, "no such group"] });
+      await this.#pair.send(groupCalls.delete, 2, { groupsNames: [groupId, "no such group"] });
       return;
     }
     const topics = this.#topics.map((name) => ({ name, partitions: [{ partitionIndex: 0 }] }));
-    await this.#pair.ask(groupCalls.deleteOffsets, 0, { groupId, topics });
+    await this.#pair.send(groupCalls.deleteOffsets, 0, { groupId, topics });
   }
 
   /** Compares the ListGroups responses, restricted to the groups of this run. */
@@ -425,33 +425,33 @@ class GroupRun {
     const random = this.#random;
     const version = random.between(4, 5);
     const states = ["Stable", "stable", "Empty", "Assigning", "Reconciling", "Dead", "nothing"];
-    const statesFilter = random.chance(0.5) ? [] : random.some(states, random.between(1, 3));
+    const statesFilter = random.chance(0.5) ? [] : random.sample(states, random.between(1, 3));
     const types = ["consumer", "Classic", "share", "nothing"];
-    const typesFilter = random.chance(0.5) ? [] : random.some(types, random.between(1, 2));
+    const typesFilter = random.chance(0.5) ? [] : random.sample(types, random.between(1, 2));
     this.#pair.step(`list ${[...statesFilter, ...typesFilter].join()}`);
-    const seen: unknown[] = [];
+    const results: unknown[] = [];
     for (const side of this.#pair.sides) {
       const response = await side.connection.response(groupCalls.list, version, {
         statesFilter,
         ...(version >= 5 ? { typesFilter } : {}),
       });
       const groups = response.groups.filter(({ groupId }) => this.#groups.includes(groupId));
-      seen.push(Object.fromEntries(side.leaves({ ...response, groups })));
+      results.push(Object.fromEntries(side.flatten({ ...response, groups })));
     }
-    this.#pair.compare("ListGroups", seen[0], seen[1]);
+    this.#pair.compare("ListGroups", results[0], results[1]);
   }
 
   async #compareState(): Promise<void> {
     const groupIds = [...this.#groups];
     const version = this.#random.below(2);
-    await this.#pair.ask(groupCalls.describeConsumer, version, {
+    await this.#pair.send(groupCalls.describeConsumer, version, {
       groupIds,
       includeAuthorizedOperations: true,
     });
     const groups = [...groupIds, "no such group"];
-    await this.#pair.ask(groupCalls.describeClassic, this.#random.between(4, 6), { groups });
+    await this.#pair.send(groupCalls.describeClassic, this.#random.between(4, 6), { groups });
     for (const groupId of groupIds) {
-      await this.#pair.ask(groupCalls.fetchOffsets, 9, { groups: [{ groupId, topics: null }] });
+      await this.#pair.send(groupCalls.fetchOffsets, 9, { groups: [{ groupId, topics: null }] });
     }
   }
 }

@@ -7,7 +7,12 @@ import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 import { setTransactionLevel } from "./transaction-level.ts";
-import { GROUP, TRANSACTION, untilCoordinated, untilSettled } from "./transactional-ids.ts";
+import {
+  GROUP_KEY_TYPE,
+  TRANSACTION_KEY_TYPE,
+  untilCoordinated,
+  untilMarkersWritten,
+} from "./transactional-ids.ts";
 
 const PARTITIONS = 3;
 const STEPS = 80;
@@ -39,7 +44,7 @@ interface TrackedTransaction {
   readonly transactionalId: string;
   producer: number;
   /** Indexes of its previous producers. */
-  readonly earlier: number[];
+  readonly previousProducers: number[];
 }
 
 interface Identity {
@@ -67,7 +72,7 @@ class CoordinationRun {
     this.#ids = ["a", "b", "c"].map((name) => ({
       transactionalId: `${topic}-${name}`,
       producer: -1,
-      earlier: [],
+      previousProducers: [],
     }));
   }
 
@@ -79,9 +84,9 @@ class CoordinationRun {
         const response = await side.connection.response(calls.initProducerId, 4, request);
         return response.errorCode === 0 ? true : undefined;
       });
-      await untilCoordinated(side, GROUP, this.#topic);
+      await untilCoordinated(side, GROUP_KEY_TYPE, this.#topic);
       for (const { transactionalId } of this.#ids) {
-        await untilCoordinated(side, TRANSACTION, transactionalId);
+        await untilCoordinated(side, TRANSACTION_KEY_TYPE, transactionalId);
       }
     }
   }
@@ -89,7 +94,7 @@ class CoordinationRun {
   async step(): Promise<void> {
     const random = this.#random;
     const id = random.pick(this.#ids);
-    await untilSettled(this.#pair, id.transactionalId);
+    await untilMarkersWritten(this.#pair, id.transactionalId);
     const roll = random.next();
     if (roll < 0.28) await this.#init(id);
     else if (roll < 0.42) await this.#addPartitions(id);
@@ -98,73 +103,76 @@ class CoordinationRun {
     else if (roll < 0.84) await this.#end(id);
     else if (roll < 0.9) await this.#describe();
     else if (roll < 0.96) await this.#list();
-    else await this.#find();
-    for (const { transactionalId } of this.#ids) await untilSettled(this.#pair, transactionalId);
+    else await this.#findCoordinator();
+    for (const { transactionalId } of this.#ids)
+      await untilMarkersWritten(this.#pair, transactionalId);
     await this.#compareDescriptions(this.#ids.map(({ transactionalId }) => transactionalId));
   }
 
   async #init(id: TrackedTransaction): Promise<void> {
     const random = this.#random;
     const version = random.between(0, 5);
-    const isOdd = random.chance(0.12);
-    const transactionalId = isOdd ? random.pick([null, "", "x".repeat(300)]) : id.transactionalId;
-    const isBadTime = random.chance(0.1);
-    const transactionTimeoutMs = isBadTime
+    const hasInvalidId = random.chance(0.12);
+    const transactionalId = hasInvalidId
+      ? random.pick([null, "", "x".repeat(300)])
+      : id.transactionalId;
+    const hasInvalidTimeout = random.chance(0.1);
+    const transactionTimeoutMs = hasInvalidTimeout
       ? random.pick([0, -1, TOO_LONG_MS, 2 ** 31 - 1])
       : TIMEOUT_MS;
-    const claim = version >= 3 ? this.#claim(id) : undefined;
+    const identityOn = version >= 3 ? this.#pickInitIdentity(id) : undefined;
     this.#pair.step(`init of ${id.transactionalId}`);
-    const responses = await this.#pair.ask(calls.initProducerId, version, (side: BrokerSide) => ({
+    const responses = await this.#pair.send(calls.initProducerId, version, (side: BrokerSide) => ({
       transactionalId,
       transactionTimeoutMs,
-      ...claim?.(side),
+      ...identityOn?.(side),
     }));
     this.#adoptIdentity(transactionalId === id.transactionalId ? id : undefined, responses);
   }
 
   /** Picks the producer id and epoch for InitProducerId: absent, current, stale or invalid. */
-  #claim(id: TrackedTransaction): (side: BrokerSide) => Identity {
+  #pickInitIdentity(id: TrackedTransaction): (side: BrokerSide) => Identity {
     const random = this.#random;
     const kind = random.next();
     if (kind < 0.3) return () => NO_PRODUCER;
     if (kind < 0.35) return (side) => ({ ...identity(side, id), producerEpoch: -1 });
     if (kind < 0.4) return () => ({ producerId: -1, producerEpoch: 3 });
     if (kind < 0.5) return this.#foreignIdentity(id);
-    const epochs = random.pick([0, 0, 0, -1, -1, 1]);
-    return (side) => identity(side, id, epochs);
+    const epochDelta = random.pick([0, 0, 0, -1, -1, 1]);
+    return (side) => identity(side, id, epochDelta);
   }
 
   /** Picks a producer id of any transactional id, a previous one of this id, or an unknown one. */
   #foreignIdentity(id: TrackedTransaction): (side: BrokerSide) => Identity {
     const random = this.#random;
-    const others = [...id.earlier, ...this.#ids.map(({ producer }) => producer)];
+    const others = [...id.previousProducers, ...this.#ids.map(({ producer }) => producer)];
     const other = random.pick(others);
-    const epochs = random.pick([0, 0, 1, -1]);
+    const epochDelta = random.pick([0, 0, 1, -1]);
     if (other < 0 || random.chance(0.2)) {
       return () => ({ producerId: 4_000_000, producerEpoch: random.pick([0]) });
     }
-    return (side) => identity(side, { producer: other }, epochs);
+    return (side) => identity(side, { producer: other }, epochDelta);
   }
 
   /** Picks the producer id and epoch for a request, which are usually the correct ones. */
   #identityOf(id: TrackedTransaction): (side: BrokerSide) => Identity {
     const kind = this.#random.next();
     if (kind < 0.12) return this.#foreignIdentity(id);
-    const epochs = kind < 0.3 ? this.#random.pick([-1, -1, 1, 2]) : 0;
-    return (side) => identity(side, id, epochs);
+    const epochDelta = kind < 0.3 ? this.#random.pick([-1, -1, 1, 2]) : 0;
+    return (side) => identity(side, id, epochDelta);
   }
 
   #topics(): { name: string; partitions: number[] }[] {
     const random = this.#random;
-    const partitions = random.some([0, 1, 2], random.between(1, 3));
+    const partitions = random.sample([0, 1, 2], random.between(1, 3));
     const topics = [{ name: this.#topic, partitions }];
-    const odd = random.next();
-    if (odd < 0.08) topics.push({ name: "not there", partitions: [0] });
-    else if (odd < 0.14) topics[0]!.partitions.push(random.pick([-1, 7]));
-    else if (odd < 0.18) return [];
-    else if (odd < 0.22) topics[0]!.partitions.push(0);
-    else if (odd < 0.26) topics[0]!.partitions.length = 0;
-    else if (odd < 0.3) topics.push({ name: "__transaction_state", partitions: [0] });
+    const roll = random.next();
+    if (roll < 0.08) topics.push({ name: "not there", partitions: [0] });
+    else if (roll < 0.14) topics[0]!.partitions.push(random.pick([-1, 7]));
+    else if (roll < 0.18) return [];
+    else if (roll < 0.22) topics[0]!.partitions.push(0);
+    else if (roll < 0.26) topics[0]!.partitions.length = 0;
+    else if (roll < 0.3) topics.push({ name: "__transaction_state", partitions: [0] });
     return topics;
   }
 
@@ -180,9 +188,9 @@ class CoordinationRun {
     const version = this.#random.between(0, 3);
     const identityOn = this.#identityOf(id);
     const topics = this.#topics();
-    const transactionalId = this.#nameOf(id);
+    const transactionalId = this.#pickTransactionalId(id);
     this.#pair.step(`add partitions of ${transactionalId}`);
-    await this.#pair.ask(transactionCalls.addPartitions, version, (side: BrokerSide) => {
+    await this.#pair.send(transactionCalls.addPartitions, version, (side: BrokerSide) => {
       const { producerId, producerEpoch } = identityOn(side);
       return {
         v3AndBelowTransactionalId: transactionalId,
@@ -197,18 +205,18 @@ class CoordinationRun {
   async #addAsBroker(): Promise<void> {
     const random = this.#random;
     const version = random.between(4, 5);
-    const ids = random.some(this.#ids, random.between(1, 2));
+    const ids = random.sample(this.#ids, random.between(1, 2));
     const transactions = ids.map((id) => ({
-      transactionalId: this.#nameOf(id),
+      transactionalId: this.#pickTransactionalId(id),
       verifyOnly: this.#avoidsVersionField || random.chance(0.5),
       topics: this.#topics(),
-      who: this.#identityOf(id),
+      identityOn: this.#identityOf(id),
     }));
     this.#pair.step(`add as a broker to ${ids.map((each) => each.transactionalId).join()}`);
-    await this.#pair.ask(transactionCalls.addPartitions, version, (side: BrokerSide) => ({
-      transactions: transactions.map(({ who, ...transaction }) => ({
+    await this.#pair.send(transactionCalls.addPartitions, version, (side: BrokerSide) => ({
+      transactions: transactions.map(({ identityOn, ...transaction }) => ({
         ...transaction,
-        ...who(side),
+        ...identityOn(side),
       })),
     }));
   }
@@ -216,10 +224,10 @@ class CoordinationRun {
   async #addOffsets(id: TrackedTransaction): Promise<void> {
     const version = this.#random.between(0, 4);
     const identityOn = this.#identityOf(id);
-    const transactionalId = this.#nameOf(id);
+    const transactionalId = this.#pickTransactionalId(id);
     const groupId = this.#random.chance(0.1) ? "" : this.#topic;
     this.#pair.step(`add offsets of ${transactionalId}`);
-    await this.#pair.ask(transactionCalls.addOffsets, version, (side: BrokerSide) => ({
+    await this.#pair.send(transactionCalls.addOffsets, version, (side: BrokerSide) => ({
       transactionalId,
       ...identityOn(side),
       groupId,
@@ -231,9 +239,9 @@ class CoordinationRun {
     const version = random.chance(0.5) && !this.#avoidsVersionField ? 5 : random.between(0, 4);
     const committed = random.chance(0.5);
     const identityOn = this.#identityOf(id);
-    const transactionalId = this.#nameOf(id);
+    const transactionalId = this.#pickTransactionalId(id);
     this.#pair.step(`${committed ? "commit" : "abort"} of ${transactionalId}`);
-    const responses = await this.#pair.ask(transactionCalls.end, version, (side: BrokerSide) => ({
+    const responses = await this.#pair.send(transactionCalls.end, version, (side: BrokerSide) => ({
       transactionalId,
       ...identityOn(side),
       committed,
@@ -244,7 +252,7 @@ class CoordinationRun {
   async #describe(): Promise<void> {
     const random = this.#random;
     const known = this.#ids.map(({ transactionalId }) => transactionalId);
-    const transactionalIds = random.some([...known, known[0]!, "", "nobody's"], random.below(5));
+    const transactionalIds = random.sample([...known, known[0]!, "", "nobody's"], random.below(5));
     await this.#compareDescriptions(transactionalIds);
   }
 
@@ -252,7 +260,7 @@ class CoordinationRun {
    * Compares DescribeTransactions responses. Sorts partitions, because Kafka's order is arbitrary.
    */
   async #compareDescriptions(transactionalIds: readonly string[]): Promise<void> {
-    const seen: unknown[] = [];
+    const results: unknown[] = [];
     for (const side of this.#pair.sides) {
       const response = await side.connection.response(transactionCalls.describe, 0, {
         transactionalIds,
@@ -260,9 +268,9 @@ class CoordinationRun {
       for (const { topics } of response.transactionStates) {
         for (const { partitions } of topics) partitions.sort((a, b) => a - b);
       }
-      seen.push(Object.fromEntries(side.leaves(response)));
+      results.push(Object.fromEntries(side.flatten(response)));
     }
-    this.#pair.compare("DescribeTransactions", seen[0], seen[1]);
+    this.#pair.compare("DescribeTransactions", results[0], results[1]);
   }
 
   /** Compares ListTransactions for this run's ids only, because others may still be changing. */
@@ -270,13 +278,13 @@ class CoordinationRun {
     const random = this.#random;
     const version = random.between(0, 2);
     const states = ["Empty", "Ongoing", "CompleteCommit", "CompleteAbort", "Dead", "ongoing", ""];
-    const stateFilters = random.chance(0.5) ? [] : random.some(states, random.between(1, 3));
+    const stateFilters = random.chance(0.5) ? [] : random.sample(states, random.between(1, 3));
     const isByProducer = random.chance(0.4);
     const producer = random.pick(this.#ids);
     const durationFilter = random.pick([-1, -1, 0, 500_000, -7]);
     const pattern = random.pick([null, "", ...this.#patterns()]);
     this.#pair.step("list");
-    const seen: unknown[] = [];
+    const results: unknown[] = [];
     for (const side of this.#pair.sides) {
       const { producerId } = identity(side, producer);
       const response = await side.connection.response(transactionCalls.list, version, {
@@ -288,10 +296,10 @@ class CoordinationRun {
       const ownTransactions = response.transactionStates.filter((each) =>
         each.transactionalId.startsWith(this.#topic),
       );
-      const leaves = side.leaves({ ...response, transactionStates: ownTransactions });
-      seen.push(Object.fromEntries(leaves));
+      const leaves = side.flatten({ ...response, transactionStates: ownTransactions });
+      results.push(Object.fromEntries(leaves));
     }
-    this.#pair.compare(`ListTransactions ${pattern}`, seen[0], seen[1]);
+    this.#pair.compare(`ListTransactions ${pattern}`, results[0], results[1]);
   }
 
   #patterns(): string[] {
@@ -299,23 +307,23 @@ class CoordinationRun {
     return [`${topic}-a`, topic, `${topic}-[ab]`, `${topic}.*`, ".*", "(", "a{2,1}", "x{1001}"];
   }
 
-  async #find(): Promise<void> {
+  async #findCoordinator(): Promise<void> {
     const random = this.#random;
     const version = random.between(0, 6);
     const keys = [this.#ids[0]!.transactionalId, "", this.#ids[1]!.transactionalId, "new"];
-    const keyType = random.chance(0.8) ? TRANSACTION : random.pick([7, -1]);
+    const keyType = random.chance(0.8) ? TRANSACTION_KEY_TYPE : random.pick([7, -1]);
     this.#pair.step("find");
-    await this.#pair.ask(
+    await this.#pair.send(
       transactionCalls.findCoordinator,
       version,
       version >= 4
-        ? { keyType, coordinatorKeys: random.some(keys, random.below(4)) }
+        ? { keyType, coordinatorKeys: random.sample(keys, random.below(4)) }
         : { key: random.pick(keys), ...(version >= 1 ? { keyType } : {}) },
     );
   }
 
   /** Returns the transactional id, or occasionally an empty or unknown one. */
-  #nameOf({ transactionalId }: TrackedTransaction): string {
+  #pickTransactionalId({ transactionalId }: TrackedTransaction): string {
     return this.#random.chance(0.05) ? this.#random.pick(["", "nobody's"]) : transactionalId;
   }
 
@@ -333,7 +341,7 @@ class CoordinationRun {
       side.producers.push({ id: producerId, epoch: producerEpoch });
     }
     if (id === undefined) return;
-    if (id.producer >= 0) id.earlier.push(id.producer);
+    if (id.producer >= 0) id.previousProducers.push(id.producer);
     id.producer = producerIndex;
   }
 }
@@ -346,9 +354,9 @@ interface ProducerIdentity {
 function identity(
   side: BrokerSide,
   { producer }: Pick<TrackedTransaction, "producer">,
-  epochs = 0,
+  epochDelta = 0,
 ): Identity {
   const known = side.producers[producer];
   if (known === undefined) return { producerId: 5_000_000, producerEpoch: 0 };
-  return { producerId: known.id, producerEpoch: Math.max(0, known.epoch + epochs) };
+  return { producerId: known.id, producerEpoch: Math.max(0, known.epoch + epochDelta) };
 }

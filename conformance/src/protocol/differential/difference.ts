@@ -1,4 +1,4 @@
-import type { Leaves } from "./normalize-response.ts";
+import type { FlatResponse } from "./normalize-response.ts";
 
 /** A value that differs between the responses of the two brokers. */
 export interface Difference extends LeafDifference {
@@ -20,12 +20,14 @@ export interface LeafDifference {
  * Returns the paths at which two responses differ. If an error code differs, other differences in
  * the same structure are omitted.
  */
-export function differencesOf(naru: Leaves, kafka: Leaves): LeafDifference[] {
+export function differencesOf(naru: FlatResponse, kafka: FlatResponse): LeafDifference[] {
   const found = allDifferences(naru, kafka);
-  const failed = found.filter(({ path }) => path.endsWith(ERROR_CODE)).map(({ path }) => path);
+  const errorCodePaths = found
+    .filter(({ path }) => path.endsWith(ERROR_CODE))
+    .map(({ path }) => path);
   return found.filter(
     ({ path }) =>
-      !failed.some(
+      !errorCodePaths.some(
         (code) => path !== code && path.startsWith(code.slice(0, code.length - ERROR_CODE.length)),
       ),
   );
@@ -33,7 +35,7 @@ export function differencesOf(naru: Leaves, kafka: Leaves): LeafDifference[] {
 
 const ERROR_CODE = "errorCode";
 
-function allDifferences(naru: Leaves, kafka: Leaves): LeafDifference[] {
+function allDifferences(naru: FlatResponse, kafka: FlatResponse): LeafDifference[] {
   const found: LeafDifference[] = [];
   for (const path of new Set([...naru.keys(), ...kafka.keys()])) {
     const naruValue = naru.get(path) ?? "missing";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as path from "node:path";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import type { Suite, SuiteContext } from "../../runner/suite.ts";
-import { accepted, acceptedBy, met } from "./accepted-differences.ts";
+import { accepted, acceptedBy, matchedRules } from "./accepted-differences.ts";
 import { consumerProtocol } from "./consumer-protocol.ts";
 import { type Difference, describe } from "./difference.ts";
 import { BrokerPair } from "./broker-pair.ts";
@@ -42,7 +42,9 @@ export const differential: Suite = {
     await compareRestarts(context);
     for (const rule of accepted) {
       if (rule.kind !== "open") continue;
-      context.note(`${met.has(rule) ? "still to be done" : "not met any more"}: ${rule.because}`);
+      context.note(
+        `${matchedRules.has(rule) ? "still to be done" : "not met any more"}: ${rule.reason}`,
+      );
     }
   },
 };
@@ -102,8 +104,8 @@ async function compareRestarts({ check, directory }: SuiteContext): Promise<void
         kafka: path.join(directory, `kafka-${end}`),
       };
       const run = await RestartRun.begin(directories, seed, end);
-      if (end === "kill") await run.again(end, "own folders");
-      await run.again(end, "each other's");
+      if (end === "kill") await run.restart(end, "own folders");
+      await run.restart(end, "each other's");
       await run.end();
       assertAccepted(run.differences);
     });

@@ -6,7 +6,7 @@
  * Prints one example of each kind of difference. Accepted differences appear only with --all.
  */
 import { parseArgs } from "node:util";
-import { endAllProcesses } from "@naru/harness/processes";
+import { killAllProcesses } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { acceptedBy } from "./accepted-differences.ts";
 import { describe, type Difference } from "./difference.ts";
@@ -53,9 +53,9 @@ async function compareAfterRestart(seed: number): Promise<readonly Difference[]>
   const directories = { naru: newDirectory("naru"), kafka: newDirectory("kafka") };
   const end = seed % 2 === 0 ? "stop" : "kill";
   const run = await RestartRun.begin(directories, seed, end);
-  await run.again(end, "own folders");
-  await run.again(end, "each other's");
-  await run.again(end, "own folders");
+  await run.restart(end, "own folders");
+  await run.restart(end, "each other's");
+  await run.restart(end, "own folders");
   await run.end();
   return run.differences;
 }
@@ -70,9 +70,9 @@ function report(
     const rule = acceptedBy(difference);
     if (rule !== undefined && !values.all) continue;
     const { api, path, naru, kafka } = difference;
-    const blank = (text: string): string =>
+    const maskNumbers = (text: string): string =>
       text.replaceAll(/(0x)?[\da-f]*\d[\da-f]*/g, "n").slice(0, 160);
-    const kind = `${api} ${blank(path)} ${blank(naru)} ${blank(kafka)}`;
+    const kind = `${api} ${maskNumbers(path)} ${maskNumbers(naru)} ${maskNumbers(kafka)}`;
     const count = counts.get(kind) ?? 0;
     counts.set(kind, count + 1);
     if (count > 0 || shown >= Number(values.limit)) continue;
@@ -80,12 +80,12 @@ function report(
     console.log(describe(difference));
   }
   console.log(`${counts.size} kinds`);
-  const open = differences.filter((each) => acceptedBy(each) === undefined).length;
-  console.log(`${differences.length} differences, ${open} not accepted`);
+  const unacceptedCount = differences.filter((each) => acceptedBy(each) === undefined).length;
+  console.log(`${differences.length} differences, ${unacceptedCount} not accepted`);
 }
 
 process.on("exit", () => {
-  endAllProcesses();
+  killAllProcesses();
   removeAllDirectories();
 });
 await main();

@@ -20,7 +20,7 @@ const SESSIONS = ["one", "two"] as const;
 export const fetching: Scenario = {
   name: "fetch",
   async run(pair, random, scope) {
-    await new Readers(pair, random, scope).run();
+    await new FetchRun(pair, random, scope).run();
   },
 };
 
@@ -30,13 +30,13 @@ interface Session {
   version: number;
 }
 
-class Readers {
+class FetchRun {
   readonly #pair: BrokerPair;
   readonly #random: SeededRandom;
   readonly #topics: readonly string[];
   readonly #sessions = new Map<string, Session>();
   /** The approximate end offset of each partition. */
-  readonly #ends = new Map<string, number>();
+  readonly #endOffsets = new Map<string, number>();
 
   constructor(pair: BrokerPair, random: SeededRandom, scope: TopicScope) {
     this.#pair = pair;
@@ -68,8 +68,8 @@ class Readers {
       options: { compression: random.chance(0.3) ? random.pick(codecs) : "none" },
     });
     const key = `${topic}/${index}`;
-    this.#ends.set(key, (this.#ends.get(key) ?? 0) + count);
-    await this.#pair.ask(calls.produce, 9, {
+    this.#endOffsets.set(key, (this.#endOffsets.get(key) ?? 0) + count);
+    await this.#pair.send(calls.produce, 9, {
       transactionalId: null,
       acks: -1,
       timeoutMs: TIMEOUT_MS,
@@ -81,7 +81,7 @@ class Readers {
     const random = this.#random;
     const name = random.chance(0.1) ? "nowhere" : random.pick(this.#topics);
     const partitionIndex = random.below(PARTITIONS + 1);
-    const end = this.#ends.get(`${name}/${partitionIndex}`) ?? 0;
+    const end = this.#endOffsets.get(`${name}/${partitionIndex}`) ?? 0;
     const offset = random.pick([
       -1,
       -2,
@@ -91,7 +91,7 @@ class Readers {
       random.between(0, end),
     ]);
     this.#pair.step("delete records");
-    await this.#pair.ask(calls.deleteRecords, random.between(0, 2), {
+    await this.#pair.send(calls.deleteRecords, random.between(0, 2), {
       topics: [{ name, partitions: [{ partitionIndex, offset }] }],
       timeoutMs: TIMEOUT_MS,
     });
@@ -100,12 +100,12 @@ class Readers {
   async #fetch(): Promise<void> {
     const random = this.#random;
     const version = random.between(4, 18);
-    const topics = random.some(this.#topics, random.between(1, 2));
+    const topics = random.sample(this.#topics, random.between(1, 2));
     if (random.chance(0.05)) topics.push("not there");
     const requested = this.#partitions(topics, version);
     const limits = this.#limits(requested);
     this.#pair.step("no session");
-    await this.#pair.ask(calls.fetch, version, (side) => ({
+    await this.#pair.send(calls.fetch, version, (side) => ({
       ...limits,
       ...(version >= FIRST_VERSION_WITH_SESSIONS ? { sessionId: 0, sessionEpoch: -1 } : {}),
       topics: withIds(requested, version, side),
@@ -117,38 +117,42 @@ class Readers {
     const name = random.pick(SESSIONS);
     const session = this.#sessions.get(name);
     if (session === undefined || random.chance(0.1)) return this.#beginSession(name);
-    const { epoch, version, isForeign } = this.#perturb(session);
-    const topics = random.chance(0.5) ? [] : random.some(this.#topics, 1);
+    const { epoch, version, hasUnknownId } = this.#perturb(session);
+    const topics = random.chance(0.5) ? [] : random.sample(this.#topics, 1);
     const requested = this.#partitions(topics, version);
     const forgotten = random.chance(0.25) ? [random.pick(this.#topics)] : [];
-    const gone = forgotten.map((topic) => ({ topic, partitions: random.some([0, 1, 2], 2) }));
+    const forgottenPartitions = forgotten.map((topic) => ({
+      topic,
+      partitions: random.sample([0, 1, 2], 2),
+    }));
     const limits = this.#largeLimits();
     this.#pair.step(`session ${name} epoch ${epoch} of ${session.epoch} (version ${version})`);
-    const [, kafkaResponse] = await this.#pair.ask(calls.fetch, version, (side) => ({
+    const [, kafkaResponse] = await this.#pair.send(calls.fetch, version, (side) => ({
       ...limits,
-      sessionId: isForeign ? 77 : side.sessions.get(name)!,
+      sessionId: hasUnknownId ? 77 : side.sessions.get(name)!,
       sessionEpoch: epoch,
       topics: withIds(requested, version, side),
-      forgottenTopicsData: withIds(gone, version, side),
+      forgottenTopicsData: withIds(forgottenPartitions, version, side),
     }));
     if (epoch === -1 || kafkaResponse === undefined || kafkaResponse.sessionId === 0) {
-      if (!isForeign && kafkaResponse?.errorCode === 0) this.#sessions.delete(name);
+      if (!hasUnknownId && kafkaResponse?.errorCode === 0) this.#sessions.delete(name);
     } else if (kafkaResponse.errorCode === 0) session.epoch += 1;
   }
 
   /**
    * Returns the session's epoch and version, or occasionally a wrong epoch, version or session id.
    */
-  #perturb({ epoch, version }: Session): Session & { isForeign: boolean } {
+  #perturb({ epoch, version }: Session): Session & { hasUnknownId: boolean } {
     const random = this.#random;
     const roll = random.next();
-    if (roll < 0.05) return { epoch: epoch + random.pick([1, -1, 5]), version, isForeign: false };
+    if (roll < 0.05)
+      return { epoch: epoch + random.pick([1, -1, 5]), version, hasUnknownId: false };
     if (roll < 0.1) {
       const other = version >= FIRST_VERSION_WITH_IDS ? 12 : 15;
-      return { epoch, version: other, isForeign: false };
+      return { epoch, version: other, hasUnknownId: false };
     }
-    if (roll < 0.14) return { epoch, version, isForeign: true };
-    return { epoch: roll < 0.18 ? -1 : epoch, version, isForeign: false };
+    if (roll < 0.14) return { epoch, version, hasUnknownId: true };
+    return { epoch: roll < 0.18 ? -1 : epoch, version, hasUnknownId: false };
   }
 
   async #beginSession(name: string): Promise<void> {
@@ -157,7 +161,7 @@ class Readers {
     const requested = this.#partitions(this.#topics, version);
     const limits = this.#largeLimits();
     this.#pair.step(`begin session ${name} (version ${version})`);
-    const [naruResponse, kafkaResponse] = await this.#pair.ask(calls.fetch, version, (side) => ({
+    const [naruResponse, kafkaResponse] = await this.#pair.send(calls.fetch, version, (side) => ({
       ...limits,
       sessionId: 0,
       sessionEpoch: 0,
@@ -194,7 +198,7 @@ class Readers {
   #partitions(topics: readonly string[], version: number): RequestedTopic[] {
     const random = this.#random;
     return topics.map((topic) => {
-      const indexes = random.some(
+      const indexes = random.sample(
         [0, 1, 2, ...(random.chance(0.1) ? [3, -1] : [])],
         random.between(1, 3),
       );
@@ -204,7 +208,7 @@ class Readers {
 
   #partition(topic: string, partition: number, version: number): RequestedPartition {
     const random = this.#random;
-    const end = this.#ends.get(`${topic}/${partition}`) ?? 0;
+    const end = this.#endOffsets.get(`${topic}/${partition}`) ?? 0;
     const epochs: { currentLeaderEpoch?: number; lastFetchedEpoch?: number } = {};
     if (version >= FIRST_VERSION_WITH_EPOCHS && random.chance(0.1)) {
       epochs.currentLeaderEpoch = random.pick([0, 0, 1, -1]);

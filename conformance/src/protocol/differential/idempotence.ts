@@ -11,7 +11,7 @@ const PARTITIONS = 3;
 const STEPS = 40;
 const TIMEOUT_MS = 10_000;
 const SEQUENCE_MAX = 0x7fff_ffff;
-const SEQUENCES = 0x8000_0000;
+const SEQUENCE_MODULUS = 0x8000_0000;
 
 /** A sent batch that may be resent. `producer` is -1 if the batch is not idempotent. */
 interface SentBatch extends BatchPlan {
@@ -20,7 +20,7 @@ interface SentBatch extends BatchPlan {
 }
 
 /** The generator's model of a producer's epoch and next sequence number in one partition. */
-interface Track {
+interface SequenceState {
   epoch: number;
   next: number;
 }
@@ -41,7 +41,7 @@ export class ProducerSequence {
   pair: BrokerPair;
   readonly #random: SeededRandom;
   readonly #topic: string;
-  readonly #tracks = new Map<string, Track>();
+  readonly #sequenceStates = new Map<string, SequenceState>();
   readonly #sent: SentBatch[] = [];
   readonly #timeMs = Date.now();
   #firstProducer = 0;
@@ -75,8 +75,8 @@ export class ProducerSequence {
 
   async #produce(): Promise<void> {
     const random = this.#random;
-    const partitions = random.some([0, 1, 2], random.chance(0.7) ? 1 : random.between(2, 3));
-    const chosen = partitions.map((partition) => this.#choose(partition));
+    const partitions = random.sample([0, 1, 2], random.chance(0.7) ? 1 : random.between(2, 3));
+    const chosen = partitions.map((partition) => this.#chooseBatch(partition));
     const acks = random.pick([-1, -1, 1, 1, 0]);
     const version = random.between(3, 13);
     const usable =
@@ -98,15 +98,15 @@ export class ProducerSequence {
         },
       ],
     });
-    if (acks === 0) await this.#withoutResponse(version, draft);
-    else await this.pair.ask(calls.produce, version, draft);
+    if (acks === 0) await this.#produceWithoutAcks(version, draft);
+    else await this.pair.send(calls.produce, version, draft);
     this.#sent.push(...usable);
   }
 
   /**
    * Produces with acks=0. A second request on the same connection confirms that it was processed.
    */
-  async #withoutResponse(
+  async #produceWithoutAcks(
     version: number,
     draft: (side: BrokerSide) => Parameters<typeof calls.produce.encode>[1],
   ): Promise<void> {
@@ -115,7 +115,7 @@ export class ProducerSequence {
     await describeProducers(this.pair, this.#topic);
   }
 
-  #choose(partition: number): SentBatch {
+  #chooseBatch(partition: number): SentBatch {
     const random = this.#random;
     const before = this.#sent.filter((sent) => sent.partition === partition);
     if (before.length > 0 && random.chance(0.3))
@@ -129,25 +129,25 @@ export class ProducerSequence {
     const random = this.#random;
     const producer = this.#firstProducer + random.below(3);
     const key = `${producer}/${partition}`;
-    const isFirst = !this.#tracks.has(key);
-    const track = this.#tracks.get(key) ?? { epoch: 0, next: 0 };
-    this.#tracks.set(key, track);
+    const isFirst = !this.#sequenceStates.has(key);
+    const state = this.#sequenceStates.get(key) ?? { epoch: 0, next: 0 };
+    this.#sequenceStates.set(key, state);
     if (isFirst && random.chance(0.3))
-      track.next = random.pick([7, SEQUENCE_MAX - 2, SEQUENCE_MAX, 1]);
+      state.next = random.pick([7, SEQUENCE_MAX - 2, SEQUENCE_MAX, 1]);
     const roll = random.next();
-    const { epoch, next } = this.#perturb(track, roll);
+    const { epoch, next } = this.#perturb(state, roll);
     const sent = this.#newBatch(partition, producer, { producerEpoch: epoch, baseSequence: next });
-    if (next === track.next || roll >= 0.2) {
-      track.epoch = epoch;
-      track.next = (next + sent.records.length) % SEQUENCES;
+    if (next === state.next || roll >= 0.2) {
+      state.epoch = epoch;
+      state.next = (next + sent.records.length) % SEQUENCE_MODULUS;
     }
     return sent;
   }
 
   /** Returns the expected epoch and sequence number, or one of several kinds of wrong ones. */
-  #perturb({ epoch, next }: Track, roll: number): Track {
+  #perturb({ epoch, next }: SequenceState, roll: number): SequenceState {
     const random = this.#random;
-    if (roll < 0.1) return { epoch, next: (next + random.between(1, 3)) % SEQUENCES };
+    if (roll < 0.1) return { epoch, next: (next + random.between(1, 3)) % SEQUENCE_MODULUS };
     if (roll < 0.15) return { epoch, next: Math.max(0, next - random.between(1, 3)) };
     if (roll < 0.22) return { epoch: epoch + 1, next };
     if (roll < 0.27) return { epoch: epoch + 1, next: 0 };
@@ -168,5 +168,5 @@ export class ProducerSequence {
 /** Compares the producer state of a topic's partitions. */
 export async function describeProducers(pair: BrokerPair, topic: string): Promise<void> {
   const partitionIndexes = Array.from({ length: PARTITIONS }, (_, index) => index);
-  await pair.ask(adminCalls.describeProducers, 0, { topics: [{ name: topic, partitionIndexes }] });
+  await pair.send(adminCalls.describeProducers, 0, { topics: [{ name: topic, partitionIndexes }] });
 }

@@ -7,16 +7,21 @@ import { createCommonTopic } from "./common-topic.ts";
 import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
-import { GROUP, TRANSACTION, untilCoordinated, untilSettled } from "./transactional-ids.ts";
+import {
+  GROUP_KEY_TYPE,
+  TRANSACTION_KEY_TYPE,
+  untilCoordinated,
+  untilMarkersWritten,
+} from "./transactional-ids.ts";
 
 const STEPS = 30;
 const READY_LIMIT_MS = 20_000;
 const JOIN_VERSION = 9;
 const HEARTBEAT_VERSION = 1;
-const ADDS_SINCE_VERSION = 5;
+const IMPLICIT_ADD_VERSION = 5;
 /** A timeout that neither members nor transactions reach during a run. */
 const LONG_MS = 300_000;
-const text = new TextEncoder();
+const textEncoder = new TextEncoder();
 
 /** Commits offsets in transactions, with valid and invalid group member metadata. */
 export const memberOffsets: Scenario = {
@@ -52,9 +57,9 @@ class MemberRun {
     await createCommonTopic(this.#pair, { name: this.#topic, partitions: 2 });
     for (const side of this.#pair.sides) {
       for (const groupId of [`${this.#topic}-classic`, `${this.#topic}-consumer`]) {
-        await untilCoordinated(side, GROUP, groupId);
+        await untilCoordinated(side, GROUP_KEY_TYPE, groupId);
       }
-      await untilCoordinated(side, TRANSACTION, this.#topic);
+      await untilCoordinated(side, TRANSACTION_KEY_TYPE, this.#topic);
     }
     this.#members.push(await this.#joinClassic(`${this.#topic}-classic`));
     this.#members.push(await this.#joinConsumer(`${this.#topic}-consumer`));
@@ -63,11 +68,11 @@ class MemberRun {
 
   async step(): Promise<void> {
     const random = this.#random;
-    await untilSettled(this.#pair, this.#topic);
+    await untilMarkersWritten(this.#pair, this.#topic);
     const roll = random.next();
     if (roll < 0.6) await this.#commit(random.pick(this.#members));
     else if (roll < 0.75) await this.#end();
-    else if (roll < 0.85) await this.#commitOutside(random.pick(this.#members));
+    else if (roll < 0.85) await this.#commitWithoutTransaction(random.pick(this.#members));
     else if (roll < 0.9) await this.#deleteOffsets(random.pick(this.#members));
     else await this.#init();
     await this.#compareState();
@@ -82,7 +87,7 @@ class MemberRun {
         sessionTimeoutMs: LONG_MS,
         rebalanceTimeoutMs: LONG_MS,
         protocolType: "consumer",
-        protocols: [{ name: "range", metadata: text.encode("m") }],
+        protocols: [{ name: "range", metadata: textEncoder.encode("m") }],
       };
       const { connection } = side;
       const firstJoin = await connection.response(groupCalls.join, JOIN_VERSION, {
@@ -119,7 +124,7 @@ class MemberRun {
 
   async #init(): Promise<void> {
     const transactionalId = this.#topic;
-    await untilSettled(this.#pair, transactionalId);
+    await untilMarkersWritten(this.#pair, transactionalId);
     for (const side of this.#pair.sides) {
       const response = await until("there is a producer", READY_LIMIT_MS, async () => {
         const request = { transactionalId, transactionTimeoutMs: LONG_MS };
@@ -132,29 +137,29 @@ class MemberRun {
 
   async #commit(member: Member): Promise<void> {
     const random = this.#random;
-    const version = random.chance(0.6) ? ADDS_SINCE_VERSION : random.between(0, 4);
-    const epochs = random.chance(0.1) ? -1 : 0;
-    const partitions = random.some([0, 1], random.between(1, 2)).map((partitionIndex) => ({
+    const version = random.chance(0.6) ? IMPLICIT_ADD_VERSION : random.between(0, 4);
+    const epochDelta = random.chance(0.1) ? -1 : 0;
+    const partitions = random.sample([0, 1], random.between(1, 2)).map((partitionIndex) => ({
       partitionIndex,
       committedOffset: random.below(1_000),
       ...(version >= 2 && random.chance(0.3) ? { committedLeaderEpoch: random.below(3) } : {}),
       committedMetadata: random.pick([null, "", "m", "x".repeat(random.pick([4_096, 4_097]))]),
     }));
-    const claim = version >= 3 ? this.#claim(member) : undefined;
+    const memberFieldsOn = version >= 3 ? this.#pickMemberFields(member) : undefined;
     const { groupId } = member;
     this.#pair.step(`offsets of ${groupId}`);
-    if (version < ADDS_SINCE_VERSION && random.chance(0.7)) await this.#addOffsets(groupId);
-    await this.#pair.ask(transactionCalls.commitOffsets, version, (side: BrokerSide) => ({
+    if (version < IMPLICIT_ADD_VERSION && random.chance(0.7)) await this.#addOffsets(groupId);
+    await this.#pair.send(transactionCalls.commitOffsets, version, (side: BrokerSide) => ({
       transactionalId: this.#topic,
       groupId,
-      ...identity(side, epochs),
-      ...claim?.(side),
+      ...identity(side, epochDelta),
+      ...memberFieldsOn?.(side),
       topics: [{ name: this.#topic, partitions }],
     }));
   }
 
   /** Picks the member id, generation and instance id for a request, which may be wrong. */
-  #claim(member: Member): (side: BrokerSide) => {
+  #pickMemberFields(member: Member): (side: BrokerSide) => {
     memberId: string;
     generationId: number;
     groupInstanceId?: string | null;
@@ -162,29 +167,29 @@ class MemberRun {
     const random = this.#random;
     const kind = random.next();
     const generationId = kind < 0.6 ? member.epoch : random.pick([-1, 0, member.epoch - 1, 9]);
-    const odd = random.chance(0.2) ? random.pick(["", "nobody"]) : undefined;
+    const wrongMemberId = random.chance(0.2) ? random.pick(["", "nobody"]) : undefined;
     const groupInstanceId = random.chance(0.1) ? "static" : null;
     return ({ name }) => ({
-      memberId: odd ?? member.ids.get(name)!,
+      memberId: wrongMemberId ?? member.ids.get(name)!,
       generationId,
       groupInstanceId,
     });
   }
 
   async #addOffsets(groupId: string): Promise<void> {
-    await this.#pair.ask(transactionCalls.addOffsets, 3, (side: BrokerSide) => ({
+    await this.#pair.send(transactionCalls.addOffsets, 3, (side: BrokerSide) => ({
       transactionalId: this.#topic,
       ...identity(side, 0),
       groupId,
     }));
   }
 
-  async #commitOutside(member: Member): Promise<void> {
+  async #commitWithoutTransaction(member: Member): Promise<void> {
     const { groupId, epoch, ids } = member;
     const committedOffset = this.#random.below(1_000);
     const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "outside" }];
     this.#pair.step(`offsets outside of ${groupId}`);
-    await this.#pair.ask(calls.offsetCommit, 9, ({ name }: BrokerSide) => ({
+    await this.#pair.send(calls.offsetCommit, 9, ({ name }: BrokerSide) => ({
       groupId,
       memberId: ids.get(name)!,
       generationIdOrMemberEpoch: epoch,
@@ -195,7 +200,7 @@ class MemberRun {
   async #deleteOffsets({ groupId }: Member): Promise<void> {
     const partitions = [{ partitionIndex: this.#random.below(2) }];
     this.#pair.step(`offsets of ${groupId} deleted`);
-    await this.#pair.ask(groupCalls.deleteOffsets, 0, {
+    await this.#pair.send(groupCalls.deleteOffsets, 0, {
       groupId,
       topics: [{ name: this.#topic, partitions }],
     });
@@ -204,12 +209,12 @@ class MemberRun {
   async #end(): Promise<void> {
     const committed = this.#random.chance(0.6);
     this.#pair.step(committed ? "commit" : "abort");
-    const responses = await this.#pair.ask(transactionCalls.end, 5, (side: BrokerSide) => ({
+    const responses = await this.#pair.send(transactionCalls.end, 5, (side: BrokerSide) => ({
       transactionalId: this.#topic,
       ...identity(side, 0),
       committed,
     }));
-    await untilSettled(this.#pair, this.#topic);
+    await untilMarkersWritten(this.#pair, this.#topic);
     if (responses.some((response) => (response?.producerId ?? -1) < 0)) return;
     for (const [index, side] of this.#pair.sides.entries()) {
       const { producerId: id, producerEpoch: epoch } = responses[index]!;
@@ -222,13 +227,16 @@ class MemberRun {
       for (const requireStable of [false, true]) {
         const topics = [{ name: this.#topic, partitionIndexes: [0, 1] }];
         const groups = [{ groupId, topics: this.#random.chance(0.5) ? topics : null }];
-        await this.#pair.ask(transactionCalls.fetchOffsets, 9, { requireStable, groups });
+        await this.#pair.send(transactionCalls.fetchOffsets, 9, { requireStable, groups });
       }
     }
   }
 }
 
-function identity(side: BrokerSide, epochs: number): { producerId: number; producerEpoch: number } {
+function identity(
+  side: BrokerSide,
+  epochDelta: number,
+): { producerId: number; producerEpoch: number } {
   const { id, epoch } = side.producers.at(-1)!;
-  return { producerId: id, producerEpoch: Math.max(0, epoch + epochs) };
+  return { producerId: id, producerEpoch: Math.max(0, epoch + epochDelta) };
 }

@@ -3,19 +3,26 @@ import { batchFrameAt, errorByCode, Reader, RecordBatch, ZERO_UUID } from "@naru
 import { decodeConsumerProtocolAssignment } from "@naru/protocol/messages/consumer-protocol-assignment";
 
 /** Maps one broker's ids to names that are comparable between brokers. */
-export interface OwnNames {
+export interface IdNamer {
   topicNameOf(topicId: string): string;
   /** Names a producer id by the order in which the broker issued it. */
   producerNameOf(producerId: number): string;
 }
 
 /** A flattened response, as a map from field path to value. */
-export type Leaves = Map<string, string>;
+export type FlatResponse = Map<string, string>;
 
 /** Fields that are not compared, because their values are specific to a broker. */
-const LEFT_OUT = new Set(["throttleTimeMs", "clusterId", "host", "port", "controllerId", "logDir"]);
+const IGNORED_FIELDS = new Set([
+  "throttleTimeMs",
+  "clusterId",
+  "host",
+  "port",
+  "controllerId",
+  "logDir",
+]);
 /** Fields with broker-specific values, of which only the sign is compared. */
-const BY_SIGN = new Set([
+const SIGN_ONLY_FIELDS = new Set([
   "logAppendTimeMs",
   "totalBytes",
   "usableBytes",
@@ -30,8 +37,8 @@ const UNORDERED = new Set(["subscribedTopicNames", "partitions"]);
 const WITH_MEMBER_IDS = new Set(["memberId", "leader", "errorMessage"]);
 
 /** Flattens a response, and normalizes the ids and timestamps that differ between brokers. */
-export function leavesOf(response: unknown, names: OwnNames): Leaves {
-  const leaves: Leaves = new Map();
+export function flattenResponse(response: unknown, names: IdNamer): FlatResponse {
+  const leaves: FlatResponse = new Map();
   walk({ path: "", key: "", value: response }, names, leaves);
   return leaves;
 }
@@ -42,15 +49,15 @@ interface Field {
   readonly value: unknown;
 }
 
-function walk(field: Field, names: OwnNames, leaves: Leaves): void {
+function walk(field: Field, names: IdNamer, leaves: FlatResponse): void {
   const { path, key, value } = field;
-  if (LEFT_OUT.has(key)) return;
+  if (IGNORED_FIELDS.has(key)) return;
   if (value instanceof Uint8Array) {
     for (const [index, line] of bytesLines(key, value, names).entries()) {
       leaves.set(`${path}#${index}`, line);
     }
   } else if (Array.isArray(value)) {
-    const items = UNORDERED.has(key) ? value.toSorted(inOrder) : value;
+    const items = UNORDERED.has(key) ? value.toSorted(comparePrimitives) : value;
     walkItems(field, items, { names, leaves });
   } else if (typeof value === "object" && value !== null) {
     for (const [name, item] of Object.entries(value)) {
@@ -62,7 +69,7 @@ function walk(field: Field, names: OwnNames, leaves: Leaves): void {
 }
 
 /** Formats a bytes field, which holds either record batches or group protocol metadata. */
-function bytesLines(key: string, bytes: Uint8Array, names: OwnNames): string[] {
+function bytesLines(key: string, bytes: Uint8Array, names: IdNamer): string[] {
   if (key === "records") return batchLines(bytes, names);
   return [assignmentText(bytes) ?? Buffer.from(bytes).toString("hex")];
 }
@@ -83,32 +90,33 @@ function assignmentText(bytes: Uint8Array): string | undefined {
   }
 }
 
-function inOrder(a: unknown, b: unknown): number {
+function comparePrimitives(a: unknown, b: unknown): number {
   if (typeof a === "object" || typeof b === "object") return 0;
   return (a as string) < (b as string) ? -1 : 1;
 }
 
-interface Collected {
-  readonly names: OwnNames;
-  readonly leaves: Leaves;
+interface WalkContext {
+  readonly names: IdNamer;
+  readonly leaves: FlatResponse;
 }
 
 /** Keys array items by name instead of index, because Kafka often uses hash table order. */
-function walkItems(field: Field, items: readonly unknown[], { names, leaves }: Collected): void {
+function walkItems(field: Field, items: readonly unknown[], { names, leaves }: WalkContext): void {
   const { path, key } = field;
   const seen = new Map<string, number>();
   for (const [index, item] of items.entries()) {
     const name = itemName(item, names) ?? String(index);
-    const before = seen.get(name) ?? 0;
-    seen.set(name, before + 1);
+    const seenCount = seen.get(name) ?? 0;
+    seen.set(name, seenCount + 1);
     // A Fetch response may legitimately list the same topic more than once.
-    const mark = before === 0 || isFetched(item) ? "" : `, ${before + 1}`;
-    walk({ path: `${path}[${name}${mark}]`, key, value: item }, names, leaves);
+    const duplicateSuffix =
+      seenCount === 0 || isFetchResponseTopic(item) ? "" : `, ${seenCount + 1}`;
+    walk({ path: `${path}[${name}${duplicateSuffix}]`, key, value: item }, names, leaves);
   }
   if (items.length === 0) leaves.set(`${path}.length`, "0");
 }
 
-function itemName(item: unknown, names: OwnNames): string | undefined {
+function itemName(item: unknown, names: IdNamer): string | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const fields = item as Readonly<Record<string, string | number | undefined>>;
   const { producerId, resourceName, transactionalId, groupId, memberId } = fields;
@@ -131,7 +139,7 @@ function memberName(
 
 function topicName(
   fields: Readonly<Record<string, string | number | undefined>>,
-  names: OwnNames,
+  names: IdNamer,
 ): string | undefined {
   const { topicId } = fields;
   const name = fields["name"] ?? fields["topic"] ?? fields["topicName"];
@@ -140,15 +148,15 @@ function topicName(
   return typeof name === "string" ? `""` : undefined;
 }
 
-function isFetched(item: unknown): boolean {
+function isFetchResponseTopic(item: unknown): boolean {
   const { partitions } = item as { partitions?: readonly unknown[] };
   const first = partitions?.[0];
   return typeof first === "object" && first !== null && "preferredReadReplica" in first;
 }
 
-function leafText(key: string, value: unknown, names: OwnNames): string {
+function leafText(key: string, value: unknown, names: IdNamer): string {
   if (/^errorCode$|ErrorCode$/.test(key)) return errorByCode(value as number);
-  if (BY_SIGN.has(key)) return signOf(value as number);
+  if (SIGN_ONLY_FIELDS.has(key)) return signOf(value as number);
   if (TOPIC_IDS.has(key)) return value === ZERO_UUID ? "none" : names.topicNameOf(String(value));
   if (key === "producerId") return names.producerNameOf(value as number);
   if (WITH_MEMBER_IDS.has(key)) return String(value).replaceAll(GENERATED_IDS, "made");
@@ -161,7 +169,7 @@ function signOf(value: number): string {
 }
 
 /** Formats each whole batch as a line. Kafka may append a partial batch, which Naru never does. */
-function batchLines(bytes: Uint8Array, names: OwnNames): string[] {
+function batchLines(bytes: Uint8Array, names: IdNamer): string[] {
   const lines: string[] = [];
   let position = 0;
   while (position < bytes.length && batchFrameAt(bytes, position) === "whole") {
@@ -175,12 +183,14 @@ function batchLines(bytes: Uint8Array, names: OwnNames): string[] {
 /** Formats a batch as its header fields and a hash of `records`, which may be decompressed. */
 export function batchLine(
   batch: RecordBatch,
-  names: OwnNames,
+  names: IdNamer,
   records: Uint8Array = batch.recordsBytes,
 ): string {
   // The broker also sets the timestamp of a transaction marker.
-  const isOwnTime = batch.timestampType === "LogAppendTime" || batch.isControl;
-  const times = isOwnTime ? "append time" : `${batch.baseTimestamp}..${batch.maxTimestamp}`;
+  const hasBrokerTimestamp = batch.timestampType === "LogAppendTime" || batch.isControl;
+  const times = hasBrokerTimestamp
+    ? "append time"
+    : `${batch.baseTimestamp}..${batch.maxTimestamp}`;
   const producer = batch.hasProducerId
     ? `${names.producerNameOf(batch.producerId)}/${batch.producerEpoch}/${batch.baseSequence}`
     : "-";

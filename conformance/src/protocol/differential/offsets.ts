@@ -11,7 +11,7 @@ const TIMEOUT_MS = 10_000;
 const FIRST_VERSION_WITH_ISOLATION = 2;
 const FIRST_VERSION_WITH_EPOCHS = 4;
 const LATEST = -1;
-const SPECIAL = [LATEST, -2, -3, -4, -5, -6, -7, -100] as const;
+const SENTINEL_TIMESTAMPS = [LATEST, -2, -3, -4, -5, -6, -7, -100] as const;
 
 /** Looks up offsets by timestamp and leader epoch, with small segments and index intervals. */
 export const offsets: Scenario = {
@@ -52,7 +52,7 @@ async function append(
     records: randomRecords(random, { count, timeMs, spreadMs, valueBytesMax: 200 }),
     options: { compression: random.chance(0.5) ? random.pick(codecs) : "none" },
   });
-  await pair.ask(calls.produce, 9, {
+  await pair.send(calls.produce, 9, {
     transactionalId: null,
     acks: -1,
     timeoutMs: TIMEOUT_MS,
@@ -63,7 +63,7 @@ async function append(
 async function deleteRecords(pair: BrokerPair, random: SeededRandom, name: string): Promise<void> {
   const partitions = [{ partitionIndex: 0, offset: random.between(0, 60) }];
   const topics = [{ name, partitions }];
-  await pair.ask(calls.deleteRecords, 2, { topics, timeoutMs: TIMEOUT_MS });
+  await pair.send(calls.deleteRecords, 2, { topics, timeoutMs: TIMEOUT_MS });
   pair.step("after DeleteRecords");
 }
 
@@ -73,17 +73,19 @@ async function listOffsets(
   { name, startMs }: FilledTopic,
 ): Promise<void> {
   const version = random.between(1, 11);
-  const requested = random.some([0, 1, 2], random.chance(0.8) ? 1 : 2);
+  const requested = random.sample([0, 1, 2], random.chance(0.8) ? 1 : 2);
   if (random.chance(0.05)) requested.push(requested[0]!);
   const partitions = requested.map((partitionIndex) => ({
     partitionIndex,
-    timestamp: random.chance(0.3) ? random.pick(SPECIAL) : startMs + random.between(-400, 1_400),
+    timestamp: random.chance(0.3)
+      ? random.pick(SENTINEL_TIMESTAMPS)
+      : startMs + random.between(-400, 1_400),
     ...(version >= FIRST_VERSION_WITH_EPOCHS && random.chance(0.1)
       ? { currentLeaderEpoch: random.pick([0, 1, 5, -1]) }
       : {}),
   }));
   const topic = random.chance(0.05) ? random.pick(["not there", ""]) : name;
-  await pair.ask(calls.listOffsets, version, {
+  await pair.send(calls.listOffsets, version, {
     replicaId: random.chance(0.1) ? random.pick([-2, 0, 1, 9]) : -1,
     ...(version >= FIRST_VERSION_WITH_ISOLATION ? { isolationLevel: random.below(2) } : {}),
     topics: [{ name: topic, partitions }],
@@ -96,7 +98,7 @@ async function offsetForLeaderEpoch(
   name: string,
 ): Promise<void> {
   const version = random.between(2, 4);
-  await pair.ask(calls.offsetForLeaderEpoch, version, {
+  await pair.send(calls.offsetForLeaderEpoch, version, {
     ...(version >= 3 ? { replicaId: -1 } : {}),
     topics: [
       {

@@ -11,7 +11,7 @@ const STEPS = 60;
 const TIMEOUT_MS = 10_000;
 const HEADER_BYTES = 61;
 const DAY_MS = 86_400_000;
-const PLAIN = 0;
+const UNCOMPRESSED = 0;
 /** The configuration of each topic in a run. */
 const topicConfigs: readonly Readonly<Record<string, string>>[] = [
   {},
@@ -58,23 +58,23 @@ interface Run {
 
 async function produceOnce(pair: BrokerPair, { random, names, diverged }: Run): Promise<void> {
   const version = random.between(3, 13);
-  const pieces = piecesFor(random, names);
-  pair.step(pieces.map(({ topic, description }) => `${topic} ${description}`).join(", "));
+  const batches = randomBatches(random, names);
+  pair.step(batches.map(({ topic, description }) => `${topic} ${description}`).join(", "));
   const acks = random.chance(0.05) ? random.pick([2, -2, 100]) : random.pick([-1, 1]);
-  const [naruResponse, kafkaResponse] = await pair.ask(
+  const [naruResponse, kafkaResponse] = await pair.send(
     calls.produce,
     version,
     (side: BrokerSide) => ({
       transactionalId: null,
       acks,
       timeoutMs: TIMEOUT_MS,
-      topicData: pieces.map(({ topic, partition, records }) => ({
+      topicData: batches.map(({ topic, partition, records }) => ({
         ...(version >= 13 ? { topicId: side.topicId(topic) } : { name: topic }),
         partitionData: [{ index: partition, records }],
       })),
     }),
   );
-  for (const { topic } of pieces) {
+  for (const { topic } of batches) {
     const [naruResult, kafkaResult] = pair.sides.map((side, index) => {
       const response = index === 0 ? naruResponse : kafkaResponse;
       return response?.responses.some(
@@ -91,15 +91,15 @@ async function produceOnce(pair: BrokerPair, { random, names, diverged }: Run): 
  * Returns batches for one or two topics. A batch with a bad magic byte, length or codec is sent
  * alone, because it makes Apache Kafka fail the whole request.
  */
-function piecesFor(random: SeededRandom, names: readonly string[]): PartitionBatch[] {
-  if (random.chance(0.8)) return [pieceFor(random, random.pick(names))];
-  const pieces = random.some(names, 2).map((topic) => pieceFor(random, topic));
-  const alone = pieces.find(({ description }) => /field at (8|16) |codec/.test(description));
-  if (alone !== undefined) return [alone];
-  return pieces[0]!.topic === pieces[1]?.topic ? [pieces[0]!] : pieces;
+function randomBatches(random: SeededRandom, names: readonly string[]): PartitionBatch[] {
+  if (random.chance(0.8)) return [randomBatch(random, random.pick(names))];
+  const batches = random.sample(names, 2).map((topic) => randomBatch(random, topic));
+  const fatalBatch = batches.find(({ description }) => /field at (8|16) |codec/.test(description));
+  if (fatalBatch !== undefined) return [fatalBatch];
+  return batches[0]!.topic === batches[1]?.topic ? [batches[0]!] : batches;
 }
 
-function pieceFor(random: SeededRandom, name: string): PartitionBatch {
+function randomBatch(random: SeededRandom, name: string): PartitionBatch {
   const topic = random.chance(0.03) ? random.pick(["no such topic", "not-there", ""]) : name;
   const partition = random.chance(0.03) ? random.pick([1, -1, 7]) : 0;
   return { topic, partition, ...recordsFor(random) };
@@ -202,15 +202,15 @@ function corrupt(
   }
   const field = random.pick(fields);
   const value = random.pick<number>(field.values);
-  put(records, { at: field.at, bytes: field.bytes, value });
+  writeField(records, { at: field.at, bytes: field.bytes, value });
   return { records, description: `field at ${field.at} is ${value}` };
 }
 
 function isCompressed(bytes: Uint8Array): boolean {
-  return (bytes[ATTRIBUTES_AT + 1]! & 7) !== PLAIN;
+  return (bytes[ATTRIBUTES_AT + 1]! & 7) !== UNCOMPRESSED;
 }
 
-function put(bytes: Uint8Array, field: { at: number; bytes: number; value: number }): void {
+function writeField(bytes: Uint8Array, field: { at: number; bytes: number; value: number }): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   const { at, value } = field;
   if (field.bytes === 1) view.setInt8(at, value);

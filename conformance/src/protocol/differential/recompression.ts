@@ -65,15 +65,15 @@ async function produceSome(
     const isRepeated = last?.hasProducer === true && random.chance(0.2);
     const sent = isRepeated ? last! : planFor(random, nextSequence);
     pair.step(`${label} gets ${sent.options.compression}`);
-    const [naruResponse] = await pair.ask(calls.produce, PRODUCE_VERSION, (side: BrokerSide) => ({
+    const [naruResponse] = await pair.send(calls.produce, PRODUCE_VERSION, (side: BrokerSide) => ({
       transactionalId: null,
       acks: -1,
       timeoutMs: TIMEOUT_MS,
       topicData: [{ name: topic, partitionData: [{ index: 0, records: bytesOf(sent, side) }] }],
     }));
-    const isTaken = naruResponse?.responses[0]?.partitionResponses[0]?.errorCode === 0;
-    if (isTaken && sent.hasProducer && !isRepeated) nextSequence += sent.records.length;
-    if (isTaken) last = sent;
+    const isAccepted = naruResponse?.responses[0]?.partitionResponses[0]?.errorCode === 0;
+    if (isAccepted && sent.hasProducer && !isRepeated) nextSequence += sent.records.length;
+    if (isAccepted) last = sent;
   }
 
   function bytesOf(sent: SentBatch, side: BrokerSide): Uint8Array {
@@ -98,7 +98,7 @@ async function endTransaction(
   pair: BrokerPair,
   { topic, producer }: { readonly topic: string; readonly producer: number },
 ): Promise<void> {
-  await pair.ask(transactionCalls.writeMarkers, MARKERS_VERSION, (side: BrokerSide) => ({
+  await pair.send(transactionCalls.writeMarkers, MARKERS_VERSION, (side: BrokerSide) => ({
     markers: [
       {
         producerId: side.producers[producer]!.id,

@@ -9,8 +9,8 @@ const PARTITIONS = [0, 1, 2];
 const STEPS = 30;
 const LATEST = -1;
 const EARLIEST = -2;
-const LARGEST = -3;
-const LED_PARTITIONS = 3;
+const MAX_TIMESTAMP = -3;
+const PARTITION_COUNT = 3;
 const TIMEOUT_MS = 10_000;
 
 export interface Directories {
@@ -63,7 +63,7 @@ export class RestartRun {
   }
 
   /** Restarts both brokers, on their own data directories or on each other's. */
-  async again(end: "stop" | "kill", mode: "own folders" | "each other's"): Promise<void> {
+  async restart(end: "stop" | "kill", mode: "own folders" | "each other's"): Promise<void> {
     const before = this.#pair;
     await before.end(end);
     this.differences.push(...before.differences);
@@ -72,11 +72,11 @@ export class RestartRun {
     const pair = await BrokerPair.start({ directories });
     pair.at(`after ${end}, ${mode}`);
     const isSwapped = mode !== "own folders";
-    pair.naru.takeOver(isSwapped ? before.kafka : before.naru);
-    pair.kafka.takeOver(isSwapped ? before.naru : before.kafka);
+    pair.naru.adoptIds(isSwapped ? before.kafka : before.naru);
+    pair.kafka.adoptIds(isSwapped ? before.naru : before.kafka);
     this.#pair = pair;
     this.#sequence.pair = pair;
-    for (const side of pair.sides) await side.untilLed(this.#topic, LED_PARTITIONS);
+    for (const side of pair.sides) await side.untilLeadersReady(this.#topic, PARTITION_COUNT);
     await this.#compare();
     await this.#sequence.runSteps(STEPS);
     await this.#compare();
@@ -88,7 +88,7 @@ export class RestartRun {
   }
 
   async #deleteRecords(): Promise<void> {
-    await this.#pair.ask(calls.deleteRecords, 2, {
+    await this.#pair.send(calls.deleteRecords, 2, {
       topics: [{ name: this.#topic, partitions: [{ partitionIndex: 1, offset: 4 }] }],
       timeoutMs: TIMEOUT_MS,
     });
@@ -99,17 +99,17 @@ export class RestartRun {
     const pair = this.#pair;
     await describeProducers(pair, this.#topic);
     const nowMs = Date.now();
-    const times = [LATEST, EARLIEST, LARGEST, 0, nowMs];
+    const times = [LATEST, EARLIEST, MAX_TIMESTAMP, 0, nowMs];
     for (let i = 0; i < 5; i += 1) times.push(nowMs - this.#random.below(60_000));
     for (const timestamp of times) {
       const partitions = PARTITIONS.map((partitionIndex) => ({ partitionIndex, timestamp }));
       const topics = [{ name: this.#topic, partitions }];
-      await pair.ask(calls.listOffsets, 8, { replicaId: -1, topics });
+      await pair.send(calls.listOffsets, 8, { replicaId: -1, topics });
     }
     for (const leaderEpoch of [0, 1, 2]) {
       const partitions = PARTITIONS.map((partition) => ({ partition, leaderEpoch }));
       const topics = [{ topic: this.#topic, partitions }];
-      await pair.ask(calls.offsetForLeaderEpoch, 4, { replicaId: -1, topics });
+      await pair.send(calls.offsetForLeaderEpoch, 4, { replicaId: -1, topics });
     }
     for (const partition of PARTITIONS) {
       await compareBatches(pair, { topic: this.#topic, partition });

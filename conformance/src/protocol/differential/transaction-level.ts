@@ -5,7 +5,7 @@ import type { BrokerSide } from "./broker-side.ts";
 import type { BrokerPair } from "./broker-pair.ts";
 
 const FEATURE = "transaction.version";
-const WITH_FEATURES = 4;
+const API_VERSIONS_VERSION = 4;
 const UPGRADE = 1;
 const SAFE_DOWNGRADE = 2;
 const LEVEL_LIMIT_MS = 10_000;
@@ -16,7 +16,7 @@ export async function setTransactionLevel(pair: BrokerPair, level: number): Prom
   if (before.every((each) => each === level)) return;
   const upgradeType = before[0]! < level ? UPGRADE : SAFE_DOWNGRADE;
   pair.step(`${FEATURE} from ${before[0]} to ${level}`);
-  await pair.ask(updateFeaturesCall, 1, {
+  await pair.send(updateFeaturesCall, 1, {
     featureUpdates: [{ feature: FEATURE, maxVersionLevel: level, upgradeType }],
   });
   for (const side of pair.sides) {
@@ -30,7 +30,7 @@ async function levelOf({ connection }: BrokerSide): Promise<number> {
   const software = { clientSoftwareName: "naru-conformance", clientSoftwareVersion: "1" };
   const { finalizedFeatures } = await connection.response(
     calls.apiVersions,
-    WITH_FEATURES,
+    API_VERSIONS_VERSION,
     software,
   );
   return finalizedFeatures.find(({ name }) => name === FEATURE)?.maxVersionLevel ?? 0;

@@ -29,7 +29,7 @@ export async function compareBatches(
   for (const timestamp of [EARLIEST, LATEST]) {
     const partitions = [{ partitionIndex: at.partition, timestamp }];
     const topics = [{ name: at.topic, partitions }];
-    await pair.ask(calls.listOffsets, 5, { replicaId: -1, topics });
+    await pair.send(calls.listOffsets, 5, { replicaId: -1, topics });
   }
 }
 

@@ -1,6 +1,6 @@
 import { until } from "@naru/harness/waiting";
 import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 type Entity = { readonly entityType: string; readonly entityName: string | null };
@@ -87,12 +87,12 @@ export async function probeQuotas(scenario: Scenario): Promise<void> {
     entries: { entity: Entity[]; ops: Change[] }[],
     validateOnly = false,
   ): Promise<void> =>
-    scenario.ask(`AlterClientQuotas ${version}: ${label}`, async (connection) => {
+    scenario.probe(`AlterClientQuotas ${version}: ${label}`, async (connection) => {
       const draft = { entries, validateOnly };
       const response = await connection.response(admin.alterClientQuotas, version, draft);
       return response.entries
         .map(({ errorCode, errorMessage, entity }) =>
-          [entityText(entity), nameOf(errorCode), errorMessage].join(" "),
+          [entityText(entity), errorName(errorCode), errorMessage].join(" "),
         )
         .toSorted();
     });
@@ -105,27 +105,27 @@ export async function probeQuotas(scenario: Scenario): Promise<void> {
     { entity: [user("bad")], ops: [set(RATE, 0)] },
     { entity: [user("good")], ops: [set(RATE, 1)] },
   ]);
-  const once = { entity: [client("k"), user("k")], ops: [set(RATE, 3)] };
-  await alter("an entity twice", 1, [once, once]);
+  const duplicatedEntry = { entity: [client("k"), user("k")], ops: [set(RATE, 3)] };
+  await alter("an entity twice", 1, [duplicatedEntry, duplicatedEntry]);
   await alter("none", 0, []);
   // Apache Kafka's broker applies a change some time after its controller responds.
-  await scenario.ask("DescribeClientQuotas 1: the last change", (connection) =>
+  await scenario.probe("DescribeClientQuotas 1: the last change", (connection) =>
     until("the last change of a quota", 10_000, async () => {
       const draft = { components: [match("user", EXACT, "k")], strict: false };
       const { entries } = await connection.response(admin.describeClientQuotas, 1, draft);
-      return entries?.map(plainQuota)[0];
+      return entries?.map(formatQuota)[0];
     }),
   );
   for (const [label, components] of quotaFilters) {
     for (const strict of [false, true]) {
-      await scenario.ask(
+      await scenario.probe(
         `DescribeClientQuotas ${strict ? "1, strictly" : 0}: ${label}`,
         async (connection) => {
           const draft = { components: [...components], strict };
           const version = strict ? 1 : 0;
           const response = await connection.response(admin.describeClientQuotas, version, draft);
           const { errorCode, errorMessage, entries } = response;
-          return [nameOf(errorCode), errorMessage, entries?.map(plainQuota).toSorted() ?? null];
+          return [errorName(errorCode), errorMessage, entries?.map(formatQuota).toSorted() ?? null];
         },
       );
     }
@@ -133,7 +133,7 @@ export async function probeQuotas(scenario: Scenario): Promise<void> {
 }
 
 /** Formats a quota entry with sorted values, because Kafka returns them in hash table order. */
-function plainQuota(entry: {
+function formatQuota(entry: {
   readonly entity: readonly Entity[];
   readonly values: readonly { readonly key: string; readonly value: number }[];
 }): string {

@@ -1,6 +1,6 @@
 import type { CreateTopicsRequestCreatableTopicDraft } from "@naru/protocol/messages/create-topics";
 import { calls } from "@naru/harness/wire/calls";
-import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import { createTopic, errorName } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 const TOPIC = 2;
@@ -105,7 +105,7 @@ async function probeTopicCreation(scenario: Scenario): Promise<void> {
     for (const [name, draft] of topics) {
       // The duplicate case needs the topic, which `validateOnly` does not create.
       if (validateOnly && name === "once more") continue;
-      await scenario.ask(
+      await scenario.probe(
         `CreateTopics${validateOnly ? ", only validated" : ""}: ${name}`,
         async (connection) => {
           const topic = {
@@ -128,7 +128,7 @@ async function probeTopicCreation(scenario: Scenario): Promise<void> {
               `${one.name}=${one.value} ${one.configSource} ${one.readOnly} ${one.isSensitive}`,
           );
           return {
-            error: nameOf(errorCode),
+            error: errorName(errorCode),
             errorMessage,
             numPartitions,
             replicationFactor,
@@ -138,7 +138,7 @@ async function probeTopicCreation(scenario: Scenario): Promise<void> {
       );
     }
   }
-  await scenario.ask("CreateTopics: the same name twice in one request", async (connection) => {
+  await scenario.probe("CreateTopics: the same name twice in one request", async (connection) => {
     const topic = {
       name: "twice",
       numPartitions: 1,
@@ -152,7 +152,7 @@ async function probeTopicCreation(scenario: Scenario): Promise<void> {
     });
     return response.topics.map(({ name, errorCode, errorMessage }) => [
       name,
-      nameOf(errorCode),
+      errorName(errorCode),
       errorMessage,
     ]);
   });
@@ -171,17 +171,17 @@ async function probeConfigChanges(scenario: Scenario): Promise<void> {
     ["changing", 4, null],
   ];
   for (const [index, [name, count, assignments]] of counts.entries()) {
-    await scenario.ask(`CreatePartitions: case ${index}`, async (connection) => {
+    await scenario.probe(`CreatePartitions: case ${index}`, async (connection) => {
       const draft = {
         topics: [{ name, count, assignments }],
         timeoutMs: TIMEOUT_MS,
         validateOnly: false,
       };
       const { results } = await connection.response(calls.createPartitions, 3, draft);
-      return results.map(({ errorCode, errorMessage }) => [nameOf(errorCode), errorMessage]);
+      return results.map(({ errorCode, errorMessage }) => [errorName(errorCode), errorMessage]);
     });
   }
-  const at: readonly (readonly [string, number, number])[] = [
+  const deletions: readonly (readonly [string, number, number])[] = [
     ["changing", 0, 0],
     ["changing", 0, 5],
     ["changing", 0, -1],
@@ -189,8 +189,8 @@ async function probeConfigChanges(scenario: Scenario): Promise<void> {
     ["changing", 9, 0],
     ["nowhere", 0, 0],
   ];
-  for (const [name, partitionIndex, offset] of at) {
-    await scenario.ask(
+  for (const [name, partitionIndex, offset] of deletions) {
+    await scenario.probe(
       `DeleteRecords: ${name}-${partitionIndex} to ${offset}`,
       async (connection) => {
         const draft = {
@@ -199,13 +199,13 @@ async function probeConfigChanges(scenario: Scenario): Promise<void> {
         };
         const response = await connection.response(calls.deleteRecords, 2, draft);
         return response.topics.map(({ partitions }) =>
-          partitions.map((one) => [one.lowWatermark, nameOf(one.errorCode)]),
+          partitions.map((one) => [one.lowWatermark, errorName(one.errorCode)]),
         );
       },
     );
   }
   for (const names of [["changing"], ["changing"], ["nowhere"], [""]]) {
-    await scenario.ask(
+    await scenario.probe(
       `DeleteTopics: ${JSON.stringify(names)} ${scenario.responses.size}`,
       async (connection) => {
         const { responses } = await connection.response(calls.deleteTopics, 5, {
@@ -214,7 +214,7 @@ async function probeConfigChanges(scenario: Scenario): Promise<void> {
         });
         return responses.map(({ name, errorCode, errorMessage }) => [
           name,
-          nameOf(errorCode),
+          errorName(errorCode),
           errorMessage,
         ]);
       },
@@ -235,7 +235,7 @@ async function probeConfigs(scenario: Scenario): Promise<void> {
     ["an unknown kind", 99, "x", null],
   ];
   for (const [name, resourceType, resourceName, configurationKeys] of resources) {
-    await scenario.ask(`DescribeConfigs: ${name}`, async (connection) => {
+    await scenario.probe(`DescribeConfigs: ${name}`, async (connection) => {
       const draft = {
         resources: [{ resourceType, resourceName, configurationKeys }],
         includeSynonyms: true,
@@ -264,24 +264,24 @@ async function probeConfigs(scenario: Scenario): Promise<void> {
     ["an unknown kind", 99, "x", "y", 0, "z"],
   ];
   for (const [name, resourceType, resourceName, key, configOperation, value] of changes) {
-    await scenario.ask(`IncrementalAlterConfigs: ${name}`, async (connection) => {
+    await scenario.probe(`IncrementalAlterConfigs: ${name}`, async (connection) => {
       const configs = [{ name: key, configOperation, value }];
       const draft = { resources: [{ resourceType, resourceName, configs }], validateOnly: false };
       const { responses } = await connection.response(calls.alterConfigs, 1, draft);
-      return responses.map(({ errorCode, errorMessage }) => [nameOf(errorCode), errorMessage]);
+      return responses.map(({ errorCode, errorMessage }) => [errorName(errorCode), errorMessage]);
     });
   }
 }
 
 async function probeMetadata(scenario: Scenario): Promise<void> {
-  await scenario.ask("Metadata: created by asking", async (connection) => {
+  await scenario.probe("Metadata: created by asking", async (connection) => {
     const response = await connection.response(calls.metadata, 9, {
       topics: [{ name: "asked.for" }],
       allowAutoTopicCreation: true,
     });
-    return response.topics.map(({ errorCode, name }) => [nameOf(errorCode), name]);
+    return response.topics.map(({ errorCode, name }) => [errorName(errorCode), name]);
   });
-  await scenario.ask("Metadata: no topics asked", async (connection) => {
+  await scenario.probe("Metadata: no topics asked", async (connection) => {
     const response = await connection.response(calls.metadata, 9, { topics: [] });
     return [
       response.topics,
@@ -293,12 +293,12 @@ async function probeMetadata(scenario: Scenario): Promise<void> {
 
 async function probeProducerIds(scenario: Scenario): Promise<void> {
   for (const version of [0, 2, 3, 4, 5]) {
-    await scenario.ask(`InitProducerId ${version}: a new one`, async (connection) => {
+    await scenario.probe(`InitProducerId ${version}: a new one`, async (connection) => {
       const response = await connection.response(calls.initProducerId, version, {
         transactionalId: null,
         transactionTimeoutMs: 0,
       });
-      return [nameOf(response.errorCode), response.producerId >= 0, response.producerEpoch];
+      return [errorName(response.errorCode), response.producerId >= 0, response.producerEpoch];
     });
   }
   for (const producer of [
@@ -306,20 +306,20 @@ async function probeProducerIds(scenario: Scenario): Promise<void> {
     { producerId: -1, producerEpoch: 3 },
     { producerId: 5, producerEpoch: 3 },
   ]) {
-    await scenario.ask(`InitProducerId: ${JSON.stringify(producer)}`, async (connection) => {
+    await scenario.probe(`InitProducerId: ${JSON.stringify(producer)}`, async (connection) => {
       const response = await connection.response(calls.initProducerId, 4, {
         transactionalId: null,
         transactionTimeoutMs: 0,
         ...producer,
       });
-      return [nameOf(response.errorCode), response.producerEpoch];
+      return [errorName(response.errorCode), response.producerEpoch];
     });
   }
-  await scenario.ask("InitProducerId: an empty transactional id", async (connection) => {
+  await scenario.probe("InitProducerId: an empty transactional id", async (connection) => {
     const response = await connection.response(calls.initProducerId, 4, {
       transactionalId: "",
       transactionTimeoutMs: 1000,
     });
-    return nameOf(response.errorCode);
+    return errorName(response.errorCode);
   });
 }

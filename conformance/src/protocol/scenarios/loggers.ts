@@ -1,5 +1,5 @@
 import { calls } from "@naru/harness/wire/calls";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 const BROKER_LOGGER = 8;
@@ -44,7 +44,7 @@ const changes: readonly (readonly [string, string, readonly Change[]])[] = [
 /** Changes and describes the level of `root`, the logger that both brokers have. */
 export async function probeLoggers(scenario: Scenario): Promise<void> {
   const describe = async (label: string, resourceName: string): Promise<void> =>
-    scenario.ask(`DescribeConfigs of loggers: ${label}`, async (connection) => {
+    scenario.probe(`DescribeConfigs of loggers: ${label}`, async (connection) => {
       const resource = { resourceType: BROKER_LOGGER, resourceName };
       const configurationKeys = ["root", "nobody"];
       const draft = { resources: [{ ...resource, configurationKeys }], includeSynonyms: true };
@@ -52,7 +52,7 @@ export async function probeLoggers(scenario: Scenario): Promise<void> {
       return results;
     });
   for (const [label, resourceName, drafts] of changes) {
-    await scenario.ask(`IncrementalAlterConfigs of loggers: ${label}`, async (connection) => {
+    await scenario.probe(`IncrementalAlterConfigs of loggers: ${label}`, async (connection) => {
       const configs = drafts.map(([name, configOperation, value]) => ({
         name,
         configOperation,
@@ -61,7 +61,7 @@ export async function probeLoggers(scenario: Scenario): Promise<void> {
       const resource = { resourceType: BROKER_LOGGER, resourceName, configs };
       const draft = { resources: [resource], validateOnly: false };
       const { responses } = await connection.response(calls.alterConfigs, 1, draft);
-      return responses.map(({ errorCode, errorMessage }) => [nameOf(errorCode), errorMessage]);
+      return responses.map(({ errorCode, errorMessage }) => [errorName(errorCode), errorMessage]);
     });
     await describe(`after ${label}`, "1");
   }

@@ -1,5 +1,5 @@
 import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
-import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import { createTopic, errorName } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 /** Sends leader election, reassignment and log directory requests to a single-broker cluster. */
@@ -8,7 +8,7 @@ export async function probePlacement(scenario: Scenario): Promise<void> {
   await probeElections(scenario);
   await probeReassignments(scenario);
   await probeLogDirs(scenario);
-  await scenario.ask("UnregisterBroker: one that is not there", (connection) =>
+  await scenario.probe("UnregisterBroker: one that is not there", (connection) =>
     connection.response(admin.unregisterBroker, 0, { brokerId: 7 }),
   );
 }
@@ -23,7 +23,7 @@ async function probeElections(scenario: Scenario): Promise<void> {
     topicPartitions: { topic: string; partitions: number[] }[] | null,
     electionType = PREFERRED,
   ): Promise<void> =>
-    scenario.ask(`ElectLeaders ${version}: ${label}`, async (connection) => {
+    scenario.probe(`ElectLeaders ${version}: ${label}`, async (connection) => {
       const draft = {
         topicPartitions,
         timeoutMs: 5_000,
@@ -68,7 +68,7 @@ async function probeReassignments(scenario: Scenario): Promise<void> {
   ];
   for (const version of [0, 1]) {
     for (const [label, name, partitionIndex, replicas] of moves) {
-      await scenario.ask(`AlterPartitionReassignments ${version}: ${label}`, (connection) =>
+      await scenario.probe(`AlterPartitionReassignments ${version}: ${label}`, (connection) =>
         connection.response(admin.alterPartitionReassignments, version, {
           topics: [{ name, partitions: [{ partitionIndex, replicas }] }],
         }),
@@ -76,7 +76,7 @@ async function probeReassignments(scenario: Scenario): Promise<void> {
     }
   }
   for (const replicas of [[1], [1, 2], []]) {
-    await scenario.ask(
+    await scenario.probe(
       `AlterPartitionReassignments: as many replicas, ${replicas.length}`,
       (connection) =>
         connection.response(admin.alterPartitionReassignments, 1, {
@@ -86,12 +86,12 @@ async function probeReassignments(scenario: Scenario): Promise<void> {
     );
   }
   const twice = { partitionIndex: 0, replicas: [1] };
-  await scenario.ask("AlterPartitionReassignments: a partition twice", (connection) =>
+  await scenario.probe("AlterPartitionReassignments: a partition twice", (connection) =>
     connection.response(admin.alterPartitionReassignments, 1, {
       topics: [{ name: "placed", partitions: [twice, twice] }],
     }),
   );
-  await scenario.ask("AlterPartitionReassignments: none", (connection) =>
+  await scenario.probe("AlterPartitionReassignments: none", (connection) =>
     connection.response(admin.alterPartitionReassignments, 1, { topics: [] }),
   );
 }
@@ -106,7 +106,7 @@ async function probeLogDirs(scenario: Scenario): Promise<void> {
         ["placed", [7]],
         ["nowhere", [0]],
       ] as const) {
-        await scenario.ask(
+        await scenario.probe(
           `AlterReplicaLogDirs ${version}: ${label}, ${name}-${partitions.join()}`,
           async (connection) => {
             const dirs = [{ path, topics: [{ name, partitions: [...partitions] }] }];
@@ -115,14 +115,14 @@ async function probeLogDirs(scenario: Scenario): Promise<void> {
             });
             return results.map(({ topicName, partitions: moved }) => [
               topicName,
-              moved.map(({ partitionIndex, errorCode }) => [partitionIndex, nameOf(errorCode)]),
+              moved.map(({ partitionIndex, errorCode }) => [partitionIndex, errorName(errorCode)]),
             ]);
           },
         );
       }
     }
   }
-  await scenario.ask("AlterReplicaLogDirs: nothing", (connection) =>
+  await scenario.probe("AlterReplicaLogDirs: nothing", (connection) =>
     connection.response(admin.alterReplicaLogDirs, 2, { dirs: [] }),
   );
 }

@@ -15,34 +15,35 @@ import { batchOf, createTopic, newProducer, produce, textRecord } from "@naru/ha
 import type { Scenario } from "./scenario.ts";
 
 const at = { topic: "judged", partition: 0 };
-const good = (): Buffer => Buffer.from(batchOf([textRecord("a", "one"), textRecord("b", "two")]));
+const validBatch = (): Buffer =>
+  Buffer.from(batchOf([textRecord("a", "one"), textRecord("b", "two")]));
 
 /** Modifies a batch in place and recomputes its CRC. */
-function modifyBatch(change: (bytes: Buffer) => void, batch: Buffer = good()): Buffer {
+function modifyBatch(change: (bytes: Buffer) => void, batch: Buffer = validBatch()): Buffer {
   change(batch);
   batch.writeUInt32BE(crc32c(batch.subarray(ATTRIBUTES_AT)), CRC_AT);
   return batch;
 }
 
-const attributes = (bits: number): Buffer =>
+const batchWithAttributes = (bits: number): Buffer =>
   modifyBatch((bytes) =>
     bytes.writeInt16BE(bytes.readInt16BE(ATTRIBUTES_AT) | bits, ATTRIBUTES_AT),
   );
 
 /** Invalid batches, each with a description of its defect. */
-const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
+const invalidBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ["null records", null],
   ["empty records", new Uint8Array(0)],
-  ["a batch without its last byte", good().subarray(0, -1)],
+  ["a batch without its last byte", validBatch().subarray(0, -1)],
   ["one byte", Uint8Array.of(0)],
-  ["two batches", Buffer.concat([good(), good()])],
-  ["bytes after the batch", Buffer.concat([good(), Buffer.from([1, 2, 3])])],
+  ["two batches", Buffer.concat([validBatch(), validBatch()])],
+  ["bytes after the batch", Buffer.concat([validBatch(), Buffer.from([1, 2, 3])])],
   ["magic 1", modifyBatch((bytes) => bytes.writeInt8(1, MAGIC_AT))],
   ["magic 3", modifyBatch((bytes) => bytes.writeInt8(3, MAGIC_AT))],
   ["a length that is too small", modifyBatch((bytes) => bytes.writeInt32BE(20, LENGTH_AT))],
   ["a negative length", modifyBatch((bytes) => bytes.writeInt32BE(-1, LENGTH_AT))],
-  ["a wrong CRC", flipBit(good(), CRC_AT)],
-  ["a flipped bit in a value", flipBit(good(), 70)],
+  ["a wrong CRC", flipBit(validBatch(), CRC_AT)],
+  ["a flipped bit in a value", flipBit(validBatch(), 70)],
   ["a base offset", modifyBatch((bytes) => bytes.writeBigInt64BE(7n, BASE_OFFSET_AT))],
   ["a count of 0", modifyBatch((bytes) => bytes.writeInt32BE(0, RECORD_COUNT_AT))],
   ["a count of -1", modifyBatch((bytes) => bytes.writeInt32BE(-1, RECORD_COUNT_AT))],
@@ -60,11 +61,11 @@ const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ],
   ["a record length that is too large", modifyBatch((bytes) => bytes.writeInt8(0x7e, 61))],
   ["a negative record length", modifyBatch((bytes) => bytes.writeInt8(0x01, 61))],
-  ["the control bit", attributes(0x20)],
-  ["the transactional bit without a transactional id", attributes(0x10)],
-  ["log append time set by the producer", attributes(0x08)],
-  ["compression 5", attributes(5)],
-  ["gzip that is none", attributes(1)],
+  ["the control bit", batchWithAttributes(0x20)],
+  ["the transactional bit without a transactional id", batchWithAttributes(0x10)],
+  ["log append time set by the producer", batchWithAttributes(0x08)],
+  ["compression 5", batchWithAttributes(5)],
+  ["gzip that is none", batchWithAttributes(1)],
   [
     "a max timestamp that is not the largest",
     modifyBatch((bytes) => bytes.writeBigInt64BE(99n, MAX_TIMESTAMP_AT)),
@@ -85,8 +86,8 @@ function flipBit(batch: Buffer, at: number): Buffer {
 
 /** Produces invalid batches and out-of-order sequence numbers. */
 export async function probeProduce(scenario: Scenario): Promise<void> {
-  await createTopic(scenario.connection, at.topic, { partitions: wrongBatches.length });
-  const codeOnly = async (
+  await createTopic(scenario.connection, at.topic, { partitions: invalidBatches.length });
+  const produceForErrorCode = async (
     connection: WireConnection,
     partition: number,
     batch: Uint8Array | null,
@@ -96,38 +97,44 @@ export async function probeProduce(scenario: Scenario): Promise<void> {
     return appended && { error: appended.error, baseOffset: appended.baseOffset };
   };
   // Use one partition per case, so a batch that only one broker accepts shifts no other offsets.
-  for (const [partition, [name, batch]] of wrongBatches.entries()) {
-    await scenario.askOnNewConnection(`produce: ${name}`, (connection) =>
-      codeOnly(connection, partition, batch),
+  for (const [partition, [name, batch]] of invalidBatches.entries()) {
+    await scenario.probeOnNewConnection(`produce: ${name}`, (connection) =>
+      produceForErrorCode(connection, partition, batch),
     );
   }
   for (const acks of [0, 2, -2]) {
-    await scenario.askOnNewConnection(
+    await scenario.probeOnNewConnection(
       `produce: acks ${acks} to a partition that is not there`,
-      (connection) => produce(connection, { topic: at.topic, partition: 99 }, good(), { acks }),
+      (connection) =>
+        produce(connection, { topic: at.topic, partition: 99 }, validBatch(), { acks }),
     );
   }
-  await scenario.askOnNewConnection("produce: acks 0, a wrong CRC", (connection) =>
-    produce(connection, at, flipBit(good(), CRC_AT), { acks: 0 }),
+  await scenario.probeOnNewConnection("produce: acks 0, a wrong CRC", (connection) =>
+    produce(connection, at, flipBit(validBatch(), CRC_AT), { acks: 0 }),
   );
-  await scenario.ask("produce: an unknown topic", (connection) =>
-    produce(connection, { topic: "nowhere", partition: 0 }, good()),
+  await scenario.probe("produce: an unknown topic", (connection) =>
+    produce(connection, { topic: "nowhere", partition: 0 }, validBatch()),
   );
-  await scenario.ask("produce: a good batch", (connection) => produce(connection, at, good()));
+  await scenario.probe("produce: a good batch", (connection) =>
+    produce(connection, at, validBatch()),
+  );
   for (const version of [3, 4, 5, 6, 7, 8, 9, 10, 11, 12]) {
-    await scenario.askOnNewConnection(`produce: zstd in version ${version}`, async (connection) => {
-      const zstd = batchOf([textRecord("k", "v")], { compression: "zstd" });
-      const appended = await produce(connection, at, zstd, { version });
-      return appended?.error;
-    });
+    await scenario.probeOnNewConnection(
+      `produce: zstd in version ${version}`,
+      async (connection) => {
+        const zstd = batchOf([textRecord("k", "v")], { compression: "zstd" });
+        const appended = await produce(connection, at, zstd, { version });
+        return appended?.error;
+      },
+    );
   }
   await probeSequences(scenario);
-  await scenario.ask("produce: all fields of the newest answer that names topics", (connection) =>
-    connection.ask(calls.produce, 12, {
+  await scenario.probe("produce: all fields of the newest answer that names topics", (connection) =>
+    connection.tryRequest(calls.produce, 12, {
       transactionalId: null,
       acks: -1,
       timeoutMs: 5_000,
-      topicData: [{ name: at.topic, partitionData: [{ index: 97, records: good() }] }],
+      topicData: [{ name: at.topic, partitionData: [{ index: 97, records: validBatch() }] }],
     }),
   );
 }
@@ -168,6 +175,6 @@ async function probeSequences(scenario: Scenario): Promise<void> {
     ["the sixth from the end again", 1, 1, 1],
   ];
   for (const [name, sequence, count, epoch] of steps) {
-    await scenario.ask(`sequences: ${name}`, () => send(sequence, count, epoch));
+    await scenario.probe(`sequences: ${name}`, () => send(sequence, count, epoch));
   }
 }

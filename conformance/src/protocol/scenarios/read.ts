@@ -2,7 +2,7 @@ import { batchesIn, ZERO_UUID } from "@naru/protocol";
 import type { FetchRequestDraft, FetchResponse } from "@naru/protocol/messages/fetch";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
-import { batchOf, createTopic, nameOf, produce, textRecord } from "@naru/harness/wire/topic";
+import { batchOf, createTopic, errorName, produce, textRecord } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 const topic = "read";
@@ -29,11 +29,13 @@ async function probeOffsets(scenario: Scenario): Promise<void> {
   const times = [-1, -2, -3, -4, -5, -6, -7, 0, 1000, 1103, 1250, 1302, 1303, 9_999_999_999_999];
   for (const version of [1, 4, 6, 7, 8, 9, 11]) {
     for (const timestamp of times) {
-      await scenario.askOnNewConnection(`ListOffsets ${version}: time ${timestamp}`, (connection) =>
-        connection.ask(calls.listOffsets, version, {
-          replicaId: -1,
-          topics: [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }],
-        }),
+      await scenario.probeOnNewConnection(
+        `ListOffsets ${version}: time ${timestamp}`,
+        (connection) =>
+          connection.tryRequest(calls.listOffsets, version, {
+            replicaId: -1,
+            topics: [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }],
+          }),
       );
     }
   }
@@ -45,8 +47,8 @@ async function probeOffsets(scenario: Scenario): Promise<void> {
   ];
   for (const name of [topic, "nowhere"]) {
     for (const [index, partition] of partitions.entries()) {
-      await scenario.ask(`ListOffsets: ${name}, case ${index}`, (connection) =>
-        connection.ask(calls.listOffsets, 7, {
+      await scenario.probe(`ListOffsets: ${name}, case ${index}`, (connection) =>
+        connection.tryRequest(calls.listOffsets, 7, {
           replicaId: -1,
           topics: [{ name, partitions: [partition] }],
         }),
@@ -67,7 +69,7 @@ function summary(response: FetchResponse | undefined): unknown {
       ),
     })),
   }));
-  return { error: nameOf(response.errorCode), hasSession: response.sessionId !== 0, responses };
+  return { error: errorName(response.errorCode), hasSession: response.sessionId !== 0, responses };
 }
 
 function draftOf(
@@ -155,25 +157,25 @@ const cases: readonly (readonly [string, FetchRequestDraft["topics"]])[] = [
 
 async function probeFetch(scenario: Scenario): Promise<void> {
   const fetch = (version: number, draft: FetchRequestDraft) => async (connection: WireConnection) =>
-    summary(await connection.ask(calls.fetch, version, draft));
+    summary(await connection.tryRequest(calls.fetch, version, draft));
   for (const offset of [-1, 0, 3, 4, 5, 11, 12, 13]) {
-    await scenario.ask(`Fetch: offset ${offset}`, fetch(12, draftOf(offset)));
+    await scenario.probe(`Fetch: offset ${offset}`, fetch(12, draftOf(offset)));
   }
   for (const version of [4, 5, 7, 9, 11]) {
-    await scenario.ask(`Fetch ${version}: offset 4`, fetch(version, draftOf(4)));
-    await scenario.ask(`Fetch ${version}: offset 99`, fetch(version, draftOf(99)));
+    await scenario.probe(`Fetch ${version}: offset 4`, fetch(version, draftOf(4)));
+    await scenario.probe(`Fetch ${version}: offset 99`, fetch(version, draftOf(99)));
   }
   for (const [name, topics] of cases) {
-    await scenario.ask(`Fetch: ${name}`, fetch(12, draftOf(0, { topics })));
+    await scenario.probe(`Fetch: ${name}`, fetch(12, draftOf(0, { topics })));
   }
-  await scenario.ask("Fetch: read_committed", fetch(12, draftOf(4, { isolationLevel: 1 })));
-  await scenario.ask("Fetch: max bytes of 1", fetch(12, draftOf(4, { maxBytes: 1 })));
-  await scenario.ask("Fetch: nothing asked", fetch(12, draftOf(0, { topics: [] })));
+  await scenario.probe("Fetch: read_committed", fetch(12, draftOf(4, { isolationLevel: 1 })));
+  await scenario.probe("Fetch: max bytes of 1", fetch(12, draftOf(4, { maxBytes: 1 })));
+  await scenario.probe("Fetch: nothing asked", fetch(12, draftOf(0, { topics: [] })));
   for (const topicId of [UNKNOWN_UUID, ZERO_UUID]) {
     const topics = [
       { topicId, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 100 }] },
     ];
-    await scenario.askOnNewConnection(
+    await scenario.probeOnNewConnection(
       `Fetch: topic id ${topicId}`,
       fetch(16, draftOf(0, { topics })),
     );
@@ -183,7 +185,7 @@ async function probeFetch(scenario: Scenario): Promise<void> {
 async function probeSessions(scenario: Scenario): Promise<void> {
   let sessionId = 0;
   const fetchInSession = (name: string, overrides: Partial<FetchRequestDraft>): Promise<void> =>
-    scenario.ask(`sessions: ${name}`, async (connection) => {
+    scenario.probe(`sessions: ${name}`, async (connection) => {
       const response = await connection.response(
         calls.fetch,
         12,

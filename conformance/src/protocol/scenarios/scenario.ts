@@ -18,35 +18,35 @@ export class Scenario {
   }
 
   /** Sends a request on the shared connection, and records the response. */
-  async ask(
+  async probe(
     label: string,
-    response: (connection: WireConnection) => Promise<unknown>,
+    sendRequest: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
     if (this.#connection.isClosed) this.#connection = await this.#open();
-    await this.#record(label, this.#connection, response);
+    await this.#record(label, this.#connection, sendRequest);
   }
 
-  /** The shared connection. `ask` reopens it after the broker has closed it. */
+  /** The shared connection. `probe` reopens it after the broker has closed it. */
   get connection(): WireConnection {
     return this.#connection;
   }
 
-  /** Like `ask`, but on a separate connection, for requests that may make the broker close it. */
-  async askOnNewConnection(
+  /** Like `probe`, but on a separate connection, for requests that may make the broker close it. */
+  async probeOnNewConnection(
     label: string,
-    response: (connection: WireConnection) => Promise<unknown>,
+    sendRequest: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
     using connection = await this.#open();
-    await this.#record(label, connection, response);
+    await this.#record(label, connection, sendRequest);
   }
 
   async #record(
     label: string,
     connection: WireConnection,
-    response: (connection: WireConnection) => Promise<unknown>,
+    sendRequest: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
     if (this.responses.has(label)) throw new Error(`'${label}' is asked twice.`);
-    const summary = await within(label, RESPONSE_TIMEOUT_MS, response(connection)).catch(
+    const summary = await within(label, RESPONSE_TIMEOUT_MS, sendRequest(connection)).catch(
       (error: unknown) => {
         if (connection.isClosed) return undefined;
         return error instanceof Error ? error.message : String(error);

@@ -1,5 +1,5 @@
 import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
-import { nameOf } from "@naru/harness/wire/topic";
+import { errorName } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 const SHA_256 = 1;
@@ -63,7 +63,7 @@ const credentialChanges: readonly (readonly [
 /** Sets, deletes and describes SCRAM credentials with valid and invalid requests. */
 export async function probeCredentials(scenario: Scenario): Promise<void> {
   const describe = async (label: string, users: string[] | null): Promise<void> =>
-    scenario.ask(`DescribeUserScramCredentials: ${label}`, async (connection) => {
+    scenario.probe(`DescribeUserScramCredentials: ${label}`, async (connection) => {
       const draft = { users: users?.map((name) => ({ name })) ?? null };
       const response = await connection.response(admin.describeUserScramCredentials, 0, draft);
       // Kafka returns users and mechanisms in hash table order.
@@ -77,11 +77,15 @@ export async function probeCredentials(scenario: Scenario): Promise<void> {
     });
   await describe("all users, before any exists", null);
   for (const [label, { deletions = [], upsertions = [] }] of credentialChanges) {
-    await scenario.ask(`AlterUserScramCredentials: ${label}`, async (connection) => {
+    await scenario.probe(`AlterUserScramCredentials: ${label}`, async (connection) => {
       const draft = { deletions, upsertions };
       const { results } = await connection.response(admin.alterUserScramCredentials, 0, draft);
       return results
-        .map(({ user: name, errorCode, errorMessage }) => [name, nameOf(errorCode), errorMessage])
+        .map(({ user: name, errorCode, errorMessage }) => [
+          name,
+          errorName(errorCode),
+          errorMessage,
+        ])
         .toSorted(([a], [b]) => (a! < b! ? -1 : 1));
     });
   }

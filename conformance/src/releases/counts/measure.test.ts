@@ -34,7 +34,7 @@ test("a run that handles its records but writes no output is incorrect", async (
 });
 
 test("a run that never ends is incorrect", async () => {
-  const { failure } = await measured((testbed) => testbed.handled());
+  const { failure } = await measured((testbed) => testbed.untilHandled());
   assert.equal(failure, "unfinished after 900 s");
 });
 

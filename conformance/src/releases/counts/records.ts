@@ -21,7 +21,7 @@ export interface Tolerance {
 }
 
 /** Creates records with the ids 0 to `count - 1`. */
-export function numbered(topic: string, count: number): NumberedRecord[] {
+export function numberedRecords(topic: string, count: number): NumberedRecord[] {
   return Array.from({ length: count }, (_, id) => ({
     topic,
     key: `${Math.floor(id / RECORDS_PER_KEY)}`,

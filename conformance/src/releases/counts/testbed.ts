@@ -4,7 +4,7 @@ import { deferred, silentLogger, type Runtime } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import { networkOver, type Link, type Traffic } from "./link.ts";
 import type { Packages } from "./packages.ts";
-import { INPUT, OUTPUT, idOf, numbered, type NumberedRecord } from "./records.ts";
+import { INPUT, OUTPUT, idOf, numberedRecords, type NumberedRecord } from "./records.ts";
 
 const PORT = 9092;
 /** The broker's address on the simulated network. */
@@ -76,7 +76,7 @@ export class Testbed {
 
   /** Creates all records of the program for a topic. */
   records(topic: string): NumberedRecord[] {
-    return numbered(topic, this.#workload.recordCount);
+    return numberedRecords(topic, this.#workload.recordCount);
   }
 
   /** Waits on virtual time. */
@@ -114,7 +114,7 @@ export class Testbed {
   }
 
   /** Waits until a fraction of the records has been handled. */
-  async handled(fraction = 1): Promise<void> {
+  async untilHandled(fraction = 1): Promise<void> {
     const count = fraction * this.#workload.recordCount;
     while (this.#distinctIds.size < count) await this.#progress.promise;
   }

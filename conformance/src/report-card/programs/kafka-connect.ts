@@ -38,7 +38,7 @@ export const kafkaConnect: Program = {
     append(lines(0, 1_000));
     await context.start(worker);
     await addConnector("FileStreamSourceConnector", { file: source, topic: "file" });
-    await context.committed("file", 1_000);
+    await context.waitForCommitted("file", 1_000);
     append(lines(1_000, 2_000));
     await context.start(worker);
     append(lines(2_000, 3_000));

@@ -1,6 +1,6 @@
 import { Kafka, type ConsumerRecord, type NewTopic } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import type { Need } from "@naru/harness/prerequisites";
+import type { Prerequisite } from "@naru/harness/prerequisites";
 import { lastLines, type RunningProcess } from "@naru/harness/processes";
 import { PermanentError, until } from "@naru/harness/waiting";
 import type { Suite } from "../../runner/suite.ts";
@@ -13,7 +13,7 @@ const TIMEOUT_MS = 150_000;
 export interface Program {
   /** The application's name and version, and the behaviour under test. */
   readonly name: string;
-  readonly needs: readonly Need[];
+  readonly needs: readonly Prerequisite[];
   run(context: ProgramContext): Promise<void>;
 }
 
@@ -66,7 +66,7 @@ export class ProgramContext implements AsyncDisposable {
   }
 
   /** Waits until a topic has at least `count` committed records, and returns them. */
-  committed(topic: string, count: number): Promise<ConsumerRecord[]> {
+  waitForCommitted(topic: string, count: number): Promise<ConsumerRecord[]> {
     return this.until(`${count} records in ${topic}`, async () => {
       await using consumer = this.kafka.consumer({
         topics: [topic],

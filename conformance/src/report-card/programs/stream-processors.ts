@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as path from "node:path";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import {
-  compiledProgram,
+  compileProgram,
   javaStreams,
   QUICK_START,
 } from "@naru/harness/kafka-streams/java-programs";
@@ -11,7 +11,7 @@ import {
   cachedDownload,
   downloadedJars,
   build,
-  cardDirectory,
+  reportCardDirectory,
   makePython,
   pythonIn,
 } from "../cached-download.ts";
@@ -43,13 +43,15 @@ export const flink: Program = {
       ...classPath,
       "-d",
       directory,
-      path.join(cardDirectory, "flink", "Shout.java"),
+      path.join(reportCardDirectory, "flink", "Shout.java"),
     ]);
     const args = [...classPath, "Shout", context.brokers.bootstrap()];
     await context.start(() => new RunningProcess("java", [...QUICK_START, ...args]));
-    await context.committed("shouted", 400);
+    await context.waitForCommitted("shouted", 400);
     await send(lines(400, 1_000));
-    const shouted = (await context.committed("shouted", 1_000)).map(({ value }) => String(value));
+    const shouted = (await context.waitForCommitted("shouted", 1_000)).map(({ value }) =>
+      String(value),
+    );
     assert.deepEqual(
       shouted.toSorted(),
       lines(0, 1_000)
@@ -66,7 +68,7 @@ export const kafkaStreams: Program = {
     const { directory } = context.brokers;
     const args = [
       ...QUICK_START,
-      ...(await compiledProgram("Shop", directory)),
+      ...(await compileProgram("Shop", directory)),
       "words",
       "application.id=words",
       "processing.guarantee=exactly_once_v2",
@@ -74,10 +76,10 @@ export const kafkaStreams: Program = {
       "session.timeout.ms=6000",
       `bootstrap.servers=${context.brokers.bootstrap()}`,
     ];
-    await countTwice(context, {
+    await checkCountAcrossRestart(context, {
       topics: ["lines", "word-counts"],
       start: (state) => new RunningProcess("java", [...args, `state.dir=${state}`]),
-      countIn: (value) => Number(Buffer.from(value).readBigInt64BE()),
+      decodeCount: (value) => Number(Buffer.from(value).readBigInt64BE()),
     });
   },
 };
@@ -87,13 +89,13 @@ export const quixStreams: Program = {
   needs: [quix],
   run(context) {
     const args = [
-      path.join(cardDirectory, "quix-streams", "count.py"),
+      path.join(reportCardDirectory, "quix-streams", "count.py"),
       context.brokers.bootstrap(),
     ];
-    return countTwice(context, {
+    return checkCountAcrossRestart(context, {
       topics: ["clicks", "click-counts"],
       start: (state) => new RunningProcess(pythonIn(quix.directory), [...args, state]),
-      countIn: (value) => Number(Buffer.from(value).toString()),
+      decodeCount: (value) => Number(Buffer.from(value).toString()),
     });
   },
 };
@@ -101,15 +103,15 @@ export const quixStreams: Program = {
 interface Counter {
   readonly topics: readonly [input: string, output: string];
   readonly start: (stateDirectory: string) => RunningProcess;
-  readonly countIn: (value: Uint8Array) => number;
+  readonly decodeCount: (value: Uint8Array) => number;
 }
 
 /**
  * Kills the counter and restarts it with no local state, so that it restores from the changelog.
  */
-async function countTwice(
+async function checkCountAcrossRestart(
   context: ProgramContext,
-  { topics, start, countIn }: Counter,
+  { topics, start, decodeCount }: Counter,
 ): Promise<void> {
   const [input, output] = topics;
   await context.createTopics(...topics.map((name) => ({ name, numPartitions: 3 })));
@@ -118,13 +120,13 @@ async function countTwice(
   ).flat();
   await context.kafka.producer().send(records);
   await context.start(() => start(path.join(context.brokers.directory, "first")));
-  await context.committed(output, records.length);
+  await context.waitForCommitted(output, records.length);
   await context.kafka.producer().send(records);
   await context.start(() => start(path.join(context.brokers.directory, "second")));
-  const counts = await context.committed(output, 2 * records.length);
+  const counts = await context.waitForCommitted(output, 2 * records.length);
   for (const key of KEYS) {
     assert.deepEqual(
-      counts.filter((each) => String(each.key) === key).map(({ value }) => countIn(value!)),
+      counts.filter((each) => String(each.key) === key).map(({ value }) => decodeCount(value!)),
       Array.from({ length: 2 * ROUNDS }, (_, index) => index + 1),
     );
   }

@@ -1,4 +1,4 @@
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { javaClients, javaClientsOnThree } from "./apache-kafka.ts";
 import { franzGo, franzGoOnThree } from "./franz-go.ts";
 import { kafkaGo } from "./kafka-go.ts";
@@ -11,7 +11,7 @@ import { confluentSchemaRegistry, registryClients } from "./schema-registry.ts";
 import { shareConsumers } from "./share-consumers.ts";
 
 /** The third-party test suites, in the order that the page lists them. */
-export const foreignSuites: readonly ForeignSuite[] = [
+export const thirdPartySuites: readonly ThirdPartySuite[] = [
   franzGo,
   franzGoOnThree,
   sarama,
@@ -23,8 +23,8 @@ export const foreignSuites: readonly ForeignSuite[] = [
   confluentSchemaRegistry,
 ];
 
-export const allSuites: readonly ForeignSuite[] = [
-  ...foreignSuites,
+export const allSuites: readonly ThirdPartySuite[] = [
+  ...thirdPartySuites,
   programs,
   registryClients,
   shareConsumers,

@@ -5,13 +5,13 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
-import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
+import { type ThirdPartySuite, TEST_LIMIT_MS } from "../third-party-suite.ts";
 import { runCase } from "../own-checks.ts";
 
 const TOOLS = "org.apache.kafka.tools";
 const RECORD_COUNT = 10_000;
 
-interface Stage {
+interface TestContext {
   readonly bootstrap: string;
   readonly brokerCount: number;
   /** A new topic with three partitions and a replica on every broker. */
@@ -22,7 +22,7 @@ function runJava(main: readonly string[]): Promise<string> {
   return output("java", javaArgs(main), { limitMs: TEST_LIMIT_MS });
 }
 
-const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+const tests: Readonly<Record<string, (context: TestContext) => Promise<void>>> = {
   async ClientCompatibilityTest({ bootstrap, brokerCount, topic }) {
     const features = [
       "offsets-for-times",
@@ -41,8 +41,8 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
       ...features.map((name) => `--${name}-supported=true`),
     ]);
   },
-  "VerifiableProducer, VerifiableConsumer (classic)": (stage) => verify(stage, "classic"),
-  "VerifiableProducer, VerifiableConsumer (consumer)": (stage) => verify(stage, "consumer"),
+  "VerifiableProducer, VerifiableConsumer (classic)": (context) => verify(context, "classic"),
+  "VerifiableProducer, VerifiableConsumer (consumer)": (context) => verify(context, "consumer"),
   async EndToEndLatency({ bootstrap, topic }) {
     const load = ["--num-records", "300", "--producer-acks", "all", "--record-size", "100"];
     const args = ["--bootstrap-server", bootstrap, "--topic", topic, ...load];
@@ -62,14 +62,14 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   },
 };
 
-async function produce({ bootstrap, topic }: Omit<Stage, "brokerCount">): Promise<void> {
+async function produce({ bootstrap, topic }: Omit<TestContext, "brokerCount">): Promise<void> {
   const args = ["--bootstrap-server", bootstrap, "--topic", topic, "--repeating-keys", "100"];
   const limit = ["--max-messages", `${RECORD_COUNT}`];
   const printed = await runJava([`${TOOLS}.VerifiableProducer`, ...args, ...limit]);
   assert.match(printed, new RegExp(`"acked":${RECORD_COUNT}\\b`));
 }
 
-async function verify({ bootstrap, topic }: Stage, protocol: string): Promise<void> {
+async function verify({ bootstrap, topic }: TestContext, protocol: string): Promise<void> {
   await produce({ bootstrap, topic });
   const args = ["--bootstrap-server", bootstrap, "--topic", topic, "--group-id", topic];
   const extraFlags = [
@@ -85,7 +85,7 @@ async function verify({ bootstrap, topic }: Stage, protocol: string): Promise<vo
   assert.doesNotMatch(printed, /"success":false/);
 }
 
-function onBrokers(name: string, nodeIds: readonly number[]): ForeignSuite {
+function suiteForBrokers(name: string, nodeIds: readonly number[]): ThirdPartySuite {
   const open = (brokers: ArrangedBrokers) => ({
     run: (test: string) =>
       runCase(test, async () => {
@@ -112,5 +112,5 @@ function onBrokers(name: string, nodeIds: readonly number[]): ForeignSuite {
   };
 }
 
-export const javaClients = onBrokers("java-clients", [1]);
-export const javaClientsOnThree = onBrokers("java-clients-on-three", [1, 2, 3]);
+export const javaClients = suiteForBrokers("java-clients", [1]);
+export const javaClientsOnThree = suiteForBrokers("java-clients-on-three", [1, 2, 3]);

@@ -1,4 +1,4 @@
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { GoTests } from "../go-tests.ts";
 
 const version = "1.22.4";
@@ -6,7 +6,7 @@ const tests = new GoTests({
   module: "github.com/twmb/franz-go",
   version,
   packages: ["pkg/kgo"],
-  reachesBroker: /newTestClient\(|tmpTopic\w*\(/,
+  brokerUsePattern: /newTestClient\(|tmpTopic\w*\(/,
 });
 const [user, password] = ["tester", "of-franz-go"];
 
@@ -22,10 +22,10 @@ const common = {
     "The tests that copy records between topics use 50,000 records instead of 500,000.",
   ],
   listTests: async () => tests.list(),
-} satisfies Partial<ForeignSuite>;
+} satisfies Partial<ThirdPartySuite>;
 
 /** franz-go's tests use unique topics and groups, so they can run concurrently. */
-export const franzGo: ForeignSuite = {
+export const franzGo: ThirdPartySuite = {
   ...common,
   name: "franz-go",
   // The regex test has a race: it stops after any two topics, and one can be __consumer_offsets.
@@ -49,7 +49,7 @@ export const franzGo: ForeignSuite = {
 };
 
 /** Runs on three brokers, with TLS on all connections except those of the SCRAM tests. */
-export const franzGoOnThree: ForeignSuite = {
+export const franzGoOnThree: ThirdPartySuite = {
   ...common,
   name: "franz-go-on-three",
   arrangement: {

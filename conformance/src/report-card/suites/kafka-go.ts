@@ -1,5 +1,5 @@
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { GoTests } from "../go-tests.ts";
 
 const version = "0.4.51";
@@ -8,11 +8,11 @@ const tests = new GoTests({
   version,
   packages: [".", "compress", "sasl"],
   skip: "TestReaderConsumerGroup/(commits_on_close|verify_offset_committed)",
-  reachesBroker: /:909[23]"|newLocalClient\w*\(|createTopic\(/,
+  brokerUsePattern: /:909[23]"|newLocalClient\w*\(|createTopic\(/,
 });
 
 /** kafka-go's tests hard-code their ports, users and passwords. */
-export const kafkaGo: ForeignSuite = {
+export const kafkaGo: ThirdPartySuite = {
   name: "kafka-go",
   title: "kafka-go",
   version,

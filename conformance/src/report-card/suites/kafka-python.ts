@@ -2,8 +2,14 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { run } from "@naru/harness/processes";
-import { cachedDownload, build, cardDirectory, makePython, pythonIn } from "../cached-download.ts";
-import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
+import {
+  cachedDownload,
+  build,
+  reportCardDirectory,
+  makePython,
+  pythonIn,
+} from "../cached-download.ts";
+import { type ThirdPartySuite, type Outcome, TEST_LIMIT_MS } from "../third-party-suite.ts";
 
 const version = "3.0.13";
 const sources = cachedDownload(`kafka-python-${version}`, "python3", async (directory) => {
@@ -14,8 +20,8 @@ const sources = cachedDownload(`kafka-python-${version}`, "python3", async (dire
     "pytest-timeout",
     ...codecs,
   ]);
-  const wanted = ["--no-deps", "--no-binary", "kafka-python", `kafka-python==${version}`];
-  await build(python, ["-m", "pip", "download", "-q", ...wanted], { cwd: directory });
+  const downloadArgs = ["--no-deps", "--no-binary", "kafka-python", `kafka-python==${version}`];
+  await build(python, ["-m", "pip", "download", "-q", ...downloadArgs], { cwd: directory });
   await build("tar", ["xf", `kafka_python-${version}.tar.gz`], { cwd: directory });
 });
 
@@ -24,7 +30,7 @@ const pytest = ["-m", "pytest", "-p", "running_broker", "-p", "no:cacheprovider"
 const cwd = path.join(sources.directory, `kafka_python-${version}`);
 const alice = { alice: "alice-secret" };
 
-export const kafkaPython: ForeignSuite = {
+export const kafkaPython: ThirdPartySuite = {
   name: "kafka-python",
   title: "kafka-python",
   version,
@@ -45,7 +51,7 @@ export const kafkaPython: ForeignSuite = {
   open(brokers) {
     fs.copyFileSync(brokers.keys.fileOf("ca.crt"), brokers.keys.fileOf("ca-cert"));
     const env = {
-      PYTHONPATH: path.join(cardDirectory, "kafka-python"),
+      PYTHONPATH: path.join(reportCardDirectory, "kafka-python"),
       PYTHONDONTWRITEBYTECODE: "1",
       KAFKA_VERSION: kafkaVersion,
       KAFKA_ROOT: brokers.directory,

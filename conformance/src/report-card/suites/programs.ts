@@ -3,7 +3,7 @@ import { mirrorMakerSuite } from "../../kafka-tools/mirror-maker.suite.ts";
 import { requestAndReply } from "../../applications/listener/request-and-reply.suite.ts";
 import { springRetryTopics } from "../../applications/listener/spring-retry-topics.suite.ts";
 import { ArrangedBrokers } from "../arranged-brokers.ts";
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { runCase } from "../own-checks.ts";
 import { kafkaConnect } from "../programs/kafka-connect.ts";
 import { programOf, ProgramContext } from "../programs/program.ts";
@@ -26,7 +26,7 @@ const all = [
 ];
 
 /** End-to-end scenarios for third-party applications, each on a new broker. */
-export const programs: ForeignSuite = {
+export const programs: ThirdPartySuite = {
   name: "programs",
   title: "Whole programs",
   version: "",

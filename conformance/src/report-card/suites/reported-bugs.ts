@@ -1,9 +1,9 @@
 import { bugReports } from "../../protocol/bug-reports/bug-reports.suite.ts";
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { runChecks } from "../own-checks.ts";
 
 /** The `bug-reports` conformance suite. Its checks are the cases of one test. */
-export const reportedBugs: ForeignSuite = {
+export const reportedBugs: ThirdPartySuite = {
   name: "bug-reports",
   title: "Public bug reports",
   version: "",

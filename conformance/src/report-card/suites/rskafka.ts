@@ -1,14 +1,14 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output, run } from "@naru/harness/processes";
-import { cachedDownload, build, cardDirectory } from "../cached-download.ts";
-import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
+import { cachedDownload, build, reportCardDirectory } from "../cached-download.ts";
+import { type ThirdPartySuite, TEST_LIMIT_MS } from "../third-party-suite.ts";
 
 const version = "0.6.0";
 const files = ["client", "consumer", "producer"];
 
 const programs = cachedDownload(`rskafka-${version}`, "cargo", async (cwd) => {
-  fs.cpSync(path.join(cardDirectory, "rskafka"), cwd, { recursive: true });
+  fs.cpSync(path.join(reportCardDirectory, "rskafka"), cwd, { recursive: true });
   fs.writeFileSync(path.join(cwd, "empty.rs"), "");
   const { packages } = JSON.parse(
     await build("cargo", ["metadata", "--format-version=1"], { cwd }),
@@ -23,7 +23,7 @@ const programs = cachedDownload(`rskafka-${version}`, "cargo", async (cwd) => {
   fs.rmSync(path.join(cwd, "target"), { recursive: true, force: true });
 });
 
-export const rskafka: ForeignSuite = {
+export const rskafka: ThirdPartySuite = {
   name: "rskafka",
   title: "rskafka",
   version,
@@ -59,10 +59,10 @@ export const rskafka: ForeignSuite = {
       async run(test) {
         const [file, name] = test.split(":");
         const options = { env, limitMs: TEST_LIMIT_MS };
-        const ended = await run(path.join(programs.directory, file!), ["--exact", name!], options);
-        const hasPassed = ended.code === 0 && ended.stdout.includes(" 1 passed;");
+        const result = await run(path.join(programs.directory, file!), ["--exact", name!], options);
+        const hasPassed = result.code === 0 && result.stdout.includes(" 1 passed;");
         const cases = { [test]: hasPassed ? "passed" : "failed" } as const;
-        return { cases, output: ended.stdout + ended.stderr };
+        return { cases, output: result.stdout + result.stderr };
       },
     };
   },

@@ -9,7 +9,7 @@ import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { cachedDownload, build } from "../cached-download.ts";
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { GoTests } from "../go-tests.ts";
 
 const version = "1.62.0";
@@ -18,7 +18,7 @@ const tests = new GoTests({
   version,
   packages: ["."],
   tags: "functional",
-  reachesBroker: /^\/\/go:build functional/,
+  brokerUsePattern: /^\/\/go:build functional/,
 });
 const toxiproxy = cachedDownload("toxiproxy-2.12.0", "go", async (directory) => {
   const program = "github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0";
@@ -32,7 +32,7 @@ const PROXY_LIMIT_MS = 30_000;
 /**
  * sarama's tests expect five brokers behind Toxiproxy, which they use to delay and cut connections.
  */
-export const sarama: ForeignSuite = {
+export const sarama: ThirdPartySuite = {
   name: "sarama",
   title: "sarama",
   version,
@@ -53,7 +53,7 @@ export const sarama: ForeignSuite = {
   listTests: async () => tests.list(),
   async open(brokers) {
     const proxy = await startToxiproxy(brokers);
-    const docker = await standInForDocker(brokers);
+    const docker = await startFakeDocker(brokers);
     const env = {
       TOXIPROXY_ADDR: proxy.url,
       KAFKA_VERSION: kafkaVersion,
@@ -88,9 +88,9 @@ async function startToxiproxy(brokers: ArrangedBrokers) {
 }
 
 /** Installs a fake `docker` for tests that run `compose stop`, `start` or `logs` on `kafka-N`. */
-async function standInForDocker(brokers: ArrangedBrokers): Promise<http.Server> {
+async function startFakeDocker(brokers: ArrangedBrokers): Promise<http.Server> {
   const stopped = new Set<number>();
-  const act = async (verb: string | undefined, nodeId: number): Promise<string> => {
+  const runComposeVerb = async (verb: string | undefined, nodeId: number): Promise<string> => {
     if (verb === "logs") return brokers.broker(nodeId).output();
     if (verb === "stop" && stopped.add(nodeId)) await brokers.broker(nodeId).stop();
     if (verb === "start" && stopped.delete(nodeId)) await brokers.startBroker(nodeId);
@@ -98,7 +98,7 @@ async function standInForDocker(brokers: ArrangedBrokers): Promise<http.Server> 
   };
   const server = http.createServer((request, response) => {
     const [, verb, nodeId] = /^\/(\w+)\/kafka-(\d)$/.exec(request.url!) ?? [];
-    act(verb, Number(nodeId)).then(
+    runComposeVerb(verb, Number(nodeId)).then(
       (text) => response.end(text),
       (error: unknown) => response.writeHead(500).end(String(error)),
     );

@@ -6,7 +6,12 @@ import {
   registryPrograms,
   startRegistryProcess,
 } from "../../schema-registry/registry-process.ts";
-import { TEST_LIMIT_MS, type ForeignSuite, type Outcome, type TestRun } from "../foreign-suite.ts";
+import {
+  TEST_LIMIT_MS,
+  type ThirdPartySuite,
+  type Outcome,
+  type TestRun,
+} from "../third-party-suite.ts";
 import { runChecks } from "../own-checks.ts";
 
 interface JestReport {
@@ -14,7 +19,7 @@ interface JestReport {
 }
 
 /** The end-to-end tests in Confluent's JavaScript client, against Naru's schema registry. */
-export const confluentSchemaRegistry: ForeignSuite = {
+export const confluentSchemaRegistry: ThirdPartySuite = {
   name: "confluent-schemaregistry",
   title: "@confluentinc/schemaregistry",
   version: "1.10.1",
@@ -45,7 +50,7 @@ export const confluentSchemaRegistry: ForeignSuite = {
 };
 
 /** The conformance suite for registry clients. Its checks are the cases of one test. */
-export const registryClients: ForeignSuite = {
+export const registryClients: ThirdPartySuite = {
   name: schemaRegistryClients.name,
   title: "Schema registry clients",
   version: "",

@@ -1,9 +1,9 @@
 import { shareClients } from "../../clients/third-party/share-clients.suite.ts";
-import type { ForeignSuite } from "../foreign-suite.ts";
+import type { ThirdPartySuite } from "../third-party-suite.ts";
 import { runChecks } from "../own-checks.ts";
 
 /** The `share-clients` conformance suite. Its checks are the cases of one test. */
-export const shareConsumers: ForeignSuite = {
+export const shareConsumers: ThirdPartySuite = {
   name: "share-clients",
   title: "Share consumers",
   version: "",

@@ -13,9 +13,9 @@ import { addPartitions } from "../coordinator/transaction/add-partitions.ts";
 import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
-import { onGroup, onTransactionalId } from "../security/needs.ts";
+import { onGroup, onTransactionalId } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
-import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
+import { sendTransactionRequest, mapFencedError } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "transactions" | "config">;
@@ -31,11 +31,11 @@ export function addOffsetsToTxnApi(
     name: "AddOffsetsToTxn",
     minVersion: 0,
     maxVersion: 4,
-    needs: [onTransactionalId("WRITE"), onGroup("READ")],
+    requiredAcls: [onTransactionalId("WRITE"), onGroup("READ")],
     decode: decodeAddOffsetsToTxnRequest,
     handle: (request, { apiVersion }) => handleAddOffsetsToTxn(broker, request, apiVersion),
     encode: encodeAddOffsetsToTxnResponse,
-    failed: (_request, error) => response(error),
+    errorResponse: (_request, error) => response(error),
   };
 }
 
@@ -59,15 +59,15 @@ function handleAddOffsetsToTxn(
   };
 
   return sendTransactionRequest<AddOffsetsToTxnResponseDraft>(broker, transactionalId, {
-    run: (context, to) => {
+    run: (context, replyTo) => {
       const error = addPartitions(context, call);
       context.step.reply(
-        to,
-        response(fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION)),
+        replyTo,
+        response(mapFencedError(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION)),
       );
     },
     isAhead: (state) => isProducerAhead(state, call),
-    failed: response,
+    errorResponse: response,
   });
 }
 

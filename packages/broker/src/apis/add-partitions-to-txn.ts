@@ -15,23 +15,23 @@ import {
 import {
   addPartitions,
   verifyPartitions,
-  type AddPartitions,
+  type AddPartitionsParams,
 } from "../coordinator/transaction/add-partitions.ts";
 import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import { isAuthorized, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
+import { sendTransactionRequest, mapFencedError } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "transactions" | "image">;
 
 const PRODUCER_FENCED_SINCE_VERSION = 2;
-const BETWEEN_BROKERS_SINCE_VERSION = 4;
-const VERSION_OF_BROKERS = 2;
+const INTER_BROKER_SINCE_VERSION = 4;
+const INTER_BROKER_TRANSACTION_VERSION = 2;
 const UNSUPPORTED_VERSION = codeOf("UNSUPPORTED_VERSION");
 
 /** Adds partitions to a transaction atomically: if one is rejected, none is added. */
@@ -43,10 +43,10 @@ export function addPartitionsToTxnApi(
     name: "AddPartitionsToTxn",
     minVersion: 0,
     maxVersion: 5,
-    needs: [
-      inHandler("WRITE", "TRANSACTIONAL_ID"),
-      inHandler("WRITE", "TOPIC"),
-      inHandler(
+    requiredAcls: [
+      checkedInHandler("WRITE", "TRANSACTIONAL_ID"),
+      checkedInHandler("WRITE", "TOPIC"),
+      checkedInHandler(
         "CLUSTER_ACTION",
         "CLUSTER",
         "instead, for inter-broker requests of version 4 and later",
@@ -54,11 +54,11 @@ export function addPartitionsToTxnApi(
     ],
     decode: decodeAddPartitionsToTxnRequest,
     handle: (request, context) =>
-      context.apiVersion >= BETWEEN_BROKERS_SINCE_VERSION
-        ? handleBrokers(broker, request, context)
+      context.apiVersion >= INTER_BROKER_SINCE_VERSION
+        ? handleInterBroker(broker, request, context)
         : handleClient(broker, request, context),
     encode: encodeAddPartitionsToTxnResponse,
-    failed: (request, error) => ({
+    errorResponse: (request, error) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       resultsByTransaction: [],
@@ -67,18 +67,18 @@ export function addPartitionsToTxnApi(
   };
 }
 
-function isUnwritable({ resultsByPartition }: TopicResult): boolean {
+function isUnencodable({ resultsByPartition }: TopicResult): boolean {
   return resultsByPartition.some((each) => each.partitionErrorCode === UNSUPPORTED_VERSION);
 }
 
-interface AddPartitionsCall extends Omit<AddPartitions, "partitions"> {
+interface AddPartitionsCall extends Omit<AddPartitionsParams, "partitions"> {
   readonly topics: readonly Topic[];
   readonly verifyOnly: boolean;
   /** Undefined for inter-broker requests, whose sender has already authorized the client. */
   readonly client: Caller | undefined;
 }
 
-async function handleBrokers(
+async function handleInterBroker(
   broker: Broker,
   { transactions }: AddPartitionsToTxnRequest,
   caller: Caller,
@@ -91,7 +91,7 @@ async function handleBrokers(
     const call = {
       ...transaction,
       client: undefined,
-      clientTransactionVersion: VERSION_OF_BROKERS,
+      clientTransactionVersion: INTER_BROKER_TRANSACTION_VERSION,
     };
     const topicResults = await addOrVerify(broker, call);
     return { transactionalId: transaction.transactionalId, topicResults };
@@ -99,7 +99,9 @@ async function handleBrokers(
 
   const resultsByTransaction = await Promise.all(results);
   // Kafka fails the whole request when one of its results cannot be encoded.
-  const isFailed = resultsByTransaction.some(({ topicResults }) => topicResults.some(isUnwritable));
+  const isFailed = resultsByTransaction.some(({ topicResults }) =>
+    topicResults.some(isUnencodable),
+  );
   return isFailed
     ? { throttleTimeMs: 0, errorCode: UNSUPPORTED_VERSION }
     : { throttleTimeMs: 0, errorCode: 0, resultsByTransaction };
@@ -119,8 +121,10 @@ async function handleClient(
     client: context,
     clientTransactionVersion: 0,
   };
-  const hasFenced = context.apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
-  const results = await addOrVerify(broker, call, (error) => fencedInVersion(error, hasFenced));
+  const supportsProducerFenced = context.apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
+  const results = await addOrVerify(broker, call, (error) =>
+    mapFencedError(error, supportsProducerFenced),
+  );
   return { throttleTimeMs: 0, resultsByTopicV3AndBelow: results };
 }
 
@@ -134,25 +138,26 @@ async function addOrVerify(
     return resultsOf(addCall.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
 
-  const topics = verifyOnly ? withoutRepetition(addCall.topics) : addCall.topics;
+  const topics = verifyOnly ? withoutDuplicates(addCall.topics) : addCall.topics;
   const partitions = partitionsIn(topics);
-  const refusals = partitions.map((partition) => refusalOf(broker, addCall, partition));
-  if (refusals.some((refusal) => refusal !== undefined)) {
-    return resultsOf(topics, (_partition, index) => refusals[index] ?? "OPERATION_NOT_ATTEMPTED");
+  const rejections = partitions.map((partition) => rejectionOf(broker, addCall, partition));
+  if (rejections.some((rejection) => rejection !== undefined)) {
+    return resultsOf(topics, (_partition, index) => rejections[index] ?? "OPERATION_NOT_ATTEMPTED");
   }
   if (transactionalId === "") return resultsOf(topics, () => "INVALID_REQUEST");
 
   const call = { ...addCall, partitions };
-  const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => mapError(error));
+  const errorForAll = (error: ErrorName): readonly ErrorName[] =>
+    partitions.map(() => mapError(error));
   const errors = await sendTransactionRequest<readonly ErrorName[]>(broker, transactionalId, {
-    run: (context, to) => {
-      const found = verifyOnly
+    run: (context, replyTo) => {
+      const partitionErrors = verifyOnly
         ? verifyPartitions(context.state, call)
-        : all(addPartitions(context, call));
-      context.step.reply(to, found);
+        : errorForAll(addPartitions(context, call));
+      context.step.reply(replyTo, partitionErrors);
     },
     isAhead: (state) => isProducerAhead(state, call),
-    failed: all,
+    errorResponse: errorForAll,
   });
 
   return resultsOf(topics, (_partition, index) => errors?.[index] ?? "UNKNOWN_SERVER_ERROR");
@@ -161,7 +166,7 @@ async function addOrVerify(
 /**
  * With verifyOnly, Kafka returns one result for a partition, even if the request names it twice.
  */
-function withoutRepetition(topics: readonly Topic[]): Topic[] {
+function withoutDuplicates(topics: readonly Topic[]): Topic[] {
   return topics
     .filter(({ partitions }) => partitions.length > 0)
     .map(({ name, partitions }) => ({ name, partitions: [...new Set(partitions)] }));
@@ -173,7 +178,7 @@ function partitionsIn(topics: readonly Topic[]): TopicPartition[] {
   );
 }
 
-function refusalOf(
+function rejectionOf(
   broker: Broker,
   { client }: Pick<AddPartitionsCall, "client">,
   { topic, partition }: TopicPartition,

@@ -22,13 +22,13 @@ export function addRaftVoterApi(
     name: "AddRaftVoter",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["Rejected by Naru's built-in controller, which is the only voter."],
-    needs: checkedByController(controllerCalls.addRaftVoter),
+    limitations: ["Rejected by Naru's built-in controller, which is the only voter."],
+    requiredAcls: checkedByController(controllerCalls.addRaftVoter),
     decode: decodeAddRaftVoterRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.addRaftVoter, request, context),
     encode: encodeAddRaftVoterResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

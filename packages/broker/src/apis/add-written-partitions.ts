@@ -55,8 +55,11 @@ export function addWrittenPartitions(
     isAdding && producer.retries && clock.monotonicMs() - startMs < retryMaxMs;
   const attempt = (): void =>
     addOrVerify(broker, producer, writes, (verifications) => {
-      const isEnding = verifications.some(({ error }) => error === "CONCURRENT_TRANSACTIONS");
-      if (isEnding && mayRetry()) retry(broker, { transactionalId, retryBackoffMs }, attempt);
+      const isPreviousCompleting = verifications.some(
+        ({ error }) => error === "CONCURRENT_TRANSACTIONS",
+      );
+      if (isPreviousCompleting && mayRetry())
+        retry(broker, { transactionalId, retryBackoffMs }, attempt);
       else done(isEnabled ? verifications : verifications.map(withoutGuard));
     });
 
@@ -76,7 +79,7 @@ function retry(
     attempt();
   };
   const timer = clock.schedule(wait.retryBackoffMs, retryNow);
-  cancel = transactions.onceEnded(wait.transactionalId, retryNow);
+  cancel = transactions.onceCompleted(wait.transactionalId, retryNow);
 }
 
 function addOrVerify(
@@ -87,10 +90,12 @@ function addOrVerify(
 ): void {
   const { transactionalId, producerId, producerEpoch, operation } = producer;
   const verifications = writes.map((write) => beginVerification(producer, write));
-  const unknown = verifications.flatMap(({ guard = 0 }, index) => (guard > 0 ? [index] : []));
-  if (unknown.length === 0) return done(verifications);
+  const unverifiedIndexes = verifications.flatMap(({ guard = 0 }, index) =>
+    guard > 0 ? [index] : [],
+  );
+  if (unverifiedIndexes.length === 0) return done(verifications);
 
-  const partitions = unknown.map((index) => {
+  const partitions = unverifiedIndexes.map((index) => {
     const { topic, index: partition } = writes[index]!.partition;
     return { topic, partition };
   });
@@ -99,7 +104,7 @@ function addOrVerify(
   transactions.addOrVerifyPartitions(
     { transactionalId, producerId, producerEpoch, partitions, verifyOnly },
     (errors) => {
-      for (const [at, index] of unknown.entries()) {
+      for (const [at, index] of unverifiedIndexes.entries()) {
         const error = errorInVersion(errors[at]!, operation);
         verifications[index] = { error, guard: verifications[index]!.guard };
       }

@@ -22,12 +22,12 @@ export function alterClientQuotasApi(
     name: "AlterClientQuotas",
     minVersion: 0,
     maxVersion: 1,
-    needs: checkedByController(controllerCalls.alterClientQuotas),
+    requiredAcls: checkedByController(controllerCalls.alterClientQuotas),
     decode: decodeAlterClientQuotasRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.alterClientQuotas, request, context),
     encode: encodeAlterClientQuotasResponse,
-    failed: ({ entries }, error, errorMessage) => ({
+    errorResponse: ({ entries }, error, errorMessage) => ({
       throttleTimeMs: 0,
       entries: entries.map(({ entity }) => ({ errorCode: codeOf(error), errorMessage, entity })),
     }),

@@ -11,7 +11,7 @@ import {
 import { replaceBrokerConfigs } from "../config/alter-broker-configs.ts";
 import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
-import { checkAltered, forwardAltered } from "./altered-resources.ts";
+import { validateAlteredResources, forwardAcceptedResources } from "./altered-resources.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -26,15 +26,15 @@ export function alterConfigsApi(
     name: "AlterConfigs",
     minVersion: 0,
     maxVersion: 2,
-    gaps: ["Naru's built-in controller rejects client metrics resources."],
-    needs: checkedByController(controllerCalls.alterConfigs),
+    limitations: ["Naru's built-in controller rejects client metrics resources."],
+    requiredAcls: checkedByController(controllerCalls.alterConfigs),
     decode: decodeAlterConfigsRequest,
     handle: (request, context) => {
-      const refusals = checkAltered(broker, request.resources, {
+      const rejections = validateAlteredResources(broker, request.resources, {
         caller: context,
         broker: (layers, scope, { configs }) => replaceBrokerConfigs(layers, scope, configs),
       });
-      return forwardAltered(request.resources, refusals, async (resources) => {
+      return forwardAcceptedResources(request.resources, rejections, async (resources) => {
         const forwarded = { ...request, resources };
         const response = await broker.controller.request(
           controllerCalls.alterConfigs,
@@ -46,7 +46,7 @@ export function alterConfigsApi(
       });
     },
     encode: encodeAlterConfigsResponse,
-    failed: (request, error, errorMessage) => ({
+    errorResponse: (request, error, errorMessage) => ({
       throttleTimeMs: 0,
       responses: request.resources.map(({ resourceType, resourceName }) => ({
         errorCode: codeOf(error),

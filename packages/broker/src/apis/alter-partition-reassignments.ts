@@ -22,12 +22,12 @@ export function alterPartitionReassignmentsApi(
     name: "AlterPartitionReassignments",
     minVersion: 0,
     maxVersion: 1,
-    needs: checkedByController(controllerCalls.alterPartitionReassignments),
+    requiredAcls: checkedByController(controllerCalls.alterPartitionReassignments),
     decode: decodeAlterPartitionReassignmentsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.alterPartitionReassignments, request, context),
     encode: encodeAlterPartitionReassignmentsResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

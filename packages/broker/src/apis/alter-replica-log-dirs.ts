@@ -8,7 +8,7 @@ import {
   type AlterReplicaLogDirsResponseDraft,
 } from "@naru/protocol/messages/alter-replica-log-dirs";
 
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { ApiBroker, LogDirView } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
@@ -26,7 +26,7 @@ export function alterReplicaLogDirsApi(
     name: "AlterReplicaLogDirs",
     minVersion: 1,
     maxVersion: 2,
-    needs: [onCluster("ALTER")],
+    requiredAcls: [onCluster("ALTER")],
     decode: decodeAlterReplicaLogDirsRequest,
     handle: (request) => {
       const dirs = [...broker.logDirs()];
@@ -36,7 +36,7 @@ export function alterReplicaLogDirsApi(
       });
     },
     encode: encodeAlterReplicaLogDirsResponse,
-    failed: (request, error) => responseOf(request, () => error),
+    errorResponse: (request, error) => responseOf(request, () => error),
   };
 }
 

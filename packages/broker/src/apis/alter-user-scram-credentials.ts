@@ -21,12 +21,12 @@ export function alterUserScramCredentialsApi(
     name: "AlterUserScramCredentials",
     minVersion: 0,
     maxVersion: 0,
-    needs: checkedByController(controllerCalls.alterUserScramCredentials),
+    requiredAcls: checkedByController(controllerCalls.alterUserScramCredentials),
     decode: decodeScramChanges,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.alterUserScramCredentials, request, context),
     encode: encodeAlterUserScramCredentialsResponse,
-    failed: ({ deletions, upsertions }, error, errorMessage) => ({
+    errorResponse: ({ deletions, upsertions }, error, errorMessage) => ({
       throttleTimeMs: 0,
       results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({
         user,

@@ -10,7 +10,7 @@ import type { AlterResult, ConfigUpdate } from "../config/alter-configs.ts";
 import { listenerConfigBase, type BrokerConfigLayers } from "../config/config-layers.ts";
 import { isStoreKey } from "../config/listener-config.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
-import { configRefusal, type Caller } from "../security/access.ts";
+import { configAuthorizationError, type Caller } from "../security/access.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "logger" | "configLayers" | "checkStores">;
@@ -41,7 +41,7 @@ export type AlterBroker<Resource> = (
 ) => AlterResult;
 
 /** The caller, and the handlers for the resource types that the broker validates locally. */
-export interface OwnResources<Resource> {
+export interface LocalResourceHandlers<Resource> {
   readonly caller: Caller;
   readonly broker: AlterBroker<Resource>;
   /** Applies log level changes immediately. Absent for AlterConfigs, which cannot change them. */
@@ -52,65 +52,65 @@ export interface OwnResources<Resource> {
  * Validates the broker and broker logger resources of a request. Also rejects duplicate resources
  * and unknown resource types. The controller validates the remaining resources.
  */
-export function checkAltered<Resource extends AlteredResource>(
+export function validateAlteredResources<Resource extends AlteredResource>(
   broker: Broker,
   resources: readonly Resource[],
-  local: OwnResources<Resource>,
+  local: LocalResourceHandlers<Resource>,
 ): ReadonlyMap<Resource, ApiError> {
   const counts = new Map<string, number>();
   for (const resource of resources) {
     counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
   }
-  const refusals = new Map<Resource, ApiError>();
+  const rejections = new Map<Resource, ApiError>();
   for (const resource of resources) {
     const isRepeated = (counts.get(keyOf(resource)) ?? 0) > 1;
-    const refusal = isRepeated ? repeated : refuse(broker, resource, local);
-    if (refusal !== undefined) refusals.set(resource, refusal);
+    const rejection = isRepeated ? duplicateResourceError : resourceError(broker, resource, local);
+    if (rejection !== undefined) rejections.set(resource, rejection);
   }
-  return refusals;
+  return rejections;
 }
 
-const repeated: ApiError = {
+const duplicateResourceError: ApiError = {
   error: "INVALID_REQUEST",
   message: "Each resource must appear at most once.",
 };
 
-function refuse<Resource extends AlteredResource>(
+function resourceError<Resource extends AlteredResource>(
   broker: Broker,
   resource: Resource,
-  local: OwnResources<Resource>,
+  local: LocalResourceHandlers<Resource>,
 ): ApiError | undefined {
   const { resourceType, resourceName } = resource;
   if (resourceType === TOPIC) return resourceName === "" ? topicWithoutName : undefined;
   if (resourceType === GROUP || resourceType === CLIENT_METRICS) return undefined;
-  const refusal = configRefusal(local.caller, "ALTER_CONFIGS", resource);
-  if (refusal !== undefined) return refusal;
+  const rejection = configAuthorizationError(local.caller, "ALTER_CONFIGS", resource);
+  if (rejection !== undefined) return rejection;
   if (resourceType === BROKER_LOGGER && local.logger !== undefined) return local.logger(resource);
   if (resourceType !== BROKER)
     return { error: "INVALID_REQUEST", message: `Unknown resource type ${resourceType}` };
-  return refuseBroker(broker, resource, local.broker);
+  return brokerResourceError(broker, resource, local.broker);
 }
 
-function refuseBroker<Resource extends AlteredResource>(
+function brokerResourceError<Resource extends AlteredResource>(
   broker: Broker,
   resource: Resource,
   alter: AlterBroker<Resource>,
 ): ApiError | undefined {
   const { resourceName } = resource;
-  const wrongName = brokerNameError(resourceName, broker.nodeId, "alter");
-  if (wrongName !== undefined) return wrongName;
+  const nameError = brokerNameError(resourceName, broker.nodeId, "alter");
+  if (nameError !== undefined) return nameError;
   const scope = resourceName === "" ? "clusterDefault" : "broker";
   const result = alter(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
   for (const note of result.notes) advise(broker, "NARU_CONFIGURATION", note);
   return (
     cordonsError(broker.configLayers(), result.updates) ??
-    storeRefusal(broker, resource, result.updates)
+    keyStoreError(broker, resource, result.updates)
   );
 }
 
 /** Checks that the key and trust stores in a request can be loaded, before the change is stored. */
-function storeRefusal(
+function keyStoreError(
   broker: Broker,
   { configs }: AlteredResource,
   updates: readonly ConfigUpdate[],
@@ -141,23 +141,23 @@ const topicWithoutName: ApiError = {
 };
 
 /** Forwards the accepted resources to the controller, and returns all results in request order. */
-export async function forwardAltered<Resource extends ConfigResourceName>(
+export async function forwardAcceptedResources<Resource extends ConfigResourceName>(
   resources: readonly Resource[],
-  refusals: ReadonlyMap<Resource, ApiError>,
+  rejections: ReadonlyMap<Resource, ApiError>,
   forward: (accepted: Resource[]) => Promise<readonly AlteredResponse[]>,
 ): Promise<{ throttleTimeMs: number; responses: AlteredResponse[] }> {
-  const accepted = resources.filter((resource) => !refusals.has(resource));
+  const accepted = resources.filter((resource) => !rejections.has(resource));
   const forwarded = accepted.length === 0 ? [] : await forward(accepted);
   const byResource = new Map(forwarded.map((response) => [keyOf(response), response]));
   const responses = resources.map((resource) => {
-    const refusal = refusals.get(resource);
-    if (refusal !== undefined) return responseOf(resource, refusal);
-    return byResource.get(keyOf(resource)) ?? responseOf(resource, missing);
+    const rejection = rejections.get(resource);
+    if (rejection !== undefined) return responseOf(resource, rejection);
+    return byResource.get(keyOf(resource)) ?? responseOf(resource, missingResultError);
   });
   return { throttleTimeMs: 0, responses };
 }
 
-const missing: ApiError = {
+const missingResultError: ApiError = {
   error: "UNKNOWN_SERVER_ERROR",
   message: "The controller's response does not include this resource.",
 };

@@ -12,8 +12,8 @@ import {
   type ApiVersionsResponseDraft,
 } from "@naru/protocol/messages/api-versions";
 
-import { KRAFT_VERSION, servedFeatures } from "../metadata/feature-levels.ts";
-import { servedFinalizedFeatures } from "../metadata/features-image.ts";
+import { KRAFT_VERSION, supportedFeatureRanges } from "../metadata/feature-levels.ts";
+import { supportedFinalizedFeatures } from "../metadata/features-image.ts";
 import type { AnyApi, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -52,11 +52,11 @@ export function apiVersionsApi(
     name: "ApiVersions",
     minVersion: MIN_VERSION,
     maxVersion: MAX_VERSION,
-    needs: [],
+    requiredAcls: [],
     decode: decodeApiVersionsRequest,
     handle: (request, context) => handleApiVersions(request, context, { broker, apis, role }),
     encode: encodeApiVersionsResponse,
-    failed,
+    errorResponse,
     // Lists only ApiVersions itself, so that the client can retry with a supported version.
     unsupportedVersion: () => ({
       errorCode: codeOf("UNSUPPORTED_VERSION"),
@@ -73,16 +73,16 @@ function handleApiVersions(
   if (context.apiVersion >= SOFTWARE_SINCE_VERSION) {
     const { clientSoftwareName: name, clientSoftwareVersion: version } = request;
     if (!softwarePattern.test(name) || !softwarePattern.test(version)) {
-      return failed(request, "INVALID_REQUEST");
+      return errorResponse(request, "INVALID_REQUEST");
     }
     if (name.length + version.length <= SOFTWARE_LENGTH_MAX)
       Object.assign(context.clientSoftware, { name, version });
   }
   const error = identityError(request, { broker, role });
-  if (error !== undefined) return failed(request, error);
+  if (error !== undefined) return errorResponse(request, error);
 
   const { features, offset } = broker.image();
-  const finalized = servedFinalizedFeatures(features);
+  const finalized = supportedFinalizedFeatures(features);
   if (role === "controller")
     for (const [name, level] of features.levels) finalized.set(name, level);
   const kraftVersion = broker.kraftVersion();
@@ -90,7 +90,7 @@ function handleApiVersions(
 
   return {
     errorCode: 0,
-    apiKeys: rowsOf(apis()),
+    apiKeys: apiKeysOf(apis()),
     throttleTimeMs: 0,
     supportedFeatures: supportedFeatures(context.apiVersion),
     finalizedFeaturesEpoch: offset,
@@ -113,7 +113,7 @@ function identityError(
   return isExpected ? undefined : "REBOOTSTRAP_REQUIRED";
 }
 
-function rowsOf(apis: Iterable<AnyApi>): ApiVersionsResponseDraft["apiKeys"] {
+function apiKeysOf(apis: Iterable<AnyApi>): ApiVersionsResponseDraft["apiKeys"] {
   return [...apis]
     .toSorted((a, b) => a.key - b.key)
     .map((api) => ({
@@ -127,13 +127,13 @@ function supportedFeatures(
   version: number,
 ): NonNullable<ApiVersionsResponseDraft["supportedFeatures"]> {
   return (
-    [...servedFeatures]
+    [...supportedFeatureRanges]
       // Version 3 clients fail on a minimum level of 0, so those features are omitted.
       .filter(([, { min }]) => min > 0 || version >= LEVEL_ZERO_SINCE_VERSION)
       .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max }))
   );
 }
 
-function failed(_request: ApiVersionsRequest, error: ErrorName): ApiVersionsResponseDraft {
+function errorResponse(_request: ApiVersionsRequest, error: ErrorName): ApiVersionsResponseDraft {
   return { errorCode: codeOf(error), apiKeys: [] };
 }

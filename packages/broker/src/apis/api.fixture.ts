@@ -17,7 +17,7 @@ import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { fullAccess } from "../security/access.ts";
-import { openGuard } from "../security/guard.ts";
+import { allowAllGuard } from "../security/guard.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
@@ -72,7 +72,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
     advertisedImage: () => broker.metadata,
     kraftVersion: () => 1,
     config: () => resolveBrokerConfig(broker.configLayers()),
-    configLayers: () => ({ ...emptyLayers, fixed: broker.settings }),
+    configLayers: () => ({ ...emptyLayers, staticConfig: broker.settings }),
     logDirs: () => [],
     checkStores: () => undefined,
   };
@@ -149,7 +149,7 @@ export async function call<RequestDraft, Response>(
     handled = await api.handle(decoded, testContext(version));
   } catch (error) {
     const code = (error as { code?: string }).code ?? "UNKNOWN_SERVER_ERROR";
-    handled = api.failed?.(decoded, code as never, (error as Error).message);
+    handled = api.errorResponse?.(decoded, code as never, (error as Error).message);
   }
   api.encode(writer, handled, version);
   const reader = new Reader(writer.toBytes());
@@ -170,7 +170,7 @@ export function testContext(apiVersion: number): RequestContext {
     principal: "User:ANONYMOUS",
     apiName: "Test",
     access: fullAccess,
-    guard: openGuard,
+    guard: allowAllGuard,
     sizeBytes: 0,
     throttleMs: 0,
     receivedMs: 0,

@@ -27,7 +27,7 @@ export class AuditedOffsets {
 
   /** Returns one change that covers the successful partitions, or none if no offset changed. */
   changes(results: Topics<{ errorCode: number }>): AuditedChange[] {
-    const moved = results
+    const changedPartitions = results
       .flatMap(({ name, partitions }) =>
         partitions
           .filter(({ errorCode }) => errorCode === 0)
@@ -36,9 +36,11 @@ export class AuditedOffsets {
       .filter((partition) => this.#requested.has(partition));
     const [before, after] = (["before", "after"] as const).map((when) =>
       Object.fromEntries(
-        moved.map((partition) => [partition, this.#requested.get(partition)![when]]),
+        changedPartitions.map((partition) => [partition, this.#requested.get(partition)![when]]),
       ),
     );
-    return moved.length === 0 ? [] : [{ what: "offsets", name: this.#groupId, before, after }];
+    return changedPartitions.length === 0
+      ? []
+      : [{ what: "offsets", name: this.#groupId, before, after }];
   }
 }

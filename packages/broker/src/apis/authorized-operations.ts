@@ -1,7 +1,7 @@
 import { isAuthorized, type Access, type Caller } from "../security/access.ts";
 import { aclOperations, CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
 
-const onTopics: readonly AclOperation[] = [
+const topicOperations: readonly AclOperation[] = [
   "READ",
   "WRITE",
   "CREATE",
@@ -11,7 +11,7 @@ const onTopics: readonly AclOperation[] = [
   "DESCRIBE_CONFIGS",
   "ALTER_CONFIGS",
 ];
-const onCluster: readonly AclOperation[] = [
+const clusterAclOperations: readonly AclOperation[] = [
   "CREATE",
   "CLUSTER_ACTION",
   "DESCRIBE_CONFIGS",
@@ -21,7 +21,7 @@ const onCluster: readonly AclOperation[] = [
   "DESCRIBE",
 ];
 
-const onGroups: readonly AclOperation[] = [
+const groupOperations: readonly AclOperation[] = [
   "READ",
   "DESCRIBE",
   "DELETE",
@@ -32,15 +32,19 @@ const onGroups: readonly AclOperation[] = [
 /** The field's value when the client did not request authorized operations. */
 export const OPERATIONS_OMITTED = -2_147_483_648;
 
-const supported = { TOPIC: onTopics, GROUP: onGroups, CLUSTER: onCluster } as const;
+const operationsByType = {
+  TOPIC: topicOperations,
+  GROUP: groupOperations,
+  CLUSTER: clusterAclOperations,
+} as const;
 
 /** Returns a bit field of the operations that a client may perform on a resource (KIP-430). */
 export function authorizedOperations(
   access: Access,
-  type: keyof typeof supported,
+  type: keyof typeof operationsByType,
   name: string,
 ): number {
-  return supported[type].reduce(
+  return operationsByType[type].reduce(
     (bits, operation) =>
       access.allows(operation, type, name) ? bits | (1 << aclOperations[operation]) : bits,
     0,

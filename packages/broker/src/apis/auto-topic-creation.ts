@@ -29,7 +29,7 @@ const coordinatorTopics: ReadonlyMap<string, CoordinatorTopic> = new Map(
  */
 export class AutoTopicCreation {
   readonly #broker: Broker;
-  readonly #warned = new Map<string, string>();
+  readonly #lastWarnings = new Map<string, string>();
   readonly #inFlight = new Map<string, Promise<void>>();
 
   constructor(broker: Broker) {
@@ -69,7 +69,7 @@ export class AutoTopicCreation {
     { principal, clientHost, isOnAddedLoopback, clientId }: RequestContext,
   ): Promise<void> {
     const request = {
-      topics: [this.#topic(name)],
+      topics: [this.#topicToCreate(name)],
       timeoutMs: TIMEOUT_MS,
       validateOnly: false,
     };
@@ -88,20 +88,20 @@ export class AutoTopicCreation {
 
   /** Logs a failure once per topic and reason, because clients retry several times a second. */
   #warn(name: string, reason: string): void {
-    if (this.#warned.get(name) === reason) return;
-    if (this.#warned.size >= IN_FLIGHT_MAX) this.#warned.clear();
-    this.#warned.set(name, reason);
+    if (this.#lastWarnings.get(name) === reason) return;
+    if (this.#lastWarnings.size >= IN_FLIGHT_MAX) this.#lastWarnings.clear();
+    this.#lastWarnings.set(name, reason);
     this.#broker.logger.warn(`Topic ${name} could not be created automatically: ${reason}`);
   }
 
-  #topic(name: string): CreateTopicsRequestCreatableTopicDraft {
+  #topicToCreate(name: string): CreateTopicsRequestCreatableTopicDraft {
     const config = this.#broker.config();
     const coordinatorTopic = coordinatorTopics.get(name);
     if (coordinatorTopic !== undefined) return creatableTopic(coordinatorTopic, config);
     // As in Kafka, the controller's defaults apply unless this broker's static config sets them.
-    const { fixed } = this.#broker.configLayers();
-    const numPartitions = fixed.has("num.partitions") ? config.numPartitions : -1;
-    const replicationFactor = fixed.has("default.replication.factor")
+    const { staticConfig } = this.#broker.configLayers();
+    const numPartitions = staticConfig.has("num.partitions") ? config.numPartitions : -1;
+    const replicationFactor = staticConfig.has("default.replication.factor")
       ? config.defaultReplicationFactor
       : -1;
     return { name, numPartitions, replicationFactor, assignments: [], configs: [] };

@@ -18,12 +18,14 @@ export function describeLoggers(
   { nodeId, logger }: Pick<ApiBroker, "nodeId" | "logger">,
   resourceName: string,
 ): DescribedConfig[] | ApiError {
-  if (resourceName === "") return invalid("Broker id must not be empty");
+  if (resourceName === "") return invalidRequestError("Broker id must not be empty");
   if (!/^-?\d+$/.test(resourceName)) {
-    return invalid(`Broker id must be an integer, but it is: ${resourceName}`);
+    return invalidRequestError(`Broker id must be an integer, but it is: ${resourceName}`);
   }
   if (Number(resourceName) !== nodeId) {
-    return invalid(`Unexpected broker id, expected ${nodeId} but received ${resourceName}`);
+    return invalidRequestError(
+      `Unexpected broker id, expected ${nodeId} but received ${resourceName}`,
+    );
   }
 
   return [
@@ -48,13 +50,15 @@ export function alterLoggers(
 ): ApiError {
   const { resourceName, configs } = resource;
   if (!/^-?\d+$/.test(resourceName)) {
-    return invalid(`Node id must be an integer, but it is: ${resourceName}`);
+    return invalidRequestError(`Node id must be an integer, but it is: ${resourceName}`);
   }
   if (Number(resourceName) !== nodeId) {
-    return invalid(`Unexpected node id. Expected ${nodeId}, but received ${resourceName}`);
+    return invalidRequestError(
+      `Unexpected node id. Expected ${nodeId}, but received ${resourceName}`,
+    );
   }
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
-    return invalid("Error due to duplicate config keys");
+    return invalidRequestError("Error due to duplicate config keys");
   }
 
   let level: KafkaLogLevel = logger.kafkaLevel;
@@ -70,15 +74,18 @@ export function alterLoggers(
 
 function levelOf({ name, configOperation, value }: LevelChange): KafkaLogLevel | ApiError {
   const operation = alterOperations[configOperation];
-  if (operation === undefined) return invalid(`Unknown operations type ${configOperation}`);
+  if (operation === undefined)
+    return invalidRequestError(`Unknown operations type ${configOperation}`);
   if (operation === "APPEND" || operation === "SUBTRACT") {
-    return invalid(`${operation} operation is not allowed for the BROKER_LOGGER resource`);
+    return invalidRequestError(
+      `${operation} operation is not allowed for the BROKER_LOGGER resource`,
+    );
   }
   if (operation === "SET" && value === null)
-    return invalid(`Null value not supported for : ${name}`);
+    return invalidRequestError(`Null value not supported for : ${name}`);
   if (name !== ROOT) return { error: "INVALID_CONFIG", message: `Logger ${name} does not exist!` };
   if (operation === "DELETE" || value === null) {
-    return invalid("Removing the log level of the root logger is not allowed");
+    return invalidRequestError("Removing the log level of the root logger is not allowed");
   }
   if (isLogLevel(value)) return value;
   const message =
@@ -87,6 +94,6 @@ function levelOf({ name, configOperation, value }: LevelChange): KafkaLogLevel |
   return { error: "INVALID_CONFIG", message };
 }
 
-function invalid(message: string): ApiError {
+function invalidRequestError(message: string): ApiError {
   return { error: "INVALID_REQUEST", message };
 }

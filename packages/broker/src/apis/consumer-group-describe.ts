@@ -10,13 +10,13 @@ import {
 } from "@naru/protocol/messages/consumer-group-describe";
 import {
   describeConsumerGroup,
-  undescribedConsumerGroup,
+  consumerGroupErrorResult,
 } from "../coordinator/group/consumer/describe-consumer-group.ts";
 import { isAuthorized, type Caller } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
-import { isConsumerProtocolServed } from "./consumer-protocol.ts";
+import { isConsumerProtocolEnabled } from "./consumer-protocol.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -31,13 +31,13 @@ export function consumerGroupDescribeApi(
     name: "ConsumerGroupDescribe",
     minVersion: 0,
     maxVersion: 1,
-    needs: [
-      inHandler("DESCRIBE", "GROUP"),
-      inHandler("DESCRIBE", "TOPIC", "for every topic assigned to a member"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "GROUP"),
+      checkedInHandler("DESCRIBE", "TOPIC", "for every topic assigned to a member"),
     ],
     decode: decodeConsumerGroupDescribeRequest,
     handle: async ({ groupIds, includeAuthorizedOperations }, context) => {
-      if (!isConsumerProtocolServed(broker)) return errorResponse(groupIds, "UNSUPPORTED_VERSION");
+      if (!isConsumerProtocolEnabled(broker)) return errorResponse(groupIds, "UNSUPPORTED_VERSION");
 
       const groups = await Promise.all(
         groupIds.map((groupId) => describeOne(broker, groupId, context)),
@@ -55,7 +55,7 @@ export function consumerGroupDescribeApi(
       };
     },
     encode: encodeConsumerGroupDescribeResponse,
-    failed: ({ groupIds }, error) => errorResponse(groupIds, error),
+    errorResponse: ({ groupIds }, error) => errorResponse(groupIds, error),
   };
 }
 
@@ -65,16 +65,17 @@ async function describeOne(
   caller: Caller,
 ): Promise<DescribedGroup> {
   if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId)) {
-    return undescribedConsumerGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
+    return consumerGroupErrorResult(groupId, "GROUP_AUTHORIZATION_FAILED");
   }
-  if (groupId === "") return undescribedConsumerGroup(groupId, "INVALID_GROUP_ID");
+  if (groupId === "") return consumerGroupErrorResult(groupId, "INVALID_GROUP_ID");
 
-  const failed = (error: ErrorName): DescribedGroup => undescribedConsumerGroup(groupId, error);
+  const errorResult = (error: ErrorName): DescribedGroup =>
+    consumerGroupErrorResult(groupId, error);
   const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeConsumerGroup(state, groupId)),
-    failed,
+    errorResponse: errorResult,
   });
-  if (response === undefined) return failed("UNKNOWN_SERVER_ERROR");
+  if (response === undefined) return errorResult("UNKNOWN_SERVER_ERROR");
 
   const topics = response.members.flatMap(({ assignment, targetAssignment }) => [
     ...assignment.topicPartitions,
@@ -84,13 +85,13 @@ async function describeOne(
     return response;
   const errorMessage =
     "The group has described topic(s) that the client is not authorized to describe.";
-  return { ...failed("TOPIC_AUTHORIZATION_FAILED"), errorMessage };
+  return { ...errorResult("TOPIC_AUTHORIZATION_FAILED"), errorMessage };
 }
 
 function errorResponse(
   groupIds: readonly string[],
   error: ErrorName,
 ): ConsumerGroupDescribeResponseDraft {
-  const groups = groupIds.map((groupId) => undescribedConsumerGroup(groupId, error));
+  const groups = groupIds.map((groupId) => consumerGroupErrorResult(groupId, error));
   return { throttleTimeMs: 0, groups };
 }

@@ -17,10 +17,10 @@ import {
 } from "../coordinator/group/requests/consumer-group-heartbeat.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler, onGroup } from "../security/needs.ts";
+import { checkedInHandler, onGroup } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { isConsumerProtocolServed } from "./consumer-protocol.ts";
-import { isAboutMembers } from "../coordinator/group/group-step.ts";
+import { isConsumerProtocolEnabled } from "./consumer-protocol.ts";
+import { isMembershipRecord } from "../coordinator/group/group-step.ts";
 import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -40,11 +40,14 @@ export function consumerGroupHeartbeatApi(
     name: "ConsumerGroupHeartbeat",
     minVersion: 0,
     maxVersion: 1,
-    needs: [onGroup("READ"), inHandler("DESCRIBE", "TOPIC", "for every subscribed topic")],
+    requiredAcls: [
+      onGroup("READ"),
+      checkedInHandler("DESCRIBE", "TOPIC", "for every subscribed topic"),
+    ],
     decode: decodeConsumerGroupHeartbeatRequest,
     handle: (request, context) => handleHeartbeat(broker, request, context),
     encode: encodeConsumerGroupHeartbeatResponse,
-    failed: (_request, error) => withError(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 
@@ -53,11 +56,12 @@ function handleHeartbeat(
   request: ConsumerGroupHeartbeatRequest,
   caller: RequestContext,
 ): Response | DeferredResponse<Response> {
-  if (!isConsumerProtocolServed(broker)) return withError("UNSUPPORTED_VERSION");
+  if (!isConsumerProtocolEnabled(broker)) return errorResponse("UNSUPPORTED_VERSION");
   const { apiVersion, clientId, clientHost, access } = caller;
-  const isRefused = (topic: string): boolean => !isAuthorized(caller, "DESCRIBE", "TOPIC", topic);
-  if (request.subscribedTopicNames?.some(isRefused) === true)
-    return withError("TOPIC_AUTHORIZATION_FAILED");
+  const isUnauthorized = (topic: string): boolean =>
+    !isAuthorized(caller, "DESCRIBE", "TOPIC", topic);
+  if (request.subscribedTopicNames?.some(isUnauthorized) === true)
+    return errorResponse("TOPIC_AUTHORIZATION_FAILED");
   const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
   const { groupConsumerAssignors: assignors } = broker.config();
   const problem = checkHeartbeat(request, { apiVersion, assignors });
@@ -72,12 +76,12 @@ function handleHeartbeat(
         { request, clientId: clientId ?? "", clientHost: `/${clientHost}`, mayDescribe },
         to,
       ),
-    dependsOn: (record) => isAboutMembers(record, request.groupId),
+    dependsOn: (record) => isMembershipRecord(record, request.groupId),
     isAhead: (state) => isMemberAhead(state, request.groupId, request.memberEpoch),
-    failed: withError,
+    errorResponse,
   });
 }
 
-function withError(error: ErrorName): Response {
+function errorResponse(error: ErrorName): Response {
   return { throttleTimeMs: 0, errorCode: codeOf(error), memberEpoch: 0, heartbeatIntervalMs: 0 };
 }

@@ -13,9 +13,9 @@ const TIMEOUT_MS = 30_000;
 export interface CoordinatorTopic {
   readonly name: string;
   /** The features that depend on the topic, for the error message. */
-  readonly uses: string;
+  readonly dependentFeatures: string;
   /** The config key of the topic's replication factor, for the error message. */
-  readonly replicasKey: string;
+  readonly replicationFactorKey: string;
   numPartitions(config: BrokerConfig): number;
   replicationFactor(config: BrokerConfig): number;
   configs(config: BrokerConfig): Readonly<Record<string, string>>;
@@ -65,7 +65,7 @@ export class CoordinatorTopicCreation {
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
     if (error !== "NONE" && error !== "TOPIC_ALREADY_EXISTS") {
-      const advice = ` Start more brokers, or lower ${this.#topic.replicasKey}.`;
+      const advice = ` Start more brokers, or lower ${this.#topic.replicationFactorKey}.`;
       this.#logFailure(
         `${error}: ${errorMessage ?? ""}${error === "INVALID_REPLICATION_FACTOR" ? advice : ""}`,
       );
@@ -76,10 +76,10 @@ export class CoordinatorTopicCreation {
     // Log each reason once, because clients retry ten times a second.
     if (reason === this.#lastFailure) return;
     this.#lastFailure = reason;
-    const { name, uses } = this.#topic;
+    const { name, dependentFeatures } = this.#topic;
     this.#broker.logger.error(
       `${name} could not be created: ${reason} Until the topic exists, clients cannot use ` +
-        `${uses}. They receive COORDINATOR_NOT_AVAILABLE and retry.`,
+        `${dependentFeatures}. They receive COORDINATOR_NOT_AVAILABLE and retry.`,
     );
   }
 }

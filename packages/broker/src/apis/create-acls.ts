@@ -24,12 +24,12 @@ export function createAclsApi(
     name: "CreateAcls",
     minVersion: 1,
     maxVersion: 3,
-    needs: checkedByController(controllerCalls.createAcls),
+    requiredAcls: checkedByController(controllerCalls.createAcls),
     decode: decodeCreateAclsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.createAcls, request, context),
     encode: encodeCreateAclsResponse,
-    failed: ({ creations }, error, errorMessage) => ({
+    errorResponse: ({ creations }, error, errorMessage) => ({
       throttleTimeMs: 0,
       results: creations.map(() => ({ errorCode: codeOf(error), errorMessage })),
     }),

@@ -23,10 +23,10 @@ export function createDelegationTokenApi(): Api<
     name: "CreateDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: [
+    limitations: [
       "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
     ],
-    needs: [],
+    requiredAcls: [],
     decode: decodeCreateDelegationTokenRequest,
     handle: ({ ownerPrincipalType, ownerPrincipalName }, { apiVersion, principal }) => {
       const [requesterType = "", requesterName = ""] = principal.split(":", 2);

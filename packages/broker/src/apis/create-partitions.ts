@@ -23,12 +23,12 @@ export function createPartitionsApi(
     name: "CreatePartitions",
     minVersion: 0,
     maxVersion: 3,
-    needs: checkedByController(controllerCalls.createPartitions),
+    requiredAcls: checkedByController(controllerCalls.createPartitions),
     decode: decodeCreatePartitionsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.createPartitions, request, context),
     encode: encodeCreatePartitionsResponse,
-    failed: (request, error, errorMessage) => ({
+    errorResponse: (request, error, errorMessage) => ({
       throttleTimeMs: 0,
       results: request.topics.map(({ name }) => ({ name, errorCode: codeOf(error), errorMessage })),
     }),

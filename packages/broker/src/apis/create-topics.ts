@@ -25,12 +25,12 @@ export function createTopicsApi(
     name: "CreateTopics",
     minVersion: 2,
     maxVersion: 7,
-    needs: checkedByController(controllerCalls.createTopics),
+    requiredAcls: checkedByController(controllerCalls.createTopics),
     decode: decodeCreateTopicsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.createTopics, request, context),
     encode: encodeCreateTopicsResponse,
-    failed: (request, error, errorMessage) => ({
+    errorResponse: (request, error, errorMessage) => ({
       throttleTimeMs: 0,
       topics: request.topics.map(({ name }) => ({ name, errorCode: codeOf(error), errorMessage })),
     }),

@@ -129,7 +129,7 @@ async function serve(api: AnyApi, bytes: Uint8Array, version: number): Promise<v
     const { code, message } = error as { code?: string; message: string };
     const isKnown = code !== undefined && Object.hasOwn(errors, code);
     assert.ok(isKnown || message.includes("The test's controller has no"), String(error));
-    response = api.failed?.(request, "UNKNOWN_SERVER_ERROR", message);
+    response = api.errorResponse?.(request, "UNKNOWN_SERVER_ERROR", message);
   }
   api.encode(new Writer(), response, version);
 }

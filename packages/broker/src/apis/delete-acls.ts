@@ -24,12 +24,12 @@ export function deleteAclsApi(
     name: "DeleteAcls",
     minVersion: 1,
     maxVersion: 3,
-    needs: checkedByController(controllerCalls.deleteAcls),
+    requiredAcls: checkedByController(controllerCalls.deleteAcls),
     decode: decodeDeleteAclsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.deleteAcls, request, context),
     encode: encodeDeleteAclsResponse,
-    failed: ({ filters }, error, errorMessage) => ({
+    errorResponse: ({ filters }, error, errorMessage) => ({
       throttleTimeMs: 0,
       filterResults: filters.map(() => ({
         errorCode: codeOf(error),

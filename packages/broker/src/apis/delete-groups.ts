@@ -12,7 +12,7 @@ import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
 import { deleteShareGroup } from "../coordinator/group/share/share-offsets.ts";
 import type { OperationOutcome } from "../coordinator/group/share/operation-effect.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { runGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -26,7 +26,7 @@ export function deleteGroupsApi(
     name: "DeleteGroups",
     minVersion: 0,
     maxVersion: 3,
-    needs: [inHandler("DELETE", "GROUP")],
+    requiredAcls: [checkedInHandler("DELETE", "GROUP")],
     decode: decodeDeleteGroupsRequest,
     handle: async ({ groupsNames }, context) => {
       const results = await Promise.all(
@@ -38,7 +38,7 @@ export function deleteGroupsApi(
       return { throttleTimeMs: 0, results };
     },
     encode: encodeDeleteGroupsResponse,
-    failed: ({ groupsNames }, error) => ({
+    errorResponse: ({ groupsNames }, error) => ({
       throttleTimeMs: 0,
       results: groupsNames.map((groupId) => ({ groupId, errorCode: codeOf(error) })),
     }),
@@ -60,11 +60,13 @@ async function deleteOne(
         deleteShareGroup(context, groupId, to);
       else context.step.reply(to, { error: deleteGroup(context, groupId), message: null });
     },
-    failed: (error) => ({ error, message: null }),
+    errorResponse: (error) => ({ error, message: null }),
   });
   const results = "error" in outcome ? [outcome] : outcome;
   for (const result of results) if (result.error !== "NONE") return result;
 
-  caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
+  caller.guard.auditChanges(caller, [
+    { what: "group", name: groupId, before: "Empty", after: null },
+  ]);
   return { error: "NONE", message: null };
 }

@@ -10,7 +10,7 @@ import {
   type DeleteRecordsResponseDraft,
 } from "@naru/protocol/messages/delete-records";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { findLeader, isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -34,7 +34,7 @@ export function deleteRecordsApi(
     name: "DeleteRecords",
     minVersion: 0,
     maxVersion: 2,
-    needs: [inHandler("DELETE", "TOPIC")],
+    requiredAcls: [checkedInHandler("DELETE", "TOPIC")],
     decode: decodeDeleteRecordsRequest,
     handle: async (request, caller) => {
       const deadlineMs = broker.clock.monotonicMs() + request.timeoutMs;
@@ -78,7 +78,7 @@ async function deleteFrom(
     before,
     after: partition.log.logStartOffset,
   };
-  caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
+  caller.guard.auditChanges(caller, [{ what: "log start offset", ...change }]);
 
   // The error can be ignored here, because a disk failure already stops the broker.
   const isDurable = await partition.log.syncLogStartOffset().catch(() => false);

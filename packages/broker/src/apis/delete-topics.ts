@@ -29,11 +29,11 @@ export function deleteTopicsApi(
     name: "DeleteTopics",
     minVersion: 1,
     maxVersion: 6,
-    needs: checkedByController(controllerCalls.deleteTopics),
+    requiredAcls: checkedByController(controllerCalls.deleteTopics),
     decode: decodeDeleteTopicsRequest,
     handle: (request, context) => handleDeleteTopics(request, context, broker),
     encode: encodeDeleteTopicsResponse,
-    failed: (request, error, errorMessage) => ({
+    errorResponse: (request, error, errorMessage) => ({
       throttleTimeMs: 0,
       responses: topicsOf(request).map((topic) => ({
         ...topic,

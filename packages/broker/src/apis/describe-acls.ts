@@ -13,7 +13,7 @@ import {
 import { groupBy } from "@naru/runtime";
 import { patternKey } from "../metadata/acls-image.ts";
 import { filterAcls } from "../security/acl-filter.ts";
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
@@ -26,7 +26,7 @@ export function describeAclsApi(
     name: "DescribeAcls",
     minVersion: 1,
     maxVersion: 3,
-    needs: [onCluster("DESCRIBE")],
+    requiredAcls: [onCluster("DESCRIBE")],
     decode: decodeDescribeAclsRequest,
     handle: (filter, { guard }) => {
       if (!guard.hasAuthorizer)
@@ -41,7 +41,7 @@ export function describeAclsApi(
       return { throttleTimeMs: 0, errorCode: 0, errorMessage: "", resources };
     },
     encode: encodeDescribeAclsResponse,
-    failed: (_request, error, message) => errorResponse(error, message),
+    errorResponse: (_request, error, message) => errorResponse(error, message),
   };
 }
 

@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol/messages/describe-client-quotas";
 
 import type { QuotaEntity } from "../metadata/client-quotas-image.ts";
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -28,7 +28,7 @@ export function describeClientQuotasApi(
     name: "DescribeClientQuotas",
     minVersion: 0,
     maxVersion: 1,
-    needs: [onCluster("DESCRIBE_CONFIGS")],
+    requiredAcls: [onCluster("DESCRIBE_CONFIGS")],
     decode: decodeDescribeClientQuotasRequest,
     handle: ({ components, strict }) => {
       checkFilter(components);
@@ -50,7 +50,7 @@ export function describeClientQuotasApi(
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", entries };
     },
     encode: encodeDescribeClientQuotasResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,
@@ -93,9 +93,11 @@ function checkFilter(components: readonly Component[]): void {
   const types = new Set<string>();
   for (const component of components) {
     const { entityType } = component;
-    if (entityType === "") throw invalid("Invalid empty entity type.");
+    if (entityType === "") throw invalidRequestError("Invalid empty entity type.");
     if (types.has(entityType)) {
-      throw invalid(`Entity type ${entityType} cannot appear more than once in the filter.`);
+      throw invalidRequestError(
+        `Entity type ${entityType} cannot appear more than once in the filter.`,
+      );
     }
     if (!ENTITY_TYPES.includes(entityType)) {
       throw new ProtocolError("UNSUPPORTED_VERSION", `Unsupported entity type ${entityType}`);
@@ -105,7 +107,7 @@ function checkFilter(components: readonly Component[]): void {
   }
 
   if (types.has("ip") && types.size > 1) {
-    throw invalid(
+    throw invalidRequestError(
       "Invalid entity filter component combination. IP filter component should not be used with " +
         "user or clientId filter component.",
     );
@@ -115,16 +117,16 @@ function checkFilter(components: readonly Component[]): void {
 function checkMatch({ matchType, match }: Component): void {
   if (matchType === EXACT) {
     if (match !== null) return;
-    throw invalid("Request specified MATCH_TYPE_EXACT, but set match string to null.");
+    throw invalidRequestError("Request specified MATCH_TYPE_EXACT, but set match string to null.");
   }
   if (matchType !== DEFAULT_ENTITY && matchType !== ANY_NAME) {
-    throw invalid(`Unknown match type ${matchType}`);
+    throw invalidRequestError(`Unknown match type ${matchType}`);
   }
   if (match === null) return;
   const name = matchType === DEFAULT_ENTITY ? "MATCH_TYPE_DEFAULT" : "MATCH_TYPE_SPECIFIED";
-  throw invalid(`Request specified ${name}, but also specified a match string.`);
+  throw invalidRequestError(`Request specified ${name}, but also specified a match string.`);
 }
 
-function invalid(message: string): ProtocolError {
+function invalidRequestError(message: string): ProtocolError {
   return new ProtocolError("INVALID_REQUEST", message);
 }

@@ -9,7 +9,7 @@ import {
   type DescribeClusterResponseDraft,
 } from "@naru/protocol/messages/describe-cluster";
 
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { clusterOperations, OPERATIONS_OMITTED } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -17,8 +17,8 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "clusterId" | "image">;
 
-const BROKERS = 1;
-const CONTROLLERS = 2;
+const BROKER_ENDPOINT_TYPE = 1;
+const CONTROLLER_ENDPOINT_TYPE = 2;
 
 /** Lists the brokers with their addresses, without topics. */
 export function describeClusterApi(
@@ -29,11 +29,11 @@ export function describeClusterApi(
     name: "DescribeCluster",
     minVersion: 0,
     maxVersion: 2,
-    needs: [inHandler("DESCRIBE", "CLUSTER", "for the authorized operations only")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "CLUSTER", "for the authorized operations only")],
     decode: decodeDescribeClusterRequest,
     handle: (request, context) => handleDescribeCluster(request, context, broker),
     encode: encodeDescribeClusterResponse,
-    failed,
+    errorResponse,
   };
 }
 
@@ -43,14 +43,14 @@ function handleDescribeCluster(
   broker: Broker,
 ): DescribeClusterResponseDraft {
   const { endpointType } = request;
-  if (endpointType === CONTROLLERS) {
+  if (endpointType === CONTROLLER_ENDPOINT_TYPE) {
     const message =
       "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
-    return failed(request, "MISMATCHED_ENDPOINT_TYPE", message);
+    return errorResponse(request, "MISMATCHED_ENDPOINT_TYPE", message);
   }
-  if (endpointType !== BROKERS) {
+  if (endpointType !== BROKER_ENDPOINT_TYPE) {
     const message = `Unsupported endpoint type ${endpointType}`;
-    return failed(request, "UNSUPPORTED_ENDPOINT_TYPE", message);
+    return errorResponse(request, "UNSUPPORTED_ENDPOINT_TYPE", message);
   }
 
   const view = new ClusterView(broker.image(), context.listenerName);
@@ -76,7 +76,7 @@ function handleDescribeCluster(
   };
 }
 
-function failed(
+function errorResponse(
   _request: DescribeClusterRequest,
   error: ErrorName,
   errorMessage: string | null,

@@ -25,8 +25,8 @@ import {
 import { isListed } from "../config/listed-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { deadLettersEnabled } from "../metadata/features-image.ts";
-import { configRefusal, type Caller } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { configAuthorizationError, type Caller } from "../security/access.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
 import type { Api } from "./api.ts";
 import { describeLoggers } from "./broker-loggers.ts";
@@ -43,13 +43,14 @@ export function describeConfigsApi(
   return {
     ...describeConfigsUsing(
       (resource, caller) =>
-        configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? listedConfigs(broker, resource),
+        configAuthorizationError(caller, "DESCRIBE_CONFIGS", resource) ??
+        listedConfigs(broker, resource),
     ),
-    gaps: ["A broker has one logger, `root`."],
-    needs: [
-      inHandler("DESCRIBE_CONFIGS", "TOPIC"),
-      inHandler("DESCRIBE_CONFIGS", "GROUP"),
-      inHandler("DESCRIBE_CONFIGS", "CLUSTER", "for brokers and loggers"),
+    limitations: ["A broker has one logger, `root`."],
+    requiredAcls: [
+      checkedInHandler("DESCRIBE_CONFIGS", "TOPIC"),
+      checkedInHandler("DESCRIBE_CONFIGS", "GROUP"),
+      checkedInHandler("DESCRIBE_CONFIGS", "CLUSTER", "for brokers and loggers"),
     ],
   };
 }
@@ -57,7 +58,7 @@ export function describeConfigsApi(
 /** Returns the part of the API that brokers and controllers share. */
 export function describeConfigsUsing(
   find: (resource: Resource, caller: Caller) => DescribedConfig[] | ApiError,
-): Omit<Api<DescribeConfigsRequest, DescribeConfigsResponseDraft>, "needs"> {
+): Omit<Api<DescribeConfigsRequest, DescribeConfigsResponseDraft>, "requiredAcls"> {
   return {
     key: 32,
     name: "DescribeConfigs",
@@ -71,7 +72,7 @@ export function describeConfigsUsing(
       ),
     }),
     encode: encodeDescribeConfigsResponse,
-    failed: (request, error, message) => ({
+    errorResponse: (request, error, message) => ({
       throttleTimeMs: 0,
       results: request.resources.map((resource) => resourceError(resource, { error, message })),
     }),
@@ -130,8 +131,8 @@ function configsOf(
   if (resourceType === BROKER_LOGGER) return describeLoggers(broker, resourceName);
   if (resourceType === CLIENT_METRICS) return clientMetrics(broker, resourceName);
   if (resourceType !== BROKER) return { error: "INVALID_REQUEST", message: MALFORMED_REQUEST };
-  const wrongName = brokerNameError(resourceName, broker.nodeId, "describe");
-  if (wrongName !== undefined) return wrongName;
+  const nameError = brokerNameError(resourceName, broker.nodeId, "describe");
+  if (nameError !== undefined) return nameError;
   const layers = broker.configLayers();
   return resourceName === "" ? describeClusterDefaults(layers) : describeBrokerConfigs(layers);
 }

@@ -21,10 +21,10 @@ export function describeDelegationTokenApi(): Api<
     name: "DescribeDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: [
+    limitations: [
       "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
     ],
-    needs: [],
+    requiredAcls: [],
     decode: decodeDescribeDelegationTokenRequest,
     handle: () => ({
       throttleTimeMs: 0,

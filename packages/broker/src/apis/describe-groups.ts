@@ -13,7 +13,7 @@ import {
 } from "@naru/protocol/messages/describe-groups";
 import { describeGroup, errorDescription } from "../coordinator/group/requests/describe-groups.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
 import { sendGroupRequest } from "./group-request.ts";
@@ -28,7 +28,7 @@ export function describeGroupsApi(
     name: "DescribeGroups",
     minVersion: 0,
     maxVersion: 6,
-    needs: [inHandler("DESCRIBE", "GROUP")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "GROUP")],
     decode: decodeDescribeGroupsRequest,
     handle: async ({ groups, includeAuthorizedOperations }, context) => {
       const described = await Promise.all(
@@ -45,7 +45,7 @@ export function describeGroupsApi(
       };
     },
     encode: encodeDescribeGroupsResponse,
-    failed: ({ groups }, error) => ({
+    errorResponse: ({ groups }, error) => ({
       groups: groups.map((groupId) => errorDescription(groupId, error)),
     }),
   };
@@ -56,13 +56,13 @@ async function describeOne(
   groupId: string,
   context: RequestContext,
 ): Promise<DescribedGroup> {
-  const failed = (error: ErrorName): DescribedGroup => errorDescription(groupId, error);
+  const errorResult = (error: ErrorName): DescribedGroup => errorDescription(groupId, error);
   if (!isAuthorized(context, "DESCRIBE", "GROUP", groupId))
-    return failed("GROUP_AUTHORIZATION_FAILED");
+    return errorResult("GROUP_AUTHORIZATION_FAILED");
   const { apiVersion } = context;
   const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeGroup(state, groupId, apiVersion)),
-    failed,
+    errorResponse: errorResult,
   });
-  return response ?? failed("UNKNOWN_SERVER_ERROR");
+  return response ?? errorResult("UNKNOWN_SERVER_ERROR");
 }

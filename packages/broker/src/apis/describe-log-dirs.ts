@@ -13,7 +13,7 @@ import {
   type DescribeLogDirsResponseDraft,
 } from "@naru/protocol/messages/describe-log-dirs";
 
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { ApiBroker, LogDirView } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
@@ -26,7 +26,7 @@ export function describeLogDirsApi(
     name: "DescribeLogDirs",
     minVersion: 1,
     maxVersion: 5,
-    needs: [onCluster("DESCRIBE")],
+    requiredAcls: [onCluster("DESCRIBE")],
     decode: decodeDescribeLogDirsRequest,
     handle: (request) => {
       const isRequested = filterOf(request);
@@ -37,7 +37,11 @@ export function describeLogDirsApi(
       };
     },
     encode: encodeDescribeLogDirsResponse,
-    failed: (_request, error) => ({ throttleTimeMs: 0, errorCode: codeOf(error), results: [] }),
+    errorResponse: (_request, error) => ({
+      throttleTimeMs: 0,
+      errorCode: codeOf(error),
+      results: [],
+    }),
   };
 }
 

@@ -9,7 +9,7 @@ import {
 } from "@naru/protocol/messages/describe-producers";
 import { invalidTopicName } from "../controller/topic-names.ts";
 import { authorizationErrors, isAuthorized, type Caller } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { findLeader } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -25,7 +25,7 @@ export function describeProducersApi(
     name: "DescribeProducers",
     minVersion: 0,
     maxVersion: 0,
-    needs: [inHandler("READ", "TOPIC")],
+    requiredAcls: [checkedInHandler("READ", "TOPIC")],
     decode: decodeDescribeProducersRequest,
     handle: (request, context) => ({
       throttleTimeMs: 0,
@@ -47,9 +47,9 @@ function describeTopic(
   partitionIndexes: readonly number[],
   caller: Caller,
 ): PartitionResponse[] {
-  const invalid = invalidTopicName(topic);
-  if (invalid !== undefined) {
-    const failure = { error: "INVALID_TOPIC_EXCEPTION", message: invalid } as const;
+  const nameError = invalidTopicName(topic);
+  if (nameError !== undefined) {
+    const failure = { error: "INVALID_TOPIC_EXCEPTION", message: nameError } as const;
     return partitionIndexes.map((index) => partitionError(index, failure));
   }
   if (!isAuthorized(caller, "READ", "TOPIC", topic)) {

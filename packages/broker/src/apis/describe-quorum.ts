@@ -25,12 +25,12 @@ export function describeQuorumApi(
     name: "DescribeQuorum",
     minVersion: 0,
     maxVersion: 2,
-    needs: checkedByController(controllerCalls.describeQuorum),
+    requiredAcls: checkedByController(controllerCalls.describeQuorum),
     decode: decodeDescribeQuorumRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.describeQuorum, request, context),
     encode: encodeQuorum,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       errorCode: codeOf(error),
       errorMessage,
       topics: [],

@@ -11,7 +11,7 @@ import {
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -33,11 +33,11 @@ export function describeTopicPartitionsApi(
     name: "DescribeTopicPartitions",
     minVersion: 0,
     maxVersion: 0,
-    needs: [inHandler("DESCRIBE", "TOPIC")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "TOPIC")],
     decode: decodeDescribeTopicPartitionsRequest,
     handle: (request, context) => handleDescribeTopicPartitions(request, context, broker),
     encode: encodeDescribeTopicPartitionsResponse,
-    failed: (request, error) => ({
+    errorResponse: (request, error) => ({
       throttleTimeMs: 0,
       topics: request.topics.map(({ name }) => ({ ...emptyTopic(name), errorCode: codeOf(error) })),
     }),
@@ -54,40 +54,40 @@ function handleDescribeTopicPartitions(
     broker.config().maxRequestPartitionSizeLimit,
     request.responsePartitionLimit,
   );
-  let left = Math.max(limit, 1);
+  let partitionsLeft = Math.max(limit, 1);
   const topics: TopicResponse[] = [];
 
   const { access } = context;
   const names = namesOf(request, view);
   // Unauthorized topics are omitted when listing all topics. If named, they come last with an
   // error.
-  const refused = (request.topics.length === 0 ? [] : names)
+  const unauthorized = (request.topics.length === 0 ? [] : names)
     .filter((name) => !isAuthorized(context, "DESCRIBE", "TOPIC", name))
-    .map(refusedTopic);
-  const response = (nextCursor: Cursor | null): DescribeTopicPartitionsResponseDraft => ({
+    .map(unauthorizedTopic);
+  const buildResponse = (nextCursor: Cursor | null): DescribeTopicPartitionsResponseDraft => ({
     throttleTimeMs: 0,
-    topics: [...topics, ...refused],
+    topics: [...topics, ...unauthorized],
     nextCursor,
   });
 
   for (const name of names) {
     if (!access.allows("DESCRIBE", "TOPIC", name)) continue;
-    if (left === 0) return response({ topicName: name, partitionIndex: 0 });
+    if (partitionsLeft === 0) return buildResponse({ topicName: name, partitionIndex: 0 });
 
     const start = name === request.cursor?.topicName ? request.cursor.partitionIndex : 0;
-    const { topic, next } = describe(view, name, { start, limit: left });
+    const { topic, next } = describe(view, name, { start, limit: partitionsLeft });
     topics.push({
       ...topic,
       topicAuthorizedOperations: authorizedOperations(access, "TOPIC", name),
     });
-    if (next !== undefined) return response({ topicName: name, partitionIndex: next });
-    left -= topic.partitions.length;
+    if (next !== undefined) return buildResponse({ topicName: name, partitionIndex: next });
+    partitionsLeft -= topic.partitions.length;
   }
 
-  return response(null);
+  return buildResponse(null);
 }
 
-function refusedTopic(name: string): TopicResponse {
+function unauthorizedTopic(name: string): TopicResponse {
   return {
     ...emptyTopic(name),
     isInternal: false,

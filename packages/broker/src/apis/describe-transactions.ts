@@ -12,7 +12,7 @@ import {
   errorDescription,
 } from "../coordinator/transaction/describe-transaction.ts";
 import { isAuthorized, type Caller } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { sendTransactionRequest } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -26,9 +26,9 @@ export function describeTransactionsApi(
     name: "DescribeTransactions",
     minVersion: 0,
     maxVersion: 0,
-    needs: [
-      inHandler("DESCRIBE", "TRANSACTIONAL_ID"),
-      inHandler("DESCRIBE", "TOPIC", "unauthorized resources are omitted"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "TRANSACTIONAL_ID"),
+      checkedInHandler("DESCRIBE", "TOPIC", "unauthorized resources are omitted"),
     ],
     decode: decodeDescribeTransactionsRequest,
     handle: async ({ transactionalIds }, context) => ({
@@ -38,7 +38,7 @@ export function describeTransactionsApi(
       ),
     }),
     encode: encodeDescribeTransactionsResponse,
-    failed: ({ transactionalIds }, error) => ({
+    errorResponse: ({ transactionalIds }, error) => ({
       throttleTimeMs: 0,
       transactionStates: transactionalIds.map((id) => errorDescription(id, error)),
     }),
@@ -50,17 +50,17 @@ async function describeOne(
   transactionalId: string,
   caller: Caller,
 ): Promise<Described> {
-  const failed = (error: ErrorName): Described => errorDescription(transactionalId, error);
+  const errorResult = (error: ErrorName): Described => errorDescription(transactionalId, error);
   if (!isAuthorized(caller, "DESCRIBE", "TRANSACTIONAL_ID", transactionalId)) {
-    return failed("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
+    return errorResult("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
-  if (transactionalId === "") return failed("INVALID_REQUEST");
+  if (transactionalId === "") return errorResult("INVALID_REQUEST");
 
   const described = await sendTransactionRequest<Described>(broker, transactionalId, {
     run: ({ state, step }, to) => step.reply(to, describeTransaction(state, transactionalId)),
-    failed,
+    errorResponse: errorResult,
   });
-  if (described === undefined) return failed("UNKNOWN_SERVER_ERROR");
+  if (described === undefined) return errorResult("UNKNOWN_SERVER_ERROR");
 
   const topics = described.topics.filter(({ topic }) =>
     caller.access.allows("DESCRIBE", "TOPIC", topic),

@@ -9,7 +9,7 @@ import {
 } from "@naru/protocol/messages/describe-user-scram-credentials";
 
 import type { ScramCredentialsImage } from "../metadata/scram-credentials-image.ts";
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -25,7 +25,7 @@ export function describeUserScramCredentialsApi(
     name: "DescribeUserScramCredentials",
     minVersion: 0,
     maxVersion: 0,
-    needs: [onCluster("DESCRIBE")],
+    requiredAcls: [onCluster("DESCRIBE")],
     decode: decodeDescribeUserScramCredentialsRequest,
     handle: ({ users }) => {
       const { scramCredentials } = broker.image();
@@ -39,7 +39,7 @@ export function describeUserScramCredentialsApi(
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", results };
     },
     encode: encodeDescribeUserScramCredentialsResponse,
-    failed: ({ users }, error, errorMessage) => ({
+    errorResponse: ({ users }, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

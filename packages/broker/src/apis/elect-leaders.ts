@@ -23,12 +23,12 @@ export function electLeadersApi(
     name: "ElectLeaders",
     minVersion: 0,
     maxVersion: 2,
-    needs: checkedByController(controllerCalls.electLeaders),
+    requiredAcls: checkedByController(controllerCalls.electLeaders),
     decode: decodeElectLeadersRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.electLeaders, request, context),
     encode: encodeElections,
-    failed: ({ topicPartitions }, error, errorMessage) => ({
+    errorResponse: ({ topicPartitions }, error, errorMessage) => ({
       throttleTimeMs: 0,
       replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
         topic,

@@ -12,14 +12,14 @@ import {
 } from "@naru/protocol/messages/end-txn";
 import { endTransactionV2 } from "../coordinator/transaction/end-transaction-v2.ts";
 import { endTransaction } from "../coordinator/transaction/end-transaction.ts";
-import { isEndAhead, isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
+import { isEndTxnAhead, isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import {
-  noIdentity,
+  resultWithoutId,
   type ProducerIdentity,
 } from "../coordinator/transaction/transaction-metadata.ts";
-import { onTransactionalId } from "../security/needs.ts";
+import { onTransactionalId } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
+import { sendTransactionRequest, mapFencedError } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "transactions" | "untilProducerIdAvailable">;
@@ -37,20 +37,21 @@ export function endTxnApi(broker: Broker): Api<EndTxnRequest, EndTxnResponseDraf
     name: "EndTxn",
     minVersion: 0,
     maxVersion: 5,
-    needs: [onTransactionalId("WRITE")],
+    requiredAcls: [onTransactionalId("WRITE")],
     decode: decodeEndTxnRequest,
-    handle: async (request, context) => response(await end(broker, request, context), context),
+    handle: async (request, context) =>
+      toResponse(await handleEndTxn(broker, request, context), context),
     encode: encodeEndTxnResponse,
-    failed: (_request, error) => ({ throttleTimeMs: 0, errorCode: codeOf(error) }),
+    errorResponse: (_request, error) => ({ throttleTimeMs: 0, errorCode: codeOf(error) }),
   };
 }
 
-async function end(
+async function handleEndTxn(
   broker: Broker,
   { transactionalId, producerId, producerEpoch, committed }: EndTxnRequest,
   { apiVersion }: RequestContext,
 ): Promise<ProducerIdentity> {
-  if (transactionalId === "") return noIdentity("INVALID_REQUEST");
+  if (transactionalId === "") return resultWithoutId("INVALID_REQUEST");
 
   const bumpsEpoch = apiVersion >= EPOCH_BUMP_SINCE_VERSION;
   // If the epoch is exhausted, the bump needs a new producer id.
@@ -59,7 +60,7 @@ async function end(
   const sender = { transactionalId, producerId, producerEpoch };
   // An abort with an epoch bump is written even if no transaction is open. That write fails on a
   // deposed coordinator, so only the producer id and epoch need checking.
-  const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndAhead;
+  const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndTxnAhead;
 
   const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => {
@@ -67,15 +68,15 @@ async function end(
       (bumpsEpoch ? endTransactionV2 : endTransaction)(context, call);
     },
     isAhead: (state) => isAhead(state, sender),
-    failed: noIdentity,
+    errorResponse: resultWithoutId,
   });
-  return identity ?? noIdentity("UNKNOWN_SERVER_ERROR");
+  return identity ?? resultWithoutId("UNKNOWN_SERVER_ERROR");
 }
 
-function response(
+function toResponse(
   { error, producerId, producerEpoch }: ProducerIdentity,
   { apiVersion }: RequestContext,
 ): EndTxnResponseDraft {
-  const reported = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
+  const reported = mapFencedError(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
   return { throttleTimeMs: 0, errorCode: codeOf(reported), producerId, producerEpoch };
 }

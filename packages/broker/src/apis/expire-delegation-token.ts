@@ -20,10 +20,10 @@ export function expireDelegationTokenApi(): Api<
     name: "ExpireDelegationToken",
     minVersion: 1,
     maxVersion: 2,
-    gaps: [
+    limitations: [
       "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
     ],
-    needs: [],
+    requiredAcls: [],
     decode: decodeExpireDelegationTokenRequest,
     handle: () => ({
       throttleTimeMs: 0,

@@ -56,9 +56,9 @@ function evaluateIsr({ rig, partition }: Step) {
     leader: { brokerId: 1, brokerEpoch: 1 },
     broker: () => ({ epoch: 1, isActive: true }),
   });
-  partition.isrEvaluated();
+  partition.onIsrEvaluated();
   const isr = wanted?.map(({ brokerId }) => brokerId);
-  if (isr) partition.isrChanged({ isr, partitionEpoch: partition.partitionEpoch + 1 });
+  if (isr) partition.onIsrChanged({ isr, partitionEpoch: partition.partitionEpoch + 1 });
 }
 
 const changes: Record<string, (step: Step) => unknown> = {
@@ -75,7 +75,7 @@ const changes: Record<string, (step: Step) => unknown> = {
   truncate: ({ partition: { isFollower, log }, rig }) =>
     isFollower && rig.clock.run(log.truncateFullyAndStartAt(log.logEndOffset + 1)),
   "shrink the ISR": ({ partition }) =>
-    partition.isrChanged({ isr: [1], partitionEpoch: partition.partitionEpoch + 1 }),
+    partition.onIsrChanged({ isr: [1], partitionEpoch: partition.partitionEpoch + 1 }),
   "delete the replica": ({ rig, partition, isFault }) => {
     if (!isFault || partition.index > 0) return;
     partition.retire();

@@ -82,7 +82,8 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
   start(): EventualResponse<FetchResponseDraft> {
     const read = this.#read();
     // A DeferredResponse is thenable, so the returned promise resolves to the final response.
-    if (read instanceof Promise) return read.then((done) => this.#respondOrWait(done));
+    if (read instanceof Promise)
+      return read.then((completedRead) => this.#respondOrWait(completedRead));
     return this.#respondOrWait(read);
   }
 
@@ -134,7 +135,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     const { session, epoch, partitions } = this.#plan;
     const isSuperseded = session !== undefined && session.epoch !== epoch;
     if (this.#isSatisfiedBy(read) || maxWaitMs <= 0 || partitions.size === 0 || isSuperseded) {
-      return this.#response(read);
+      return this.#buildResponse(read);
     }
 
     read.release();
@@ -167,7 +168,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
       const read = this.#read();
       if (read instanceof Promise) {
         read
-          .then((done) => this.#tryComplete(done, reason))
+          .then((completedRead) => this.#tryComplete(completedRead, reason))
           .catch((error: unknown) => this.#fail(error));
       } else this.#tryComplete(read, reason);
     } catch (error) {
@@ -194,7 +195,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
       return;
     }
 
-    this.#complete(this.#response(read));
+    this.#complete(this.#buildResponse(read));
   }
 
   #complete(response: FetchResponseDraft | undefined): void {
@@ -214,7 +215,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     if (activity?.delayedFetch === this) activity.delayedFetch = undefined;
   }
 
-  #response(read: FetchRead): FetchResponseDraft {
+  #buildResponse(read: FetchRead): FetchResponseDraft {
     this.#context.onSent(() => read.release());
     read.chargeLeaderThrottle();
 
@@ -263,7 +264,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     const { quotas } = context.guard;
     if (!quotas.isActive || this.#follower !== undefined) return 0;
 
-    context.throttleMs = quotas.fetched(context, bytes, this.#broker.clock.monotonicMs());
+    context.throttleMs = quotas.recordFetch(context, bytes, this.#broker.clock.monotonicMs());
     return context.throttleMs;
   }
 

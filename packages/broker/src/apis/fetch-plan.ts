@@ -46,7 +46,7 @@ export function planFetch(
   if (session.epoch !== sessionEpoch) return "INVALID_FETCH_SESSION_EPOCH";
 
   session.update(request);
-  session.advance();
+  session.advanceEpoch();
   if (session.partitions.size === 0) {
     cache.remove(session.id);
     return sessionless(session.partitions);

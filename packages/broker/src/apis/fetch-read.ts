@@ -129,8 +129,8 @@ export class FetchRead {
   /** Call it when this read becomes the response. */
   chargeLeaderThrottle(): void {
     if (this.#follower === undefined) return;
-    this.#broker.leaderThrottle.count(this.#inSyncBytes, { isInSync: true });
-    this.#broker.leaderThrottle.count(this.#catchUpBytes, { isInSync: false });
+    this.#broker.leaderThrottle.recordBytes(this.#inSyncBytes, { isInSync: true });
+    this.#broker.leaderThrottle.recordBytes(this.#catchUpBytes, { isInSync: false });
   }
 
   /** Call it when the records of this read are sent. */
@@ -165,8 +165,8 @@ export class FetchRead {
       const read = this.#readLog(partition, requested, response);
       if (read instanceof Promise) {
         this.hasWaited = true;
-        return read.then((done) => {
-          this.#addRecords(done, partition, requested, response);
+        return read.then((completedRead) => {
+          this.#addRecords(completedRead, partition, requested, response);
           return this.#readRemaining(remaining);
         });
       }
@@ -302,7 +302,7 @@ export class FetchRead {
   /** Returns the bytes that the leader's replication throttle allows for this partition. */
   #allowedBytes(partition: Partition): number {
     const { leaderThrottle } = this.#broker;
-    if (this.#follower === undefined || !leaderThrottle.covers(partition)) return Infinity;
+    if (this.#follower === undefined || !leaderThrottle.isThrottled(partition)) return Infinity;
     if (partition.inSync.highWatermarkWaitsFor(this.#follower.replicaId)) return Infinity;
     return leaderThrottle.allowedBytes() - this.#catchUpBytes;
   }
@@ -322,7 +322,7 @@ export class FetchRead {
     const isInRange = fetchOffset >= logStartOffset && fetchOffset <= logEndOffset;
     if (!isRegistered || !isInRange) return undefined;
 
-    partition.followerFetched({
+    partition.onFollowerFetch({
       replicaId,
       brokerEpoch,
       offset: fetchOffset,
@@ -378,7 +378,7 @@ export class FetchRead {
     )
       this.mustRespond = true;
 
-    if (!leaderThrottle.covers(partition)) return;
+    if (!leaderThrottle.isThrottled(partition)) return;
     if (partition.inSync.highWatermarkWaitsFor(this.#follower.replicaId))
       this.#inSyncBytes += read.bytes;
     else this.#catchUpBytes += read.bytes;

@@ -89,7 +89,7 @@ export class FetchSession {
     return shouldInclude;
   }
 
-  advance(): void {
+  advanceEpoch(): void {
     this.epoch = this.epoch === 0x7fff_ffff ? 1 : this.epoch + 1;
   }
 }

@@ -15,7 +15,7 @@ import {
   type FetchRequest,
   type FetchResponseDraft,
 } from "@naru/protocol/messages/fetch";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import { FetchCall, fetchErrorResponse } from "./fetch-call.ts";
 import { planFetch } from "./fetch-plan.ts";
@@ -32,18 +32,18 @@ export function fetchApi(
     name: "Fetch",
     minVersion: 4,
     maxVersion: 18,
-    needs: [
-      inHandler("READ", "TOPIC"),
-      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for followers"),
+    requiredAcls: [
+      checkedInHandler("READ", "TOPIC"),
+      checkedInHandler("CLUSTER_ACTION", "CLUSTER", "instead, for followers"),
     ],
-    isFromNode: (request) => followerOf(request) !== undefined,
+    isFromBroker: (request) => followerOf(request) !== undefined,
     decode: decodeFetchRequest,
     handle: (request, context) => handleFetch(broker, sessions, request, context),
     hasErrors: ({ errorCode, responses }) =>
       errorCode !== 0 ||
       responses.some(({ partitions }) => partitions.some((each) => each.errorCode !== 0)),
     encode: encodeFetchResponse,
-    failed: (_request, error) => fetchErrorResponse(error),
+    errorResponse: (_request, error) => fetchErrorResponse(error),
   };
 }
 

@@ -14,7 +14,7 @@ import {
 } from "@naru/protocol/messages/find-coordinator";
 import { authorizationErrors, isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { CoordinatorTopicCreation } from "./coordinator-topic-creation.ts";
@@ -46,7 +46,7 @@ const SHARE_KEY = /^.+:[\w-]{22}:\d{1,10}$/s;
 const KEYS_SINCE_VERSION = 4;
 
 /** A coordinator type: its state topic, and how a key maps to a partition of that topic. */
-interface Coordination {
+interface CoordinatorType {
   readonly topic: string;
   readonly resourceType: "GROUP" | "TRANSACTIONAL_ID" | "CLUSTER";
   readonly keyPattern?: RegExp;
@@ -61,17 +61,17 @@ interface Coordination {
 export function findCoordinatorApi(
   broker: Broker,
 ): Api<FindCoordinatorRequest, FindCoordinatorResponseDraft> {
-  const byKeyType = coordinations(broker);
+  const byKeyType = coordinatorTypes(broker);
 
   return {
     key: 10,
     name: "FindCoordinator",
     minVersion: 0,
     maxVersion: 6,
-    needs: [
-      inHandler("DESCRIBE", "GROUP"),
-      inHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),
-      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for a share coordinator"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "GROUP"),
+      checkedInHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),
+      checkedInHandler("CLUSTER_ACTION", "CLUSTER", "instead, for a share coordinator"),
     ],
     decode: decodeFindCoordinatorRequest,
     handle: (request, context) => {
@@ -80,12 +80,13 @@ export function findCoordinatorApi(
         kind === undefined ||
         (request.keyType === SHARE && context.apiVersion < SHARE_SINCE_VERSION)
       ) {
-        const refused = (key: string): Coordinator =>
+        const rejectKey = (key: string): Coordinator =>
           coordinatorError(key, "INVALID_REQUEST", MALFORMED_REQUEST);
-        return inVersion(request, context, refused);
+        return responseForVersion(request, context, rejectKey);
       }
 
-      const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
+      const find = (): FindCoordinatorResponseDraft =>
+        findCoordinators(broker, kind, { request, context });
       if (request.keyType === SHARE && !isShareVersionFinalized(broker)) return find();
 
       const isMissing = broker.advertisedImage().topics.byName(kind.topic) === undefined;
@@ -93,18 +94,20 @@ export function findCoordinatorApi(
       const keys =
         context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
       const isAllowed = (key: string): boolean =>
-        context.access.allows(...permissionFor(kind, key)) && kind.keyPattern?.test(key) !== false;
+        context.access.allows(...requiredAclFor(kind, key)) && kind.keyPattern?.test(key) !== false;
       return isMissing && keys.some(isAllowed) ? kind.creation.create().then(find) : find();
     },
     encode: encodeFindCoordinatorResponse,
-    failed: (request, error, message) => {
+    errorResponse: (request, error, message) => {
       const apiVersion = request.coordinatorKeys.length > 0 ? KEYS_SINCE_VERSION : 0;
-      return inVersion(request, { apiVersion }, (key) => coordinatorError(key, error, message));
+      return responseForVersion(request, { apiVersion }, (key) =>
+        coordinatorError(key, error, message),
+      );
     },
   };
 }
 
-function coordinations(broker: Broker): ReadonlyMap<number, Coordination> {
+function coordinatorTypes(broker: Broker): ReadonlyMap<number, CoordinatorType> {
   return new Map([
     [
       GROUP,
@@ -137,14 +140,14 @@ function coordinations(broker: Broker): ReadonlyMap<number, Coordination> {
   ]);
 }
 
-function response(
+function findCoordinators(
   broker: Broker,
-  kind: Coordination,
+  kind: CoordinatorType,
   call: { readonly request: FindCoordinatorRequest; readonly context: RequestContext },
 ): FindCoordinatorResponseDraft {
   const view = new ClusterView(broker.advertisedImage(), call.context.listenerName);
-  return inVersion(call.request, call.context, (key) => {
-    if (isAuthorized(call.context, ...permissionFor(kind, key)))
+  return responseForVersion(call.request, call.context, (key) => {
+    if (isAuthorized(call.context, ...requiredAclFor(kind, key)))
       return coordinatorOf(view, kind, key);
     const { error, message } = authorizationErrors[kind.resourceType];
     return coordinatorError(
@@ -155,16 +158,16 @@ function response(
   });
 }
 
-function permissionFor(
-  { resourceType }: Coordination,
+function requiredAclFor(
+  { resourceType }: CoordinatorType,
   key: string,
-): [AclOperation, Coordination["resourceType"], string] {
+): [AclOperation, CoordinatorType["resourceType"], string] {
   return resourceType === "CLUSTER"
     ? ["CLUSTER_ACTION", resourceType, CLUSTER_NAME]
     : ["DESCRIBE", resourceType, key];
 }
 
-function coordinatorOf(view: ClusterView, kind: Coordination, key: string): Coordinator {
+function coordinatorOf(view: ClusterView, kind: CoordinatorType, key: string): Coordinator {
   if (kind.keyPattern?.test(key) === false)
     return coordinatorError(key, "INVALID_REQUEST", MALFORMED_REQUEST);
   const topic = view.image.topics.byName(kind.topic);
@@ -188,15 +191,15 @@ function coordinatorError(
 }
 
 /** Builds the response. Before version 4, the single result is in the top-level fields. */
-function inVersion(
-  { key: only, coordinatorKeys }: FindCoordinatorRequest,
+function responseForVersion(
+  { key: singleKey, coordinatorKeys }: FindCoordinatorRequest,
   { apiVersion }: Pick<RequestContext, "apiVersion">,
   find: (key: string) => Coordinator,
 ): FindCoordinatorResponseDraft {
   if (apiVersion >= KEYS_SINCE_VERSION) {
     return { coordinators: coordinatorKeys.map((key) => find(key)) };
   }
-  const { nodeId, host, port, errorCode, errorMessage } = find(only);
+  const { nodeId, host, port, errorCode, errorMessage } = find(singleKey);
   // As in Kafka, these versions return the message "NONE" on success.
   const message = errorCode === 0 ? "NONE" : errorMessage;
   return { nodeId, host, port, errorCode, errorMessage: message };

@@ -11,7 +11,7 @@ import { GroupRig } from "../coordinator/group/group.fixture.ts";
 import { completeOperation } from "../coordinator/group/share/complete-operation.ts";
 import { initializedPartitions } from "../coordinator/group/share/share-offsets.ts";
 import { fullAccess } from "../security/access.ts";
-import { openGuard, type AuditedChange } from "../security/guard.ts";
+import { allowAllGuard, type AuditedChange } from "../security/guard.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { call, testBroker, testContext, topicId, withTopic } from "./api.fixture.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
@@ -99,7 +99,10 @@ class Rig extends GroupRig {
     const context: RequestContext = {
       ...testContext(0),
       access: { ...fullAccess, allows: (_operation, _type, name) => name !== "secret" },
-      guard: { ...openGuard, changed: (_author, changes) => void this.audited.push(...changes) },
+      guard: {
+        ...allowAllGuard,
+        auditChanges: (_author, changes) => void this.audited.push(...changes),
+      },
     };
     return { ...api, handle: (request) => api.handle(request, context) };
   }
@@ -111,7 +114,7 @@ class Rig extends GroupRig {
         return { ...each, error, message: null } as const;
       });
       this.submit((context) => completeOperation(context, operation, results), {
-        failed: () => {},
+        errorResponse: () => {},
         done: () => {},
       });
     }

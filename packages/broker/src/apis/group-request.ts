@@ -40,7 +40,7 @@ export function sendMemberRequest<Response>(
     return sendGroupRequest(broker, member.groupId, request);
 
   const deferredResponse = new DeferredResponse<Response>();
-  broker.groups.runTracked(member, {
+  broker.groups.runMemberRequest(member, {
     ...request,
     done: (response) => deferredResponse.resolve(response),
   });

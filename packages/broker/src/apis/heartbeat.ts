@@ -8,9 +8,9 @@ import {
   type HeartbeatRequest,
   type HeartbeatResponseDraft,
 } from "@naru/protocol/messages/heartbeat";
-import { isAboutMembers } from "../coordinator/group/group-step.ts";
+import { isMembershipRecord } from "../coordinator/group/group-step.ts";
 import { heartbeat } from "../coordinator/group/requests/heartbeat.ts";
-import { onGroup } from "../security/needs.ts";
+import { onGroup } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -24,7 +24,7 @@ export function heartbeatApi(
     name: "Heartbeat",
     minVersion: 0,
     maxVersion: 4,
-    needs: [onGroup("READ")],
+    requiredAcls: [onGroup("READ")],
     decode: decodeHeartbeatRequest,
     handle: (request, connection) => {
       const { groupId, memberId } = request;
@@ -33,14 +33,15 @@ export function heartbeatApi(
       const member = { groupId, memberId, isJoin: false, connection };
       return sendMemberRequest<HeartbeatResponseDraft>(broker, member, {
         run: (context, to) => heartbeat(context, { request, to }),
-        dependsOn: (record) => isAboutMembers(record, request.groupId),
+        dependsOn: (record) => isMembershipRecord(record, request.groupId),
         // Heartbeats succeed while the coordinator is loading, because session timers start
         // only after the load.
-        failed: (error) => errorResponse(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
+        errorResponse: (error) =>
+          errorResponse(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
       });
     },
     encode: encodeHeartbeatResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 

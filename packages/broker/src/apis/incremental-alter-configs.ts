@@ -13,7 +13,11 @@ import { alterBrokerConfigs } from "../config/alter-broker-configs.ts";
 import { alterOperations, type AlterResult, type ConfigChange } from "../config/alter-configs.ts";
 import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
-import { checkAltered, forwardAltered, type AlterBroker } from "./altered-resources.ts";
+import {
+  validateAlteredResources,
+  forwardAcceptedResources,
+  type AlterBroker,
+} from "./altered-resources.ts";
 import { alterLoggers } from "./broker-loggers.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -29,14 +33,14 @@ export function incrementalAlterConfigsApi(
     name: "IncrementalAlterConfigs",
     minVersion: 0,
     maxVersion: 1,
-    gaps: [
+    limitations: [
       "Naru's built-in controller rejects client metrics resources. A broker has one logger, `root`.",
     ],
-    needs: checkedByController(controllerCalls.incrementalAlterConfigs),
+    requiredAcls: checkedByController(controllerCalls.incrementalAlterConfigs),
     decode: decodeIncrementalAlterConfigsRequest,
     handle: (request, context) => {
       const before = broker.logger.kafkaLevel;
-      const refusals = checkAltered(broker, request.resources, {
+      const refusals = validateAlteredResources(broker, request.resources, {
         caller: context,
         broker: alterBroker,
         logger: (resource) => alterLoggers(broker, resource, request),
@@ -44,9 +48,9 @@ export function incrementalAlterConfigsApi(
 
       const after = broker.logger.kafkaLevel;
       if (after !== before)
-        context.guard.changed(context, [{ what: "logger", name: "root", before, after }]);
+        context.guard.auditChanges(context, [{ what: "logger", name: "root", before, after }]);
 
-      return forwardAltered(request.resources, refusals, async (resources) => {
+      return forwardAcceptedResources(request.resources, refusals, async (resources) => {
         const forwarded = { ...request, resources };
         const response = await broker.controller.request(
           controllerCalls.incrementalAlterConfigs,
@@ -57,7 +61,7 @@ export function incrementalAlterConfigsApi(
       });
     },
     encode: encodeIncrementalAlterConfigsResponse,
-    failed: (request, error, errorMessage) => ({
+    errorResponse: (request, error, errorMessage) => ({
       throttleTimeMs: 0,
       responses: request.resources.map(({ resourceType, resourceName }) => ({
         errorCode: codeOf(error),

@@ -14,14 +14,14 @@ import {
 import { initProducerId } from "../coordinator/transaction/init-producer-id.ts";
 import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import {
-  noIdentity,
+  resultWithoutId,
   type ProducerIdentity,
 } from "../coordinator/transaction/transaction-metadata.ts";
 import { isAuthorized, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
+import { sendTransactionRequest, mapFencedError } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
@@ -40,25 +40,26 @@ export function initProducerIdApi(
     name: "InitProducerId",
     minVersion: 0,
     maxVersion: 5,
-    needs: [
-      inHandler("WRITE", "TRANSACTIONAL_ID"),
-      inHandler(
+    requiredAcls: [
+      checkedInHandler("WRITE", "TRANSACTIONAL_ID"),
+      checkedInHandler(
         "IDEMPOTENT_WRITE",
         "CLUSTER",
         "without a transactional ID; WRITE on any topic is also sufficient",
       ),
     ],
     decode: decodeInitProducerIdRequest,
-    handle: async (request, context) => response(await identify(broker, request, context), context),
+    handle: async (request, context) =>
+      toResponse(await assignProducerId(broker, request, context), context),
     encode: encodeInitProducerIdResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 
 /** Sentinel for an absent producer id or epoch. */
 const NONE = -1;
 
-function refusalOf(
+function authorizationErrorOf(
   { transactionalId }: InitProducerIdRequest,
   caller: Caller,
 ): ErrorName | undefined {
@@ -72,47 +73,47 @@ function refusalOf(
   return isAllowed ? undefined : "CLUSTER_AUTHORIZATION_FAILED";
 }
 
-async function identify(
+async function assignProducerId(
   broker: Broker,
   request: InitProducerIdRequest,
   caller: Caller,
 ): Promise<ProducerIdentity> {
-  const refusal = refusalOf(request, caller);
-  if (refusal !== undefined) return noIdentity(refusal);
+  const authError = authorizationErrorOf(request, caller);
+  if (authError !== undefined) return resultWithoutId(authError);
   const { transactionalId, producerId, producerEpoch } = request;
-  if ((producerId === NONE) !== (producerEpoch === NONE)) return noIdentity("INVALID_REQUEST");
-  if (transactionalId !== null) return identifyTransactional(broker, request, transactionalId);
+  if ((producerId === NONE) !== (producerEpoch === NONE)) return resultWithoutId("INVALID_REQUEST");
+  if (transactionalId !== null) return initTransactionalProducer(broker, request, transactionalId);
   // Without a transactional id, the producer always gets a new id, whatever it had before.
   const newId = await broker.nextProducerId();
-  if (typeof newId === "string") return noIdentity(newId);
+  if (typeof newId === "string") return resultWithoutId(newId);
   return { error: "NONE", producerId: newId, producerEpoch: 0 };
 }
 
-async function identifyTransactional(
+async function initTransactionalProducer(
   broker: Broker,
   { transactionTimeoutMs: timeoutMs, producerId, producerEpoch }: InitProducerIdRequest,
   transactionalId: string,
 ): Promise<ProducerIdentity> {
-  if (transactionalId === "") return noIdentity("INVALID_REQUEST");
+  if (transactionalId === "") return resultWithoutId("INVALID_REQUEST");
   const { transactionMaxTimeoutMs } = broker.config();
   if (timeoutMs <= 0 || timeoutMs > transactionMaxTimeoutMs) {
-    return noIdentity("INVALID_TRANSACTION_TIMEOUT");
+    return resultWithoutId("INVALID_TRANSACTION_TIMEOUT");
   }
   await broker.untilProducerIdAvailable();
   const expected = producerId === NONE ? undefined : { producerId, producerEpoch };
   const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => initProducerId(context, { transactionalId, timeoutMs, expected, to }),
     isAhead: expected && ((state) => isProducerAhead(state, { transactionalId, ...expected })),
-    failed: noIdentity,
+    errorResponse: resultWithoutId,
   });
-  return identity ?? noIdentity("UNKNOWN_SERVER_ERROR");
+  return identity ?? resultWithoutId("UNKNOWN_SERVER_ERROR");
 }
 
-function response(
+function toResponse(
   { error, producerId, producerEpoch }: ProducerIdentity,
   { apiVersion }: RequestContext,
 ): InitProducerIdResponseDraft {
-  const reported = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
+  const reported = mapFencedError(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
   return { throttleTimeMs: 0, errorCode: codeOf(reported), producerId, producerEpoch };
 }
 

@@ -16,7 +16,7 @@ import {
 import { failedJoin } from "../coordinator/group/classic/rebalance.ts";
 import { joinGroup } from "../coordinator/group/requests/join-group.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
-import { onGroup } from "../security/needs.ts";
+import { onGroup } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -32,12 +32,12 @@ export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupRes
     name: "JoinGroup",
     minVersion: 0,
     maxVersion: 9,
-    needs: [onGroup("READ")],
+    requiredAcls: [onGroup("READ")],
     decode: decodeJoinGroupRequest,
     handle: (request, context) => handleJoinGroup(broker, request, context),
     encode: (writer, response, version) =>
-      encodeJoinGroupResponse(writer, inVersion(response, version), version),
-    failed: (_request, error) => failedJoin("", error),
+      encodeJoinGroupResponse(writer, adaptToVersion(response, version), version),
+    errorResponse: (_request, error) => failedJoin("", error),
   };
 }
 
@@ -57,7 +57,7 @@ function handleJoinGroup(
       const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
       joinGroup(context, { request, apiVersion, ...client, mayDescribe, to });
     },
-    failed: (failure) => failedJoin(request.memberId, failure),
+    errorResponse: (failure) => failedJoin(request.memberId, failure),
   });
 }
 
@@ -71,7 +71,7 @@ function requestError(broker: Broker, request: JoinGroupRequest): ErrorName | un
 }
 
 /** Replaces a null protocol name with "" in versions where the field is not nullable. */
-function inVersion(response: JoinGroupResponseDraft, version: number): JoinGroupResponseDraft {
+function adaptToVersion(response: JoinGroupResponseDraft, version: number): JoinGroupResponseDraft {
   if (version >= NULL_PROTOCOL_SINCE_VERSION || response.protocolName !== null) return response;
   return { ...response, protocolName: "" };
 }

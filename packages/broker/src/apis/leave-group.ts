@@ -11,7 +11,7 @@ import {
 } from "@naru/protocol/messages/leave-group";
 import { leaveGroup } from "../coordinator/group/requests/leave-group.ts";
 import type { AuditedChange } from "../security/guard.ts";
-import { onGroup } from "../security/needs.ts";
+import { onGroup } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -27,32 +27,32 @@ export function leaveGroupApi(
     name: "LeaveGroup",
     minVersion: 0,
     maxVersion: 5,
-    needs: [onGroup("READ")],
+    requiredAcls: [onGroup("READ")],
     decode: decodeLeaveGroupRequest,
     handle: ({ groupId, memberId, members }, caller) => {
       if (groupId === "") return errorResponse("INVALID_GROUP_ID");
 
       const leavers =
         caller.apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
-      const left = sendGroupRequest<LeaveGroupResponseDraft>(broker, groupId, {
+      const pendingResponse = sendGroupRequest<LeaveGroupResponseDraft>(broker, groupId, {
         run: (context, to) => leaveGroup(context, { groupId, leavers, to }),
-        failed: errorResponse,
+        errorResponse,
       });
 
-      if (!caller.guard.hasAuditFile || !members.some(isNamedByAdmin)) return left;
-      return left.then((response) => {
-        caller.guard.changed(caller, removedMembers(groupId, response?.members ?? []));
+      if (!caller.guard.hasAuditFile || !members.some(isRemovedByAdmin)) return pendingResponse;
+      return pendingResponse.then((response) => {
+        caller.guard.auditChanges(caller, removedMembers(groupId, response?.members ?? []));
         return response;
       });
     },
     encode: (writer, response, version) =>
-      encodeLeaveGroupResponse(writer, inVersion(response, version), version),
-    failed: (_request, error) => errorResponse(error),
+      encodeLeaveGroupResponse(writer, adaptToVersion(response, version), version),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 
 /** Detects a removal by an admin client, which omits the member id or sends a known reason. */
-function isNamedByAdmin({ memberId, reason }: LeaveGroupRequest["members"][number]): boolean {
+function isRemovedByAdmin({ memberId, reason }: LeaveGroupRequest["members"][number]): boolean {
   return memberId === "" || reason?.includes("by an admin") === true;
 }
 
@@ -75,7 +75,10 @@ function errorResponse(error: ErrorName): LeaveGroupResponseDraft {
 }
 
 /** Before version 3, the error of the only member becomes the top-level error. */
-function inVersion(response: LeaveGroupResponseDraft, version: number): LeaveGroupResponseDraft {
+function adaptToVersion(
+  response: LeaveGroupResponseDraft,
+  version: number,
+): LeaveGroupResponseDraft {
   if (version >= MEMBERS_SINCE_VERSION || response.errorCode !== 0) return response;
   return { errorCode: response.members?.[0]?.errorCode ?? 0 };
 }

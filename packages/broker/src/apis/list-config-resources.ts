@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol/messages/list-config-resources";
 
 import { configResourceTypes } from "../metadata/configs-image.ts";
-import { onCluster } from "../security/needs.ts";
+import { onCluster } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { ClusterView } from "./cluster-view.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -28,11 +28,11 @@ export function listConfigResourcesApi(
     name: "ListConfigResources",
     minVersion: 0,
     maxVersion: 1,
-    needs: [onCluster("DESCRIBE_CONFIGS")],
+    requiredAcls: [onCluster("DESCRIBE_CONFIGS")],
     decode: decodeListConfigResourcesRequest,
     handle: (request, context) => handleListConfigResources(request, context, broker),
     encode: encodeListConfigResourcesResponse,
-    failed: (_request, error) => ({
+    errorResponse: (_request, error) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       configResources: [],

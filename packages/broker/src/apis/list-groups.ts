@@ -14,7 +14,7 @@ import { listGroups } from "../coordinator/group/requests/list-groups.ts";
 import { listFromAllShards } from "../coordinator/runtime/shards.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -27,28 +27,28 @@ export function listGroupsApi(
     name: "ListGroups",
     minVersion: 0,
     maxVersion: 5,
-    needs: [
-      inHandler("DESCRIBE", "GROUP", "unauthorized resources are omitted"),
-      inHandler("DESCRIBE", "CLUSTER", "instead, for all groups"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "GROUP", "unauthorized resources are omitted"),
+      checkedInHandler("DESCRIBE", "CLUSTER", "instead, for all groups"),
     ],
     decode: decodeListGroupsRequest,
     handle: ({ statesFilter, typesFilter }, { access }) => {
       const canDescribeAll = access.allows("DESCRIBE", "CLUSTER", CLUSTER_NAME);
-      const isSeen = ({ groupId }: ListedGroup): boolean =>
+      const isVisible = ({ groupId }: ListedGroup): boolean =>
         canDescribeAll || access.allows("DESCRIBE", "GROUP", groupId);
       const filter = { states: lowerCase(statesFilter), types: lowerCase(typesFilter) };
 
       const response = new DeferredResponse<ListGroupsResponseDraft>();
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
-        run: ({ state }) => listGroups(state, filter).filter(isSeen),
-        failed: (error) => error,
+        run: ({ state }) => listGroups(state, filter).filter(isVisible),
+        errorResponse: (error) => error,
         done: (shards) => response.resolve(mergeShards(shards)),
       });
 
       return response;
     },
     encode: encodeListGroupsResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 

@@ -19,7 +19,7 @@ import {
 } from "@naru/protocol/messages/list-offsets";
 import type { Partition } from "../partition/partition.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { checkLeaderEpoch, findLeader, type LeaderLookup } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -33,7 +33,7 @@ const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 /** The version that introduced each special timestamp. */
-const SINCE: ReadonlyMap<number, number> = new Map([
+const MIN_VERSION_BY_TIMESTAMP: ReadonlyMap<number, number> = new Map([
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL, 8],
   [LATEST_TIERED, 9],
@@ -53,11 +53,11 @@ export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffs
     name: "ListOffsets",
     minVersion: 1,
     maxVersion: 11,
-    needs: [inHandler("DESCRIBE", "TOPIC")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "TOPIC")],
     decode: decodeListOffsetsRequest,
     handle: (request, context) => respondToAll(broker, request, context),
     encode: encodeListOffsetsResponse,
-    failed: ({ topics }, error) => ({
+    errorResponse: ({ topics }, error) => ({
       throttleTimeMs: 0,
       topics: topics.map(({ name, partitions }) => ({
         name,
@@ -76,10 +76,10 @@ async function respondToAll(
   const topics = [];
   for (const { name, partitions } of request.topics) {
     if (!isAuthorized(context, "DESCRIBE", "TOPIC", name)) {
-      const refused = partitions.map((requested) =>
+      const unauthorized = partitions.map((requested) =>
         partitionError(requested, "TOPIC_AUTHORIZATION_FAILED"),
       );
-      topics.push({ name, partitions: refused });
+      topics.push({ name, partitions: unauthorized });
       continue;
     }
 
@@ -113,7 +113,7 @@ interface OffsetQuery {
 async function respondToOne(broker: Broker, query: OffsetQuery): Promise<PartitionResponse> {
   const { request, name, requested, version } = query;
   const isKnown = requested.timestamp >= EARLIEST_PENDING_UPLOAD;
-  if (!isKnown || version < (SINCE.get(requested.timestamp) ?? 0)) {
+  if (!isKnown || version < (MIN_VERSION_BY_TIMESTAMP.get(requested.timestamp) ?? 0)) {
     return partitionError(requested, "UNSUPPORTED_VERSION");
   }
 
@@ -132,7 +132,7 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
           request.isolationLevel === 1 ? "read_committed" : "read_uncommitted",
         )
       : partition.log.logEndOffset;
-  const endError = endErrorOf(partition, query);
+  const endError = staleEndOffsetError(partition, query);
 
   try {
     const { timestamp, offset, leaderEpoch } = await findOffset(
@@ -140,7 +140,7 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
       requested.timestamp,
       end,
     );
-    if (endError !== "NONE" && dependsOnEnd(requested, offset))
+    if (endError !== "NONE" && dependsOnEndOffset(requested, offset))
       return partitionError(requested, endError);
     const response = { partitionIndex: requested.partitionIndex, errorCode: 0, timestamp, offset };
     return version >= LEADER_EPOCH_SINCE_VERSION ? { ...response, leaderEpoch } : response;
@@ -164,7 +164,7 @@ function findReplica(broker: Broker, { request, name, requested }: OffsetQuery):
  * Returns an error while a new leader's high watermark is below the start of its epoch, because the
  * previous leader may have exposed a higher offset.
  */
-function endErrorOf(
+function staleEndOffsetError(
   { highWatermark, inSync }: Partition,
   { request, version }: OffsetQuery,
 ): ErrorName {
@@ -175,7 +175,7 @@ function endErrorOf(
     : "LEADER_NOT_AVAILABLE";
 }
 
-function dependsOnEnd({ timestamp }: RequestedPartition, foundOffset: number): boolean {
+function dependsOnEndOffset({ timestamp }: RequestedPartition, foundOffset: number): boolean {
   return timestamp === LATEST || foundOffset < 0;
 }
 
@@ -185,7 +185,7 @@ interface FoundOffset {
   readonly leaderEpoch: number;
 }
 
-const NOTHING: FoundOffset = { timestamp: -1, offset: -1, leaderEpoch: -1 };
+const OFFSET_NOT_FOUND: FoundOffset = { timestamp: -1, offset: -1, leaderEpoch: -1 };
 
 async function findOffset(
   partition: Partition,
@@ -209,7 +209,7 @@ async function findOffset(
       };
     case LATEST_TIERED:
     case EARLIEST_PENDING_UPLOAD:
-      return NOTHING;
+      return OFFSET_NOT_FOUND;
     default: {
       const found = await partition.lookUp((readable) =>
         timestamp === MAX_TIMESTAMP
@@ -217,13 +217,17 @@ async function findOffset(
           : readable.offsetForTimestamp(timestamp),
       );
       // Records at or above the client's readable end offset are not visible yet.
-      return found === undefined || found.offset >= end ? NOTHING : found;
+      return found === undefined || found.offset >= end ? OFFSET_NOT_FOUND : found;
     }
   }
 }
 
 function partitionError(requested: RequestedPartition, error: ErrorName): PartitionResponse {
-  return { partitionIndex: requested.partitionIndex, errorCode: codeOf(error), ...NOTHING };
+  return {
+    partitionIndex: requested.partitionIndex,
+    errorCode: codeOf(error),
+    ...OFFSET_NOT_FOUND,
+  };
 }
 
 function duplicatePartitions(request: ListOffsetsRequest): Set<string> {

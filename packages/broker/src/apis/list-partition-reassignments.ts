@@ -21,12 +21,12 @@ export function listPartitionReassignmentsApi(
     name: "ListPartitionReassignments",
     minVersion: 0,
     maxVersion: 0,
-    needs: checkedByController(controllerCalls.listPartitionReassignments),
+    requiredAcls: checkedByController(controllerCalls.listPartitionReassignments),
     decode: decodeListPartitionReassignmentsRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.listPartitionReassignments, request, context),
     encode: encodeListPartitionReassignmentsResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

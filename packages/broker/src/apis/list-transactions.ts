@@ -18,7 +18,7 @@ import {
 import { isTransactionState } from "../coordinator/transaction/transaction-state.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import type { Caller } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { EventualResponse, Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -31,11 +31,13 @@ export function listTransactionsApi(
     name: "ListTransactions",
     minVersion: 0,
     maxVersion: 2,
-    needs: [inHandler("DESCRIBE", "TRANSACTIONAL_ID", "unauthorized resources are omitted")],
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "TRANSACTIONAL_ID", "unauthorized resources are omitted"),
+    ],
     decode: decodeListTransactionsRequest,
     handle: (request, context) => handleListTransactions(broker, request, context),
     encode: encodeListTransactionsResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 
@@ -62,7 +64,7 @@ function handleListTransactions(
       listTransactions(state, filter, step.nowMs).filter(({ transactionalId }) =>
         access.allows("DESCRIBE", "TRANSACTIONAL_ID", transactionalId),
       ),
-    failed: (error) => error,
+    errorResponse: (error) => error,
     done: (shards) => response.resolve({ ...mergeShards(shards), unknownStateFilters }),
   });
   return response;
@@ -77,6 +79,6 @@ function mergeShards(
 }
 
 function errorResponse(error: ErrorName): ListTransactionsResponseDraft {
-  const none = { unknownStateFilters: [], transactionStates: [] };
-  return { throttleTimeMs: 0, errorCode: codeOf(error), ...none };
+  const emptyFields = { unknownStateFilters: [], transactionStates: [] };
+  return { throttleTimeMs: 0, errorCode: codeOf(error), ...emptyFields };
 }

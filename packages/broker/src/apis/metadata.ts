@@ -22,8 +22,8 @@ import {
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
-import { isAuthorized, mayOnClusterOrTopic } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { isAuthorized, isAuthorizedOnClusterOrTopic } from "../security/access.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import {
   clusterOperations,
@@ -50,7 +50,7 @@ type Broker = Pick<
 const TOPIC_IDS_SINCE_VERSION = 12;
 const LISTENER_NOT_FOUND_SINCE_VERSION = 6;
 const OPERATIONS_SINCE_VERSION = 8;
-const REFUSED = codeOf("TOPIC_AUTHORIZATION_FAILED");
+const UNAUTHORIZED_CODE = codeOf("TOPIC_AUTHORIZATION_FAILED");
 
 /** Lists the brokers with their addresses, and topics with the leaders of their partitions. */
 export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataResponseDraft> {
@@ -61,9 +61,9 @@ export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataRespon
     name: "Metadata",
     minVersion: 0,
     maxVersion: 13,
-    needs: [
-      inHandler("DESCRIBE", "TOPIC"),
-      inHandler("CREATE", "TOPIC", "or on the cluster, for automatic topic creation"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "TOPIC"),
+      checkedInHandler("CREATE", "TOPIC", "or on the cluster, for automatic topic creation"),
     ],
     decode: decodeMetadataRequest,
     handle: (request, context) => {
@@ -73,7 +73,7 @@ export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataRespon
       return autoCreation.wait(request.topics ?? [])?.then(respond) ?? response;
     },
     encode: encodeMetadataResponse,
-    failed,
+    errorResponse,
   };
 }
 
@@ -86,8 +86,8 @@ function handleMetadata(
   checkTopics(request, version);
 
   const view = new ClusterView(broker.advertisedImage(), context.listenerName);
-  const creates = request.allowAutoTopicCreation && broker.config().autoCreateTopicsEnable;
-  const responses = new TopicResponses(view, context, creates ? autoCreation : undefined);
+  const shouldAutoCreate = request.allowAutoTopicCreation && broker.config().autoCreateTopicsEnable;
+  const responses = new TopicResponses(view, context, shouldAutoCreate ? autoCreation : undefined);
   const withOperations = version >= OPERATIONS_SINCE_VERSION;
 
   return {
@@ -100,12 +100,12 @@ function handleMetadata(
     })),
     clusterId: broker.clusterId,
     controllerId: view.controllerFor(broker.nodeId),
-    topics: responses.of(request).map((topic) =>
+    topics: responses.build(request).map((topic) =>
       // As in Kafka, authorized operations are returned for unknown names, but not for unknown ids.
       withOperations &&
       request.includeTopicAuthorizedOperations &&
       topic.name !== null &&
-      topic.errorCode !== REFUSED
+      topic.errorCode !== UNAUTHORIZED_CODE
         ? {
             ...topic,
             topicAuthorizedOperations: authorizedOperations(context.access, "TOPIC", topic.name),
@@ -149,7 +149,7 @@ class TopicResponses {
     this.#creation = creation;
   }
 
-  of(request: MetadataRequest): TopicResponse[] {
+  build(request: MetadataRequest): TopicResponse[] {
     const { topics } = request;
     // In version 0 the list is not nullable, and an empty list selects all topics.
     if (topics === null || (this.#version === 0 && topics.length === 0)) {
@@ -169,7 +169,7 @@ class TopicResponses {
       return this.#describeKnownTopic(topic);
     }
     return {
-      errorCode: topic === undefined ? codeOf("UNKNOWN_TOPIC_ID") : REFUSED,
+      errorCode: topic === undefined ? codeOf("UNKNOWN_TOPIC_ID") : UNAUTHORIZED_CODE,
       name: null,
       topicId: id,
       isInternal: false,
@@ -181,7 +181,10 @@ class TopicResponses {
     if (!isAuthorized(this.#context, "DESCRIBE", "TOPIC", name)) return unauthorizedTopic(name);
     const topic = this.#view.image.topics.byName(name);
     if (topic !== undefined) return this.#describeKnownTopic(topic);
-    if (this.#creation !== undefined && !mayOnClusterOrTopic(this.#context, "CREATE", name)) {
+    if (
+      this.#creation !== undefined &&
+      !isAuthorizedOnClusterOrTopic(this.#context, "CREATE", name)
+    ) {
       return { ...unauthorizedTopic(name), isInternal: isInternalTopic(name) };
     }
     const isLegal = invalidTopicName(name) === undefined;
@@ -202,11 +205,13 @@ class TopicResponses {
       name,
       topicId: id,
       isInternal: isInternalTopic(name),
-      partitions: [...partitions].map(([index, partition]) => this.#partition(index, partition)),
+      partitions: [...partitions].map(([index, partition]) =>
+        this.#describePartition(index, partition),
+      ),
     };
   }
 
-  #partition(partitionIndex: number, partition: PartitionImage): PartitionResponse {
+  #describePartition(partitionIndex: number, partition: PartitionImage): PartitionResponse {
     const view = this.#view;
     // Version 0 has no offlineReplicas field. It omits those replicas and sets an error instead.
     const isVisible = (id: number): boolean => this.#version > 0 || view.isReachable(id);
@@ -238,10 +243,16 @@ class TopicResponses {
 }
 
 function unauthorizedTopic(name: string): TopicResponse {
-  return { errorCode: REFUSED, name, topicId: ZERO_UUID, isInternal: false, partitions: [] };
+  return {
+    errorCode: UNAUTHORIZED_CODE,
+    name,
+    topicId: ZERO_UUID,
+    isInternal: false,
+    partitions: [],
+  };
 }
 
-function failed(request: MetadataRequest, error: ErrorName): MetadataResponseDraft {
+function errorResponse(request: MetadataRequest, error: ErrorName): MetadataResponseDraft {
   const errorCode = codeOf(error);
   return {
     brokers: [],

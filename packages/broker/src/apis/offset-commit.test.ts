@@ -13,7 +13,7 @@ import { offsetCommitApi } from "./offset-commit.ts";
 /** A coordinator stub that returns 1000, 1001, ... as the error codes of its partitions. */
 function run(_groupId: string, request: GroupRequest<OffsetCommitResponseDraft>): void {
   let errorCode = 1_000;
-  const topics = request.failed("NONE").topics.map((topic) => ({
+  const topics = request.errorResponse("NONE").topics.map((topic) => ({
     ...topic,
     partitions: topic.partitions.map((one) => ({ ...one, errorCode: errorCode++ })),
   }));

@@ -19,7 +19,7 @@ import type { TopicImage } from "../metadata/topics-image.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler, onGroup } from "../security/needs.ts";
+import { checkedInHandler, onGroup } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { AuditedOffsets } from "./audited-offsets.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -37,11 +37,11 @@ export function offsetCommitApi(
     name: "OffsetCommit",
     minVersion: 2,
     maxVersion: 10,
-    needs: [onGroup("READ"), inHandler("READ", "TOPIC")],
+    requiredAcls: [onGroup("READ"), checkedInHandler("READ", "TOPIC")],
     decode: decodeOffsetCommitRequest,
     handle: (request, context) => handleOffsetCommit(broker, request, context),
     encode: encodeOffsetCommitResponse,
-    failed: failedCommit,
+    errorResponse: failedCommit,
   };
 }
 
@@ -51,9 +51,9 @@ function handleOffsetCommit(
   caller: RequestContext,
 ): OffsetCommitResponseDraft | DeferredResponse<OffsetCommitResponseDraft> {
   const { apiVersion } = caller;
-  const found = request.topics.map((topic) => find(broker, topic, caller));
-  const known = { ...request, topics: knownTopics(found) };
-  if (known.topics.length === 0) return responseOf(found, []);
+  const resolvedTopics = request.topics.map((topic) => resolveTopic(broker, topic, caller));
+  const validRequest = { ...request, topics: knownTopics(resolvedTopics) };
+  if (validRequest.topics.length === 0) return responseOf(resolvedTopics, []);
 
   const deferredResponse = new DeferredResponse<OffsetCommitResponseDraft>();
   // Admin tools reset offsets with a commit that has no member id.
@@ -61,13 +61,13 @@ function handleOffsetCommit(
   let audited: AuditedOffsets | undefined;
   broker.groups.shards.run<OffsetCommitResponseDraft>(request.groupId, {
     run: (context, to) => {
-      if (isAudited) audited = new AuditedOffsets(context.state, known);
-      commitOffsets(context, { request: known, apiVersion, to });
+      if (isAudited) audited = new AuditedOffsets(context.state, validRequest);
+      commitOffsets(context, { request: validRequest, apiVersion, to });
     },
-    failed: (error) => failedCommit(known, error),
+    errorResponse: (error) => failedCommit(validRequest, error),
     done: ({ topics }) => {
-      if (audited !== undefined) caller.guard.changed(caller, audited.changes(topics));
-      deferredResponse.resolve(responseOf(found, topics));
+      if (audited !== undefined) caller.guard.auditChanges(caller, audited.changes(topics));
+      deferredResponse.resolve(responseOf(resolvedTopics, topics));
     },
     isAhead: (state) => isMemberAhead(state, request.groupId, request.generationIdOrMemberEpoch),
     onlyWrites: true,
@@ -85,7 +85,7 @@ interface ResolvedTopic {
   readonly error: ErrorName;
 }
 
-function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): ResolvedTopic {
+function resolveTopic(broker: Broker, topic: TopicToCommit, caller: RequestContext): ResolvedTopic {
   const { topics } = broker.image();
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
@@ -97,9 +97,9 @@ function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Res
 }
 
 /** Returns the existing partitions, with both the name and the id of each topic filled in. */
-function knownTopics(found: readonly ResolvedTopic[]): TopicToCommit[] {
+function knownTopics(resolvedTopics: readonly ResolvedTopic[]): TopicToCommit[] {
   const known: TopicToCommit[] = [];
-  for (const { topic, image } of found) {
+  for (const { topic, image } of resolvedTopics) {
     if (image === undefined) continue;
     const partitions = topic.partitions.filter((partition) =>
       image.partitions.has(partition.partitionIndex),
@@ -111,18 +111,18 @@ function knownTopics(found: readonly ResolvedTopic[]): TopicToCommit[] {
 
 /** Merges in the coordinator's `results`, ordered like `knownTopics`. A topic may repeat. */
 function responseOf(
-  found: readonly ResolvedTopic[],
+  resolvedTopics: readonly ResolvedTopic[],
   results: readonly TopicResponse[],
 ): OffsetCommitResponseDraft {
-  let topicAt = 0;
-  const topics = found.map(({ topic, image, error }) => {
-    let at = 0;
+  let topicIndex = 0;
+  const topics = resolvedTopics.map(({ topic, image, error }) => {
+    let resultIndex = 0;
     const partitions = topic.partitions.map(({ partitionIndex }) =>
       image?.partitions.has(partitionIndex) === true
-        ? results[topicAt]!.partitions[at++]!
+        ? results[topicIndex]!.partitions[resultIndex++]!
         : { partitionIndex, errorCode: codeOf(error) },
     );
-    if (at > 0) topicAt += 1;
+    if (resultIndex > 0) topicIndex += 1;
     return { name: topic.name, topicId: topic.topicId, partitions };
   });
   return { topics };

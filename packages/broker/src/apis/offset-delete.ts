@@ -8,7 +8,7 @@ import {
 } from "@naru/protocol/messages/offset-delete";
 import { deleteOffsets, failedOffsetDelete } from "../coordinator/group/offsets/delete-offsets.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler, onGroup } from "../security/needs.ts";
+import { checkedInHandler, onGroup } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import { AuditedOffsets } from "./audited-offsets.ts";
@@ -23,7 +23,7 @@ export function offsetDeleteApi(
     name: "OffsetDelete",
     minVersion: 0,
     maxVersion: 0,
-    needs: [onGroup("DELETE"), inHandler("READ", "TOPIC")],
+    requiredAcls: [onGroup("DELETE"), checkedInHandler("READ", "TOPIC")],
     decode: decodeOffsetDeleteRequest,
     handle: async (request, caller) => {
       const { topics } = broker.image();
@@ -48,11 +48,11 @@ export function offsetDeleteApi(
           audited = new AuditedOffsets(context.state, requested);
           deleteOffsets(context, requested, to);
         },
-        failed: failedOffsetDelete,
+        errorResponse: failedOffsetDelete,
       });
       if (response === undefined || response.errorCode !== 0) return response;
 
-      caller.guard.changed(caller, audited?.changes(response.topics) ?? []);
+      caller.guard.auditChanges(caller, audited?.changes(response.topics) ?? []);
       const results = request.topics.map((topic) =>
         responseOf(
           topic,
@@ -63,7 +63,7 @@ export function offsetDeleteApi(
       return { ...response, topics: results };
     },
     encode: encodeOffsetDeleteResponse,
-    failed: (_request, error) => failedOffsetDelete(error),
+    errorResponse: (_request, error) => failedOffsetDelete(error),
   };
 }
 
@@ -76,10 +76,10 @@ function responseOf(
   error: ErrorName,
 ): TopicResponse {
   const results = response.topics.find((topic) => topic.name === name)?.partitions ?? [];
-  const hasResult = new Set(results.map(({ partitionIndex }) => partitionIndex));
+  const partitionsWithResult = new Set(results.map(({ partitionIndex }) => partitionIndex));
   const errorCode = codeOf(error);
   const unknown = partitions
-    .filter(({ partitionIndex }) => !hasResult.has(partitionIndex))
+    .filter(({ partitionIndex }) => !partitionsWithResult.has(partitionIndex))
     .map(({ partitionIndex }) => ({ partitionIndex, errorCode }));
   return { name, partitions: [...unknown, ...results] };
 }

@@ -19,7 +19,7 @@ import {
 import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import { fetchError, fetchOffsets, noOffset } from "../coordinator/group/offsets/fetch-offsets.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -27,7 +27,7 @@ import type { ApiBroker } from "./api-broker.ts";
 type Broker = Pick<ApiBroker, "groups" | "image">;
 
 const GROUPS_SINCE_VERSION = 8;
-const WHOLE_ERROR_SINCE_VERSION = 2;
+const TOP_LEVEL_ERROR_SINCE_VERSION = 2;
 const TOPIC_IDS_SINCE_VERSION = 10;
 
 /** Returns the committed offsets of groups. */
@@ -37,11 +37,11 @@ export function offsetFetchApi(broker: Broker): Api<OffsetFetchRequest, OffsetFe
     name: "OffsetFetch",
     minVersion: 1,
     maxVersion: 10,
-    needs: [inHandler("DESCRIBE", "GROUP"), inHandler("DESCRIBE", "TOPIC")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "GROUP"), checkedInHandler("DESCRIBE", "TOPIC")],
     decode: decodeOffsetFetchRequest,
     handle: (request, context) => handleOffsetFetch(broker, request, context),
     encode: (writer, response, version) => encodeOffsetFetchResponse(writer, response, version),
-    failed: (request, error) => ({
+    errorResponse: (request, error) => ({
       errorCode: codeOf(error),
       topics: [],
       groups: request.groups.map(({ groupId }) => failedGroup(groupId, error)),
@@ -70,19 +70,23 @@ async function handleOffsetFetch(
       partitionIndexes,
     })) ?? null;
   const group = { groupId: request.groupId, memberId: null, memberEpoch: -1, topics };
-  return single(request, await fetchGroup(broker, group, { caller, requireStable }), apiVersion);
+  return singleGroupResponse(
+    request,
+    await fetchGroup(broker, group, { caller, requireStable }),
+    apiVersion,
+  );
 }
 
 /**
  * Builds the single-group response used before version 8. Before version 2, a group error is
  * reported on each partition.
  */
-function single(
+function singleGroupResponse(
   request: OffsetFetchRequest,
   { topics, errorCode = 0 }: GroupResponse,
   apiVersion: number,
 ): OffsetFetchResponseDraft {
-  if (errorCode !== 0 && apiVersion < WHOLE_ERROR_SINCE_VERSION) {
+  if (errorCode !== 0 && apiVersion < TOP_LEVEL_ERROR_SINCE_VERSION) {
     return {
       topics: (request.topics ?? []).map(({ name, partitionIndexes }) => ({
         name,
@@ -129,7 +133,7 @@ async function fetchGroup(
       step.reply(to, { groupId, topics, errorCode: 0 });
     },
     isAhead: (state) => isMemberAhead(state, groupId, requestedGroup.memberEpoch),
-    failed: (error) => failedGroup(groupId, error),
+    errorResponse: (error) => failedGroup(groupId, error),
   });
   const fetched = response ?? failedGroup(groupId, "UNKNOWN_SERVER_ERROR");
   if (fetched.errorCode !== 0) return fetched;

@@ -12,7 +12,7 @@ import {
 } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { checkLeaderEpoch, findLeader } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -28,9 +28,9 @@ export function offsetForLeaderEpochApi(
     name: "OffsetForLeaderEpoch",
     minVersion: 2,
     maxVersion: 4,
-    needs: [
-      inHandler("DESCRIBE", "TOPIC"),
-      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for all topics"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "TOPIC"),
+      checkedInHandler("CLUSTER_ACTION", "CLUSTER", "instead, for all topics"),
     ],
     decode: decodeOffsetForLeaderEpochRequest,
     handle: (request, context) => ({

@@ -2,17 +2,17 @@ import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { CoordinatorTopic } from "./coordinator-topic-creation.ts";
 
 /** The topic's `compression.type`. `offsets.topic.compression.codec` is not applied to it. */
-const PRODUCER = "producer";
+const COMPRESSION_TYPE = "producer";
 
 /** `__consumer_offsets`, created for the first group. */
 export const offsetsTopic: CoordinatorTopic = {
   name: OFFSETS_TOPIC,
-  uses: "groups",
-  replicasKey: "offsets.topic.replication.factor",
+  dependentFeatures: "groups",
+  replicationFactorKey: "offsets.topic.replication.factor",
   numPartitions: (config) => config.offsetsTopicNumPartitions,
   replicationFactor: (config) => config.offsetsTopicReplicationFactor,
   configs: (config) => ({
-    "compression.type": PRODUCER,
+    "compression.type": COMPRESSION_TYPE,
     "cleanup.policy": "compact",
     "segment.bytes": String(config.offsetsTopicSegmentBytes),
   }),

@@ -2,7 +2,7 @@ import type { BrokersImage } from "../metadata/brokers-image.ts";
 import type { Partition } from "../partition/partition.ts";
 
 /** A consumer that fetches from a leader. */
-export interface RackedConsumer {
+export interface RackAwareConsumer {
   /** Its `client.rack`. */
   readonly rack: string;
   readonly listenerName: string;
@@ -17,7 +17,7 @@ export interface RackedConsumer {
 export function preferredReadReplica(
   partition: Partition,
   brokers: BrokersImage,
-  { rack, listenerName, fetchOffset }: RackedConsumer,
+  { rack, listenerName, fetchOffset }: RackAwareConsumer,
 ): number | undefined {
   if (brokers.get(partition.leaderId)?.rack === rack) return undefined;
   return partition.inSync.followersCovering(fetchOffset).find((id) => {

@@ -24,7 +24,7 @@ import type { AppendResult } from "../log/log.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { ACKS_ALL } from "../partition/append-request.ts";
 import type { Partition } from "../partition/partition.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import { addWrittenPartitions, type Verification } from "./add-written-partitions.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import { endpointsOf } from "./node-endpoints.ts";
@@ -74,15 +74,15 @@ export function produceApi(broker: Broker): Api<ProduceRequest, ProduceResponseD
     maxVersion: 13,
     advertisedMinVersion: 0,
     pipelined: true,
-    needs: [
-      inHandler("WRITE", "TRANSACTIONAL_ID", "for transactional batches"),
-      inHandler("WRITE", "TOPIC"),
+    requiredAcls: [
+      checkedInHandler("WRITE", "TRANSACTIONAL_ID", "for transactional batches"),
+      checkedInHandler("WRITE", "TOPIC"),
     ],
     decode: decodeProduceRequest,
     handle: (request, context) => new ProduceCall(broker, request, context).start(),
     encode: encodeProduceResponse,
     hasErrors,
-    failed: produceErrorResponse,
+    errorResponse: produceErrorResponse,
   };
 }
 
@@ -111,7 +111,7 @@ class ProduceCall {
 
   start(): EventualResponse<ProduceResponseDraft> {
     const context = this.#context;
-    context.throttleMs = context.guard.quotas.produced(
+    context.throttleMs = context.guard.quotas.recordProduce(
       context,
       context.sizeBytes,
       context.receivedMs,
@@ -122,7 +122,7 @@ class ProduceCall {
     else this.#appendAll();
 
     this.#pendingCount -= 1;
-    if (this.#pendingCount === 0) return this.#response();
+    if (this.#pendingCount === 0) return this.#buildResponse();
 
     this.#deferred = new DeferredResponse();
     if (this.#awaitingReplication !== undefined && this.#awaitingReplication.size > 0) {
@@ -327,7 +327,7 @@ class ProduceCall {
     if (this.#pendingCount > 0) return;
 
     this.#timer?.cancel();
-    this.#deferred?.resolve(this.#response());
+    this.#deferred?.resolve(this.#buildResponse());
   }
 
   /** Fails the waiting partitions. Their records stay in the log and may still be replicated. */
@@ -335,10 +335,10 @@ class ProduceCall {
     for (const response of this.#awaitingReplication ?? []) {
       this.#fail(response, { error: "REQUEST_TIMED_OUT", message: null });
     }
-    this.#deferred?.resolve(this.#response());
+    this.#deferred?.resolve(this.#buildResponse());
   }
 
-  #response(): ProduceResponseDraft | undefined {
+  #buildResponse(): ProduceResponseDraft | undefined {
     if (this.#request.acks === 0) {
       // With acks=0 there is no response. As in Kafka, closing the connection signals the error.
       if (this.#hasError)

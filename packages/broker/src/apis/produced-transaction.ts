@@ -5,8 +5,8 @@ import type { TransactionSupportedOperation } from "./add-written-partitions.ts"
 
 const MAGIC_AT = 16;
 const CURRENT_MAGIC = 2;
-const ADDS_SINCE_VERSION = 12;
-const KNOWS_ABORTABLE_SINCE_VERSION = 11;
+const IMPLICIT_ADD_SINCE_VERSION = 12;
+const ABORTABLE_ERROR_SINCE_VERSION = 11;
 
 /** The producer id and epoch of a transactional Produce request. */
 export interface ProducedTransaction {
@@ -32,7 +32,7 @@ export function transactionOf(
     for (const { records } of partitionData) {
       if (records === null || !isTransactional(records)) continue;
       // Authorize based on the batch's flag, so that omitting the transactional id is no bypass.
-      if (!mayUse(request, caller)) return NOT_ALLOWED;
+      if (!mayUseTransactionalId(request, caller)) return NOT_ALLOWED;
       if (!isInTransaction(records)) continue;
 
       const { producerId, producerEpoch } = RecordBatch.at(records);
@@ -47,7 +47,7 @@ export function transactionOf(
   return found;
 }
 
-function mayUse({ transactionalId }: ProduceRequest, caller: Caller): boolean {
+function mayUseTransactionalId({ transactionalId }: ProduceRequest, caller: Caller): boolean {
   return (
     transactionalId !== null && isAuthorized(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId)
   );
@@ -66,8 +66,8 @@ function isTransactional(records: Uint8Array): boolean {
 
 /** Returns the transaction protocol that a Produce version supports. */
 export function supportedOperationOf(apiVersion: number): TransactionSupportedOperation {
-  if (apiVersion >= ADDS_SINCE_VERSION) return "add";
-  return apiVersion >= KNOWS_ABORTABLE_SINCE_VERSION ? "verify-abortable" : "verify";
+  if (apiVersion >= IMPLICIT_ADD_SINCE_VERSION) return "add";
+  return apiVersion >= ABORTABLE_ERROR_SINCE_VERSION ? "verify-abortable" : "verify";
 }
 
 /** The error that a producer gets when its partition could not be added or verified. */

@@ -136,7 +136,7 @@ describe("InitProducerId", () => {
       markers: { write: () => {} },
       onFailure: assert.ifError,
       partitionCount: () => undefined,
-      exists: () => false,
+      partitionExists: () => false,
       newProducerId: () => undefined,
       config: () => assert.fail("the config should not be read"),
     });

@@ -4,7 +4,7 @@ import type { ApiCall } from "@naru/connection";
 import type { ErrorName } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
-import type { WrittenPartitions } from "../coordinator/transaction/add-partitions.ts";
+import type { AddOrVerifyRequest } from "../coordinator/transaction/add-partitions.ts";
 import type { TransactionCoordinator } from "../coordinator/transaction/transaction-coordinator.ts";
 import { LogRig } from "../log/log.fixture.ts";
 import type { LogConfig } from "../log/log.ts";
@@ -49,7 +49,7 @@ export interface RecordRig extends RecordBroker {
   maxBytes: number;
   partition(topic: string, index?: number): Partition;
   /** The requests sent to the transaction coordinator stub, and the errors it returns, in order. */
-  readonly written: WrittenPartitions[];
+  readonly written: AddOrVerifyRequest[];
   readonly verificationErrors: ErrorName[];
   /** Set while a request is waiting for a transaction to complete. */
   onEnd: (() => void) | undefined;
@@ -116,7 +116,7 @@ export async function recordRig(
     settings: { isEnabled: true, retryBackoffMs: 20, retryMaxMs: 100 },
     onEnd: undefined,
     transactions: {
-      onceEnded: (_transactionalId, callback) => {
+      onceCompleted: (_transactionalId, callback) => {
         rig.onEnd = callback;
         return () => {
           rig.onEnd = undefined;

@@ -21,13 +21,13 @@ export function removeRaftVoterApi(
     name: "RemoveRaftVoter",
     minVersion: 0,
     maxVersion: 0,
-    gaps: ["Rejected by Naru's built-in controller, which is the only voter."],
-    needs: checkedByController(controllerCalls.removeRaftVoter),
+    limitations: ["Rejected by Naru's built-in controller, which is the only voter."],
+    requiredAcls: checkedByController(controllerCalls.removeRaftVoter),
     decode: decodeRemoveRaftVoterRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.removeRaftVoter, request, context),
     encode: encodeRemoveRaftVoterResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

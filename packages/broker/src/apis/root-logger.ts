@@ -56,22 +56,22 @@ export class RootLogger implements Logger {
   }
 
   error(message: string): void {
-    if (this.#writes("error")) this.#logger.error(message);
+    if (this.#isEnabled("error")) this.#logger.error(message);
   }
 
   warn(message: string): void {
-    if (this.#writes("warn")) this.#logger.warn(message);
+    if (this.#isEnabled("warn")) this.#logger.warn(message);
   }
 
   info(message: string): void {
-    if (this.#writes("info")) this.#logger.info(message);
+    if (this.#isEnabled("info")) this.#logger.info(message);
   }
 
   debug(message: string): void {
-    if (this.#writes("debug")) this.#logger.debug(message);
+    if (this.#isEnabled("debug")) this.#logger.debug(message);
   }
 
-  #writes(level: LogLevel): boolean {
+  #isEnabled(level: LogLevel): boolean {
     return severities.indexOf(level) <= severities.indexOf(levels[this.#shared.level]);
   }
 }

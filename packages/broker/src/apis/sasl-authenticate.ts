@@ -11,7 +11,7 @@ import {
 import type { SaslReply } from "../network/sasl-authenticator.ts";
 import type { Api } from "./api.ts";
 
-const notExpected: SaslReply = {
+const illegalStateReply: SaslReply = {
   error: "ILLEGAL_SASL_STATE",
   message: "SaslAuthenticate request received after successful authentication",
   bytes: new Uint8Array(0),
@@ -25,11 +25,11 @@ export function saslAuthenticateApi(): Api<SaslAuthenticateRequest, SaslAuthenti
     name: "SaslAuthenticate",
     minVersion: 0,
     maxVersion: 2,
-    needs: [],
+    requiredAcls: [],
     decode: decodeSaslAuthenticateRequest,
     handle: async ({ authBytes }, { authenticator }) => {
       const { error, message, bytes, sessionMs } =
-        (await authenticator?.authenticate(authBytes)) ?? notExpected;
+        (await authenticator?.authenticate(authBytes)) ?? illegalStateReply;
       return {
         errorCode: codeOf(error),
         errorMessage: message,

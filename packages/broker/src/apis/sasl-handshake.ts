@@ -16,8 +16,8 @@ export function saslHandshakeApi(): Api<SaslHandshakeRequest, SaslHandshakeRespo
     name: "SaslHandshake",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["No GSSAPI (Kerberos)."],
-    needs: [],
+    limitations: ["No GSSAPI (Kerberos)."],
+    requiredAcls: [],
     decode: decodeSaslHandshakeRequest,
     handle: ({ mechanism }, { authenticator, apiVersion }) => {
       const { error = "ILLEGAL_SASL_STATE", mechanisms = [] } =

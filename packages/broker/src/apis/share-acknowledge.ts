@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol/messages/share-acknowledge";
 import { CLOSE_EPOCH } from "../share-partition/share-sessions.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { acknowledgeAll, memberOf, shareNeeds, type ShareBroker } from "./share-request.ts";
+import { acknowledgeAll, memberOf, shareRequiredAcls, type ShareBroker } from "./share-request.ts";
 import { failedShareRequest, ShareResponse } from "./share-response.ts";
 
 /** Accepts, releases, rejects or renews records that a member of a share group has acquired. */
@@ -22,11 +22,11 @@ export function shareAcknowledgeApi(
     name: "ShareAcknowledge",
     minVersion: 1,
     maxVersion: 2,
-    needs: shareNeeds,
+    requiredAcls: shareRequiredAcls,
     decode: decodeShareAcknowledgeRequest,
     handle: (request, context) => handleShareAcknowledge(broker, request, context),
     encode: encodeShareAcknowledgeResponse,
-    failed: (_request, error, message) => failedShareRequest({ error, message }),
+    errorResponse: (_request, error, message) => failedShareRequest({ error, message }),
   };
 }
 

@@ -73,7 +73,7 @@ export class ShareFetchCall {
     if (this.#isFinished) return [];
     for (const id of this.#rotatedPartitions()) {
       if (this.#isFinished) break;
-      const coldRead = this.#join(id);
+      const coldRead = this.#joinFetchQueue(id);
       if (coldRead !== undefined) await coldRead;
     }
     if (!this.#mustRespond && this.#queued.size > 0) await this.#wait();
@@ -104,7 +104,7 @@ export class ShareFetchCall {
     return partitions.splice(first).concat(partitions);
   }
 
-  #join(id: SessionPartition): Promise<void> | void {
+  #joinFetchQueue(id: SessionPartition): Promise<void> | void {
     const partition = findShareLeader(this.#call, id);
     if ("error" in partition) return this.#fail(id, partition);
     const sharePartition = this.#call.broker.sharePartitions.open(this.#session.groupId, partition);
@@ -194,7 +194,7 @@ export class ShareFetchCall {
     const { broker, context } = this.#call;
     const { quotas } = context.guard;
     if (!quotas.isActive) return;
-    context.throttleMs = quotas.delivered(
+    context.throttleMs = quotas.recordSentBytes(
       context,
       this.#deliveredBytes,
       broker.clock.monotonicMs(),

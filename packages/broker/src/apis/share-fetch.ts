@@ -18,7 +18,7 @@ import {
   acknowledgeAll,
   keyOf,
   memberOf,
-  shareNeeds,
+  shareRequiredAcls,
   type AcknowledgeResult,
   type ShareBroker,
   type ShareCall,
@@ -37,14 +37,14 @@ export function shareFetchApi(
     name: "ShareFetch",
     minVersion: 1,
     maxVersion: 2,
-    needs: shareNeeds,
+    requiredAcls: shareRequiredAcls,
     decode: decodeShareFetchRequest,
     handle: (request, context) => handleShareFetch(broker, request, context),
     hasErrors: ({ errorCode, responses }) =>
       errorCode !== 0 ||
       responses.some(({ partitions }) => partitions.some((each) => each.errorCode !== 0)),
     encode: encodeShareFetchResponse,
-    failed: (_request, error, message) => failedShareRequest({ error, message }),
+    errorResponse: (_request, error, message) => failedShareRequest({ error, message }),
   };
 }
 
@@ -72,10 +72,10 @@ async function handleShareFetch(
   }
 
   const fetch = new ShareFetchCall(call, session, request);
-  const acknowledging = acknowledgeAll(call, request);
+  const pendingAcks = acknowledgeAll(call, request);
   if (epoch === CLOSE_EPOCH) sessions.close(session);
   // The response must wait for the write anyway, and acquiring afterwards can use the freed locks.
-  const acknowledged = await acknowledging;
+  const acknowledged = await pendingAcks;
 
   return responseOf(call, acknowledged, await fetch.run());
 }
@@ -155,13 +155,13 @@ function responseOf(
       acquiredRecords: delivery?.acquired ?? [],
     });
 
-  const rest = new Map(acknowledged.map((each) => [keyOf(each), each]));
+  const remainingAcks = new Map(acknowledged.map((each) => [keyOf(each), each]));
   for (const each of fetched) {
     const key = keyOf(each.id);
-    add(each, rest.get(key)?.result);
-    rest.delete(key);
+    add(each, remainingAcks.get(key)?.result);
+    remainingAcks.delete(key);
   }
-  for (const each of rest.values()) add({ id: each, result: noError }, each.result);
+  for (const each of remainingAcks.values()) add({ id: each, result: noError }, each.result);
 
   return response.build();
 }

@@ -1,7 +1,7 @@
 import type { ApiError } from "@naru/protocol";
 import type { ShareAcknowledgeRequest } from "@naru/protocol/messages/share-acknowledge";
 import type { Partition } from "../partition/partition.ts";
-import { inHandler, type Need } from "../security/needs.ts";
+import { checkedInHandler, type RequiredAcl } from "../security/required-acls.ts";
 import {
   invalidRequest,
   parseAcknowledgements,
@@ -51,9 +51,9 @@ export interface AcknowledgeResult extends SharePartitionId {
 }
 
 /** The ACLs that both APIs require. */
-export const shareNeeds: readonly Need<ShareRequest>[] = [
-  { operation: "READ", resourceType: "GROUP", nameIn: ({ groupId }) => groupId ?? "" },
-  inHandler("READ", "TOPIC"),
+export const shareRequiredAcls: readonly RequiredAcl<ShareRequest>[] = [
+  { operation: "READ", resourceType: "GROUP", resourceNameOf: ({ groupId }) => groupId ?? "" },
+  checkedInHandler("READ", "TOPIC"),
 ];
 
 /** Returns the member that sent a request, or the error for the whole request. */
@@ -95,7 +95,7 @@ export function acknowledgeAll(
   request: ShareRequest,
 ): Promise<AcknowledgeResult[]> {
   // The entries of a repeated partition are joined, so that they succeed or fail together.
-  const requested = new Map<string, NamedPartition>();
+  const requested = new Map<string, PartitionAcknowledgements>();
   for (const { topicId, partitions } of request.topics) {
     for (const { partitionIndex: index, acknowledgementBatches } of partitions) {
       const key = keyOf({ topicId, index });
@@ -114,13 +114,13 @@ export function acknowledgeAll(
   );
 }
 
-interface NamedPartition extends SharePartitionId {
+interface PartitionAcknowledgements extends SharePartitionId {
   readonly batches: AcknowledgementBatch[];
 }
 
 async function acknowledge(
   call: ShareCall,
-  requested: NamedPartition,
+  requested: PartitionAcknowledgements,
   request: ShareRequest,
 ): Promise<ApiError> {
   const partition = findShareLeader(call, requested);

@@ -4,8 +4,8 @@ import type { CoordinatorTopic } from "./coordinator-topic-creation.ts";
 /** `__share_group_state`, created for the first share partition. */
 export const shareStateTopic: CoordinatorTopic = {
   name: SHARE_STATE_TOPIC,
-  uses: "share groups",
-  replicasKey: "share.coordinator.state.topic.replication.factor",
+  dependentFeatures: "share groups",
+  replicationFactorKey: "share.coordinator.state.topic.replication.factor",
   numPartitions: (config) => config.shareCoordinatorStateTopicNumPartitions,
   replicationFactor: (config) => config.shareCoordinatorStateTopicReplicationFactor,
   configs: (config) => ({

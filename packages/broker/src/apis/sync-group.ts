@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol/messages/sync-group";
 import { failedSync } from "../coordinator/group/classic/sync-classic-group.ts";
 import { syncGroup } from "../coordinator/group/requests/sync-group.ts";
-import { onGroup } from "../security/needs.ts";
+import { onGroup } from "../security/required-acls.ts";
 import type { Api } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -26,7 +26,7 @@ export function syncGroupApi(
     name: "SyncGroup",
     minVersion: 0,
     maxVersion: 5,
-    needs: [onGroup("READ")],
+    requiredAcls: [onGroup("READ")],
     decode: decodeSyncGroupRequest,
     handle: (request, { apiVersion }) => {
       const { groupId, protocolType, protocolName } = request;
@@ -41,11 +41,11 @@ export function syncGroupApi(
       return sendGroupRequest<SyncGroupResponseDraft>(broker, groupId, {
         run: (context, to) => syncGroup(context, { request, to }),
         // A loading coordinator does not know the generation yet, so make the member rejoin.
-        failed: (error) =>
+        errorResponse: (error) =>
           failedSync(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "REBALANCE_IN_PROGRESS" : error),
       });
     },
     encode: encodeSyncGroupResponse,
-    failed: (_request, error) => failedSync(error),
+    errorResponse: (_request, error) => failedSync(error),
   };
 }

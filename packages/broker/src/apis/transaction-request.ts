@@ -7,7 +7,7 @@ import type { ApiBroker } from "./api-broker.ts";
 export function sendTransactionRequest<Response>(
   { transactions }: Pick<ApiBroker, "transactions">,
   transactionalId: string,
-  request: Pick<TransactionRequest<Response>, "run" | "failed" | "isAhead">,
+  request: Pick<TransactionRequest<Response>, "run" | "errorResponse" | "isAhead">,
 ): DeferredResponse<Response> {
   const deferredResponse = new DeferredResponse<Response>();
   transactions.shards.run(transactionalId, {
@@ -18,6 +18,6 @@ export function sendTransactionRequest<Response>(
 }
 
 /** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */
-export function fencedInVersion(error: ErrorName, hasProducerFenced: boolean): ErrorName {
+export function mapFencedError(error: ErrorName, hasProducerFenced: boolean): ErrorName {
   return error === "PRODUCER_FENCED" && !hasProducerFenced ? "INVALID_PRODUCER_EPOCH" : error;
 }

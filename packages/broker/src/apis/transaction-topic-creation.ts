@@ -4,8 +4,8 @@ import type { CoordinatorTopic } from "./coordinator-topic-creation.ts";
 /** `__transaction_state`, created for the first transactional id. */
 export const transactionTopic: CoordinatorTopic = {
   name: TRANSACTION_TOPIC,
-  uses: "transactions",
-  replicasKey: "transaction.state.log.replication.factor",
+  dependentFeatures: "transactions",
+  replicationFactorKey: "transaction.state.log.replication.factor",
   numPartitions: (config) => config.transactionStateLogNumPartitions,
   replicationFactor: (config) => config.transactionStateLogReplicationFactor,
   configs: (config) => ({

@@ -20,7 +20,7 @@ import type { BatchTransaction } from "../coordinator/runtime/coordinator-log.ts
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { isAuthorized } from "../security/access.ts";
-import { inHandler, onGroup, onTransactionalId } from "../security/needs.ts";
+import { checkedInHandler, onGroup, onTransactionalId } from "../security/required-acls.ts";
 import {
   addWrittenPartitions,
   type TransactionSupportedOperation,
@@ -35,9 +35,9 @@ type Broker = Pick<
 >;
 
 const TOPIC_IDS_SINCE_VERSION = 6;
-const ADDS_SINCE_VERSION = 5;
-const KNOWS_ABORTABLE_SINCE_VERSION = 4;
-const KNOWS_LOADING_SINCE_VERSION = 2;
+const IMPLICIT_ADD_SINCE_VERSION = 5;
+const ABORTABLE_ERROR_SINCE_VERSION = 4;
+const LOADING_ERROR_SINCE_VERSION = 2;
 /** The records that a group coordinator writes have no sequence. */
 const NO_SEQUENCE = -1;
 
@@ -50,11 +50,11 @@ export function txnOffsetCommitApi(
     name: "TxnOffsetCommit",
     minVersion: 0,
     maxVersion: 6,
-    needs: [onTransactionalId("WRITE"), onGroup("READ"), inHandler("READ", "TOPIC")],
+    requiredAcls: [onTransactionalId("WRITE"), onGroup("READ"), checkedInHandler("READ", "TOPIC")],
     decode: decodeTxnOffsetCommitRequest,
     handle: (request, context) => handleTxnOffsetCommit(broker, request, context),
     encode: encodeTxnOffsetCommitResponse,
-    failed: failedTxnOffsetCommit,
+    errorResponse: failedTxnOffsetCommit,
   };
 }
 
@@ -71,8 +71,8 @@ function handleTxnOffsetCommit(
     resolvedTopics.filter(({ name }) => isAuthorized(caller, "READ", "TOPIC", name)),
   );
 
-  const known = { ...request, topics: knownTopics(broker, [...allowed]) };
-  const refused = failedTxnOffsetCommit(
+  const validRequest = { ...request, topics: knownTopics(broker, [...allowed]) };
+  const unauthorized = failedTxnOffsetCommit(
     { ...request, topics: resolvedTopics.filter((topic) => !allowed.has(topic)) },
     "TOPIC_AUTHORIZATION_FAILED",
   );
@@ -80,16 +80,17 @@ function handleTxnOffsetCommit(
   const deferredResponse = new DeferredResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
     deferredResponse.resolve(
-      responseOf(request, [...response.topics, ...refused.topics], apiVersion),
+      responseOf(request, [...response.topics, ...unauthorized.topics], apiVersion),
     );
-  const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));
+  const respondWithError = (error: ErrorName): void =>
+    done(failedTxnOffsetCommit(validRequest, error));
 
-  if (known.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
-  else if (request.groupId === "") failed("INVALID_GROUP_ID");
+  if (validRequest.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
+  else if (request.groupId === "") respondWithError("INVALID_GROUP_ID");
   else {
     addOffsetsPartition(broker, { request, apiVersion }, (error, guard) => {
-      if (error === "NONE") commit(broker, known, { apiVersion, guard, done });
-      else failed(asCoordinator(error));
+      if (error === "NONE") commit(broker, validRequest, { apiVersion, guard, done });
+      else respondWithError(toCoordinatorError(error));
     });
   }
   return deferredResponse;
@@ -125,8 +126,8 @@ function addOffsetsPartition(
 }
 
 function operationOf(apiVersion: number): TransactionSupportedOperation {
-  if (apiVersion >= ADDS_SINCE_VERSION) return "add";
-  return apiVersion >= KNOWS_ABORTABLE_SINCE_VERSION ? "verify-abortable" : "verify";
+  if (apiVersion >= IMPLICIT_ADD_SINCE_VERSION) return "add";
+  return apiVersion >= ABORTABLE_ERROR_SINCE_VERSION ? "verify-abortable" : "verify";
 }
 
 function commit(
@@ -143,14 +144,14 @@ function commit(
   // verification is disabled.
   const transaction: BatchTransaction | undefined =
     producerId < 0 ? undefined : { producerId, producerEpoch, verificationGuard: options.guard };
-  const failed = (error: ErrorName): TxnOffsetCommitResponseDraft =>
+  const errorResponse = (error: ErrorName): TxnOffsetCommitResponseDraft =>
     failedTxnOffsetCommit(request, error);
 
   broker.groups.shards.run<TxnOffsetCommitResponseDraft>(request.groupId, {
     run: (context, to) =>
       commitTransactionalOffsets(context, { request, apiVersion: options.apiVersion, to }),
     transaction,
-    failed,
+    errorResponse,
     done: options.done,
     onlyWrites: true,
   });
@@ -182,14 +183,14 @@ function responseOf(
       new Map(partitions.map(({ partitionIndex, errorCode }) => [partitionIndex, errorCode])),
     ]),
   );
-  const loading = codeOf("COORDINATOR_LOAD_IN_PROGRESS");
+  const loadingCode = codeOf("COORDINATOR_LOAD_IN_PROGRESS");
   const codeInVersion = (errorCode: number): number =>
-    apiVersion < KNOWS_LOADING_SINCE_VERSION && errorCode === loading
+    apiVersion < LOADING_ERROR_SINCE_VERSION && errorCode === loadingCode
       ? codeOf("COORDINATOR_NOT_AVAILABLE")
       : errorCode;
 
   const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
-  const unknown = (name: string): number =>
+  const unknownTopicCode = (name: string): number =>
     codeOf(isById && name === "" ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION");
 
   return {
@@ -199,14 +200,14 @@ function responseOf(
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        errorCode: codeInVersion(codes.get(name)?.get(partitionIndex) ?? unknown(name)),
+        errorCode: codeInVersion(codes.get(name)?.get(partitionIndex) ?? unknownTopicCode(name)),
       })),
     })),
   };
 }
 
 /** Translates errors of a partition's leader into those that clients expect from a coordinator. */
-function asCoordinator(error: ErrorName): ErrorName {
+function toCoordinatorError(error: ErrorName): ErrorName {
   switch (error) {
     // All clients retry on this error without rediscovering the coordinator.
     case "NETWORK_EXCEPTION":

@@ -21,12 +21,12 @@ export function unregisterBrokerApi(
     name: "UnregisterBroker",
     minVersion: 0,
     maxVersion: 0,
-    needs: checkedByController(controllerCalls.unregisterBroker),
+    requiredAcls: checkedByController(controllerCalls.unregisterBroker),
     decode: decodeUnregisterBrokerRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.unregisterBroker, request, context),
     encode: encodeUnregisterBrokerResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

@@ -21,12 +21,12 @@ export function unregisterControllerApi(
     name: "UnregisterController",
     minVersion: 0,
     maxVersion: 0,
-    needs: checkedByController(controllerCalls.unregisterController),
+    requiredAcls: checkedByController(controllerCalls.unregisterController),
     decode: decodeUnregisterControllerRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.unregisterController, request, context),
     encode: encodeUnregisterControllerResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

@@ -23,13 +23,13 @@ export function updateFeaturesApi(
     name: "UpdateFeatures",
     minVersion: 0,
     maxVersion: 2,
-    gaps: ["kraft.version cannot be changed after the data directory is formatted."],
-    needs: checkedByController(controllerCalls.updateFeatures),
+    limitations: ["kraft.version cannot be changed after the data directory is formatted."],
+    requiredAcls: checkedByController(controllerCalls.updateFeatures),
     decode: decodeUpdateFeaturesRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.updateFeatures, request, context),
     encode: encodeUpdateFeaturesResponse,
-    failed: (_request, error, errorMessage) => ({
+    errorResponse: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,

@@ -15,7 +15,7 @@ import type { MarkerWriter } from "../coordinator/transaction/transaction-coordi
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { inHandler } from "../security/needs.ts";
+import { checkedInHandler } from "../security/required-acls.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -31,27 +31,27 @@ export function writeTxnMarkersApi(
     name: "WriteTxnMarkers",
     minVersion: 1,
     maxVersion: 2,
-    needs: [inHandler("CLUSTER_ACTION", "CLUSTER", "or ALTER")],
+    requiredAcls: [checkedInHandler("CLUSTER_ACTION", "CLUSTER", "or ALTER")],
     decode: decodeWriteTxnMarkersRequest,
     handle: (request, context) => {
       const isAllowed =
         context.access.allows("ALTER", "CLUSTER", CLUSTER_NAME) ||
         isAuthorized(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
-      if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
+      if (!isAllowed) return errorResponse(request, "CLUSTER_AUTHORIZATION_FAILED");
 
       const hasInvalidProducer = request.markers.some(
         (marker) => marker.producerId < 0 || marker.producerEpoch < 0,
       );
       return hasInvalidProducer
-        ? failedMarkers(request, "UNKNOWN_SERVER_ERROR")
+        ? errorResponse(request, "UNKNOWN_SERVER_ERROR")
         : new MarkersCall(request).start(broker.markers, context);
     },
     encode: encodeWriteTxnMarkersResponse,
-    failed: failedMarkers,
+    errorResponse,
   };
 }
 
-function failedMarkers(
+function errorResponse(
   request: WriteTxnMarkersRequest,
   error: ErrorName,
 ): WriteTxnMarkersResponseDraft {
@@ -68,7 +68,7 @@ type ErrorCodes = Map<string, Map<number, number>>;
 class MarkersCall {
   readonly requested: readonly { marker: EndMarker; partitions: readonly TopicPartition[] }[];
   readonly #codes = new Map<number, ErrorCodes>();
-  #open = 1;
+  #pendingCount = 1;
 
   constructor({ markers }: WriteTxnMarkersRequest) {
     this.requested = markers.map((marker) => ({
@@ -84,9 +84,9 @@ class MarkersCall {
     caller: RequestContext,
   ): EventualResponse<WriteTxnMarkersResponseDraft> {
     const deferredResponse = new DeferredResponse<WriteTxnMarkersResponseDraft>();
-    const close = (): void => {
-      this.#open -= 1;
-      if (this.#open === 0) deferredResponse.resolve(this.response());
+    const completeOne = (): void => {
+      this.#pendingCount -= 1;
+      if (this.#pendingCount === 0) deferredResponse.resolve(this.response());
     };
     // Insert placeholders first, so that the response keeps the order of the request.
     for (const { marker, partitions } of this.requested) {
@@ -95,16 +95,16 @@ class MarkersCall {
 
     for (const { marker, partitions } of this.requested) {
       for (const partition of partitions) {
-        this.#open += 1;
+        this.#pendingCount += 1;
         writer.write(marker, partition, (error) => {
           this.setResult(marker.producerId, partition, error);
           if (error === "NONE") auditAbort(caller, marker, partition);
-          close();
+          completeOne();
         });
       }
     }
 
-    close();
+    completeOne();
     return deferredResponse;
   }
 
@@ -139,7 +139,9 @@ function auditAbort(
 ): void {
   if (marker.outcome !== "ABORT" || marker.transactionVersion !== 0) return;
   const name = `${topicPartition.topic}-${topicPartition.partition} producer ${marker.producerId}`;
-  caller.guard.changed(caller, [{ what: "transaction", name, before: "open", after: "aborted" }]);
+  caller.guard.auditChanges(caller, [
+    { what: "transaction", name, before: "open", after: "aborted" },
+  ]);
 }
 
 function endMarkerOf(requestedMarker: RequestedMarker): EndMarker {

@@ -13,7 +13,7 @@ import { resolveBrokerConfig } from "./broker-config.ts";
 import { brokerConfigTable } from "./broker-configs.ts";
 import { failedChecks, cordonedDirsError } from "./config-checks.ts";
 import { listenerConfigBase, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
-import { isListenerKey, isLoginKey, isStoreKey } from "./listener-config.ts";
+import { isListenerKey, isAuthenticationKey, isStoreKey } from "./listener-config.ts";
 
 /** The dynamic configuration that a request alters: per-broker, or the cluster-wide default. */
 export type BrokerConfigScope = "broker" | "clusterDefault";
@@ -64,7 +64,7 @@ export function alterBrokerConfigs(
 ): AlterResult {
   const changed = applyChanges(layers[scope], changes, {
     definitionOf: (name) => brokerConfigTable.get(name),
-    notAList: (name, operation) =>
+    notAListMessage: (name, operation) =>
       brokerConfigTable.has(name)
         ? `Config value ${operation.toLowerCase()} is not allowed for config key: ${name}`
         : `Unknown config name: ${name}`,
@@ -97,20 +97,22 @@ function validateChanges(
     firstInvalidValue(changed.configs) ??
     firstNewViolation(layers, scope, changed.configs);
   if (message !== undefined) return { error: "INVALID_REQUEST", message };
-  const refusal = updates.map(unsupportedError).find((found) => found !== undefined);
-  if (refusal !== undefined) return { error: "INVALID_CONFIG", message: refusal };
-  return { updates, notes: updates.flatMap(notesOn) };
+  const unsupportedMessage = updates.map(unsupportedError).find((found) => found !== undefined);
+  if (unsupportedMessage !== undefined)
+    return { error: "INVALID_CONFIG", message: unsupportedMessage };
+  return { updates, notes: updates.flatMap(noEffectNotes) };
 }
 
 /** Checks, in Kafka's order, that each key can be updated dynamically in this scope. */
 function scopeError(names: readonly string[], scope: BrokerConfigScope): string | undefined {
-  const fixed = names.filter((name) => brokerConfigTable.has(name) && !isDynamic(name));
-  if (fixed.length > 0) return `Cannot update these configs dynamically: [${fixed.join(", ")}]`;
-  const security = names.filter(isStoreKey);
-  if (security.length > 0) {
+  const staticKeys = names.filter((name) => brokerConfigTable.has(name) && !isDynamic(name));
+  if (staticKeys.length > 0)
+    return `Cannot update these configs dynamically: [${staticKeys.join(", ")}]`;
+  const storeKeys = names.filter(isStoreKey);
+  if (storeKeys.length > 0) {
     return (
       "These security configs can be dynamically updated only per-listener using the listener " +
-      `prefix: [${security.join(", ")}]`
+      `prefix: [${storeKeys.join(", ")}]`
     );
   }
   const perBroker = names.filter(isPerBroker);
@@ -153,8 +155,10 @@ function firstNewViolation(
 ): string | undefined {
   const after = resolveBrokerConfig({ ...layers, [scope]: configs });
   const before = failedChecks(resolveBrokerConfig(layers), { dynamic: true });
-  const known = new Set(before.map(({ problem }) => problem));
-  return failedChecks(after, { dynamic: true }).find(({ problem }) => !known.has(problem))?.problem;
+  const existingViolations = new Set(before.map(({ problem }) => problem));
+  return failedChecks(after, { dynamic: true }).find(
+    ({ problem }) => !existingViolations.has(problem),
+  )?.problem;
 }
 
 function unsupportedError({ name, value }: ConfigUpdate): string | undefined {
@@ -173,7 +177,7 @@ function staticOnlyError(name: string, definition: ConfigDefinition): string | u
   const applies = definition.state !== "does-not-apply";
   if (applies && base !== name && !isListenerKey(base))
     return `Configuration ${name} cannot be set for one listener.`;
-  if (applies && isLoginKey(base)) {
+  if (applies && isAuthenticationKey(base)) {
     return (
       `Configuration ${name} controls client authentication and cannot be changed ` +
       "dynamically. Set it in the configuration file and restart the broker."
@@ -185,7 +189,7 @@ function staticOnlyError(name: string, definition: ConfigDefinition): string | u
   return undefined;
 }
 
-function notesOn({ name, value }: ConfigUpdate): string[] {
+function noEffectNotes({ name, value }: ConfigUpdate): string[] {
   if (value === null) return [];
   const definition = definitionOf(name);
   if (definition === undefined)

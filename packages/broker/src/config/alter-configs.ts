@@ -42,15 +42,15 @@ export function applyChanges(
   changes: readonly ConfigChange[],
   {
     definitionOf,
-    notAList,
+    notAListMessage,
   }: {
     readonly definitionOf: (name: string) => ConfigDefinition | undefined;
     /** Builds the error message for a non-list key. Kafka's differs between topics and brokers. */
-    readonly notAList: (name: string, operation: "APPEND" | "SUBTRACT") => string;
+    readonly notAListMessage: (name: string, operation: "APPEND" | "SUBTRACT") => string;
   },
 ): ChangedConfigs {
-  const refusal = requestError(changes);
-  if (refusal !== undefined) return refusal;
+  const rejection = requestError(changes);
+  if (rejection !== undefined) return rejection;
 
   const configs = new Map(current);
   for (const { name, operation, value } of changes) {
@@ -61,18 +61,18 @@ export function applyChanges(
     } else {
       const definition = definitionOf(name);
       if (definition?.type !== "list") {
-        return { error: "INVALID_CONFIG", message: notAList(name, operation) };
+        return { error: "INVALID_CONFIG", message: notAListMessage(name, operation) };
       }
       const before = configs.get(name) ?? definition.default ?? "";
       configs.set(name, changeList(before, operation, value ?? ""));
     }
   }
 
-  return overlongValue(configs) ?? { configs };
+  return valueTooLongError(configs) ?? { configs };
 }
 
 /** Returns an error if APPEND has made a value too long for a ConfigRecord. */
-function overlongValue(configs: ConfigTexts): ApiError | undefined {
+function valueTooLongError(configs: ConfigTexts): ApiError | undefined {
   for (const [name, value] of configs) {
     const sizeBytes = Buffer.byteLength(value);
     if (sizeBytes <= STRING_BYTES_MAX) continue;
@@ -85,8 +85,8 @@ function overlongValue(configs: ConfigTexts): ApiError | undefined {
 /** Builds the configuration for AlterConfigs, whose entries replace all existing values. */
 export function replaceAll(entries: readonly ConfigUpdate[]): ChangedConfigs {
   const changes = entries.map(({ name, value }) => ({ name, value, operation: "SET" as const }));
-  const refusal = requestError(changes);
-  if (refusal !== undefined) return refusal;
+  const rejection = requestError(changes);
+  if (rejection !== undefined) return rejection;
   return { configs: new Map(entries.map(({ name, value }) => [name, value ?? ""])) };
 }
 

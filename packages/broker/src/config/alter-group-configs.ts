@@ -27,7 +27,7 @@ export function alterGroupConfigs(
 ): AlterResult {
   const changed = applyChanges(group.current, changes, {
     definitionOf: (name) => groupConfigTable.get(name),
-    notAList: (name, operation) =>
+    notAListMessage: (name, operation) =>
       `Can't ${operation} to key ${name} because its type is not LIST.`,
   });
   return validateChanges(group, changed);
@@ -73,10 +73,10 @@ function configsError(configs: ConfigTexts, layers: BrokerConfigLayers): string 
       "The value must be earliest, latest or by_duration:<ISO 8601 duration>, such as by_duration:PT1H."
     );
   }
-  return outOfBounds(configs, layers) ?? reservedDeadLetterTopic(configs, layers);
+  return boundsError(configs, layers) ?? deadLetterTopicError(configs, layers);
 }
 
-function reservedDeadLetterTopic(
+function deadLetterTopicError(
   configs: ConfigTexts,
   layers: BrokerConfigLayers,
 ): string | undefined {
@@ -85,7 +85,7 @@ function reservedDeadLetterTopic(
   return isReserved ? `${key}: DLQ topic name must not start with '__'` : undefined;
 }
 
-function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
+function boundsError(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
   for (const key of boundedGroupKeys.filter((each) => configs.has(each))) {
     const value = Number(effectiveGroupText(configs, layers, key));
     const { min, max, minKey, maxKey } = boundsOf(layers, key);

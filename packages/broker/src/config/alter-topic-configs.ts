@@ -21,7 +21,7 @@ export function alterTopicConfigs(
 ): AlterResult {
   const changed = applyChanges(current, changes, {
     definitionOf: (name) => topicConfigTable.get(name),
-    notAList: (name, operation) =>
+    notAListMessage: (name, operation) =>
       `Can't ${operation} to key ${name} because its type is not LIST.`,
   });
   return validateChanges(current, changed, nameError);

@@ -14,9 +14,12 @@ test("resolving only the keys that are set gives the same result as resolving ev
     .array(fc.tuple(key, fc.constantFrom("7", "-1", "true", "")))
     .map((entries) => new Map(entries));
   fc.assert(
-    fc.property(fc.record({ broker: layer, clusterDefault: layer, fixed: layer }), (layers) => {
-      const everyKey = toConfigValues(brokerConfigs, (each) => resolvedText(layers, each));
-      assert.deepEqual(resolveBrokerConfig(layers), everyKey);
-    }),
+    fc.property(
+      fc.record({ broker: layer, clusterDefault: layer, staticConfig: layer }),
+      (layers) => {
+        const everyKey = toConfigValues(brokerConfigs, (each) => resolvedText(layers, each));
+        assert.deepEqual(resolveBrokerConfig(layers), everyKey);
+      },
+    ),
   );
 });

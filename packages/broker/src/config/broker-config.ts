@@ -1,6 +1,6 @@
 import { toConfigValues } from "@naru/config";
 import { brokerConfigs, type BrokerConfigKey, type BrokerConfigValues } from "./broker-configs.ts";
-import { resolvedKeys, resolvedText, type BrokerConfigLayers } from "./config-layers.ts";
+import { keysToResolve, resolvedText, type BrokerConfigLayers } from "./config-layers.ts";
 
 type ResolvedMs = "logRollMs" | "logRollJitterMs" | "logRetentionMs" | "logFlushIntervalMs";
 
@@ -16,7 +16,7 @@ export type BrokerConfig = Omit<BrokerConfigValues, ResolvedMs | "logDirs"> & {
 export function resolveBrokerConfig(layers: BrokerConfigLayers): BrokerConfig {
   const textOf = (key: BrokerConfigKey): string | null => resolvedText(layers, key);
   // The last synonym of `logDirs` and of each `ResolvedMs` key has a default, so none is null.
-  return toConfigValues(brokerConfigs, textOf, resolvedKeys(layers)) as BrokerConfig;
+  return toConfigValues(brokerConfigs, textOf, keysToResolve(layers)) as BrokerConfig;
 }
 
 /**

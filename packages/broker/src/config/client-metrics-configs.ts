@@ -1,6 +1,6 @@
 import type { ConfigTable } from "@naru/config";
 
-const forJavaBrokers = { importance: "medium", state: "not-yet" } as const;
+const commonFields = { importance: "medium", state: "not-yet" } as const;
 
 /**
  * Configuration keys of a client metrics subscription (KIP-714). An Apache Kafka quorum stores them
@@ -9,19 +9,19 @@ const forJavaBrokers = { importance: "medium", state: "not-yet" } as const;
  */
 export const clientMetricsConfigs = {
   "interval.ms": {
-    ...forJavaBrokers,
+    ...commonFields,
     type: "int",
     default: "300000",
     doc: "Interval at which clients push their metrics.",
   },
   match: {
-    ...forJavaBrokers,
+    ...commonFields,
     type: "list",
     default: "",
     doc: "Selects the clients that push metrics.",
   },
   metrics: {
-    ...forJavaBrokers,
+    ...commonFields,
     type: "list",
     default: "",
     doc: "Prefixes of the metrics that are pushed.",

@@ -16,14 +16,14 @@ interface ConfigCheck {
 }
 
 /** Advice for a controller whose configuration lists voters other than itself. */
-const OTHER_VOTERS =
+const MULTIPLE_VOTERS_HINT =
   "For three combined nodes, set process.roles=broker,controller and list all three. For " +
   "dedicated controllers, use 'naru quorum start'. For a broker, set process.roles=broker.";
 
 /** A smaller size limit was probably meant in other units, and would delete almost all records. */
 const RETENTION_TOTAL_BYTES_MIN = 33_554_432;
 
-const noPerIp =
+const zeroPerIpMessage =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
 
 /** Checks that apply to both static and dynamic configuration. */
@@ -49,7 +49,7 @@ const generalChecks: readonly ConfigCheck[] = [
     keys: ["max.connections.per.ip"],
     problemOf: ({ maxConnectionsPerIp, maxConnectionsPerIpOverrides }) =>
       maxConnectionsPerIp === 0 && maxConnectionsPerIpOverrides === ""
-        ? `${noPerIp} property is set.`
+        ? `${zeroPerIpMessage} property is set.`
         : undefined,
   },
   {
@@ -78,7 +78,7 @@ const groupChecks: readonly ConfigCheck[] = [
       return {
         keys,
         problemOf: (config) =>
-          outOfBounds(keys, [
+          boundsError(keys, [
             numberOf(config, keys[0]),
             numberOf(config, keys[1]),
             numberOf(config, keys[2]),
@@ -105,7 +105,7 @@ function numberOf(config: BrokerConfig, key: BrokerConfigKey): number {
   return Number(config[camelCase(key) as keyof BrokerConfig]);
 }
 
-function outOfBounds(
+function boundsError(
   [key, minKey, maxKey]: readonly [string, string, string],
   [value, min, max]: readonly [number, number, number],
 ): string | undefined {
@@ -165,7 +165,7 @@ const startupChecks: readonly ConfigCheck[] = [
   },
   { keys: ["metadata.log.dir"], problemOf: metadataPathError },
   { keys: ["cordoned.log.dirs"], problemOf: cordonedDirsError },
-  { keys: ["listeners", "controller.listener.names"], problemOf: missingControllerListener },
+  { keys: ["listeners", "controller.listener.names"], problemOf: controllerListenerError },
   { keys: ["controller.quorum.voters"], problemOf: votersError },
   { keys: ["controller.quorum.bootstrap.servers"], problemOf: bootstrapServersError },
 ];
@@ -182,8 +182,8 @@ export function failedChecks(
   { dynamic }: { readonly dynamic: boolean },
 ): FailedCheck[] {
   // Static-only keys were already checked at startup.
-  const always = [...generalChecks, ...groupChecks];
-  const checks = dynamic ? always : [...always, ...startupChecks];
+  const commonChecks = [...generalChecks, ...groupChecks];
+  const checks = dynamic ? commonChecks : [...commonChecks, ...startupChecks];
   return checks.flatMap(({ keys, problemOf }) => {
     const problem = problemOf(config);
     return problem === undefined ? [] : [{ keys, problem }];
@@ -205,7 +205,7 @@ export function hasRemoteController(config: BrokerConfig): boolean {
   return !config.processRoles.includes("controller") || isCombinedNode(config);
 }
 
-function missingControllerListener(config: BrokerConfig): string | undefined {
+function controllerListenerError(config: BrokerConfig): string | undefined {
   const name = config.controllerListenerNames[0]?.toUpperCase();
   const matchingListener = config.listeners
     .map(splitEndpoint)
@@ -230,7 +230,7 @@ function votersError(config: BrokerConfig): string | undefined {
   }
   return (
     `${key}: found '${voters.join(",")}', expected this node alone (${nodeId}@host:port). ` +
-    OTHER_VOTERS
+    MULTIPLE_VOTERS_HINT
   );
 }
 
@@ -246,7 +246,7 @@ function bootstrapServersError(config: BrokerConfig): string | undefined {
   return (
     `${key}: found '${servers.join(",")}', expected the address of this node's own controller ` +
     "listener (localhost, or a host of listeners or advertised.listeners). " +
-    OTHER_VOTERS
+    MULTIPLE_VOTERS_HINT
   );
 }
 

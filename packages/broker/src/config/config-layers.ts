@@ -6,20 +6,20 @@ export type ConfigTexts = ReadonlyMap<string, string>;
 
 /**
  * The sources of a broker's configuration, in order of precedence: `broker` (dynamic, per-broker),
- * `clusterDefault` (dynamic, cluster-wide) and `fixed` (static, from the file and flags). A key
- * that no layer sets has its default value.
+ * `clusterDefault` (dynamic, cluster-wide) and `staticConfig` (static, from the file and flags). A
+ * key that no layer sets has its default value.
  */
 export interface BrokerConfigLayers {
   readonly broker: ConfigTexts;
   readonly clusterDefault: ConfigTexts;
-  readonly fixed: ConfigTexts;
+  readonly staticConfig: ConfigTexts;
 }
 
 /** Layers in which no key is set. */
 export const emptyLayers: BrokerConfigLayers = {
   broker: new Map(),
   clusterDefault: new Map(),
-  fixed: new Map(),
+  staticConfig: new Map(),
 };
 
 interface Synonym {
@@ -65,7 +65,7 @@ export function listenerConfigBase(name: string): string | undefined {
  */
 export function effectiveText(layers: BrokerConfigLayers, key: BrokerConfigKey): string | null {
   const definition = brokerConfigs[key];
-  for (const layer of [layers.broker, layers.clusterDefault, layers.fixed]) {
+  for (const layer of [layers.broker, layers.clusterDefault, layers.staticConfig]) {
     const text = layer.get(key);
     if (text === undefined) continue;
     const parsed = parseConfigValue(key, definition, text);
@@ -75,9 +75,13 @@ export function effectiveText(layers: BrokerConfigLayers, key: BrokerConfigKey):
 }
 
 /** The keys whose `resolvedText` may differ from their default. */
-export function resolvedKeys({ broker, clusterDefault, fixed }: BrokerConfigLayers): string[] {
+export function keysToResolve({
+  broker,
+  clusterDefault,
+  staticConfig,
+}: BrokerConfigLayers): string[] {
   const withSynonyms = ["log.dirs", ...synonymGroups.map((synonyms) => synonyms[0]!.key)];
-  return [...withSynonyms, ...broker.keys(), ...clusterDefault.keys(), ...fixed.keys()];
+  return [...withSynonyms, ...broker.keys(), ...clusterDefault.keys(), ...staticConfig.keys()];
 }
 
 /**

@@ -17,7 +17,7 @@ interface Lookup extends ProviderSources {
   readonly path: string;
   readonly key: string;
   /** The value of the provider's parameter, if it is set. */
-  readonly allowed: string | undefined;
+  readonly allowlist: string | undefined;
 }
 
 interface ProviderClass {
@@ -26,7 +26,7 @@ interface ProviderClass {
   readonly read: (lookup: Lookup) => string;
 }
 
-const KEY = "config.providers";
+const PROVIDERS_KEY = "config.providers";
 const PACKAGE = "org.apache.kafka.common.config.provider";
 /** `${provider:key}` or `${provider:path:key}`. */
 const PLACEHOLDER = /\$\{([^:}]*):(?:([^:}]*):)?([^}]*)\}/g;
@@ -46,10 +46,10 @@ export function resolveConfigProviders(
   sources: ProviderSources,
 ): readonly ConfigEntry[] {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
-  const list = byKey.get(KEY);
-  if (list === undefined) return entries;
+  const providersEntry = byKey.get(PROVIDERS_KEY);
+  if (providersEntry === undefined) return entries;
 
-  const take = (key: string): string | undefined => {
+  const removeValue = (key: string): string | undefined => {
     const value = byKey.get(key)?.value.trim();
     byKey.delete(key);
     return value;
@@ -57,16 +57,17 @@ export function resolveConfigProviders(
 
   const problems: ConfigProblem[] = [];
   const providers = new Map<string, (path: string, key: string) => string>();
-  for (const name of new Set(list.value.match(/[^,\s]+/g))) {
-    const classKey = `${KEY}.${name}.class`;
-    const found = providerClasses.get(take(classKey) ?? "");
-    if (found === undefined) {
+  for (const name of new Set(providersEntry.value.match(/[^,\s]+/g))) {
+    const classKey = `${PROVIDERS_KEY}.${name}.class`;
+    const providerClass = providerClasses.get(removeValue(classKey) ?? "");
+    if (providerClass === undefined) {
       const problem = `${classKey} must be one of ${[...providerClasses.keys()].join(", ")}.`;
-      problems.push({ key: classKey, source: list.source, problem });
+      problems.push({ key: classKey, source: providersEntry.source, problem });
       continue;
     }
-    const allowed = take(`${KEY}.${name}.param.${found.parameter}`) || undefined;
-    providers.set(name, (path, key) => found.read({ ...sources, path, key, allowed }));
+    const allowlist =
+      removeValue(`${PROVIDERS_KEY}.${name}.param.${providerClass.parameter}`) || undefined;
+    providers.set(name, (path, key) => providerClass.read({ ...sources, path, key, allowlist }));
   }
 
   const resolved = Array.from(byKey.values(), ({ key, value, source }) => {
@@ -105,19 +106,19 @@ function readFileInDirectory(lookup: Lookup): string {
   return readAllowedFile(`${lookup.path}/${lookup.key}`, lookup);
 }
 
-function readAllowedFile(file: string, { path, allowed, readFile }: Lookup): string {
+function readAllowedFile(file: string, { path, allowlist, readFile }: Lookup): string {
   if (path === "") throw new Error("expected a provider, a path and a key, separated by colons.");
   const contains = (root: string): boolean =>
     `${file}/`.startsWith(root.trim().replace(/\/*$/, "/"));
-  const roots = allowed?.split(",").filter((root) => root.trim() !== "");
+  const roots = allowlist?.split(",").filter((root) => root.trim() !== "");
   if (roots !== undefined && (file.split(/[\\/]/).includes("..") || !roots.some(contains)))
     throw new Error("the path is outside allowed.paths.");
   return decodeText(readFile(file), file);
 }
 
-function readVariable({ path, key, allowed = ".*", variable }: Lookup): string {
+function readVariable({ path, key, allowlist = ".*", variable }: Lookup): string {
   if (path !== "") throw new Error("an environment variable has no path.");
-  if (!new RegExp(`^(?:${allowed})$`).test(key))
+  if (!new RegExp(`^(?:${allowlist})$`).test(key))
     throw new Error("the name does not match allowlist.pattern.");
   const value = variable(key);
   if (value === undefined) throw new Error("the environment variable is unset or empty.");

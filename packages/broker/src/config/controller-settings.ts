@@ -26,9 +26,9 @@ export const ACLS_NOT_ENFORCED =
   "delete topics and change configurations. Set authorizer.class.name and super.users, or use --secure.";
 
 /** Selects the controller settings from a node's static configuration. */
-export function controllerSettingsOf(fixed: ConfigTexts): ControllerSettings {
-  const keys = controllerSettingKeys.filter((key) => fixed.has(key));
-  return Object.fromEntries(keys.map((key) => [key, fixed.get(key)!]));
+export function controllerSettingsOf(staticConfig: ConfigTexts): ControllerSettings {
+  const keys = controllerSettingKeys.filter((key) => staticConfig.has(key));
+  return Object.fromEntries(keys.map((key) => [key, staticConfig.get(key)!]));
 }
 
 /** Returns whether the settings enable authorization. */

@@ -35,7 +35,7 @@ describe("describing a topic", () => {
   test("lists every source of a value, the override first", () => {
     const layers = layersWith({
       broker: new Map([["min.insync.replicas", "2"]]),
-      fixed: new Map([["min.insync.replicas", "3"]]),
+      staticConfig: new Map([["min.insync.replicas", "3"]]),
     });
     const overrides = new Map([["min.insync.replicas", " 4 "]]);
     const config = find(describeTopicConfigs(overrides, layers), "min.insync.replicas");
@@ -52,7 +52,7 @@ describe("describing a topic", () => {
 
   // Matches Kafka: log.retention.hours is a synonym of log.retention.ms, but is never listed first.
   test("lists no synonyms for retention.ms if only log.retention.hours is set", () => {
-    const layers = layersWith({ fixed: new Map([["log.retention.hours", "1"]]) });
+    const layers = layersWith({ staticConfig: new Map([["log.retention.hours", "1"]]) });
     const config = find(describeTopicConfigs(none, layers), "retention.ms");
     assert.equal(config.value, "3600000");
     assert.equal(config.configSource, configSources.DEFAULT_CONFIG);
@@ -97,7 +97,7 @@ describe("describing a broker", () => {
     const layers = {
       broker: new Map([["message.max.bytes", "1"]]),
       clusterDefault: new Map([["message.max.bytes", "2"]]),
-      fixed: new Map([["message.max.bytes", "3"]]),
+      staticConfig: new Map([["message.max.bytes", "3"]]),
     };
     const config = find(describeBrokerConfigs(layers), "message.max.bytes");
     assert.equal(config.value, "1");
@@ -108,11 +108,11 @@ describe("describing a broker", () => {
   });
 
   test("hides passwords and the values of unknown keys", () => {
-    const fixed = new Map([
+    const staticConfig = new Map([
       ["ssl.keystore.password", "hunter2"],
       ["my.secret", "hunter2"],
     ]);
-    const described = describeBrokerConfigs(layersWith({ fixed }));
+    const described = describeBrokerConfigs(layersWith({ staticConfig }));
     assert.ok(!JSON.stringify(described).includes("hunter2"));
     assert.ok(find(described, "ssl.keystore.password").isSensitive);
     assert.ok(find(described, "my.secret").isSensitive);
@@ -130,7 +130,7 @@ test("describing the cluster-wide defaults omits per-broker and static values", 
   const layers = {
     broker: new Map([["message.max.bytes", "1"]]),
     clusterDefault: new Map([["message.max.bytes", "2"]]),
-    fixed: new Map([["message.max.bytes", "3"]]),
+    staticConfig: new Map([["message.max.bytes", "3"]]),
   };
   const described = describeClusterDefaults(layers);
   assert.deepEqual(described.map(sourcesOf), [["3:message.max.bytes=2"]]);

@@ -82,7 +82,7 @@ function describeTopicKey(
   const synonyms = brokerKey === null ? [] : synonymsOf(brokerKey, layers);
   const override = overrides.get(name);
   if (override !== undefined) {
-    const text = asWritten(name, definition, override);
+    const text = normalizeValue(name, definition, override);
     synonyms.unshift({ name, value: text, source: configSources.DYNAMIC_TOPIC_CONFIG });
   }
   const value = effectiveTopicText(overrides, layers, name);
@@ -122,7 +122,7 @@ export function describeGroupConfigs(
     return describeConfig({ name, value, synonyms, definition, readOnly: false });
   });
   const others = [...overrides].filter(([key]) => !Object.hasOwn(groupConfigs, key));
-  return [...known, ...others.map(([key, value]) => otherGroupKey(key, value))];
+  return [...known, ...others.map(([key, value]) => describeUnknownGroupKey(key, value))];
 }
 
 /** Describes the three keys of a client metrics subscription, which need not exist. */
@@ -144,7 +144,7 @@ function groupKeyDefaults(
   return [{ name, value: text, source: configSources.DEFAULT_CONFIG }];
 }
 
-function otherGroupKey(name: string, value: string): DescribedConfig {
+function describeUnknownGroupKey(name: string, value: string): DescribedConfig {
   const synonyms = [{ name, value, source: configSources.GROUP_CONFIG }];
   return describeConfig({ name, value, synonyms, definition: undefined, readOnly: false });
 }
@@ -161,10 +161,10 @@ export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConf
   const documented = [...brokerConfigTable].filter(
     ([, definition]) => definition.internal !== true && definition.dynamicOnly !== true,
   );
-  const set = [layers.fixed, layers.clusterDefault, layers.broker].flatMap((layer) => [
-    ...layer.keys(),
-  ]);
-  const names = new Set([...documented.map(([name]) => name), ...set]);
+  const configuredKeys = [layers.staticConfig, layers.clusterDefault, layers.broker].flatMap(
+    (layer) => [...layer.keys()],
+  );
+  const names = new Set([...documented.map(([name]) => name), ...configuredKeys]);
   return [...names].map((name) => describeBrokerKey(name, layers));
 }
 
@@ -173,7 +173,7 @@ export function describeClusterDefaults(layers: BrokerConfigLayers): DescribedCo
   const source = configSources.DYNAMIC_DEFAULT_BROKER_CONFIG;
   return [...layers.clusterDefault].map(([name, value]) => {
     const synonyms = synonymsOf(name, layers).filter((synonym) => synonym.source === source);
-    return describeConfig({ name, value, synonyms, ...brokerKeyFacts(name) });
+    return describeConfig({ name, value, synonyms, ...brokerKeyMetadata(name) });
   });
 }
 
@@ -182,22 +182,22 @@ function describeBrokerKey(name: string, layers: BrokerConfigLayers): DescribedC
     ? effectiveText(layers, name as BrokerConfigKey)
     : (layers.broker.get(name) ??
       layers.clusterDefault.get(name) ??
-      layers.fixed.get(name) ??
+      layers.staticConfig.get(name) ??
       null);
   return describeConfig({
     name,
     value,
     synonyms: synonymsOf(name, layers),
-    ...brokerKeyFacts(name),
+    ...brokerKeyMetadata(name),
   });
 }
 
-interface KeyFacts {
+interface KeyMetadata {
   readonly definition: ConfigDefinition | undefined;
   readonly readOnly: boolean;
 }
 
-function brokerKeyFacts(name: string): KeyFacts {
+function brokerKeyMetadata(name: string): KeyMetadata {
   const exact = brokerConfigTable.get(name);
   const base = listenerConfigBase(name);
   const definition = exact ?? (base === undefined ? undefined : brokerConfigTable.get(base));
@@ -215,7 +215,7 @@ function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[]
   const sources: readonly [number, (name: string) => string | null | undefined][] = [
     [configSources.DYNAMIC_BROKER_CONFIG, (name) => layers.broker.get(name)],
     [configSources.DYNAMIC_DEFAULT_BROKER_CONFIG, (name) => layers.clusterDefault.get(name)],
-    [configSources.STATIC_BROKER_CONFIG, (name) => layers.fixed.get(name)],
+    [configSources.STATIC_BROKER_CONFIG, (name) => layers.staticConfig.get(name)],
     [configSources.DEFAULT_CONFIG, (name) => brokerConfigTable.get(name)?.default],
   ];
   const all = sources.flatMap(([source, textOf]) =>
@@ -231,7 +231,7 @@ function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[]
 
 /** Returns whether the value of a broker key is sensitive and must be hidden. */
 export function isSecretBrokerKey(name: string): boolean {
-  return isSecret(brokerKeyFacts(name).definition);
+  return isSecret(brokerKeyMetadata(name).definition);
 }
 
 /** Treats passwords and unknown keys as sensitive. */
@@ -245,7 +245,7 @@ function describeConfig({
   synonyms,
   definition,
   readOnly,
-}: KeyFacts & {
+}: KeyMetadata & {
   readonly name: string;
   readonly value: string | null;
   readonly synonyms: readonly DescribedSynonym[];
@@ -253,7 +253,7 @@ function describeConfig({
   const isSensitive = isSecret(definition);
   return {
     name,
-    value: isSensitive ? null : asWritten(name, definition, value),
+    value: isSensitive ? null : normalizeValue(name, definition, value),
     readOnly,
     configSource: synonyms[0]?.source ?? configSources.DEFAULT_CONFIG,
     isSensitive,
@@ -263,7 +263,7 @@ function describeConfig({
   };
 }
 
-function asWritten(
+function normalizeValue(
   name: string,
   definition: ConfigDefinition | undefined,
   value: string | null,

@@ -16,7 +16,7 @@ function outcome(result: AlterResult): string {
 }
 
 function fixed(values: Readonly<Record<string, string>>): BrokerConfigLayers {
-  return { ...emptyLayers, fixed: new Map(Object.entries(values)) };
+  return { ...emptyLayers, staticConfig: new Map(Object.entries(values)) };
 }
 
 function set(

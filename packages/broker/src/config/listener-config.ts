@@ -7,7 +7,7 @@ import type { Endpoint } from "./listeners.ts";
 const SECURITY_KEY = /^(ssl|sasl)\./;
 const STORE_KEY = /^ssl\.(?:(?:keystore|truststore)\.|key\.password$)/;
 const limitKeys: readonly string[] = ["max.connections", "max.connection.creation.rate"];
-const loginKeys: readonly string[] = [
+const authenticationKeys: readonly string[] = [
   "connections.max.reauth.ms",
   "connection.failed.authentication.delay.ms",
   "naru.login.timeout.ms",
@@ -16,7 +16,7 @@ const loginKeys: readonly string[] = [
 
 /** Returns whether a key can be overridden per listener, with the `listener.name.NAME.` prefix. */
 export function isListenerKey(key: string): boolean {
-  return SECURITY_KEY.test(key) || limitKeys.includes(key) || loginKeys.includes(key);
+  return SECURITY_KEY.test(key) || limitKeys.includes(key) || authenticationKeys.includes(key);
 }
 
 /** Returns whether a key configures a keystore or a truststore. */
@@ -25,7 +25,7 @@ export function isStoreKey(key: string): boolean {
 }
 
 /** Returns whether a key controls client authentication. Such keys cannot be set dynamically. */
-export function isLoginKey(key: string): boolean {
+export function isAuthenticationKey(key: string): boolean {
   return isListenerKey(key) && !isStoreKey(key) && !limitKeys.includes(key);
 }
 
@@ -47,11 +47,12 @@ export function listenerOverrides(
 
 function valuesWithPrefix(prefix: string, layers: BrokerConfigLayers): Partial<BrokerConfig> {
   const values: Record<string, unknown> = {};
-  for (const layer of [layers.fixed, layers.clusterDefault, layers.broker]) {
+  for (const layer of [layers.staticConfig, layers.clusterDefault, layers.broker]) {
     for (const [name, text] of layer) {
       const key = name.startsWith(prefix) ? name.slice(prefix.length) : "";
       const definition = brokerConfigTable.get(key);
-      if (definition === undefined || (layer !== layers.fixed && isLoginKey(key))) continue;
+      if (definition === undefined || (layer !== layers.staticConfig && isAuthenticationKey(key)))
+        continue;
       const parsed = parseConfigValue(name, definition, text);
       if (parsed.problem === undefined) values[camelCase(key)] = parsed.value;
     }
@@ -67,6 +68,6 @@ export function clientAuthOf(
   { config, layers }: { readonly config: BrokerConfig; readonly layers: BrokerConfigLayers },
   { listenerName, securityProtocol }: Pick<Endpoint, "listenerName" | "securityProtocol">,
 ): BrokerConfig["sslClientAuth"] {
-  const general = securityProtocol === "SSL" ? config.sslClientAuth : "none";
-  return listenerOverrides(layers, listenerName).sslClientAuth ?? general;
+  const defaultClientAuth = securityProtocol === "SSL" ? config.sslClientAuth : "none";
+  return listenerOverrides(layers, listenerName).sslClientAuth ?? defaultClientAuth;
 }

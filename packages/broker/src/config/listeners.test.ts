@@ -13,11 +13,11 @@ function resolve(settings: Readonly<Record<string, string>>): {
   listeners: BrokerListeners;
   problems: ListenerProblem[];
 } {
-  const fixed = new Map(Object.entries(settings));
-  const config = resolveBrokerConfig({ ...emptyLayers, fixed });
+  const staticConfig = new Map(Object.entries(settings));
+  const config = resolveBrokerConfig({ ...emptyLayers, staticConfig });
   const problems: ListenerProblem[] = [];
-  const mapIsSet = fixed.has("listener.security.protocol.map");
-  return { listeners: resolveListeners(config, { mapIsSet, problems }), problems };
+  const hasProtocolMap = staticConfig.has("listener.security.protocol.map");
+  return { listeners: resolveListeners(config, { hasProtocolMap, problems }), problems };
 }
 
 const firstProblem = (settings: Readonly<Record<string, string>>): string =>

@@ -58,12 +58,15 @@ type ListenerConfig = Pick<
 /** Resolves the interdependent listener keys. Appends validation errors to `problems`. */
 export function resolveListeners(
   config: ListenerConfig,
-  { mapIsSet, problems }: { readonly mapIsSet: boolean; readonly problems: ListenerProblem[] },
+  {
+    hasProtocolMap,
+    problems,
+  }: { readonly hasProtocolMap: boolean; readonly problems: ListenerProblem[] },
 ): BrokerListeners {
   const controllerNames = config.controllerListenerNames.map((name) => name.toUpperCase());
   const protocols = readProtocolMap(config.listenerSecurityProtocolMap, problems);
   // As in Kafka, controller listeners default to PLAINTEXT unless the map is set explicitly.
-  if (!mapIsSet) {
+  if (!hasProtocolMap) {
     for (const name of controllerNames) if (!protocols.has(name)) protocols.set(name, "PLAINTEXT");
   }
 
@@ -205,9 +208,9 @@ function checkAdvertised(
   }
 
   const names = new Set(listeners.map(({ listenerName }) => listenerName));
-  const others = advertised.filter(({ listenerName }) => !names.has(listenerName));
-  if (others.length > 0) {
-    const found = others.map(({ listenerName }) => listenerName).join(",");
+  const unknownListeners = advertised.filter(({ listenerName }) => !names.has(listenerName));
+  if (unknownListeners.length > 0) {
+    const found = unknownListeners.map(({ listenerName }) => listenerName).join(",");
     const options = [...names].join(",");
     const problem =
       `${key} listener names must be equal to or a subset of the ones defined in listeners. ` +

@@ -49,11 +49,11 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   const notes = findings.flatMap(({ note }) => note ?? []);
 
   const configured = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
-  const layers = { ...emptyLayers, fixed: withRoleDefaults(withNodeId(configured)) };
+  const layers = { ...emptyLayers, staticConfig: withRoleDefaults(withNodeId(configured)) };
   const config = resolveBrokerConfig(layers);
   const sourceOf = (keys: readonly string[]): string =>
     keys.map((key) => byKey.get(key)?.source).find((source) => source !== undefined) ?? "default";
-  const blame = (keys: readonly string[], problem: string): void => {
+  const addProblem = (keys: readonly string[], problem: string): void => {
     const [key = ""] = keys;
     problems.push({ key, source: sourceOf(keys), problem });
   };
@@ -62,12 +62,12 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
     ...conflicts(configured),
     ...failedChecks(config, { dynamic: false }),
   ]) {
-    blame(keys, problem);
+    addProblem(keys, problem);
   }
   const listenerProblems: ListenerProblem[] = [];
-  const mapIsSet = configured.has("listener.security.protocol.map");
-  const listeners = resolveListeners(config, { mapIsSet, problems: listenerProblems });
-  for (const { key, problem } of listenerProblems) blame([key], problem);
+  const hasProtocolMap = configured.has("listener.security.protocol.map");
+  const listeners = resolveListeners(config, { hasProtocolMap, problems: listenerProblems });
+  for (const { key, problem } of listenerProblems) addProblem([key], problem);
   if (problems.length > 0) throw new ConfigError(problems);
   for (const { key, source } of byKey.values()) {
     const name = /^listener\.name\.([^.]*)/.exec(key)?.[1]?.toUpperCase();
@@ -81,7 +81,7 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
     layers,
     unknownKeys,
     exposures: [],
-    notes: [...notes, ...unitNotes(byKey), ...combinedNotes(config)],
+    notes: [...notes, ...unitNotes(byKey), ...crossKeyNotes(config)],
   };
 }
 
@@ -90,8 +90,10 @@ function unitNotes(entries: ReadonlyMap<string, ConfigEntry>): string[] {
   return [...entries.values()].flatMap(({ key, source }) => {
     if (!/^log\..*\.(hours|minutes)$/.test(key)) return [];
 
-    const winner = brokerSynonyms(key).find((synonym) => entries.has(synonym));
-    return winner === key ? [] : `${source}: ${key} has no effect, because ${winner} is also set.`;
+    const effectiveKey = brokerSynonyms(key).find((synonym) => entries.has(synonym));
+    return effectiveKey === key
+      ? []
+      : `${source}: ${key} has no effect, because ${effectiveKey} is also set.`;
   });
 }
 
@@ -130,8 +132,11 @@ function validateEntry(
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
   if (!isKnown) return validateOtherEntry(entry);
-  const isPassedOn = isCombined && KAFKA_CONTROLLER_KEY.test(entry.key);
-  return judgeSetting(entry, isPassedOn ? { ...definition, state: "has-effect" } : definition);
+  const isForKafkaController = isCombined && KAFKA_CONTROLLER_KEY.test(entry.key);
+  return judgeSetting(
+    entry,
+    isForKafkaController ? { ...definition, state: "has-effect" } : definition,
+  );
 }
 
 /** Validates a key that is not a static broker key: either listener-prefixed or unknown. */
@@ -142,10 +147,10 @@ function validateOtherEntry(entry: ConfigEntry): Finding {
   if (definition === undefined) {
     const nearest = suggestKey(key, brokerConfigTable.keys());
     const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-    const found = `${key} is not a known broker configuration`;
+    const message = `${key} is not a known broker configuration`;
     return {
-      note: `${source}: ${found} and is ignored.${hint}`,
-      unknown: { key, source, problem: `${found}.${hint}` },
+      note: `${source}: ${message} and is ignored.${hint}`,
+      unknown: { key, source, problem: `${message}.${hint}` },
     };
   }
 
@@ -159,21 +164,26 @@ function validateOtherEntry(entry: ConfigEntry): Finding {
 }
 
 /** Returns errors for keys that are mutually exclusive or must have the same value. */
-function conflicts(fixed: ReadonlyMap<string, string>): { keys: string[]; problem: string }[] {
+function conflicts(
+  staticConfig: ReadonlyMap<string, string>,
+): { keys: string[]; problem: string }[] {
   const found: { keys: string[]; problem: string }[] = [];
-  const [nodeId, brokerId] = [fixed.get("node.id"), fixed.get("broker.id")];
+  const [nodeId, brokerId] = [staticConfig.get("node.id"), staticConfig.get("broker.id")];
   if (nodeId !== undefined && brokerId !== undefined && nodeId !== brokerId) {
     const problem = "You must set `node.id` to the same value as `broker.id`.";
     found.push({ keys: ["node.id"], problem });
   }
-  const inter = ["inter.broker.listener.name", "security.inter.broker.protocol"];
-  if (inter.every((key) => fixed.has(key))) {
-    found.push({ keys: inter, problem: `Only one of ${inter.join(" and ")} should be set.` });
+  const interBrokerKeys = ["inter.broker.listener.name", "security.inter.broker.protocol"];
+  if (interBrokerKeys.every((key) => staticConfig.has(key))) {
+    found.push({
+      keys: interBrokerKeys,
+      problem: `Only one of ${interBrokerKeys.join(" and ")} should be set.`,
+    });
   }
   return found;
 }
 
-function combinedNotes(config: BrokerConfig): string[] {
+function crossKeyNotes(config: BrokerConfig): string[] {
   const notes: string[] = [];
   const { brokerHeartbeatIntervalMs: heartbeatMs, brokerSessionTimeoutMs: sessionMs } = config;
   if (heartbeatMs > sessionMs / 2) {

@@ -8,8 +8,12 @@ const none = new Map<string, string>();
 function layers(texts: Partial<Record<keyof BrokerConfigLayers, string>>): BrokerConfigLayers {
   const read = (text = ""): Map<string, string> =>
     new Map(text.split(" ").flatMap((pair) => (pair === "" ? [] : [splitPair(pair)])));
-  const { broker, clusterDefault, fixed } = texts;
-  return { broker: read(broker), clusterDefault: read(clusterDefault), fixed: read(fixed) };
+  const { broker, clusterDefault, staticConfig } = texts;
+  return {
+    broker: read(broker),
+    clusterDefault: read(clusterDefault),
+    staticConfig: read(staticConfig),
+  };
 }
 
 function splitPair(pair: string): [string, string] {
@@ -33,7 +37,7 @@ describe("the configuration of a topic", () => {
     const all = layers({
       broker: "log.segment.bytes=2000000",
       clusterDefault: "log.segment.bytes=3000000",
-      fixed: "log.segment.bytes=4000000",
+      staticConfig: "log.segment.bytes=4000000",
     });
     const bytes = (overrides: ReadonlyMap<string, string>, from: BrokerConfigLayers): number =>
       effectiveTopicConfig(overrides, from).segmentBytes;
@@ -44,11 +48,11 @@ describe("the configuration of a topic", () => {
   });
 
   test("converts broker keys that use other units", () => {
-    const hours = layers({ fixed: "log.retention.hours=1 log.roll.hours=2" });
+    const hours = layers({ staticConfig: "log.retention.hours=1 log.roll.hours=2" });
     const config = effectiveTopicConfig(none, hours);
     assert.equal(config.retentionMs, 3_600_000);
     assert.equal(config.segmentMs, 7_200_000);
-    const dynamic = layers({ broker: "log.retention.ms=5", fixed: "log.retention.hours=1" });
+    const dynamic = layers({ broker: "log.retention.ms=5", staticConfig: "log.retention.hours=1" });
     assert.equal(effectiveTopicConfig(none, dynamic).retentionMs, 5);
   });
 

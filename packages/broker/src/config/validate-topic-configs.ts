@@ -84,12 +84,12 @@ export function validateTopicConfigs(
     return [`Null value not supported for topic configs: ${withoutValue.join(",")}`];
   }
 
-  const isChanged = new Set(changed);
+  const changedKeys = new Set(changed);
   const unknown = [...configs.keys()].filter((key) => !definitions.has(key));
   const errors = unknown.map((key) => `Unknown topic config name: ${key}`);
 
   const numbers = new Map<string, bigint>();
-  const notYet: string[] = [];
+  const unsupportedErrors: string[] = [];
   for (const key of validationOrder) {
     const definition = definitions.get(key);
     const text = configs.get(key);
@@ -102,14 +102,16 @@ export function validateTopicConfigs(
     }
     if (definition.type === "long") numbers.set(key, BigInt(parsed.text));
 
-    const unsupported = isChanged.has(key)
+    const unsupported = changedKeys.has(key)
       ? unsupportedError(key, definition, parsed.text)
       : undefined;
-    if (unsupported !== undefined) notYet.push(unsupported);
+    if (unsupported !== undefined) unsupportedErrors.push(unsupported);
   }
 
   const conflict = compactionLagConflict(numbers);
-  return conflict === undefined ? [...errors, ...notYet] : [...errors, conflict, ...notYet];
+  return conflict === undefined
+    ? [...errors, ...unsupportedErrors]
+    : [...errors, conflict, ...unsupportedErrors];
 }
 
 function unsupportedError(

@@ -30,9 +30,9 @@ export function allocateProducerIds(
   { image }: ControllerView,
   { brokerId, brokerEpoch }: AllocateProducerIdsRequestDraft,
 ): ControllerStep<AllocateProducerIdsResponse> {
-  const none = { throttleTimeMs: 0, producerIdStart: 0, producerIdLen: 0 };
+  const emptyBlock = { throttleTimeMs: 0, producerIdStart: 0, producerIdLen: 0 };
   if (image.brokers.get(brokerId)?.epoch !== brokerEpoch) {
-    return { records: [], response: { ...none, errorCode: codeOf("STALE_BROKER_EPOCH") } };
+    return { records: [], response: { ...emptyBlock, errorCode: codeOf("STALE_BROKER_EPOCH") } };
   }
 
   const producerIdStart = image.nextProducerId;

@@ -21,8 +21,11 @@ import {
   type ControllerView,
 } from "./controller-step.ts";
 
-const disabled: ApiError = { error: "SECURITY_DISABLED", message: "No Authorizer is configured." };
-const tooMany: ApiError = {
+const noAuthorizerError: ApiError = {
+  error: "SECURITY_DISABLED",
+  message: "No Authorizer is configured.",
+};
+const tooManyAclsError: ApiError = {
   error: "INVALID_REQUEST",
   message: `One request can change at most ${RECORDS_PER_REQUEST_MAX} ACLs. Split the changes into smaller requests.`,
 };
@@ -36,7 +39,7 @@ export function createAcls(
     ...rest,
     patternType: resourcePatternType,
   }));
-  const sharedError = caller.hasAuthorizer ? requestError(acls) : disabled;
+  const sharedError = caller.hasAuthorizer ? requestError(acls) : noAuthorizerError;
 
   const records: MetadataRecordDraft[] = [];
   const entriesByPattern = new Map<string, Set<string>>();
@@ -63,14 +66,14 @@ export function deleteAcls(
   { filters }: DeleteAclsRequestDraft,
 ): ControllerStep<DeleteAclsResponse> {
   const ids: string[] = [];
-  const done = { errorCode: 0, errorMessage: null };
+  const success = { errorCode: 0, errorMessage: null };
   const filterResults = filters.map((filter) => {
-    if (!caller.hasAuthorizer) return { ...resultOf(disabled), matchingAcls: [] };
+    if (!caller.hasAuthorizer) return { ...resultOf(noAuthorizerError), matchingAcls: [] };
     const found = filterAcls(image.acls, filter);
     if (ids.length + found.length > RECORDS_PER_REQUEST_MAX)
-      return { ...resultOf(tooMany), matchingAcls: [] };
+      return { ...resultOf(tooManyAclsError), matchingAcls: [] };
     ids.push(...found.map(({ id }) => id));
-    return { ...done, matchingAcls: found.map((acl) => ({ ...acl, ...done })) };
+    return { ...success, matchingAcls: found.map((acl) => ({ ...acl, ...success })) };
   });
   const records = Array.from(new Set(ids), (id) =>
     draftRecord("RemoveAccessControlEntryRecord", 0, { id }),
@@ -79,20 +82,23 @@ export function deleteAcls(
 }
 
 function requestError(acls: readonly Acl[]): ApiError | undefined {
-  if (acls.length > RECORDS_PER_REQUEST_MAX) return tooMany;
+  if (acls.length > RECORDS_PER_REQUEST_MAX) return tooManyAclsError;
   // Kafka fails the whole request when one ACL has ANY, MATCH or an unknown number.
   const isFilter = (acl: Acl): boolean => Object.values(namedAcl(acl)).includes(undefined);
   return acls.some(isFilter) ? { error: "UNKNOWN_SERVER_ERROR", message: null } : undefined;
 }
 
 function aclError({ resourceType, resourceName, principal }: Acl): ApiError | undefined {
-  const invalid = (message: string): ApiError => ({ error: "INVALID_REQUEST", message });
+  const invalidRequestError = (message: string): ApiError => ({
+    error: "INVALID_REQUEST",
+    message,
+  });
   if (resourceType === resourceTypes.CLUSTER && resourceName !== CLUSTER_NAME) {
-    return invalid(`The only valid name for the CLUSTER resource is ${CLUSTER_NAME}`);
+    return invalidRequestError(`The only valid name for the CLUSTER resource is ${CLUSTER_NAME}`);
   }
-  if (resourceName === "") return invalid("Invalid empty resource name");
+  if (resourceName === "") return invalidRequestError("Invalid empty resource name");
   if (principal.includes(":")) return undefined;
-  return invalid(
+  return invalidRequestError(
     `Could not parse principal from \`${principal}\` ` +
       "(no colon is present separating the principal type from the principal name)",
   );

@@ -31,7 +31,7 @@ type PartitionRequest = AlterPartitionRequestPartitionDataDraft;
 type PartitionResponse = AlterPartitionResponsePartitionData;
 
 /** A member of the proposed ISR. A broker epoch of -1 matches any epoch. */
-interface WantedReplica {
+interface ProposedReplica {
   readonly brokerId: number;
   readonly brokerEpoch: number;
 }
@@ -67,17 +67,17 @@ export function alterPartition(
 function alterOne(
   view: ControllerView,
   leaderId: number,
-  at: {
+  target: {
     readonly topic: TopicImage;
     readonly requested: PartitionRequest;
     readonly records: MetadataRecordDraft[];
   },
 ): PartitionResponse {
-  const { topic, requested, records } = at;
+  const { topic, requested, records } = target;
   const partition = topic.partitions.get(requested.partitionIndex);
   if (partition === undefined) return partitionError(requested, "UNKNOWN_TOPIC_OR_PARTITION");
 
-  const isr = wantedIsr(requested);
+  const isr = proposedIsr(requested);
   const error = errorOf(view, leaderId, { partition, requested, isr });
   if (error !== undefined) return partitionError(requested, error);
 
@@ -88,8 +88,8 @@ function alterOne(
     electionRules(view, { topic, partition }),
   );
   if (change !== undefined) {
-    const at = { topicId: topic.id, partitionId: requested.partitionIndex };
-    records.push(partitionChangeRecord(at, change));
+    const target = { topicId: topic.id, partitionId: requested.partitionIndex };
+    records.push(partitionChangeRecord(target, change));
   }
 
   // The new ISR has completed a reassignment that removes the leader.
@@ -107,7 +107,7 @@ function alterOne(
 }
 
 /** Reads the proposed ISR. Version 2 has only broker ids, and version 3 adds broker epochs. */
-function wantedIsr(requested: PartitionRequest): readonly WantedReplica[] {
+function proposedIsr(requested: PartitionRequest): readonly ProposedReplica[] {
   const { newIsr = [], newIsrWithEpochs = [] } = requested;
   if (newIsrWithEpochs.length > 0) {
     return newIsrWithEpochs.map(({ brokerId, brokerEpoch = -1 }) => ({ brokerId, brokerEpoch }));
@@ -122,13 +122,13 @@ function wantedIsr(requested: PartitionRequest): readonly WantedReplica[] {
 function errorOf(
   view: ControllerView,
   leaderId: number,
-  at: {
+  proposal: {
     readonly partition: PartitionImage;
     readonly requested: PartitionRequest;
-    readonly isr: readonly WantedReplica[];
+    readonly isr: readonly ProposedReplica[];
   },
 ): ErrorName | undefined {
-  const { partition, requested } = at;
+  const { partition, requested } = proposal;
   const isAhead =
     requested.leaderEpoch > partition.leaderEpoch ||
     requested.partitionEpoch > partition.partitionEpoch;
@@ -138,7 +138,7 @@ function errorOf(
   if (requested.leaderEpoch < partition.leaderEpoch) return "FENCED_LEADER_EPOCH";
   if (leaderId !== partition.leader) return "INVALID_REQUEST";
   if (requested.partitionEpoch < partition.partitionEpoch) return "INVALID_UPDATE_VERSION";
-  return isrError(view, at);
+  return isrError(view, proposal);
 }
 
 function isrError(
@@ -150,7 +150,7 @@ function isrError(
   }: {
     readonly partition: PartitionImage;
     readonly requested: PartitionRequest;
-    readonly isr: readonly WantedReplica[];
+    readonly isr: readonly ProposedReplica[];
   },
 ): ErrorName | undefined {
   const ids = isr.map((replica) => replica.brokerId);

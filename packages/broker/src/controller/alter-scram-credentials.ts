@@ -47,7 +47,7 @@ export function alterScramCredentials(
   const response = {
     throttleTimeMs: 0,
     results: [...outcomes].map(([user, outcome]) => {
-      const { error, message } = "error" in outcome ? outcome : done;
+      const { error, message } = "error" in outcome ? outcome : success;
       return { user, errorCode: codeOf(error), errorMessage: message };
     }),
   };
@@ -55,15 +55,15 @@ export function alterScramCredentials(
   return { records, response };
 }
 
-const done: ApiError = { error: "NONE", message: null };
+const success: ApiError = { error: "NONE", message: null };
 const duplicateError: ApiError = {
   error: "DUPLICATE_RESOURCE",
   message: "A user credential cannot be altered twice in the same request",
 };
 
 function deleteCredential({ image }: ControllerView, { name, mechanism }: Deletion): Outcome {
-  const invalid = credentialError(name, mechanism);
-  if (invalid !== undefined) return invalid;
+  const validationError = credentialError(name, mechanism);
+  if (validationError !== undefined) return validationError;
   if (!image.scramCredentials.has(name, mechanism)) {
     const message = "Attempt to delete a user credential that does not exist";
     return { error: "RESOURCE_NOT_FOUND", message };
@@ -73,8 +73,8 @@ function deleteCredential({ image }: ControllerView, { name, mechanism }: Deleti
 
 function upsertCredential(crypto: Crypto, upsertion: Upsertion): Outcome {
   const { name, mechanism, iterations, saltedPassword } = upsertion;
-  const invalid = credentialError(name, mechanism);
-  if (invalid !== undefined) return invalid;
+  const validationError = credentialError(name, mechanism);
+  if (validationError !== undefined) return validationError;
   if (iterations < ITERATIONS_MIN) return unacceptableCredential("Too few iterations");
   if (iterations > ITERATIONS_MAX) return unacceptableCredential("Too many iterations");
   if (saltedPassword.length === 0) return unacceptableCredential("The salted password is empty");

@@ -27,10 +27,13 @@ export function assignReplicasToDirs(
   }
 
   const records: MetadataRecordDraft[] = [];
-  const assign = (directory: string, at: { topicId: string; partitionId: number }): ErrorName => {
-    const topic = view.image.topics.byId(at.topicId);
+  const assign = (
+    directory: string,
+    target: { topicId: string; partitionId: number },
+  ): ErrorName => {
+    const topic = view.image.topics.byId(target.topicId);
     if (topic === undefined) return "UNKNOWN_TOPIC_ID";
-    const partition = topic.partitions.get(at.partitionId);
+    const partition = topic.partitions.get(target.partitionId);
     if (partition === undefined) return "UNKNOWN_TOPIC_OR_PARTITION";
     if (!partition.replicas.includes(brokerId)) return "NOT_LEADER_OR_FOLLOWER";
 
@@ -46,7 +49,7 @@ export function assignReplicasToDirs(
       { isr, placement },
       electionRules(view, { topic, partition: placement }),
     );
-    if (change !== undefined) records.push(partitionChangeRecord(at, change));
+    if (change !== undefined) records.push(partitionChangeRecord(target, change));
     return "NONE";
   };
 

@@ -81,7 +81,7 @@ function clusterSubject(
       return [
         "controller",
         String(record.controllerId),
-        ({ kept }) => kept.controllers.get(record.controllerId) && "registered",
+        ({ preserved }) => preserved.controllers.get(record.controllerId) && "registered",
       ];
     default:
       return undefined;

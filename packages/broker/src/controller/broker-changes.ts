@@ -46,7 +46,7 @@ export function hasLeaderships(image: MetadataImage, brokerId: number): boolean 
  */
 export function fenceRecords(view: ControllerView, brokerId: number): MetadataRecordDraft[] {
   return [
-    ...partitionRecords(view, { without: brokerId }),
+    ...partitionRecords(view, { removedBroker: brokerId }),
     registrationChange(view, brokerId, { fenced: FENCE }),
   ];
 }
@@ -55,7 +55,7 @@ export function fenceRecords(view: ControllerView, brokerId: number): MetadataRe
 export function unfenceRecords(view: ControllerView, brokerId: number): MetadataRecordDraft[] {
   return [
     registrationChange(view, brokerId, { fenced: UNFENCE }),
-    ...partitionRecords(view, { with: brokerId }),
+    ...partitionRecords(view, { unfencedBroker: brokerId }),
   ];
 }
 
@@ -70,7 +70,7 @@ export function controlledShutdownRecords(
   const isNew = view.image.brokers.get(brokerId)?.inControlledShutdown !== true;
   return [
     ...(isNew ? [registrationChange(view, brokerId, { inControlledShutdown: 1 })] : []),
-    ...partitionRecords(view, { without: brokerId }),
+    ...partitionRecords(view, { removedBroker: brokerId }),
   ];
 }
 
@@ -84,13 +84,15 @@ export function newIncarnationRecords(
   brokerId: number,
   { wasClean }: { readonly wasClean: boolean },
 ): MetadataRecordDraft[] {
-  return [...partitionRecords(view, wasClean ? { without: brokerId } : { unclean: brokerId })];
+  return [
+    ...partitionRecords(view, wasClean ? { removedBroker: brokerId } : { uncleanBroker: brokerId }),
+  ];
 }
 
 export function unregisterRecords(view: ControllerView, brokerId: number): MetadataRecordDraft[] {
   const brokerEpoch = view.image.brokers.get(brokerId)?.epoch ?? -1;
   return [
-    ...partitionRecords(view, { without: brokerId }),
+    ...partitionRecords(view, { removedBroker: brokerId }),
     draftRecord("UnregisterBrokerRecord", 0, { brokerId, brokerEpoch }),
   ];
 }
@@ -112,9 +114,9 @@ function registrationChange(
 
 /** The broker whose state changes. The image still has its old state. */
 interface BrokerTransition {
-  readonly without?: number;
-  readonly with?: number;
-  readonly unclean?: number;
+  readonly removedBroker?: number;
+  readonly unfencedBroker?: number;
+  readonly uncleanBroker?: number;
 }
 
 function* partitionRecords(
@@ -123,15 +125,17 @@ function* partitionRecords(
 ): Generator<MetadataRecordDraft> {
   for (const topic of view.image.topics.all()) {
     for (const [partitionId, partition] of topic.partitions) {
-      if (!isTouched(partition, transition)) continue;
-      const removed = transition.without ?? transition.unclean;
+      if (!isAffected(partition, transition)) continue;
+      const removed = transition.removedBroker ?? transition.uncleanBroker;
       const isr = partition.isr.filter((replica) => replica !== removed);
 
       const change = partitionChange(
         partition,
         {
           isr,
-          ...(transition.unclean === undefined ? {} : { uncleanReplicas: [transition.unclean] }),
+          ...(transition.uncleanBroker === undefined
+            ? {}
+            : { uncleanReplicas: [transition.uncleanBroker] }),
         },
         electionRules(view, { topic, partition }, transition),
       );
@@ -141,9 +145,9 @@ function* partitionRecords(
   }
 }
 
-function isTouched(partition: PartitionImage, transition: BrokerTransition): boolean {
-  if (transition.with !== undefined) return partition.leader === NO_LEADER;
-  const id = transition.without ?? transition.unclean ?? NO_LEADER;
+function isAffected(partition: PartitionImage, transition: BrokerTransition): boolean {
+  if (transition.unfencedBroker !== undefined) return partition.leader === NO_LEADER;
+  const id = transition.removedBroker ?? transition.uncleanBroker ?? NO_LEADER;
   return partition.isr.includes(id) || partition.elr.includes(id);
 }
 
@@ -157,9 +161,9 @@ export function electionRules(
   const minIsr = Number(topicConfigText(view, topic.name, "min.insync.replicas") ?? 1);
   return {
     isAcceptable: (replica) =>
-      replica !== transition.without &&
-      replica !== transition.unclean &&
-      (replica === transition.with || isActive(brokers, replica)) &&
+      replica !== transition.removedBroker &&
+      replica !== transition.uncleanBroker &&
+      (replica === transition.unfencedBroker || isActive(brokers, replica)) &&
       isOnlineDirectory(brokers.get(replica), partition, replica),
     elrEnabled: elrEnabled(features),
     uncleanElection: topicConfigText(view, topic.name, "unclean.leader.election.enable") === "true",

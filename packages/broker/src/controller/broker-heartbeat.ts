@@ -32,13 +32,13 @@ import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { cordonRecords } from "./cordons.ts";
 
 /** The broker states, each with its valid previous states. */
-export const enteredFrom = {
+export const validPreviousStates = {
   FENCED: ["FENCED", "UNFENCED"],
   UNFENCED: ["FENCED", "UNFENCED"],
   CONTROLLED_SHUTDOWN: ["UNFENCED", "CONTROLLED_SHUTDOWN"],
   SHUTDOWN_NOW: ["FENCED", "UNFENCED", "CONTROLLED_SHUTDOWN"],
 } as const satisfies Record<string, readonly string[]>;
-export type BrokerState = keyof typeof enteredFrom;
+export type BrokerState = keyof typeof validPreviousStates;
 
 /**
  * Handles a heartbeat. The request contains the broker's metadata offset and desired state, and the
@@ -60,7 +60,7 @@ export function brokerHeartbeat(
 
   const state = stateOf(broker);
   const next = nextState(view, request, { state, isCaughtUp });
-  const allowed: readonly string[] = enteredFrom[next];
+  const allowed: readonly string[] = validPreviousStates[next];
   assert(allowed.includes(state), `broker ${brokerId} cannot go from ${state} to ${next}`);
 
   const records = next === state ? [] : recordsFor(view, brokerId, next);
@@ -98,7 +98,7 @@ function nextState(
   { state, isCaughtUp }: { readonly state: BrokerState; readonly isCaughtUp: boolean },
 ): BrokerState {
   const { wantFence, wantShutDown } = request;
-  if (state !== "FENCED") return nextOfUnfenced(view, request, state);
+  if (state !== "FENCED") return nextStateIfUnfenced(view, request, state);
   if (wantShutDown) return "SHUTDOWN_NOW";
   return !wantFence && isCaughtUp ? "UNFENCED" : "FENCED";
 }
@@ -106,7 +106,7 @@ function nextState(
 /**
  * A broker may stop once it leads no partitions and the others have replayed the leader changes.
  */
-function nextOfUnfenced(
+function nextStateIfUnfenced(
   { image, sessions }: ControllerView,
   { brokerId, wantFence, wantShutDown }: BrokerHeartbeatRequestDraft,
   state: BrokerState,
@@ -139,18 +139,19 @@ function recordsFor(
 
 /** Fences one broker whose session has expired. Call it repeatedly to fence all of them. */
 export function fenceExpired(view: ControllerView): ControllerStep<number | undefined> {
-  const expired = view.sessions.expired(view.image, view.nowMs);
+  const expired = view.sessions.firstExpiredBroker(view.image, view.nowMs);
   return { records: expired === undefined ? [] : fenceRecords(view, expired), response: expired };
 }
 
 /** Fences a broker whose process has exited, unless the broker has since registered again. */
-export function fenceEnded(
+export function fenceExitedBroker(
   view: ControllerView,
   { brokerId, brokerEpoch }: { readonly brokerId: number; readonly brokerEpoch: number },
 ): ControllerStep<boolean> {
   const broker = view.image.brokers.get(brokerId);
-  const isEnded = broker?.epoch === brokerEpoch && !broker.fenced && view.sessions.isLost(brokerId);
-  return { records: isEnded ? fenceRecords(view, brokerId) : [], response: isEnded };
+  const hasExited =
+    broker?.epoch === brokerEpoch && !broker.fenced && view.sessions.isDisconnected(brokerId);
+  return { records: hasExited ? fenceRecords(view, brokerId) : [], response: hasExited };
 }
 
 /** Removes a broker's registration. */
@@ -163,7 +164,7 @@ export function unregisterBroker(
     const errorCode = codeOf("BROKER_ID_NOT_REGISTERED");
     return { records: [], response: { throttleTimeMs: 0, errorCode, errorMessage } };
   }
-  view.sessions.forget(brokerId);
+  view.sessions.remove(brokerId);
   const response = { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: null };
   return { records: unregisterRecords(view, brokerId), response };
 }

@@ -13,6 +13,6 @@ test("after a controller restart, a broker can register again once its old conne
   // The controller has also restarted, and no broker is connected to it.
   rig.sessions.begin(rig.image, rig.nowMs, rig.config.nodeId);
   assert.equal(rig.register(2), -codeOf("DUPLICATE_BROKER_REGISTRATION"), "it may be alive");
-  rig.sessions.lost(2);
+  rig.sessions.markDisconnected(2);
   assert.ok(rig.register(2) > 0);
 });

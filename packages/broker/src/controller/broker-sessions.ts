@@ -15,7 +15,7 @@ interface BrokerSession {
    */
   controlledShutdownOffset: number;
   /** Whether the heartbeat connection has closed, with no heartbeat since. */
-  isLost: boolean;
+  isDisconnected: boolean;
 }
 
 /**
@@ -39,11 +39,11 @@ export class BrokerSessions {
   begin(image: MetadataImage, nowMs: number, ownBrokerId: number): void {
     for (const broker of image.brokers.values()) {
       if (broker.id === ownBrokerId) continue;
-      this.registered(broker.id, { atOffset: broker.epoch, nowMs });
+      this.register(broker.id, { atOffset: broker.epoch, nowMs });
     }
   }
 
-  registered(
+  register(
     id: number,
     { atOffset, nowMs, incarnationId }: { atOffset: number; nowMs: number; incarnationId?: string },
   ): void {
@@ -53,7 +53,7 @@ export class BrokerSessions {
       metadataOffset: -1,
       registeredAtOffset: atOffset,
       controlledShutdownOffset: -1,
-      isLost: false,
+      isDisconnected: false,
     });
   }
 
@@ -64,32 +64,32 @@ export class BrokerSessions {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
     session.lastContactMs = nowMs;
-    session.isLost = false;
+    session.isDisconnected = false;
     session.metadataOffset = metadataOffset;
   }
 
   /** Extends all sessions by a period in which this process could not receive heartbeats. */
-  paused({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }): void {
+  extendForPause({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }): void {
     for (const session of this.#sessions.values()) {
       session.lastContactMs = Math.min(toMs, session.lastContactMs + Math.max(0, toMs - fromMs));
     }
   }
 
   /** Records that the broker's heartbeat connection has closed. */
-  lost(id: number): void {
+  markDisconnected(id: number): void {
     const session = this.#sessions.get(id);
-    if (session !== undefined) session.isLost = true;
+    if (session !== undefined) session.isDisconnected = true;
   }
 
   incarnationOf(id: number): string | undefined {
     return this.#sessions.get(id)?.incarnationId;
   }
 
-  isLost(id: number): boolean {
-    return this.#sessions.get(id)?.isLost === true;
+  isDisconnected(id: number): boolean {
+    return this.#sessions.get(id)?.isDisconnected === true;
   }
 
-  forget(id: number): void {
+  remove(id: number): void {
     this.#sessions.delete(id);
   }
 
@@ -117,17 +117,17 @@ export class BrokerSessions {
    * leaderships.
    */
   canShutDown(image: MetadataImage, id: number): boolean {
-    const from = this.#sessions.get(id)?.controlledShutdownOffset ?? -1;
+    const shutdownOffset = this.#sessions.get(id)?.controlledShutdownOffset ?? -1;
     for (const [other, session] of this.#sessions) {
       const broker = image.brokers.get(other);
       const remainsActive = broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
-      if (other !== id && remainsActive && session.metadataOffset < from) return false;
+      if (other !== id && remainsActive && session.metadataOffset < shutdownOffset) return false;
     }
     return true;
   }
 
   /** Returns the unfenced broker whose session expired first, or undefined if there is none. */
-  expired(image: MetadataImage, nowMs: number): number | undefined {
+  firstExpiredBroker(image: MetadataImage, nowMs: number): number | undefined {
     const oldest = this.#oldest(image);
     if (oldest === undefined || oldest.expiresAtMs >= nowMs) return undefined;
     return oldest.id;

@@ -18,22 +18,22 @@ const GROUP_BYTES_MAX = 4_194_304;
 
 const OPERATION_BYTES_MAX = METADATA_BATCH_BYTES_MAX - BATCH_HEADER_BYTES;
 
-interface Pending {
+interface PendingOperation {
   readonly values: readonly Uint8Array[];
   readonly bytes: number;
   readonly delta: MetadataDelta | undefined;
-  committed(): void;
-  failed(error: ErrorName): void;
-  broken(error: unknown): void;
+  onCommitted(): void;
+  onRolledBack(error: ErrorName): void;
+  onFatalError(error: unknown): void;
 }
 
 export interface CommitQueueOptions {
   readonly clock: Clock;
   readonly log: ControllerLog;
   readonly image: MetadataImage;
-  committed(delta: MetadataDelta): void;
+  onCommitted(delta: MetadataDelta): void;
   /** Called when the log has failed. Its state is then unknown. */
-  broken(error: unknown): void;
+  onFatalError(error: unknown): void;
 }
 
 /**
@@ -51,23 +51,23 @@ export interface CommitQueueOptions {
 export class CommitQueue {
   readonly #options: CommitQueueOptions;
   #replay: MetadataReplay;
-  #committed: MetadataImage;
+  #committedImage: MetadataImage;
   #nextOffset: number;
-  #queue: Pending[] = [];
+  #queue: PendingOperation[] = [];
   #isWriting = false;
   #isScheduled = false;
-  #broken: unknown;
-  #idle: (() => void)[] = [];
+  #fatalError: unknown;
+  #idleWaiters: (() => void)[] = [];
 
   constructor(options: CommitQueueOptions) {
     this.#options = options;
     this.#replay = new MetadataReplay(options.image);
-    this.#committed = options.image;
+    this.#committedImage = options.image;
     this.#nextOffset = options.log.endOffset;
   }
 
   get committedImage(): MetadataImage {
-    return this.#committed;
+    return this.#committedImage;
   }
 
   /** The image with all operations applied, including uncommitted ones. */
@@ -80,19 +80,21 @@ export class CommitQueue {
     return this.#nextOffset;
   }
 
-  /** Queues the records of a step. `failed` creates the response if they cannot be committed. */
+  /**
+   * Queues the records of a step. `errorResponse` creates the response if they cannot be committed.
+   */
   commit<Response>(
     step: ControllerStep<Response>,
-    failed: (error: ErrorName) => Response,
+    errorResponse: (error: ErrorName) => Response,
   ): Promise<Response> {
-    if (this.#broken !== undefined) return Promise.reject(this.#broken);
+    if (this.#fatalError !== undefined) return Promise.reject(this.#fatalError);
     const isFirst = this.#queue.length === 0 && !this.#isWriting;
     if (step.records.length === 0 && isFirst) return Promise.resolve(step.response);
 
     const values = step.records.map((record) => encodeMetadataRecord(record));
     const bytes = values.reduce((sum, value) => sum + recordBytesAtMost(value), 0);
     // All records of an operation are in one batch, so that a crash keeps all of them or none.
-    if (bytes > OPERATION_BYTES_MAX) return Promise.resolve(failed("RECORD_LIST_TOO_LARGE"));
+    if (bytes > OPERATION_BYTES_MAX) return Promise.resolve(errorResponse("RECORD_LIST_TOO_LARGE"));
 
     const delta = this.#stage(values);
     return new Promise((resolve, reject) => {
@@ -100,25 +102,25 @@ export class CommitQueue {
         values,
         bytes,
         delta,
-        committed: () => resolve(step.response),
-        failed: (error) => resolve(failed(error)),
-        broken: reject,
+        onCommitted: () => resolve(step.response),
+        onRolledBack: (error) => resolve(errorResponse(error)),
+        onFatalError: reject,
       });
       this.#schedule();
     });
   }
 
   /** Resolves when no operation is queued or being written. */
-  idle(): Promise<void> {
+  whenIdle(): Promise<void> {
     if (this.#queue.length === 0 && !this.#isWriting) return Promise.resolve();
-    return new Promise((resolve) => this.#idle.push(resolve));
+    return new Promise((resolve) => this.#idleWaiters.push(resolve));
   }
 
   /** Applies records to the working image from their encoded form, exactly as a restart would. */
   #stage(values: readonly Uint8Array[]): MetadataDelta | undefined {
     if (values.length === 0) return undefined;
     this.#nextOffset += values.length;
-    const delta = this.#replay.batch(
+    const delta = this.#replay.replayBatch(
       values.map((value) => decodeMetadataRecord(value)),
       { lastOffset: this.#nextOffset - 1, epoch: this.#options.log.epoch },
     );
@@ -149,29 +151,29 @@ export class CommitQueue {
       }
     }
     this.#isWriting = false;
-    for (const resolve of this.#idle.splice(0)) resolve();
+    for (const resolve of this.#idleWaiters.splice(0)) resolve();
   }
 
-  #publish(group: readonly Pending[]): void {
+  #publish(group: readonly PendingOperation[]): void {
     for (const pending of group) {
       if (pending.delta !== undefined) {
-        this.#committed = pending.delta.image;
-        this.#options.committed(pending.delta);
+        this.#committedImage = pending.delta.image;
+        this.#options.onCommitted(pending.delta);
       }
-      pending.committed();
+      pending.onCommitted();
     }
   }
 
   /** Fails a group and all later operations, which were computed from its changes. */
-  #rollBack(group: readonly Pending[]): void {
-    this.#replay = new MetadataReplay(this.#committed);
+  #rollBack(group: readonly PendingOperation[]): void {
+    this.#replay = new MetadataReplay(this.#committedImage);
     this.#nextOffset = this.#options.log.endOffset;
     for (const pending of [...group, ...this.#queue.splice(0)]) {
-      pending.failed("KAFKA_STORAGE_ERROR");
+      pending.onRolledBack("KAFKA_STORAGE_ERROR");
     }
   }
 
-  #takeGroup(): Pending[] {
+  #takeGroup(): PendingOperation[] {
     let count = 0;
     for (let bytes = 0; count < this.#queue.length; count += 1) {
       bytes += this.#queue[count]!.bytes;
@@ -180,9 +182,9 @@ export class CommitQueue {
     return this.#queue.splice(0, count);
   }
 
-  #failPermanently(group: readonly Pending[], error: unknown): void {
-    this.#broken = error;
-    for (const pending of [...group, ...this.#queue.splice(0)]) pending.broken(error);
-    this.#options.broken(error);
+  #failPermanently(group: readonly PendingOperation[], error: unknown): void {
+    this.#fatalError = error;
+    for (const pending of [...group, ...this.#queue.splice(0)]) pending.onFatalError(error);
+    this.#options.onFatalError(error);
   }
 }

@@ -1,6 +1,6 @@
 import type { ApiCall } from "@naru/connection";
 import { codeOf, type ErrorName, ZERO_UUID } from "@naru/protocol";
-import { inHandler, onCluster, type Need } from "../security/needs.ts";
+import { checkedInHandler, onCluster, type RequiredAcl } from "../security/required-acls.ts";
 import { allocateProducerIds } from "./allocate-producer-ids.ts";
 import { createAcls, deleteAcls } from "./alter-acls.ts";
 import { alterClientQuotas } from "./alter-client-quotas.ts";
@@ -28,16 +28,16 @@ import { updateFeatures } from "./update-features.ts";
 /** Defines how the controller handles one request type. */
 export interface ControllerApi<RequestDraft, Response> {
   /** The ACL permissions that the request requires. */
-  readonly needs: readonly Need<RequestDraft>[];
+  readonly requiredAcls: readonly RequiredAcl<RequestDraft>[];
   /** Computes the records to append and the response to send once they are committed. */
-  readonly rule: (view: ControllerView, request: RequestDraft) => ControllerStep<Response>;
+  readonly handle: (view: ControllerView, request: RequestDraft) => ControllerStep<Response>;
   /** Builds the response for a request that is rejected as a whole or fails to commit. */
-  readonly notCommitted: (request: RequestDraft, failure: CommitFailure) => Response;
+  readonly errorResponse: (request: RequestDraft, failure: CommitFailure) => Response;
   /**
    * Whether the broker delays the response until it has applied the change, so that a client can,
    * for example, produce to a topic as soon as it is created.
    */
-  readonly isPublished: boolean;
+  readonly awaitsMetadata: boolean;
 }
 
 /** The error fields, common to most responses, for a request that committed nothing. */
@@ -52,76 +52,76 @@ type ApiOf<Call> =
     ? ControllerApi<RequestDraft, Response>
     : never;
 
-const THROTTLE = { throttleTimeMs: 0 } as const;
-const configNeeds = [
-  inHandler("ALTER_CONFIGS", "TOPIC"),
-  inHandler("ALTER_CONFIGS", "GROUP"),
-  inHandler("ALTER_CONFIGS", "CLUSTER", "for brokers and loggers"),
+const NO_THROTTLE = { throttleTimeMs: 0 } as const;
+const configAcls = [
+  checkedInHandler("ALTER_CONFIGS", "TOPIC"),
+  checkedInHandler("ALTER_CONFIGS", "GROUP"),
+  checkedInHandler("ALTER_CONFIGS", "CLUSTER", "for brokers and loggers"),
 ];
 
 /** The handler of every controller request. The type requires an entry for each call. */
 const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   registerBroker: {
-    needs: [onCluster("CLUSTER_ACTION")],
-    rule: registerBroker,
-    notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, brokerEpoch: -1 }),
-    isPublished: false,
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
+    handle: registerBroker,
+    errorResponse: (_, { errorCode }) => ({ ...NO_THROTTLE, errorCode, brokerEpoch: -1 }),
+    awaitsMetadata: false,
   },
   heartbeat: {
-    needs: [onCluster("CLUSTER_ACTION")],
-    rule: brokerHeartbeat,
-    notCommitted: (_, { errorCode }) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
+    handle: brokerHeartbeat,
+    errorResponse: (_, { errorCode }) => ({
+      ...NO_THROTTLE,
       errorCode,
       isCaughtUp: false,
       isFenced: true,
       shouldShutDown: false,
     }),
-    isPublished: false,
+    awaitsMetadata: false,
   },
   unregisterBroker: {
-    needs: [onCluster("ALTER")],
-    rule: unregisterBroker,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
-    isPublished: true,
+    requiredAcls: [onCluster("ALTER")],
+    handle: unregisterBroker,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure }),
+    awaitsMetadata: true,
   },
   unregisterController: {
-    needs: [onCluster("ALTER")],
-    rule: unregisterController,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
-    isPublished: true,
+    requiredAcls: [onCluster("ALTER")],
+    handle: unregisterController,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure }),
+    awaitsMetadata: true,
   },
   allocateProducerIds: {
-    needs: [onCluster("CLUSTER_ACTION")],
-    rule: allocateProducerIds,
-    notCommitted: (_, { errorCode }) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
+    handle: allocateProducerIds,
+    errorResponse: (_, { errorCode }) => ({
+      ...NO_THROTTLE,
       errorCode,
       producerIdStart: 0,
       producerIdLen: 0,
     }),
-    isPublished: false,
+    awaitsMetadata: false,
   },
   alterPartition: {
-    needs: [onCluster("CLUSTER_ACTION")],
-    rule: alterPartition,
-    notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, topics: [] }),
-    isPublished: false,
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
+    handle: alterPartition,
+    errorResponse: (_, { errorCode }) => ({ ...NO_THROTTLE, errorCode, topics: [] }),
+    awaitsMetadata: false,
   },
   assignReplicasToDirs: {
-    needs: [onCluster("CLUSTER_ACTION")],
-    rule: assignReplicasToDirs,
-    notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, directories: [] }),
-    isPublished: false,
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
+    handle: assignReplicasToDirs,
+    errorResponse: (_, { errorCode }) => ({ ...NO_THROTTLE, errorCode, directories: [] }),
+    awaitsMetadata: false,
   },
   createTopics: {
-    needs: [
-      inHandler("CREATE", "TOPIC", "or on the cluster"),
-      inHandler("DESCRIBE_CONFIGS", "TOPIC", "for the configuration in the response"),
+    requiredAcls: [
+      checkedInHandler("CREATE", "TOPIC", "or on the cluster"),
+      checkedInHandler("DESCRIBE_CONFIGS", "TOPIC", "for the configuration in the response"),
     ],
-    rule: createTopics,
-    notCommitted: ({ topics }, failure) => ({
-      ...THROTTLE,
+    handle: createTopics,
+    errorResponse: ({ topics }, failure) => ({
+      ...NO_THROTTLE,
       topics: topics.map(({ name }) => ({
         ...failure,
         name,
@@ -132,95 +132,95 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
         configs: [],
       })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   deleteTopics: {
-    needs: [inHandler("DELETE", "TOPIC", "or on the cluster")],
-    rule: deleteTopics,
-    notCommitted: ({ topics = [], topicNames = [] }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [checkedInHandler("DELETE", "TOPIC", "or on the cluster")],
+    handle: deleteTopics,
+    errorResponse: ({ topics = [], topicNames = [] }, failure) => ({
+      ...NO_THROTTLE,
       responses: [
         ...topics.map(({ name = null, topicId }) => ({ ...failure, name, topicId })),
         ...topicNames.map((name) => ({ ...failure, name, topicId: ZERO_UUID })),
       ],
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   createPartitions: {
-    needs: [inHandler("ALTER", "TOPIC")],
-    rule: createPartitions,
-    notCommitted: ({ topics }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [checkedInHandler("ALTER", "TOPIC")],
+    handle: createPartitions,
+    errorResponse: ({ topics }, failure) => ({
+      ...NO_THROTTLE,
       results: topics.map(({ name }) => ({ ...failure, name })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   alterConfigs: {
-    needs: configNeeds,
-    rule: replaceConfigs,
-    notCommitted: ({ resources }, failure) => failedResources(resources, failure),
-    isPublished: true,
+    requiredAcls: configAcls,
+    handle: replaceConfigs,
+    errorResponse: ({ resources }, failure) => failedResources(resources, failure),
+    awaitsMetadata: true,
   },
   incrementalAlterConfigs: {
-    needs: configNeeds,
-    rule: incrementalAlterConfigs,
-    notCommitted: ({ resources }, failure) => failedResources(resources, failure),
-    isPublished: true,
+    requiredAcls: configAcls,
+    handle: incrementalAlterConfigs,
+    errorResponse: ({ resources }, failure) => failedResources(resources, failure),
+    awaitsMetadata: true,
   },
   createAcls: {
-    needs: [onCluster("ALTER")],
-    rule: createAcls,
-    notCommitted: ({ creations }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER")],
+    handle: createAcls,
+    errorResponse: ({ creations }, failure) => ({
+      ...NO_THROTTLE,
       results: creations.map(() => failure),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   deleteAcls: {
-    needs: [onCluster("ALTER")],
-    rule: deleteAcls,
-    notCommitted: ({ filters }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER")],
+    handle: deleteAcls,
+    errorResponse: ({ filters }, failure) => ({
+      ...NO_THROTTLE,
       filterResults: filters.map(() => ({ ...failure, matchingAcls: [] })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   alterClientQuotas: {
-    needs: [onCluster("ALTER_CONFIGS")],
-    rule: alterClientQuotas,
-    notCommitted: ({ entries }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER_CONFIGS")],
+    handle: alterClientQuotas,
+    errorResponse: ({ entries }, failure) => ({
+      ...NO_THROTTLE,
       entries: entries.map(({ entity }) => ({ ...failure, entity: [...entity] })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   alterUserScramCredentials: {
-    needs: [onCluster("ALTER")],
-    rule: alterScramCredentials,
-    notCommitted: ({ deletions, upsertions }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER")],
+    handle: alterScramCredentials,
+    errorResponse: ({ deletions, upsertions }, failure) => ({
+      ...NO_THROTTLE,
       results: [...deletions, ...upsertions].map(({ name }) => ({ ...failure, user: name })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   electLeaders: {
-    needs: [onCluster("ALTER")],
-    rule: electLeaders,
-    notCommitted: ({ topicPartitions }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER")],
+    handle: electLeaders,
+    errorResponse: ({ topicPartitions }, failure) => ({
+      ...NO_THROTTLE,
       errorCode: failure.errorCode,
       replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
         topic,
         partitionResult: partitions.map((partitionId) => ({ partitionId, ...failure })),
       })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   alterPartitionReassignments: {
-    needs: [onCluster("ALTER")],
-    rule: reassignPartitions,
-    notCommitted: ({ allowReplicationFactorChange = true, topics }, failure) => ({
-      ...THROTTLE,
+    requiredAcls: [onCluster("ALTER")],
+    handle: reassignPartitions,
+    errorResponse: ({ allowReplicationFactorChange = true, topics }, failure) => ({
+      ...NO_THROTTLE,
       ...failure,
       allowReplicationFactorChange,
       responses: topics.map(({ name, partitions }) => ({
@@ -228,37 +228,37 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
         partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...failure })),
       })),
     }),
-    isPublished: true,
+    awaitsMetadata: true,
   },
   updateFeatures: {
-    needs: [onCluster("ALTER")],
-    rule: updateFeatures,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure, results: [] }),
-    isPublished: true,
+    requiredAcls: [onCluster("ALTER")],
+    handle: updateFeatures,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure, results: [] }),
+    awaitsMetadata: true,
   },
   addRaftVoter: {
-    needs: [onCluster("ALTER")],
-    rule: rejectVoterChange,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
-    isPublished: false,
+    requiredAcls: [onCluster("ALTER")],
+    handle: rejectVoterChange,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure }),
+    awaitsMetadata: false,
   },
   removeRaftVoter: {
-    needs: [onCluster("ALTER")],
-    rule: rejectVoterChange,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
-    isPublished: false,
+    requiredAcls: [onCluster("ALTER")],
+    handle: rejectVoterChange,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure }),
+    awaitsMetadata: false,
   },
   describeQuorum: {
-    needs: [onCluster("DESCRIBE")],
-    rule: describeQuorum,
-    notCommitted: (_, failure) => ({ ...failure, topics: [], nodes: [] }),
-    isPublished: false,
+    requiredAcls: [onCluster("DESCRIBE")],
+    handle: describeQuorum,
+    errorResponse: (_, failure) => ({ ...failure, topics: [], nodes: [] }),
+    awaitsMetadata: false,
   },
   listPartitionReassignments: {
-    needs: [onCluster("DESCRIBE")],
-    rule: listPartitionReassignments,
-    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure, topics: [] }),
-    isPublished: false,
+    requiredAcls: [onCluster("DESCRIBE")],
+    handle: listPartitionReassignments,
+    errorResponse: (_, failure) => ({ ...NO_THROTTLE, ...failure, topics: [] }),
+    awaitsMetadata: false,
   },
 };
 
@@ -271,7 +271,7 @@ function failedResources(
     resourceType,
     resourceName,
   }));
-  return { ...THROTTLE, responses };
+  return { ...NO_THROTTLE, responses };
 }
 
 const byKey = new Map(
@@ -297,9 +297,9 @@ export function controllerApiOf<RequestDraft, Response>({
  */
 export function checkedByController<RequestDraft, Response>(
   call: ApiCall<RequestDraft, Response>,
-): Need<unknown>[] {
-  return controllerApiOf(call).needs.map(({ operation, resourceType, note }) =>
-    inHandler(operation, resourceType, note),
+): RequiredAcl<unknown>[] {
+  return controllerApiOf(call).requiredAcls.map(({ operation, resourceType, note }) =>
+    checkedInHandler(operation, resourceType, note),
   );
 }
 

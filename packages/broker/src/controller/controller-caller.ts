@@ -5,7 +5,7 @@ import type { Guard } from "../security/guard.ts";
 import type { RequestOrigin } from "./controller-channel.ts";
 
 /** The first version of each API that supports THROTTLING_QUOTA_EXCEEDED (KIP-599). */
-const strictSince: Readonly<Record<string, number>> = {
+const quotaErrorSinceVersion: Readonly<Record<string, number>> = {
   CreateTopics: 6,
   DeleteTopics: 5,
   CreatePartitions: 3,
@@ -34,19 +34,19 @@ export class ControllerCaller implements Caller {
    * Charges created or deleted partitions to the mutation quota. Returns an error if the quota is
    * already exceeded. Older request versions are only throttled, never rejected.
    */
-  mutate(partitionCount: number, nowMs: number): ApiError | undefined {
+  chargeMutations(partitionCount: number, nowMs: number): ApiError | undefined {
     const origin = this.#origin;
     if (origin === undefined) return undefined;
-    if ((origin.apiVersion ?? 0) < (strictSince[this.apiName] ?? 0)) {
-      this.throttleTimeMs = this.#quotas.mutated(origin, partitionCount, nowMs);
+    if ((origin.apiVersion ?? 0) < (quotaErrorSinceVersion[this.apiName] ?? 0)) {
+      this.throttleTimeMs = this.#quotas.recordMutations(origin, partitionCount, nowMs);
       return undefined;
     }
-    this.throttleTimeMs = this.#quotas.mutated(origin, 0, nowMs);
+    this.throttleTimeMs = this.#quotas.recordMutations(origin, 0, nowMs);
     if (this.throttleTimeMs > 0) {
       const message = "The throttling quota has been exceeded.";
       return { error: "THROTTLING_QUOTA_EXCEEDED", message };
     }
-    this.#quotas.mutated(origin, partitionCount, nowMs);
+    this.#quotas.recordMutations(origin, partitionCount, nowMs);
     return undefined;
   }
 }

@@ -29,7 +29,7 @@ import { configResourceTypes } from "../metadata/configs-image.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
-import { configRefusal } from "../security/access.ts";
+import { configAuthorizationError } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { layersOf } from "./controller-step.ts";
 import { invalidTopicName } from "./topic-names.ts";
@@ -51,7 +51,7 @@ export function incrementalAlterConfigs(
 ): ControllerStep<IncrementalAlterConfigsResponse> {
   const changes = request.resources.map(({ resourceType, resourceName, configs }) => {
     const resource = { type: resourceType, name: resourceName };
-    const outcome = (at: ControllerView): AlterResult | ApiError => {
+    const outcome = (currentView: ControllerView): AlterResult | ApiError => {
       const changes: ConfigChange[] = [];
       for (const { name, configOperation, value } of configs) {
         const operation = alterOperations[configOperation];
@@ -61,7 +61,7 @@ export function incrementalAlterConfigs(
         }
         changes.push({ name, operation, value });
       }
-      return alterResource(at, resource, {
+      return alterResource(currentView, resource, {
         topic: (current) => alterTopicConfigs(current, changes, invalidTopicName(resourceName)),
         group: (group) => alterGroupConfigs(group, changes),
         broker: (layers, scope) => alterBrokerConfigs(layers, scope, changes),
@@ -80,8 +80,8 @@ export function replaceConfigs(
 ): ControllerStep<AlterConfigsResponse> {
   const changes = request.resources.map(({ resourceType, resourceName, configs }) => {
     const resource = { type: resourceType, name: resourceName };
-    const outcome = (at: ControllerView): AlterResult | ApiError =>
-      alterResource(at, resource, {
+    const outcome = (currentView: ControllerView): AlterResult | ApiError =>
+      alterResource(currentView, resource, {
         topic: (current) => replaceTopicConfigs(current, configs, invalidTopicName(resourceName)),
         group: (group) => replaceGroupConfigs(group, configs),
         broker: (layers, scope) => replaceBrokerConfigs(layers, scope, configs),
@@ -103,7 +103,7 @@ function alterAll(
     const resourceKey = { resourceType: resource.type, resourceName: resource.name };
     const result: AlterResult | ApiError = isRepeated
       ? { error: "INVALID_REQUEST", message: "Each resource must appear at most once." }
-      : (configRefusal(view.caller, "ALTER_CONFIGS", resourceKey) ?? outcome(view));
+      : (configAuthorizationError(view.caller, "ALTER_CONFIGS", resourceKey) ?? outcome(view));
     if (result.error === undefined) records.push(...configRecords(view, resource, result.updates));
     return {
       errorCode: codeOf(result.error ?? "NONE"),
@@ -145,9 +145,9 @@ function alterResource(
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
   if (result.error !== undefined) return result;
 
-  const refusal =
+  const rejection =
     minIsrError(view, name, result.updates) ?? cordonedDirsError(image, result.updates);
-  if (refusal !== undefined) return refusal;
+  if (rejection !== undefined) return rejection;
 
   if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };

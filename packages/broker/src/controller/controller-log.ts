@@ -11,7 +11,7 @@ export interface ControllerLog {
     readonly voters: readonly Voter[] | undefined;
   };
   /** Starts a new epoch with this node as leader. */
-  lead(): Promise<void>;
+  becomeLeader(): Promise<void>;
   /**
    * Appends encoded records atomically, as one batch. Rejects if the state of the log is unknown
    * after an error.

@@ -22,7 +22,7 @@ export interface ControllerConfig {
   /** Whether the data directory ignores letter case, as on macOS and Windows by default. */
   readonly isCaseInsensitive?: boolean;
   /** The controller's static configuration, from the file and flags. */
-  readonly fixedConfigs: ConfigTexts;
+  readonly staticConfigs: ConfigTexts;
   /** The `kraft.version` stored in the data directory. */
   readonly kraftVersion: number;
 }
@@ -78,7 +78,7 @@ export function layersOf(view: Pick<ControllerView, "image" | "config">): Broker
   return {
     broker: image.configs.of(configResourceTypes.BROKER, String(config.nodeId)),
     clusterDefault: image.configs.of(configResourceTypes.BROKER, ""),
-    fixed: config.fixedConfigs,
+    staticConfig: config.staticConfigs,
   };
 }
 

@@ -8,7 +8,7 @@ import { emptyImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
 import { MetadataReplay } from "../metadata/metadata-replay.ts";
-import { openGuard } from "../security/guard.ts";
+import { allowAllGuard } from "../security/guard.ts";
 import { brokerHeartbeat } from "./broker-heartbeat.ts";
 import { BrokerSessions } from "./broker-sessions.ts";
 import { ControllerCaller } from "./controller-caller.ts";
@@ -45,7 +45,7 @@ export class ControllerRig {
       deleteTopicEnable: true,
       defaultPartitions: 1,
       defaultReplicationFactor: 1,
-      fixedConfigs: new Map(),
+      staticConfigs: new Map(),
       kraftVersion: 1,
       ...config,
     };
@@ -61,7 +61,7 @@ export class ControllerRig {
     const { image, nextOffset, nowMs, config, sessions } = this;
     const random = this.#random;
     const voter = (): SingleVoter => this.#voter();
-    const caller = new ControllerCaller(openGuard);
+    const caller = new ControllerCaller(allowAllGuard);
     return { image, nextOffset, nowMs, config, sessions, random, crypto, voter, caller };
   }
 
@@ -75,7 +75,7 @@ export class ControllerRig {
     const values = records.map((record) => encodeMetadataRecord(record));
     this.nextOffset += values.length;
     const decoded = values.map((value) => decodeMetadataRecord(value));
-    this.#replay.batch(decoded, { lastOffset: this.nextOffset - 1, epoch: 1 });
+    this.#replay.replayBatch(decoded, { lastOffset: this.nextOffset - 1, epoch: 1 });
     this.batches.push({ values, image: this.image });
   }
 

@@ -110,7 +110,7 @@ test("replaying any prefix of the log reproduces the image at that offset", () =
       for (const { values, image } of performed(history).batches) {
         offset += values.length;
         const records = values.map((value) => decodeMetadataRecord(value));
-        replay.batch(records, { lastOffset: offset - 1, epoch: 1 });
+        replay.replayBatch(records, { lastOffset: offset - 1, epoch: 1 });
         assert.deepEqual(contentsOf(replay.image), contentsOf(image));
       }
     }),
@@ -126,7 +126,7 @@ test("an image is unchanged by a round trip through a snapshot", () => {
       const records = [...recordsOf(image)].map((record) =>
         decodeMetadataRecord(encodeMetadataRecord(record)),
       );
-      replay.batch(records, { lastOffset: image.offset, epoch: image.epoch });
+      replay.replayBatch(records, { lastOffset: image.offset, epoch: image.epoch });
       assert.deepEqual(contentsOf(replay.image), contentsOf(image));
     }),
   );
@@ -141,7 +141,7 @@ test("a listener that applies every delta ends up with the partitions of the fin
       for (const { values } of performed(history).batches) {
         offset += values.length;
         const records = values.map((value) => decodeMetadataRecord(value));
-        const delta = replay.batch(records, { lastOffset: offset - 1, epoch: 1 })!;
+        const delta = replay.replayBatch(records, { lastOffset: offset - 1, epoch: 1 })!;
         for (const gone of delta.topics.deleted) {
           for (const partition of gone.partitions.keys()) known.delete(`${gone.id} ${partition}`);
         }

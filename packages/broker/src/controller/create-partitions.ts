@@ -33,33 +33,33 @@ export function createPartitions(
   const repeated = repeatedIn(request.topics.map((topic) => topic.name));
   const records: MetadataRecordDraft[] = [];
   const results: CreatePartitionsResponse["results"] = [];
-  const result = (name: string, error: ApiError | undefined): void => {
+  const addResult = (name: string, error: ApiError | undefined): void => {
     const errorMessage = error?.message ?? null;
     results.push({ name, errorCode: codeOf(error?.error ?? "NONE"), errorMessage });
   };
 
   for (const name of repeated) {
-    result(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." });
+    addResult(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." });
   }
   for (const requested of request.topics) {
     if (repeated.has(requested.name)) continue;
     if (!isAuthorized(view.caller, "ALTER", "TOPIC", requested.name)) {
-      result(requested.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
+      addResult(requested.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
       continue;
     }
 
     const topic = view.image.topics.byName(requested.name);
     const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, requested);
     if ("error" in assignment) {
-      result(requested.name, assignment);
+      addResult(requested.name, assignment);
       continue;
     }
 
     const isTooLarge = records.length + assignment.length > RECORDS_PER_REQUEST_MAX;
     const error = isTooLarge
       ? tooManyPartitions
-      : view.caller.mutate(assignment.length, view.nowMs);
-    result(requested.name, error);
+      : view.caller.chargeMutations(assignment.length, view.nowMs);
+    addResult(requested.name, error);
     if (error !== undefined) continue;
 
     const first = topic!.partitions.size;
@@ -86,17 +86,17 @@ function assignmentFor(
   topic: TopicImage,
   requested: TopicDraft,
 ): Assignment | ApiError {
-  const present = topic.partitions.size;
-  const additional = requested.count - present;
+  const currentCount = topic.partitions.size;
+  const additional = requested.count - currentCount;
   if (additional === 0) {
     return {
       error: "INVALID_PARTITIONS",
-      message: `Topic already has ${present} partition(s).`,
+      message: `Topic already has ${currentCount} partition(s).`,
     };
   }
   if (additional < 0) {
     const message =
-      `The topic ${topic.name} currently has ${present} partition(s); ` +
+      `The topic ${topic.name} currently has ${currentCount} partition(s); ` +
       `${requested.count} would not be an increase.`;
     return { error: "INVALID_PARTITIONS", message };
   }
@@ -121,8 +121,8 @@ function assignmentFor(
     return { error: "INVALID_REPLICA_ASSIGNMENT", message };
   }
   for (const [index, { brokerIds }] of assignments.entries()) {
-    const at = { partition: present + index, replicationFactor };
-    const error = manualAssignmentError(view.image, brokerIds, at);
+    const target = { partition: currentCount + index, replicationFactor };
+    const error = manualAssignmentError(view.image, brokerIds, target);
     if (error !== undefined) return error;
   }
   return assignments.map(({ brokerIds }) => brokerIds);

@@ -23,7 +23,7 @@ import { deadLettersEnabled } from "../metadata/features-image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
-import { mayOnClusterOrTopic } from "../security/access.ts";
+import { isAuthorizedOnClusterOrTopic } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { RECORDS_PER_REQUEST_MAX, layersOf } from "./controller-step.ts";
 import type { Assignment } from "./new-partitions.ts";
@@ -60,17 +60,17 @@ export function createTopics(
 ): ControllerStep<CreateTopicsResponse> {
   const repeated = repeatedIn(request.topics.map((topic) => topic.name));
   const { caller } = view;
-  const once = request.topics.filter((topic) => !repeated.has(topic.name));
+  const uniqueTopics = request.topics.filter((topic) => !repeated.has(topic.name));
   const unauthorized = new Set(
-    once.filter(({ name }) => !mayOnClusterOrTopic(caller, "CREATE", name)),
+    uniqueTopics.filter(({ name }) => !isAuthorizedOnClusterOrTopic(caller, "CREATE", name)),
   );
-  const single = once.filter((topic) => !unauthorized.has(topic));
-  const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
+  const authorizedTopics = uniqueTopics.filter((topic) => !unauthorized.has(topic));
+  const partitions = authorizedTopics.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
 
   const records: MetadataRecordDraft[] = [];
   const accepted: AcceptedTopics = { records, names: new Map(), descriptions: new Map() };
   const topics: TopicResult[] = [];
-  for (const topic of single) {
+  for (const topic of authorizedTopics) {
     const error: ApiError | undefined =
       partitions > RECORDS_PER_REQUEST_MAX
         ? {
@@ -80,7 +80,7 @@ export function createTopics(
         : (topicError(view, topic) ?? caseCollision(view, topic.name, accepted));
     const assignment = error ?? assignmentFor(view, topic);
     if ("error" in assignment) topics.push(failedResult(topic.name, assignment));
-    else topics.push(createdResult(view, topic, assignment, accepted));
+    else topics.push(createTopic(view, topic, assignment, accepted));
   }
 
   for (const name of repeated) {
@@ -94,7 +94,10 @@ export function createTopics(
 
   if (records.length > RECORDS_PER_REQUEST_MAX) {
     const names = request.topics.map(({ name }) => name);
-    return { records: [], response: { throttleTimeMs: 0, topics: names.map(tooManyRecords) } };
+    return {
+      records: [],
+      response: { throttleTimeMs: 0, topics: names.map(tooManyRecordsResult) },
+    };
   }
   return {
     records: request.validateOnly === true ? [] : records,
@@ -103,7 +106,7 @@ export function createTopics(
 }
 
 /** Topics and configs also count as records, so even 10,000 partitions exceed the limit. */
-function tooManyRecords(name: string): TopicResult {
+function tooManyRecordsResult(name: string): TopicResult {
   const message = "Unable to perform excessively large batch operation.";
   return failedResult(name, { error: "POLICY_VIOLATION", message });
 }
@@ -124,8 +127,8 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
     return { error: "TOPIC_ALREADY_EXISTS", message: `Topic '${name}' already exists.` };
   }
 
-  const invalid = invalidTopicName(name);
-  if (invalid !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: invalid };
+  const nameError = invalidTopicName(name);
+  if (nameError !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: nameError };
   const other = collidingTopic(name, image.topics);
   if (other !== undefined) {
     const message = `Topic '${name}' collides with existing topic: ${other}`;
@@ -161,7 +164,7 @@ function caseCollision(
  * coordinators never compress their records.
  */
 function keysToCheckForSupport({ name, configs }: TopicDraft): string[] {
-  const asOthers = configs.filter(
+  const configsToCheck = configs.filter(
     (config) =>
       !(
         isInternalTopic(name) &&
@@ -169,7 +172,7 @@ function keysToCheckForSupport({ name, configs }: TopicDraft): string[] {
         config.value === "uncompressed"
       ),
   );
-  return asOthers.map((config) => config.name);
+  return configsToCheck.map((config) => config.name);
 }
 
 /** Returns the topic's overrides. If a key is repeated, the last value wins. */
@@ -196,12 +199,18 @@ function assignmentFor(view: ControllerView, topic: TopicDraft): Assignment | Ap
 }
 
 function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignment | ApiError {
-  const but = "A manual partition assignment was specified, but";
+  const messagePrefix = "A manual partition assignment was specified, but";
   if (topic.replicationFactor !== -1) {
-    return { error: "INVALID_REQUEST", message: `${but} replication factor was not set to -1.` };
+    return {
+      error: "INVALID_REQUEST",
+      message: `${messagePrefix} replication factor was not set to -1.`,
+    };
   }
   if (topic.numPartitions !== -1) {
-    return { error: "INVALID_REQUEST", message: `${but} numPartitions was not set to -1.` };
+    return {
+      error: "INVALID_REQUEST",
+      message: `${messagePrefix} numPartitions was not set to -1.`,
+    };
   }
 
   const assigned = new Map<number, readonly number[]>();
@@ -223,7 +232,7 @@ function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignm
   return { error: "INVALID_REPLICA_ASSIGNMENT", message };
 }
 
-function createdResult(
+function createTopic(
   view: ControllerView,
   topic: TopicDraft,
   assignment: Assignment,
@@ -231,10 +240,10 @@ function createdResult(
 ): TopicResult {
   const { name } = topic;
   // Brokers create internal topics as themselves, and a default quota must not delay that.
-  const throttled = isInternalTopic(name)
+  const quotaError = isInternalTopic(name)
     ? undefined
-    : view.caller.mutate(assignment.length, view.nowMs);
-  if (throttled !== undefined) return failedResult(name, throttled);
+    : view.caller.chargeMutations(assignment.length, view.nowMs);
+  if (quotaError !== undefined) return failedResult(name, quotaError);
 
   names.set(name.toLowerCase(), name);
   const topicId = randomUuid(view.random);

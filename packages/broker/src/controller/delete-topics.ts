@@ -12,7 +12,7 @@ import type {
 } from "@naru/protocol/messages/delete-topics";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
-import { authorizationErrors, mayOnClusterOrTopic } from "../security/access.ts";
+import { authorizationErrors, isAuthorizedOnClusterOrTopic } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { repeatedIn } from "./repeated.ts";
 
@@ -45,7 +45,7 @@ export function deleteTopics(
     if (isRepeated && reported.has(key)) continue;
     reported.add(key);
 
-    const found = isRepeated ? duplicate(topic) : find(view, topic);
+    const found = isRepeated ? duplicateTopicError(topic) : resolveTopicToDelete(view, topic);
     if ("error" in found) {
       const { error, message, ...identifiers } = found;
       responses.push({ ...topic, ...identifiers, errorCode: codeOf(error), errorMessage: message });
@@ -71,15 +71,17 @@ function requestedTopics(request: DeleteTopicsRequestDraft): TopicRef[] {
   ];
 }
 
-function duplicate({ name }: TopicRef): ApiError {
+function duplicateTopicError({ name }: TopicRef): ApiError {
   const kind = name === null ? "id" : "name";
   return { error: "INVALID_REQUEST", message: `Duplicate topic ${kind}.` };
 }
 
 /** The topic to delete, or an error with the topic details that the caller is allowed to see. */
-type Finding = { readonly name: string; readonly topicId: string } | (ApiError & Partial<TopicRef>);
+type TopicLookup =
+  | { readonly name: string; readonly topicId: string }
+  | (ApiError & Partial<TopicRef>);
 
-function find(view: ControllerView, topicRef: TopicRef): Finding {
+function resolveTopicToDelete(view: ControllerView, topicRef: TopicRef): TopicLookup {
   const malformed = requestError(view, topicRef);
   if (malformed !== undefined) return malformed;
 
@@ -92,7 +94,7 @@ function find(view: ControllerView, topicRef: TopicRef): Finding {
   if (name === null)
     return { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." };
 
-  const isAllowed = mayOnClusterOrTopic(caller, "DELETE", name);
+  const isAllowed = isAuthorizedOnClusterOrTopic(caller, "DELETE", name);
   // Without DESCRIBE permission, reveal neither the name for an id nor whether a name exists.
   if (!isAllowed && !caller.access.allows("DESCRIBE", "TOPIC", name))
     return authorizationErrors.TOPIC;
@@ -103,7 +105,7 @@ function find(view: ControllerView, topicRef: TopicRef): Finding {
     };
   }
   if (!isAllowed) return { ...authorizationErrors.TOPIC, name };
-  return { name, topicId: topic.id, ...caller.mutate(topic.partitions.size, nowMs) };
+  return { name, topicId: topic.id, ...caller.chargeMutations(topic.partitions.size, nowMs) };
 }
 
 function requestError(

@@ -21,14 +21,14 @@ export function describeQuorum(
   request: DescribeQuorumRequestDraft,
 ): ControllerStep<DescribeQuorumResponse> {
   const voter = view.voter();
-  const isKnown = namesMetadataPartition(request);
+  const isKnown = requestsMetadataPartition(request);
   const response = {
     errorCode: codeOf("NONE"),
     errorMessage: "",
     topics: request.topics.map(({ topicName, partitions }) => ({
       topicName,
       partitions: partitions.map(({ partitionIndex }) =>
-        isKnown ? partition(voter) : unknownPartition(partitionIndex),
+        isKnown ? describePartition(voter) : unknownPartition(partitionIndex),
       ),
     })),
     nodes: isKnown
@@ -48,7 +48,7 @@ export function describeQuorum(
  * Returns whether the request names exactly the metadata partition. As in Kafka, the quorum is
  * described only in that case.
  */
-function namesMetadataPartition({ topics }: DescribeQuorumRequestDraft): boolean {
+function requestsMetadataPartition({ topics }: DescribeQuorumRequestDraft): boolean {
   const [topic] = topics;
   return (
     topics.length === 1 &&
@@ -60,7 +60,7 @@ function namesMetadataPartition({ topics }: DescribeQuorumRequestDraft): boolean
 
 type QuorumPartition = DescribeQuorumResponse["topics"][number]["partitions"][number];
 
-function partition(voter: SingleVoter): QuorumPartition {
+function describePartition(voter: SingleVoter): QuorumPartition {
   const { nodeId, directoryId, epoch, endOffset, nowMs } = voter;
   return {
     partitionIndex: 0,

@@ -28,7 +28,7 @@ export function electLeaders(
 ): ControllerStep<ElectLeadersResponse> {
   const { electionType = 0, topicPartitions } = request;
   const type = electionTypes[electionType];
-  if (type === undefined) return unknownType(electionType, request);
+  if (type === undefined) return rejectUnknownType(electionType, request);
 
   const records: MetadataRecordDraft[] = [];
   const elect = (topic: string, partitionId: number): ElectLeadersResponsePartitionResult => {
@@ -56,23 +56,24 @@ export function electLeaders(
 /** Elects a leader for one partition if needed and possible. Appends the change to `records`. */
 export function electLeader(
   view: ControllerView,
-  at: {
+  election: {
     readonly topic: string;
     readonly partitionId: number;
     readonly type: ElectionType;
     readonly records: MetadataRecordDraft[];
   },
 ): ApiError {
-  const { partitionId, type, records } = at;
-  const unknown = (message: string): ApiError => ({
+  const { partitionId, type, records } = election;
+  const notFoundError = (message: string): ApiError => ({
     error: "UNKNOWN_TOPIC_OR_PARTITION",
     message,
   });
 
-  const topic = view.image.topics.byName(at.topic);
-  if (topic === undefined) return unknown(`No such topic as ${at.topic}`);
+  const topic = view.image.topics.byName(election.topic);
+  if (topic === undefined) return notFoundError(`No such topic as ${election.topic}`);
   const partition = topic.partitions.get(partitionId);
-  if (partition === undefined) return unknown(`No such partition as ${at.topic}-${partitionId}`);
+  if (partition === undefined)
+    return notFoundError(`No such partition as ${election.topic}-${partitionId}`);
 
   const isPreferred = type === "PREFERRED";
   const hasWantedLeader = isPreferred
@@ -86,7 +87,7 @@ export function electLeader(
   const change = isPreferred
     ? partitionChange(
         partition,
-        { isr: partition.isr, prefersFirst: true },
+        { isr: partition.isr, isPreferredElection: true },
         electionRules(view, { topic, partition }),
       )
     : uncleanElection(view, topic, partition);
@@ -121,11 +122,14 @@ function uncleanElection(
   const change = elect(partition);
   const lost = lostReplicas(partition).find((id) => isActive(brokers, id));
   if (change !== undefined || lost === undefined) return change;
-  const online = directories.with(replicas.indexOf(lost), defaultDirectory(brokers.get(lost)));
-  return elect({ ...partition, directories: online });
+  const newDirectories = directories.with(
+    replicas.indexOf(lost),
+    defaultDirectory(brokers.get(lost)),
+  );
+  return elect({ ...partition, directories: newDirectories });
 }
 
-function unknownType(
+function rejectUnknownType(
   electionType: number,
   { topicPartitions }: ElectLeadersRequestDraft,
 ): ControllerStep<ElectLeadersResponse> {

@@ -27,7 +27,7 @@ class MemoryLog implements ControllerLog {
     this.#sim = sim;
   }
 
-  async lead(): Promise<void> {
+  async becomeLeader(): Promise<void> {
     this.endOffset += 1;
   }
 
@@ -63,7 +63,7 @@ async function started(seed: number): Promise<World> {
       directoryId: DIRECTORY,
       bootstrapRecords: [draftRecord("FeatureLevelRecord", 0, level)],
       onFailure: (error) => failures.push(error),
-      elections: { balanceMs: undefined, uncleanMs: 300_000 },
+      elections: { preferredMs: undefined, uncleanMs: 300_000 },
       config: {
         nodeId: 1,
         clusterId: "cluster",
@@ -71,7 +71,7 @@ async function started(seed: number): Promise<World> {
         deleteTopicEnable: true,
         defaultPartitions: 1,
         defaultReplicationFactor: 1,
-        fixedConfigs: new Map(),
+        staticConfigs: new Map(),
       },
     }),
   );

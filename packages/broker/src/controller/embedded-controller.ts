@@ -8,10 +8,10 @@ import { deltaFromEmpty } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
-import { openGuard, type Guard } from "../security/guard.ts";
-import { unmetNeed } from "../security/needs.ts";
+import { allowAllGuard, type Guard } from "../security/guard.ts";
+import { missingAclError } from "../security/required-acls.ts";
 import { auditedChanges } from "./audited-changes.ts";
-import { fenceEnded, fenceExpired } from "./broker-heartbeat.ts";
+import { fenceExitedBroker, fenceExpired } from "./broker-heartbeat.ts";
 import { BrokerSessions } from "./broker-sessions.ts";
 import { CommitQueue } from "./commit-queue.ts";
 import { commitFailure, controllerApiOf } from "./controller-apis.ts";
@@ -67,7 +67,7 @@ export class EmbeddedController implements ControllerChannel {
 
   /** Becomes the leader in a new epoch, and bootstraps the cluster if it is new. */
   static async start(options: EmbeddedControllerOptions): Promise<EmbeddedController> {
-    await options.log.lead();
+    await options.log.becomeLeader();
     const controller = new EmbeddedController(options);
     if (options.log.image.features.metadataVersion === 0) await controller.#bootstrap();
     return controller;
@@ -87,8 +87,8 @@ export class EmbeddedController implements ControllerChannel {
       clock: runtime.clock,
       log,
       image: log.image,
-      committed: (delta) => this.#onCommitted(delta),
-      broken: (error) => options.onFailure(error),
+      onCommitted: (delta) => this.#onCommitted(delta),
+      onFatalError: (error) => options.onFailure(error),
     });
     this.#elections = new PeriodicElections(runtime.clock, options.elections, (type) =>
       // A log failure has already been reported through `onFailure`.
@@ -124,7 +124,7 @@ export class EmbeddedController implements ControllerChannel {
     this.#expiryTimer?.cancel();
     this.#snapshotTimer?.cancel();
     this.#elections.close();
-    await this.#commits.idle();
+    await this.#commits.whenIdle();
   }
 
   request<RequestDraft, Response>(
@@ -134,46 +134,47 @@ export class EmbeddedController implements ControllerChannel {
   ): Promise<Response> {
     if (this.#isClosed) return Promise.reject(new Error("the controller has been closed."));
 
-    const { guard = openGuard } = this.#options;
-    const { needs, rule, notCommitted, isPublished } = controllerApiOf(call);
+    const { guard = allowAllGuard } = this.#options;
+    const { requiredAcls, handle, errorResponse, awaitsMetadata } = controllerApiOf(call);
     const apiName = call.api.name;
     const view = this.#view(new ControllerCaller(guard, apiName, origin));
-    const refusal = unmetNeed(needs, draft, view.caller);
-    if (refusal !== undefined) {
-      const failure = { errorCode: codeOf(refusal.error), errorMessage: refusal.message ?? "" };
-      return Promise.resolve(notCommitted(draft, failure));
+    const authError = missingAclError(requiredAcls, draft, view.caller);
+    if (authError !== undefined) {
+      const failure = { errorCode: codeOf(authError.error), errorMessage: authError.message ?? "" };
+      return Promise.resolve(errorResponse(draft, failure));
     }
 
-    const step = rule(view, draft);
+    const step = handle(view, draft);
     const committed = this.#commits.commit(step, (error) =>
-      notCommitted(draft, commitFailure(error)),
+      errorResponse(draft, commitFailure(error)),
     );
     this.#armExpiry();
 
-    if (origin === undefined || !isPublished) return committed;
+    if (origin === undefined || !awaitsMetadata) return committed;
     const author = { principal: origin.principal, clientHost: origin.clientHost, apiName };
     const images = { before: view.image, after: this.#commits.workingImage };
     return committed.then((response) => {
-      if (response === step.response) guard.changed(author, auditedChanges(step.records, images));
+      if (response === step.response)
+        guard.auditChanges(author, auditedChanges(step.records, images));
       return response;
     });
   }
 
   /** Records that a broker's heartbeat connection has closed. */
-  lostConnection(brokerId: number): void {
-    this.#sessions.lost(brokerId);
+  onConnectionLost(brokerId: number): void {
+    this.#sessions.markDisconnected(brokerId);
   }
 
   /** Fences a broker whose process has exited. Resolves to whether this call fenced it. */
-  fenceEnded(broker: {
+  fenceExitedBroker(broker: {
     readonly brokerId: number;
     readonly brokerEpoch: number;
   }): Promise<boolean> {
     if (this.#isClosed) return Promise.resolve(false);
-    return this.#commits.commit(fenceEnded(this.#view(), broker), () => false);
+    return this.#commits.commit(fenceExitedBroker(this.#view(), broker), () => false);
   }
 
-  #view(caller = new ControllerCaller(openGuard)): ControllerView {
+  #view(caller = new ControllerCaller(allowAllGuard)): ControllerView {
     return {
       caller,
       image: this.#commits.workingImage,
@@ -236,7 +237,7 @@ export class EmbeddedController implements ControllerChannel {
     const delayMs = Math.max(delayMsMin, checkMs) + 1;
     this.#expiryTimer = scheduleExpiry(clock, delayMs, () => {
       this.#expiryTimer = undefined;
-      this.#sessions.paused({ fromMs: nowMs + delayMs, toMs: clock.monotonicMs() });
+      this.#sessions.extendForPause({ fromMs: nowMs + delayMs, toMs: clock.monotonicMs() });
       if (!this.#isClosed) this.#fenceExpired();
     });
   }

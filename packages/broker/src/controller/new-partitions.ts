@@ -30,7 +30,7 @@ export function automaticAssignment(
   const reason =
     typeof placed === "string"
       ? placed
-      : placed.every((replicas) => hasActive(view.image, replicas))
+      : placed.every((replicas) => hasActiveReplica(view.image, replicas))
         ? undefined
         : "All brokers are currently fenced or in controlled shutdown.";
   if (reason === undefined) return placed as Assignment;
@@ -38,7 +38,7 @@ export function automaticAssignment(
   return { error: "INVALID_REPLICATION_FACTOR", message };
 }
 
-const MANUAL = "The manual partition assignment includes";
+const ERROR_PREFIX = "The manual partition assignment includes";
 
 function invalidAssignment(message: string): ApiError {
   return { error: "INVALID_REPLICA_ASSIGNMENT", message };
@@ -49,14 +49,14 @@ export function manualReplicasError(
   image: MetadataImage,
   replicas: readonly number[],
 ): ApiError | undefined {
-  if (replicas.length === 0) return invalidAssignment(`${MANUAL} an empty replica list.`);
+  if (replicas.length === 0) return invalidAssignment(`${ERROR_PREFIX} an empty replica list.`);
   const sorted = replicas.toSorted((a, b) => a - b);
   for (const [index, id] of sorted.entries()) {
     if (!image.brokers.has(id)) {
-      return invalidAssignment(`${MANUAL} broker ${id}, but no such broker is registered.`);
+      return invalidAssignment(`${ERROR_PREFIX} broker ${id}, but no such broker is registered.`);
     }
     if (index > 0 && sorted[index - 1] === id) {
-      return invalidAssignment(`${MANUAL} the broker ${id} more than once.`);
+      return invalidAssignment(`${ERROR_PREFIX} the broker ${id} more than once.`);
     }
   }
   return undefined;
@@ -66,23 +66,23 @@ export function manualReplicasError(
 export function manualAssignmentError(
   image: MetadataImage,
   replicas: readonly number[],
-  at: { readonly partition: number; readonly replicationFactor: number | undefined },
+  target: { readonly partition: number; readonly replicationFactor: number | undefined },
 ): ApiError | undefined {
   const error = manualReplicasError(image, replicas);
   if (error !== undefined) return error;
 
-  const expected = at.replicationFactor ?? replicas.length;
+  const expected = target.replicationFactor ?? replicas.length;
   if (replicas.length !== expected) {
     return invalidAssignment(
-      `${MANUAL} a partition with ${replicas.length} replica(s), but this is not consistent with ` +
+      `${ERROR_PREFIX} a partition with ${replicas.length} replica(s), but this is not consistent with ` +
         `previous partitions, which have ${expected} replica(s).`,
     );
   }
 
-  if (hasActive(image, replicas)) return undefined;
+  if (hasActiveReplica(image, replicas)) return undefined;
   return invalidAssignment(
     "All brokers specified in the manual partition assignment for partition " +
-      `${at.partition} are fenced or in controlled shutdown.`,
+      `${target.partition} are fenced or in controlled shutdown.`,
   );
 }
 
@@ -110,6 +110,6 @@ export function newPartitionRecords(
   });
 }
 
-function hasActive(image: MetadataImage, replicas: readonly number[]): boolean {
+function hasActiveReplica(image: MetadataImage, replicas: readonly number[]): boolean {
   return replicas.some((id) => isActive(image.brokers, id));
 }

@@ -71,12 +71,12 @@ describe("without eligible leader replicas", () => {
       },
       "a preferred election moves leadership to the first replica": {
         before: { leader: 3 },
-        target: { isr: [1, 2, 3], prefersFirst: true },
+        target: { isr: [1, 2, 3], isPreferredElection: true },
         change: { leader: 1 },
       },
       "a preferred election keeps the leader if the first replica is out of sync": {
         before: { leader: 3, isr: [2, 3] },
-        target: { isr: [2, 3], prefersFirst: true },
+        target: { isr: [2, 3], isPreferredElection: true },
         change: undefined,
       },
       "the last ISR member stays in the ISR of a leaderless partition": {

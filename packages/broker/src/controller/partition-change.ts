@@ -35,7 +35,7 @@ export interface PartitionTarget {
   /** The new replica assignment. Undefined keeps the current one. */
   readonly placement?: Placement;
   /** Whether to move leadership to the preferred (first) replica if it is eligible. */
-  readonly prefersFirst?: boolean;
+  readonly isPreferredElection?: boolean;
 }
 
 export interface ElectionRules {
@@ -46,7 +46,7 @@ export interface ElectionRules {
 }
 
 type Change = Omit<PartitionChangeRecordDraft, "topicId" | "partitionId">;
-type ChangeToMake = { -readonly [Key in keyof Change]: Change[Key] };
+type MutableChange = { -readonly [Key in keyof Change]: Change[Key] };
 
 /**
  * Returns the change that brings a partition to its target state, or undefined if none is needed.
@@ -56,15 +56,15 @@ export function partitionChange(
   target: PartitionTarget,
   rules: ElectionRules,
 ): Change | undefined {
-  const { next, isr: wantedIsr } = afterReassignment(partition, target, rules);
-  const elected = afterElection(next, { ...target, isr: wantedIsr }, rules);
+  const { next, isr: targetIsr } = applyReassignment(partition, target, rules);
+  const elected = applyElection(next, { ...target, isr: targetIsr }, rules);
   const { isr, elr, leader, isUnclean } = elected;
 
   const change = placementChange(partition, next);
   if (leader !== partition.leader) change.leader = leader;
   if (!areEqual(elr, partition.elr)) change.eligibleLeaderReplicas = elr;
-  const mayBeIsr = isr.length > 0 || rules.elrEnabled;
-  if (mayBeIsr && (isUnclean || !areEqual(isr, partition.isr))) change.isr = isr;
+  const isValidIsr = isr.length > 0 || rules.elrEnabled;
+  if (isValidIsr && (isUnclean || !areEqual(isr, partition.isr))) change.isr = isr;
 
   const lastKnown = lastKnownLeader(partition, change, rules);
   if (lastKnown !== undefined) change.lastKnownElr = lastKnown;
@@ -80,7 +80,7 @@ export function partitionChange(
 /**
  * Applies the target assignment and completes the reassignment if possible, before the election.
  */
-function afterReassignment(
+function applyReassignment(
   partition: PartitionImage,
   target: PartitionTarget,
   { minIsr }: ElectionRules,
@@ -95,21 +95,21 @@ function afterReassignment(
 
 /** Wraps a change in a PartitionChangeRecord. */
 export function partitionChangeRecord(
-  at: { readonly topicId: string; readonly partitionId: number },
+  target: { readonly topicId: string; readonly partitionId: number },
   change: Change,
 ): MetadataRecordDraft {
-  return draftRecord("PartitionChangeRecord", PARTITION_RECORD_VERSION, { ...at, ...change });
+  return draftRecord("PartitionChangeRecord", PARTITION_RECORD_VERSION, { ...target, ...change });
 }
 
-function placementChange(before: PartitionImage, after: PartitionImage): ChangeToMake {
-  const change: ChangeToMake = {};
+function placementChange(before: PartitionImage, after: PartitionImage): MutableChange {
+  const change: MutableChange = {};
   if (!areEqual(after.replicas, before.replicas)) change.replicas = after.replicas;
   if (!areEqual(after.directories, before.directories)) change.directories = after.directories;
   if (!areEqual(after.adding, before.adding)) change.addingReplicas = after.adding;
   if (!areEqual(after.removing, before.removing)) change.removingReplicas = after.removing;
   // Removing a replica bumps the leader epoch, which fences requests from that replica.
-  const hasLeft = before.replicas.some((id) => !after.replicas.includes(id));
-  if (hasLeft) change.leader = before.leader;
+  const removesReplica = before.replicas.some((id) => !after.replicas.includes(id));
+  if (removesReplica) change.leader = before.leader;
   return change;
 }
 
@@ -120,7 +120,7 @@ interface ElectedLeader {
 }
 
 /** Elects a leader for the target state. After an unclean election, the ISR is just the leader. */
-function afterElection(
+function applyElection(
   partition: PartitionImage,
   target: PartitionTarget,
   rules: ElectionRules,
@@ -163,7 +163,7 @@ function elect(
   const isClean = (replica: number): boolean =>
     (isr.includes(replica) || (isr.length === 0 && elr.includes(replica))) &&
     rules.isAcceptable(replica);
-  const preferred = target.prefersFirst === true ? partition.replicas.slice(0, 1) : [];
+  const preferred = target.isPreferredElection === true ? partition.replicas.slice(0, 1) : [];
   const clean = [...preferred, partition.leader, ...partition.replicas].find(isClean);
   if (clean !== undefined) return { leader: clean, isUnclean: false };
 

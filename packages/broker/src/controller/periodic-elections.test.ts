@@ -41,7 +41,7 @@ test("elections run at their intervals, and again after 100 ms if work remains",
   const elected: string[] = [];
   const elections = new PeriodicElections(
     sim.clock,
-    { balanceMs: 300_000, uncleanMs: 200_000 },
+    { preferredMs: 300_000, uncleanMs: 200_000 },
     async (type) => {
       elected.push(`${sim.clock.monotonicMs()} ${type}`);
       return elected.length === 2;

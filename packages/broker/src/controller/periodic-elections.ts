@@ -8,7 +8,7 @@ import { electLeader, type ElectionType } from "./elect-leaders.ts";
 /** The intervals of automatic leader elections. */
 export interface ElectionIntervals {
   /** Interval of preferred elections. Undefined if `auto.leader.rebalance.enable` is false. */
-  readonly balanceMs: number | undefined;
+  readonly preferredMs: number | undefined;
   /** `unclean.leader.election.interval.ms` */
   readonly uncleanMs: number;
 }
@@ -31,7 +31,7 @@ export function runPeriodicElections(
   for (const topic of view.image.topics.all()) {
     for (const [partitionId, { leader, replicas }] of topic.partitions) {
       if (type === "PREFERRED" ? leader === replicas[0] : leader !== NO_LEADER) continue;
-      if (type === "UNCLEAN" && !mayBeUnclean(view, topic.name)) break;
+      if (type === "UNCLEAN" && !allowsUncleanElection(view, topic.name)) break;
       electLeader(view, { topic: topic.name, partitionId, type, records });
       if (records.length === ELECTIONS_PER_ROUND_MAX) return { records, response: true };
     }
@@ -39,7 +39,7 @@ export function runPeriodicElections(
   return { records, response: false };
 }
 
-function mayBeUnclean(view: ControllerView, topic: string): boolean {
+function allowsUncleanElection(view: ControllerView, topic: string): boolean {
   return topicConfigText(view, topic, "unclean.leader.election.enable") === "true";
 }
 
@@ -52,12 +52,12 @@ export class PeriodicElections {
   /** `elect` runs `runPeriodicElections`. */
   constructor(
     clock: Clock,
-    { balanceMs, uncleanMs }: ElectionIntervals,
+    { preferredMs, uncleanMs }: ElectionIntervals,
     elect: (type: ElectionType) => Promise<boolean>,
   ) {
     this.#clock = clock;
     this.#elect = elect;
-    if (balanceMs !== undefined) this.#arm("PREFERRED", balanceMs, balanceMs);
+    if (preferredMs !== undefined) this.#arm("PREFERRED", preferredMs, preferredMs);
     this.#arm("UNCLEAN", uncleanMs, uncleanMs);
   }
 

@@ -49,7 +49,9 @@ export function placeReplicas(
     const others = [...unfenced.slice(from + 1), ...unfenced.slice(0, from)];
     const shift = others.length === 0 ? 0 : round % others.length;
     const candidates = [...others.slice(shift), ...others.slice(0, shift), ...fenced];
-    return spread(unfenced[from]!, candidates, replicationFactor).map((broker) => broker.id);
+    return pickAcrossRacks(unfenced[from]!, candidates, replicationFactor).map(
+      (broker) => broker.id,
+    );
   });
 }
 
@@ -68,9 +70,9 @@ function rackOrder(brokers: readonly Candidate[]): Candidate[] {
     racks.set(rack, [...(racks.get(rack) ?? []), broker]);
   }
   const order: Candidate[] = [];
-  for (let turn = 0; order.length < brokers.length; turn += 1) {
+  for (let index = 0; order.length < brokers.length; index += 1) {
     for (const members of racks.values()) {
-      const broker = members[turn];
+      const broker = members[index];
       if (broker !== undefined) order.push(broker);
     }
   }
@@ -78,17 +80,21 @@ function rackOrder(brokers: readonly Candidate[]): Candidate[] {
 }
 
 /** Picks `count` replicas, starting with `first` and preferring racks that have no replica yet. */
-function spread(first: Candidate, candidates: readonly Candidate[], count: number): Candidate[] {
+function pickAcrossRacks(
+  first: Candidate,
+  candidates: readonly Candidate[],
+  count: number,
+): Candidate[] {
   const chosen = [first];
   const racks = new Set([first.rack]);
-  const left: Candidate[] = [];
+  const skipped: Candidate[] = [];
   for (const candidate of candidates) {
     if (chosen.length === count) break;
-    if (racks.has(candidate.rack)) left.push(candidate);
+    if (racks.has(candidate.rack)) skipped.push(candidate);
     else {
       racks.add(candidate.rack);
       chosen.push(candidate);
     }
   }
-  return [...chosen, ...left.slice(0, count - chosen.length)];
+  return [...chosen, ...skipped.slice(0, count - chosen.length)];
 }

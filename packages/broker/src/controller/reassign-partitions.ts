@@ -27,7 +27,7 @@ interface RequestedReassignment {
   readonly topic: string;
   readonly partitionId: number;
   readonly replicas: readonly number[] | null;
-  readonly mayChangeCount: boolean;
+  readonly mayChangeReplicaCount: boolean;
 }
 
 /** Starts or cancels the requested reassignments. */
@@ -47,9 +47,14 @@ export function reassignPartitions(
   const responses = topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, replicas = null }) => {
-      const mayChangeCount = allowReplicationFactorChange;
-      const at = { topic: name, partitionId: partitionIndex, replicas, mayChangeCount };
-      const { error, message } = reassign(at);
+      const mayChangeReplicaCount = allowReplicationFactorChange;
+      const reassignment = {
+        topic: name,
+        partitionId: partitionIndex,
+        replicas,
+        mayChangeReplicaCount,
+      };
+      const { error, message } = reassign(reassignment);
       return { partitionIndex, errorCode: codeOf(error), errorMessage: message };
     }),
   }));
@@ -68,16 +73,16 @@ function reassignOne(
   view: ControllerView,
   requested: RequestedReassignment,
 ): ApiError | { readonly records: readonly MetadataRecordDraft[] } {
-  const unknown = (message: string): ApiError => ({
+  const notFoundError = (message: string): ApiError => ({
     error: "UNKNOWN_TOPIC_OR_PARTITION",
     message,
   });
 
   const topic = view.image.topics.byName(requested.topic);
-  if (topic === undefined) return unknown(`Unable to find a topic named ${requested.topic}.`);
+  if (topic === undefined) return notFoundError(`Unable to find a topic named ${requested.topic}.`);
   const partition = topic.partitions.get(requested.partitionId);
   if (partition === undefined) {
-    return unknown(`Unable to find partition ${requested.topic}:${requested.partitionId}.`);
+    return notFoundError(`Unable to find partition ${requested.topic}:${requested.partitionId}.`);
   }
 
   const target =
@@ -90,8 +95,8 @@ function reassignOne(
   const change = partitionChange(partition, target, rules);
   if (change === undefined) return { records: [] };
 
-  const at = { topicId: topic.id, partitionId: requested.partitionId };
-  return { records: [partitionChangeRecord(at, change)] };
+  const partitionRef = { topicId: topic.id, partitionId: requested.partitionId };
+  return { records: [partitionChangeRecord(partitionRef, change)] };
 }
 
 function targetOfReassignment(
@@ -99,17 +104,17 @@ function targetOfReassignment(
   partition: PartitionImage,
   requested: RequestedReassignment & { readonly replicas: readonly number[] },
 ): PartitionTarget | ApiError {
-  const { replicas, mayChangeCount } = requested;
+  const { replicas, mayChangeReplicaCount } = requested;
   const error = manualReplicasError(view.image, replicas);
   if (error !== undefined) return error;
   const count = partition.replicas.length - partition.removing.length;
-  if (!mayChangeCount && replicas.length !== count) {
+  if (!mayChangeReplicaCount && replicas.length !== count) {
     const message = `The replication factor is changed from ${count} to ${replicas.length}`;
     return { error: "INVALID_REPLICATION_FACTOR", message };
   }
-  const moved = startReassignment(partition, replicas);
-  const directories = directoriesOf(view, partition, moved.replicas);
-  return { isr: partition.isr, placement: { ...moved, directories } };
+  const newPlacement = startReassignment(partition, replicas);
+  const directories = directoriesOf(view, partition, newPlacement.replicas);
+  return { isr: partition.isr, placement: { ...newPlacement, directories } };
 }
 
 /**
@@ -132,8 +137,8 @@ function targetOfCancel(
 
   const replicas = originalReplicas(partition);
   const isr = partition.isr.filter((id) => replicas.includes(id));
-  const mayLose = electionRules(view, { topic, partition }).uncleanElection;
-  if (isr.length === 0 && !mayLose) {
+  const allowsUnclean = electionRules(view, { topic, partition }).uncleanElection;
+  if (isr.length === 0 && !allowsUnclean) {
     const message =
       `Unable to revert partition assignment for ${requested.topic}:${requested.partitionId} because ` +
       "it would require an unclean leader election.";
@@ -154,7 +159,7 @@ function directoriesOf(
   replicas: readonly number[],
 ): string[] {
   return replicas.map((id) => {
-    const present = partition.directories[partition.replicas.indexOf(id)];
-    return present ?? defaultDirectory(image.brokers.get(id));
+    const currentDirectory = partition.directories[partition.replicas.indexOf(id)];
+    return currentDirectory ?? defaultDirectory(image.brokers.get(id));
   });
 }

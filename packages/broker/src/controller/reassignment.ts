@@ -51,20 +51,20 @@ export function maybeCompleteReassignment(
 ): { readonly placement: Placement; readonly isr: readonly number[] } {
   const { replicas, directories, adding, removing } = placement;
   const isRetained = (id: number): boolean => !removing.includes(id);
-  const isrLeft = isr.filter(isRetained);
-  const replicasLeft = replicas.filter(isRetained);
+  const remainingIsr = isr.filter(isRetained);
+  const remainingReplicas = replicas.filter(isRetained);
 
-  const awaited = adding.length < removing.length ? replicasLeft : adding;
+  const requiredInIsr = adding.length < removing.length ? remainingReplicas : adding;
   const isComplete =
     isReassigning(placement) &&
-    isrLeft.length >= Math.min(minIsr, replicasLeft.length) &&
-    awaited.every((id) => isrLeft.includes(id));
+    remainingIsr.length >= Math.min(minIsr, remainingReplicas.length) &&
+    requiredInIsr.every((id) => remainingIsr.includes(id));
   if (!isComplete) return { placement, isr };
 
   return {
-    isr: isrLeft,
+    isr: remainingIsr,
     placement: {
-      replicas: replicasLeft,
+      replicas: remainingReplicas,
       directories: directories.filter((_, index) => isRetained(replicas[index]!)),
       adding: [],
       removing: [],

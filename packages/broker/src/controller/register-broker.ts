@@ -18,7 +18,7 @@ import type {
 import {
   METADATA_VERSION,
   registerBrokerRecordVersion,
-  servedFeatures,
+  supportedFeatureRanges,
 } from "../metadata/feature-levels.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { BrokerImage } from "../metadata/brokers-image.ts";
@@ -46,17 +46,22 @@ export function registerBroker(
   const failure = registrationError(view, request);
   if (failure !== undefined) return rejectRegistration(failure);
 
-  const same = existing?.incarnationId === incarnationId ? existing : undefined;
+  const sameIncarnation = existing?.incarnationId === incarnationId ? existing : undefined;
   const wasClean = !elrEnabled(image.features) || request.previousBrokerEpoch === existing?.epoch;
   // A broker that was unregistered may still be in an ELR, and may return with an empty disk.
-  const before = same === undefined ? newIncarnationRecords(view, brokerId, { wasClean }) : [];
+  const partitionChanges =
+    sameIncarnation === undefined ? newIncarnationRecords(view, brokerId, { wasClean }) : [];
 
-  const brokerEpoch = same?.epoch ?? nextOffset;
-  const registration = registrationRecord(image, request, { brokerEpoch, same });
-  sessions.registered(brokerId, { atOffset: nextOffset + before.length, nowMs, incarnationId });
+  const brokerEpoch = sameIncarnation?.epoch ?? nextOffset;
+  const registration = registrationRecord(image, request, { brokerEpoch, sameIncarnation });
+  sessions.register(brokerId, {
+    atOffset: nextOffset + partitionChanges.length,
+    nowMs,
+    incarnationId,
+  });
 
   return {
-    records: [...before, registration],
+    records: [...partitionChanges, registration],
     response: { throttleTimeMs: 0, errorCode: codeOf("NONE"), brokerEpoch },
   };
 }
@@ -64,13 +69,13 @@ export function registerBroker(
 function registrationRecord(
   image: MetadataImage,
   request: BrokerRegistrationRequestDraft,
-  at: { readonly brokerEpoch: number; readonly same: BrokerImage | undefined },
+  state: { readonly brokerEpoch: number; readonly sameIncarnation: BrokerImage | undefined },
 ): MetadataRecordDraft {
   const version = registerBrokerRecordVersion(image.features.metadataVersion);
   return draftRecord("RegisterBrokerRecord", version, {
     brokerId: request.brokerId,
     incarnationId: request.incarnationId,
-    brokerEpoch: at.brokerEpoch,
+    brokerEpoch: state.brokerEpoch,
     endPoints: request.listeners.map(({ name, host, port, securityProtocol }) => ({
       name,
       host,
@@ -83,8 +88,8 @@ function registrationRecord(
       maxSupportedVersion,
     })),
     rack: request.rack,
-    fenced: at.same?.fenced ?? true,
-    inControlledShutdown: at.same?.inControlledShutdown ?? false,
+    fenced: state.sameIncarnation?.fenced ?? true,
+    inControlledShutdown: state.sameIncarnation?.inControlledShutdown ?? false,
     logDirs: request.logDirs ?? [],
   });
 }
@@ -107,7 +112,8 @@ function registrationError(
     incarnationId,
   );
   // Only one process can lock a data directory, so the same directory id means the old one exited.
-  const isSuccessor = sessions.isLost(brokerId) && existing?.directories.join() === logDirs.join();
+  const isSuccessor =
+    sessions.isDisconnected(brokerId) && existing?.directories.join() === logDirs.join();
   if (isNewIncarnation && !isSuccessor && sessions.isAlive(image, brokerId, nowMs)) {
     return "DUPLICATE_BROKER_REGISTRATION";
   }
@@ -147,7 +153,7 @@ function supportsFinalizedFeatures(
     image.features.metadataVersion,
   );
   for (const [name, level] of finalized) {
-    if (isLocalBroker && !servedFeatures.has(name)) continue;
+    if (isLocalBroker && !supportedFeatureRanges.has(name)) continue;
     const range = request.features.find((feature) => feature.name === name);
     if (level < (range?.minSupportedVersion ?? 0) || level > (range?.maxSupportedVersion ?? 0)) {
       return false;

@@ -32,7 +32,7 @@ function errorOf({ image, config }: ControllerView, id: number): ApiError | unde
     const message = "The current MetadataVersion is too old to support controller unregistration.";
     return { error: "UNSUPPORTED_VERSION", message };
   }
-  if (image.kept.controllers.has(id)) return undefined;
+  if (image.preserved.controllers.has(id)) return undefined;
   const message = `Controller ID ${id} is not currently registered.`;
   return { error: "CONTROLLER_ID_NOT_REGISTERED", message };
 }

@@ -25,7 +25,7 @@ import {
   METADATA_VERSION,
   isMetadataDowngradeLossy,
   kafkaFeatures,
-  servedFeatures,
+  supportedFeatureRanges,
 } from "../metadata/feature-levels.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
@@ -75,37 +75,37 @@ export function updateFeatures(
 /** Validates one update. Returns Kafka's error message, or undefined if the update is valid. */
 function problemOf(view: ControllerView, update: FeatureUpdate): string | undefined {
   const { feature, maxVersionLevel: level, upgradeType = UPGRADE } = update;
-  const because = (reason: string): string =>
+  const formatError = (reason: string): string =>
     `Invalid update version ${level} for feature ${feature}. ${reason}`;
 
   if (upgradeType < UPGRADE || upgradeType > UNSAFE_DOWNGRADE) {
-    return because("The controller does not support the given upgrade type.");
+    return formatError("The controller does not support the given upgrade type.");
   }
-  if (level < 0) return because("A feature version cannot be less than 0.");
+  if (level < 0) return formatError("A feature version cannot be less than 0.");
 
-  const unsupported = notSupported(view, feature, level);
-  if (unsupported !== undefined) return because(unsupported);
+  const unsupported = supportProblem(view, feature, level);
+  if (unsupported !== undefined) return formatError(unsupported);
 
   const current = currentLevel(view, feature);
   if (level < current && upgradeType === UPGRADE) {
-    return because(
+    return formatError(
       "Can't downgrade the version of this feature without setting the upgrade type to either " +
         "safe or unsafe downgrade.",
     );
   }
   if (level > current && upgradeType !== UPGRADE) {
-    return because("Can't downgrade to a newer version.");
+    return formatError("Can't downgrade to a newer version.");
   }
 
-  if (!kafkaFeatures.has(feature)) return because(`Feature ${feature} not found.`);
-  return stepProblem(update, current, because);
+  if (!kafkaFeatures.has(feature)) return formatError(`Feature ${feature} not found.`);
+  return levelChangeProblem(update, current, formatError);
 }
 
 /** Applies the checks specific to metadata.version and kraft.version. */
-function stepProblem(
+function levelChangeProblem(
   update: FeatureUpdate,
   current: number,
-  because: (reason: string) => string,
+  formatError: (reason: string) => string,
 ): string | undefined {
   const { feature, maxVersionLevel: level, upgradeType } = update;
   if (feature === METADATA_VERSION && isMetadataDowngradeLossy(current, level)) {
@@ -117,8 +117,8 @@ function stepProblem(
   }
   if (feature !== KRAFT_VERSION || level === current) return undefined;
   return level < current
-    ? because("Can't downgrade the version of this feature.")
-    : because("Naru cannot change the format of its quorum.");
+    ? formatError("Can't downgrade the version of this feature.")
+    : formatError("Naru cannot change the format of its quorum.");
 }
 
 function currentLevel({ image, config }: ControllerView, feature: string): number {
@@ -130,20 +130,20 @@ function currentLevel({ image, config }: ControllerView, feature: string): numbe
 /**
  * Returns an error message if this controller or a registered broker does not support the level.
  */
-function notSupported(
+function supportProblem(
   { image, config }: ControllerView,
   feature: string,
   level: number,
 ): string | undefined {
-  const none = { min: 0, max: 0 };
+  const disabledRange = { min: 0, max: 0 };
   const local = unsupportedLevelReason(
     level,
     `Local controller ${config.nodeId}`,
-    servedFeatures.get(feature) ?? none,
+    supportedFeatureRanges.get(feature) ?? disabledRange,
   );
   if (local !== undefined) return local;
   for (const broker of image.brokers.values()) {
-    const range = broker.features.find(({ name }) => name === feature) ?? none;
+    const range = broker.features.find(({ name }) => name === feature) ?? disabledRange;
     const found = unsupportedLevelReason(level, `Broker ${broker.id}`, range);
     if (found !== undefined) return found;
   }

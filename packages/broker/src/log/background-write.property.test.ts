@@ -4,7 +4,7 @@ import { bySize } from "@naru/harness/test-size";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import fc from "fast-check";
 import { LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
-import { WriteTurn } from "./log.ts";
+import { WriteScheduler } from "./log.ts";
 
 const SEGMENT = "/data/orders-0/00000000000000000000.log";
 
@@ -12,8 +12,8 @@ async function openRig(options: RigOptions & { seed?: number; bytesMin?: number 
   const clock = new SimulatedClock();
   const random = new SimulatedRandom(options.seed ?? 1);
   const disk = new SimulatedDisk({ clock, random, latencyMsMax: 4 });
-  const turn = new WriteTurn(clock, { backgroundBytesMin: options.bytesMin ?? 0 });
-  return await clock.run(LogRig.open({ ...options, clock, disk, turn }));
+  const scheduler = new WriteScheduler(clock, { backgroundBytesMin: options.bytesMin ?? 0 });
+  return await clock.run(LogRig.open({ ...options, clock, disk, scheduler }));
 }
 
 test("a large write runs in the background, and a small one is synchronous", async () => {
@@ -46,9 +46,9 @@ test("a large write is synchronous if the log is fully synced, and the next one 
 test("after a write blocks for 100 ms, all writes run in the background for a minute", async () => {
   let nowMs = 0;
   const clock = Object.assign(new SimulatedClock(), { monotonicMs: () => nowMs });
-  const turn = new WriteTurn(clock, { backgroundBytesMin: 1_000 });
+  const turn = new WriteScheduler(clock, { backgroundBytesMin: 1_000 });
   const bytesMinAfter = async (writeMs: number): Promise<number> => {
-    turn.stage({ write: () => (nowMs += writeMs), settle: () => {} });
+    turn.stage({ write: () => (nowMs += writeMs), completeAppends: () => {} });
     await clock.settle();
     return turn.backgroundBytesMin;
   };

@@ -28,7 +28,7 @@ export class BackgroundWrite {
   readonly appendCount: number;
   readonly startedMs: number;
   readonly #core: LogCore;
-  readonly #ended = deferred<void>();
+  readonly #completion = deferred<void>();
 
   constructor(core: LogCore, appendCount: number) {
     this.#core = core;
@@ -42,8 +42,8 @@ export class BackgroundWrite {
   }
 
   /** Resolves when the write can no longer change the file. */
-  get ended(): Promise<void> {
-    return this.#ended.promise;
+  get completion(): Promise<void> {
+    return this.#completion.promise;
   }
 
   start(done: (isWritten: boolean) => void): void {
@@ -54,10 +54,10 @@ export class BackgroundWrite {
         if (this.state === "abandoned") this.segment.file.truncate(this.segment.sizeBytes);
         done(isWritten);
       } catch (error) {
-        this.#core.failed(error);
+        this.#core.fail(error);
       }
       tail.release(chunks);
-      this.#ended.resolve();
+      this.#completion.resolve();
     });
   }
 }

@@ -25,7 +25,7 @@ export class BufferPool {
    * Free buffers by size. Each list is LIFO, since a recent buffer may still be in the CPU cache.
    */
   readonly #free = new Map<number, Uint8Array[]>();
-  readonly #halves = new WeakMap<Uint8Array, { whole: Uint8Array; other: Uint8Array }>();
+  readonly #buddies = new WeakMap<Uint8Array, { whole: Uint8Array; other: Uint8Array }>();
 
   constructor(options: { freeBytesMax: number }) {
     this.freeBytesMax = options.freeBytesMax;
@@ -36,24 +36,24 @@ export class BufferPool {
     const size = sizeFor(bytes);
     const buffer = this.#free.get(size)?.at(-1);
     if (buffer !== undefined && this.#remove(buffer)) return buffer;
-    return size < BLOCK_BYTES ? this.#cut(this.take(2 * size)) : this.#allocate(size);
+    return size < BLOCK_BYTES ? this.#split(this.take(2 * size)) : this.#allocate(size);
   }
 
   /** Returns a buffer from `take` to the pool. */
   release(buffer: Uint8Array): void {
     const size = buffer.length;
-    const half = this.#halves.get(buffer);
+    const half = this.#buddies.get(buffer);
     if (half !== undefined && this.#remove(half.other)) return this.release(half.whole);
     const hasCapacity = size <= LARGEST_POOLED_BYTES && this.#freeBytes + size <= this.freeBytesMax;
     if (half !== undefined || hasCapacity) this.#add(buffer);
   }
 
   /** Splits a buffer. Returns the first half, and adds the second to the free list. */
-  #cut(whole: Uint8Array): Uint8Array {
+  #split(whole: Uint8Array): Uint8Array {
     const first = whole.subarray(0, whole.length / 2);
     const second = whole.subarray(whole.length / 2);
-    this.#halves.set(first, { whole, other: second });
-    this.#halves.set(second, { whole, other: first });
+    this.#buddies.set(first, { whole, other: second });
+    this.#buddies.set(second, { whole, other: first });
     this.#add(second);
     return first;
   }

@@ -163,7 +163,7 @@ async function sync(rig: LogRig, model: Model): Promise<void> {
 async function deleteRecords(rig: LogRig, model: Model, offset: number): Promise<void> {
   model.floor = offset;
   rig.log.raiseLogStartOffset(offset);
-  await rig.log.retain(rig.clock.nowMs());
+  await rig.log.applyRetention(rig.clock.nowMs());
   await rig.clock.advance(20);
   await checkpoint(rig);
 }

@@ -160,7 +160,7 @@ for (const kind of ["append", "sync", "truncate"] as const) {
     const result = await rig.append(batch());
     if (kind === "sync") {
       let synced: number | undefined;
-      rig.log.syncSoon((offset) => {
+      rig.log.requestSync((offset) => {
         synced = offset;
       });
       await assert.rejects(rig.log.sync(), { code: "EIO" });

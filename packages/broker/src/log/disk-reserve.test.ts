@@ -133,7 +133,7 @@ test("nothing is rejected if the reserve is 0, or the volume reports no size", (
     reserveOf(full, { configuredBytes: 1, disk: new SimulatedDisk() }),
     reserveOf(full, { configuredBytes: 1, disk: failing }),
   ])
-    assert.deepEqual([reserve.claim("produce", MIB), reserve.isNear], [true, false]);
+    assert.deepEqual([reserve.claim("produce", MIB), reserve.isNearlyReached], [true, false]);
 });
 
 test("another writer is noticed after a sixteenth of the reserve, and each change is logged once", () => {
@@ -156,7 +156,7 @@ test("another writer is noticed after a sixteenth of the reserve, and each chang
 });
 
 test("staged bytes count as used until they are written or dropped", () => {
-  for (const end of ["written", "dropStaged"] as const) {
+  for (const end of ["markWritten", "dropStaged"] as const) {
     const hot = new HotTail(MIB);
     const tail = new LogTail(hot);
     tail.stage(pairs([["k", "v"]]), 0);

@@ -88,7 +88,7 @@ export class DiskReserve {
   }
 
   /** Whether less than twice the reserve is free, as on the followers of a full leader. */
-  get isNear(): boolean {
+  get isNearlyReached(): boolean {
     return this.#freeBytes < 2 * this.#bytes;
   }
 
@@ -104,10 +104,10 @@ export class DiskReserve {
 
   /**
    * Returns the gain that justifies an early pass, even if the pass writes more than it frees.
-   * `share` is the log's fraction of all compacted logs, which fill the same free space.
+   * `sizeFraction` is the log's fraction of all compacted logs, which fill the same free space.
    */
-  reclaimableBytesMin(share: number): number {
-    return Math.max((share * (this.#freeBytes - this.#bytes)) / 2, UNCOMPACTED_BYTES_MIN);
+  reclaimableBytesMin(sizeFraction: number): number {
+    return Math.max((sizeFraction * (this.#freeBytes - this.#bytes)) / 2, UNCOMPACTED_BYTES_MIN);
   }
 
   /** The number of bytes that the cleaner may add to its copies. */

@@ -25,7 +25,7 @@ const FIRST_SPAN_OFFSETS = 64;
 export function loadEarlierBatches(core: LogCore, bytes: Uint8Array): Promise<void> | undefined {
   const batch = RecordBatch.at(bytes);
   const entry = core.parts.producers.entry(batch.producerId);
-  if (entry?.mayLack(batch) !== true) return undefined;
+  if (entry?.mayHaveOmitted(batch) !== true) return undefined;
   return (entry.earlierBatchesLoad ??= loadBatches(core, entry).catch((error: unknown) => {
     // A segment may have been deleted during the read. The next retry searches again.
     entry.earlierBatchesLoad = undefined;

@@ -62,7 +62,7 @@ export class EpochCheckpoint {
   }
 
   /** Resolves when no write is in progress. Never rejects. */
-  async settled(): Promise<void> {
+  async whenIdle(): Promise<void> {
     await this.#inFlight?.catch(() => {});
   }
 

@@ -15,7 +15,7 @@ const MAGIC = 2;
 const CRC_CHECKS_MAX = 64;
 
 /** The part of a segment file from `position` on, which begins with `baseOffset`. */
-export interface SegmentRest {
+export interface SegmentTail {
   readonly path: string;
   readonly position: number;
   readonly baseOffset: number;
@@ -28,9 +28,9 @@ export interface SegmentRest {
 export async function findIntactBatch(
   segment: Segment,
   from: number,
-): Promise<SegmentRest | undefined> {
+): Promise<SegmentTail | undefined> {
   let checkCount = 0;
-  for await (const { position, sizeBytes } of plausibleBatches(segment, from)) {
+  for await (const { position, sizeBytes } of candidateBatches(segment, from)) {
     const batch = new Uint8Array(sizeBytes);
     await segment.file.readCold(batch, position);
 
@@ -42,7 +42,7 @@ export async function findIntactBatch(
   return undefined;
 }
 
-async function* plausibleBatches(
+async function* candidateBatches(
   segment: Segment,
   from: number,
 ): AsyncGenerator<{ position: number; sizeBytes: number }> {
@@ -60,7 +60,7 @@ async function* plausibleBatches(
       if (sizeBytes < BATCH_HEADER_BYTES || position + sizeBytes > fileBytes) continue;
 
       const offset = Number(chunk.readBigInt64BE(at));
-      if (offset >= segment.baseOffset && segment.holdsRelative(offset)) {
+      if (offset >= segment.baseOffset && segment.fitsRelativeOffset(offset)) {
         yield { position, sizeBytes };
       }
     }

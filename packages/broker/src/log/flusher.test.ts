@@ -29,7 +29,7 @@ test("a callback runs after its sync, with the offset that the sync covered", as
   const syncedOffsets: number[] = [];
   rig.stage(batch());
   await rig.turn();
-  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
+  rig.log.requestSync((offset) => syncedOffsets.push(offset));
   rig.stage(batch());
   await rig.turn();
   assert.deepEqual([syncedOffsets, rig.log.syncedEndOffset], [[], 0]);
@@ -43,7 +43,7 @@ test("only one sync is in flight, and the next one covers all writes made in the
   for (let count = 0; count < 50; count += 1) {
     rig.stage(batch());
     await rig.turn();
-    rig.log.syncSoon((offset) => syncedOffsets.push(offset));
+    rig.log.requestSync((offset) => syncedOffsets.push(offset));
   }
   await rig.clock.advance(100);
   assert.deepEqual(syncs, [LOG_FILE, LOG_FILE]);
@@ -55,7 +55,7 @@ test("requests that the in-flight sync already covers do not start another sync"
   rig.stage(batch());
   await rig.turn();
   let callbackCount = 0;
-  for (let count = 0; count < 5; count += 1) rig.log.syncSoon(() => void (callbackCount += 1));
+  for (let count = 0; count < 5; count += 1) rig.log.requestSync(() => void (callbackCount += 1));
   await rig.clock.advance(100);
   assert.deepEqual([callbackCount, syncs.length], [5, 1]);
 });
@@ -108,7 +108,7 @@ test("a truncation during a sync caps the synced offset at the new log end offse
   for (let count = 0; count < 6; count += 1) rig.stage(batch());
   await rig.turn();
   let syncedOffset = -1;
-  rig.log.syncSoon((offset) => {
+  rig.log.requestSync((offset) => {
     syncedOffset = offset;
   });
   const truncated = rig.log.truncateTo(2);
@@ -123,8 +123,8 @@ test("deleting a log during a sync and an epoch checkpoint write is not a disk f
   for (let count = 0; count < 4; count += 1) rig.stage(batch({ valueBytes: 50 }));
   await rig.turn();
   rig.log.assignEpochStart(5, 4);
-  rig.log.syncSoon(() => {});
-  rig.log.syncSoon(() => {});
+  rig.log.requestSync(() => {});
+  rig.log.requestSync(() => {});
   const waiting = assert.rejects(rig.log.sync(), { code: "CLOSED" });
   await rig.clock.run(rig.log.delete());
   await waiting;
@@ -140,7 +140,7 @@ test("deleting segments that are waiting to be synced is not a disk failure", as
   rig.log.updateHighWatermark(8);
   await rig.clock.advance(1000);
   const synced = rig.log.sync();
-  const retained = rig.log.retain(rig.clock.nowMs());
+  const retained = rig.log.applyRetention(rig.clock.nowMs());
   await rig.clock.run(Promise.all([synced, retained]));
   await rig.clock.advance(100_000);
   assert.equal(rig.log.segmentCount, 1);
@@ -153,13 +153,13 @@ test("a log can be closed in the same event-loop iteration as an append", async 
     const outcomes: string[] = [];
     rig.stage(batch(), {}, (outcome) => {
       outcomes.push(outcome);
-      rig.log.syncSoon(() => outcomes.push("synced"));
+      rig.log.requestSync(() => outcomes.push("synced"));
     });
     await rig.clock.run(rig.log.close({ clean }));
     await rig.clock.advance(1000);
     rig.log.maintain();
     rig.log.roll();
-    assert.equal(await rig.log.retain(rig.clock.nowMs()), 0);
+    assert.equal(await rig.log.applyRetention(rig.clock.nowMs()), 0);
     await assert.rejects(rig.log.sync(), { code: "CLOSED" });
     assert.equal(outcomes[0], "NONE");
     assert.deepEqual(rig.failures, []);
@@ -171,16 +171,16 @@ test("a sync callback that throws fails the log, and the other callbacks still r
   const syncedOffsets: number[] = [];
   rig.stage(batch());
   await rig.turn();
-  rig.log.syncSoon(() => {
+  rig.log.requestSync(() => {
     throw new Error("a bug");
   });
-  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
+  rig.log.requestSync((offset) => syncedOffsets.push(offset));
   await rig.clock.advance(100);
   assert.deepEqual(syncedOffsets, [1]);
   assert.equal(rig.failures.length, 1);
   assert.match(rig.failures[0]!.message, /a bug/);
   // Later syncs still complete.
-  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
+  rig.log.requestSync((offset) => syncedOffsets.push(offset));
   await rig.clock.advance(100);
   assert.deepEqual(syncedOffsets, [1, 1]);
 });
@@ -191,9 +191,9 @@ test("a failed sync fails its waiters and all later ones, and is not retried", a
   const calls = recordCalls(disk, "sync");
   disk.failAt(({ kind }) => kind === "sync", "EIO");
   log.append();
-  flusher.syncSoon(() => assert.fail("the sync has failed"));
+  flusher.requestSync(() => assert.fail("the sync has failed"));
   await assert.rejects(clock.run(flusher.sync()), { code: "EIO" });
-  flusher.syncSoon(() => assert.fail("the sync has failed"));
+  flusher.requestSync(() => assert.fail("the sync has failed"));
   await assert.rejects(flusher.sync(), { code: "EIO" });
   assert.deepEqual([calls.length, log.failures.length, flusher.syncedEndOffset], [1, 1, 0]);
   flusher.stop(new Error("closed"));
@@ -206,7 +206,7 @@ test("a stopped flusher reports neither the failure nor the success of its last 
     log.disk.failAt(({ kind }) => fails && kind === "sync", "EIO");
     log.append();
     log.roll();
-    log.flusher.syncSoon(() => assert.fail("the log is closed"));
+    log.flusher.requestSync(() => assert.fail("the log is closed"));
     log.flusher.stop("closed");
     await log.clock.runUntilIdle();
     assert.deepEqual([log.failures, log.segmentSyncedCount], [[], 0]);
@@ -233,7 +233,7 @@ test("syncedSegment has the segment's size at the start of the sync, and a trunc
   await clock.run(first);
   assert.equal(flusher.syncedSegment?.sizeBytes, 100);
   const second = flusher.sync();
-  flusher.truncated(1);
+  flusher.onTruncated(1);
   await clock.run(second);
   assert.equal(flusher.syncedSegment, undefined);
 });
@@ -244,14 +244,14 @@ test("truncated() never raises the synced offset, and restarted() sets it to the
   const offsets = (): number[] => [flusher.syncedEndOffset, flusher.recoveryPoint];
   for (let count = 0; count < 3; count += 1) log.append();
   const sync = flusher.sync();
-  flusher.truncated(5);
+  flusher.onTruncated(5);
   assert.deepEqual(offsets(), [0, 0]);
   await clock.run(sync);
   assert.deepEqual(offsets(), [3, 3]);
-  flusher.truncated(2);
+  flusher.onTruncated(2);
   assert.deepEqual([...offsets(), flusher.isIdle], [2, 2, true]);
   log.roll();
-  flusher.restarted(50);
+  flusher.resetTo(50);
   assert.deepEqual([...offsets(), flusher.hasRolledSegments], [50, 50, false]);
 });
 
@@ -259,7 +259,7 @@ test("a sync that is in flight when the log restarts at a new offset does not ma
   const log = new StubLog();
   for (let count = 0; count < 3; count += 1) log.append();
   const sync = log.flusher.sync();
-  log.flusher.restarted(1);
+  log.flusher.resetTo(1);
   assert.deepEqual([await log.clock.run(sync), log.flusher.syncedSegment], [1, undefined]);
 });
 
@@ -267,9 +267,9 @@ test("stalledMs measures a sync from the first call that sees it, and resets whe
   const log = new StubLog();
   const { clock, flusher } = log;
   assert.deepEqual([flusher.stalledMs(100), flusher.stalledMs(150)], [0, 0]);
-  flusher.syncSoon(() => {});
+  flusher.requestSync(() => {});
   log.append();
-  flusher.syncSoon(() => {});
+  flusher.requestSync(() => {});
   assert.deepEqual([flusher.stalledMs(200), flusher.stalledMs(230)], [0, 30]);
   await clock.advance(SYNC_MS);
   assert.deepEqual([flusher.isIdle, flusher.stalledMs(300)], [false, 0]);

@@ -3,20 +3,20 @@ import type { Segment } from "./segment.ts";
 import { SyncQueueHandle, type SyncQueue } from "./sync-queue.ts";
 
 /** The parts of a log that its flusher uses. */
-export interface FlushedLog {
+export interface FlushableLog {
   readonly writtenEndOffset: number;
   readonly activeSegment: Segment;
   readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
   readonly isCreationDurable: boolean;
   syncCreation(): Promise<void>;
-  syncFolder(): Promise<void>;
+  syncDirectory(): Promise<void>;
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
   writeEpochs(): Promise<void>;
   readonly epochsAreWritten: boolean;
   /** Called after a sync that included a rolled segment. */
-  segmentSynced(): void;
-  failed(error: unknown): void;
+  onSegmentSynced(): void;
+  fail(error: unknown): void;
 }
 
 /** A snapshot of a segment's size. */
@@ -28,7 +28,7 @@ interface SegmentEnd {
 interface Waiter {
   readonly offset: number;
   readonly callback: (syncedEndOffset: number) => void;
-  readonly failed: ((error: unknown) => void) | undefined;
+  readonly onError: ((error: unknown) => void) | undefined;
 }
 
 /**
@@ -41,7 +41,7 @@ interface Waiter {
  * fail, and the broker shuts down.
  */
 export class Flusher {
-  readonly #log: FlushedLog;
+  readonly #log: FlushableLog;
   readonly #queueHandle: SyncQueueHandle;
   #syncedEndOffset: number;
   #recoveryPoint: number;
@@ -60,7 +60,7 @@ export class Flusher {
   /** The time at which `stalledMs` first observed the in-flight sync. */
   #firstObservedMs: number | undefined;
 
-  constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
+  constructor(log: FlushableLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
     this.#queueHandle = new SyncQueueHandle(log.syncQueue);
     this.#syncedEndOffset = start.syncedEndOffset;
@@ -103,12 +103,12 @@ export class Flusher {
   }
 
   /** Queues a rolled segment for the next sync. */
-  rolled(segment: Segment): void {
+  addRolledSegment(segment: Segment): void {
     this.#rolledSegments.push(segment);
   }
 
   /** Records that the log was truncated to `offset`. */
-  truncated(offset: number): void {
+  onTruncated(offset: number): void {
     this.#syncedEndOffset = Math.min(this.#syncedEndOffset, offset);
     this.#recoveryPoint = Math.min(this.#recoveryPoint, offset);
     if (this.#inFlightEndOffset > offset) this.#inFlightEndOffset = offset;
@@ -121,41 +121,44 @@ export class Flusher {
   }
 
   /** Records that the log was emptied and now starts at `offset`. */
-  restarted(offset: number): void {
-    this.truncated(offset);
+  resetTo(offset: number): void {
+    this.onTruncated(offset);
     this.#syncedEndOffset = offset;
     this.#recoveryPoint = offset;
     this.#rolledSegments = [];
   }
 
-  /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
-  syncSoon(callback: (syncedEndOffset: number) => void, failed?: (error: unknown) => void): void {
+  /** Calls `callback` once all data written so far is durable, or `onError` if the sync fails. */
+  requestSync(
+    callback: (syncedEndOffset: number) => void,
+    onError?: (error: unknown) => void,
+  ): void {
     if (this.#failure !== undefined) {
-      failed?.(this.#failure);
+      onError?.(this.#failure);
       return;
     }
 
-    this.#waiters.push({ offset: this.#log.writtenEndOffset, callback, failed });
+    this.#waiters.push({ offset: this.#log.writtenEndOffset, callback, onError });
     if (this.isIdle) void this.#run();
   }
 
-  /** Like `syncSoon`, but returns a promise of the synced end offset. */
+  /** Like `requestSync`, but returns a promise of the synced end offset. */
   sync(): Promise<number> {
-    return new Promise((resolve, reject) => this.syncSoon(resolve, reject));
+    return new Promise((resolve, reject) => this.requestSync(resolve, reject));
   }
 
   /** Called when the log closes. Fails all waiters, and ignores errors from an in-flight sync. */
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#failure ??= reason;
-    for (const { failed } of this.#waiters.splice(0)) this.#runCallback(() => failed?.(reason));
+    for (const { onError } of this.#waiters.splice(0)) this.#runCallback(() => onError?.(reason));
   }
 
   async #run(): Promise<void> {
     do {
       const requestedOffset = (this.#inFlightEndOffset = this.#log.writtenEndOffset);
-      const turn = this.#queueHandle.enter({ isWholeSegment: this.hasRolledSegments });
-      if (turn !== undefined) await turn;
+      const permit = this.#queueHandle.acquire({ isWholeSegment: this.hasRolledSegments });
+      if (permit !== undefined) await permit;
 
       this.#inFlightEndOffset = this.#log.writtenEndOffset;
       try {
@@ -171,12 +174,12 @@ export class Flusher {
 
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
         if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#inFlightEndOffset;
-        if (hasRolled && !this.#isStopped) this.#log.segmentSynced();
+        if (hasRolled && !this.#isStopped) this.#log.onSegmentSynced();
       } catch (error) {
         this.#fail(error);
         return;
       } finally {
-        this.#queueHandle.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
+        this.#queueHandle.release({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
       }
 
       this.#firstObservedMs = undefined;
@@ -190,15 +193,15 @@ export class Flusher {
     if (this.#isStopped) return;
 
     this.#failure = error;
-    this.#log.failed(error);
-    for (const { failed } of this.#waiters) this.#runCallback(() => failed?.(error));
+    this.#log.fail(error);
+    for (const { onError } of this.#waiters) this.#runCallback(() => onError?.(error));
   }
 
   async #syncAfterRoll(): Promise<void> {
     for (const segment of this.#rolledSegments.splice(0)) {
       await this.#log.fileLimits.rollSyncs.run(() => segment.sync({ indexes: true }));
     }
-    await this.#log.syncFolder();
+    await this.#log.syncDirectory();
   }
 
   #notifyWaiters(): void {
@@ -215,7 +218,7 @@ export class Flusher {
     try {
       callback();
     } catch (error) {
-      this.#log.failed(error);
+      this.#log.fail(error);
     }
   }
 }

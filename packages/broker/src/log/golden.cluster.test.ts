@@ -109,7 +109,7 @@ test("retention deletes expired segments with cleanup.policy=delete, but not wit
   });
   for (const rig of [clicks, prices]) {
     await rig.clock.advance(YEAR_MS);
-    await rig.log.retain(rig.clock.nowMs());
+    await rig.log.applyRetention(rig.clock.nowMs());
     await rig.clock.advance(120_000);
   }
   assert.deepEqual([clicks.log.logStartOffset, clicks.log.sizeBytes], [150, 0]);

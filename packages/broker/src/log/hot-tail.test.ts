@@ -6,13 +6,13 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { HotTail } from "./hot-tail.ts";
 import { batch } from "./log.fixture.ts";
 import { LogTail } from "./log-tail.ts";
-import { WriteTurn } from "./write-turn.ts";
+import { WriteScheduler } from "./write-scheduler.ts";
 
 const BATCH = batch({ valueBytes: 1000 });
 
 function fill(tail: LogTail, from: number, count: number): void {
   for (let offset = from; offset < from + count; offset += 1) tail.stage(BATCH, offset);
-  tail.written();
+  tail.markWritten();
 }
 
 test("all tails share one memory budget, and the oldest bytes of any log are evicted first", () => {
@@ -38,7 +38,7 @@ test("bytes that are not written to the file cannot be evicted", () => {
     tail.staged().reduce((sum, view) => sum + view.length, 0),
     BATCH.length * 50,
   );
-  tail.written();
+  tail.markWritten();
   assert.deepEqual([hot.bytes, tail.startOffset(50)], [0, 50]);
 });
 
@@ -64,13 +64,13 @@ test("a chunk that is being sent is not reused until it is released", () => {
   assert.equal(hot.pool.take(16_384), read.chunks[0]!.buffer);
 });
 
-test("WriteTurn runs the beforeWrites callbacks, then write() on every log, then settle() on every log", async () => {
+test("WriteScheduler runs the beforeWrites callbacks, then write() on every log, then completeAppends() on every log", async () => {
   const clock = new SimulatedClock();
-  const turn = new WriteTurn(clock);
+  const turn = new WriteScheduler(clock);
   const events: string[] = [];
-  const log = (name: string): Parameters<WriteTurn["stage"]>[0] => ({
+  const log = (name: string): Parameters<WriteScheduler["stage"]>[0] => ({
     write: () => void events.push(`write ${name}`),
-    settle: () => {
+    completeAppends: () => {
       events.push(`settle ${name}`);
       turn.beforeWrites(() => void events.push(`next ${name}`));
     },
@@ -90,7 +90,7 @@ function buffersOfLog(hot: HotTail, shape: { count: number; bytes: number }): Ar
   const batch = new Uint8Array(shape.bytes);
   const buffers = Array.from({ length: shape.count }, (_, offset) => {
     const { chunk } = tail.stage(batch, offset);
-    tail.written();
+    tail.markWritten();
     return chunk.buffer.buffer;
   });
   tail.clear();

@@ -35,24 +35,24 @@ export class HotTail {
 
   add(chunk: TailChunk): void {
     this.#chunks.add(chunk);
-    this.#count(chunk.buffer.length);
+    this.#adjustSize(chunk.buffer.length);
     this.evictOverBudget();
   }
 
   /** Drops a chunk that its log no longer reads from. */
   remove(chunk: TailChunk): void {
     if (!this.#chunks.delete(chunk)) return;
-    this.#count(-chunk.buffer.length);
+    this.#adjustSize(-chunk.buffer.length);
     this.release(chunk);
   }
 
   retain(chunk: TailChunk): void {
-    chunk.users += 1;
+    chunk.refCount += 1;
   }
 
   release(chunk: TailChunk): void {
-    chunk.users -= 1;
-    if (chunk.users === 0) this.pool.release(chunk.buffer);
+    chunk.refCount -= 1;
+    if (chunk.refCount === 0) this.pool.release(chunk.buffer);
   }
 
   /**
@@ -71,8 +71,8 @@ export class HotTail {
    * Updates the size, and lets the pool keep the unused part of the budget. Otherwise a deleted
    * log's buffers would await garbage collection while the next log allocates new ones.
    */
-  #count(moreBytes: number): void {
-    this.#bytes += moreBytes;
+  #adjustSize(deltaBytes: number): void {
+    this.#bytes += deltaBytes;
     this.pool.freeBytesMax = SPARE_BYTES + Math.max(0, this.#budgetBytes - this.#bytes);
   }
 }

@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from "@naru/runtime";
 
-const FIRST_ENTRIES = 64;
+const INITIAL_CAPACITY = 64;
 
 /**
  * An index file with fixed-size entries. The active segment's entries are kept in memory and
@@ -42,7 +42,7 @@ export class IndexFile {
 
   /** Starts an empty in-memory index, ignoring the file's content. */
   startEmpty(): void {
-    this.#memory = Buffer.alloc(FIRST_ENTRIES * this.#entryBytes);
+    this.#memory = Buffer.alloc(INITIAL_CAPACITY * this.#entryBytes);
     this.#count = 0;
   }
 
@@ -56,7 +56,7 @@ export class IndexFile {
   reopen(): void {
     if (this.#memory !== undefined) return;
     const bytes = this.#count * this.#entryBytes;
-    const memory = Buffer.alloc(Math.max(FIRST_ENTRIES * this.#entryBytes, bytes * 2));
+    const memory = Buffer.alloc(Math.max(INITIAL_CAPACITY * this.#entryBytes, bytes * 2));
     if (bytes > 0) this.#open().readAt(memory.subarray(0, bytes), 0);
     this.#memory = memory;
     // The file is not needed until `seal`, so save a descriptor for each active segment.
@@ -86,7 +86,7 @@ export class IndexFile {
   }
 
   /** Truncates the index to `count` entries in memory. `seal` updates the file. */
-  keep(count: number): void {
+  truncateToEntries(count: number): void {
     if (count >= this.#count) return;
     this.reopen();
     this.#count = count;

@@ -55,7 +55,7 @@ test("replaying a log's batches corrects a leader epoch cache with arbitrary ent
       const cache = cacheOf(...found);
       let epoch = 0;
       const log = steps.map((step, offset) => ({ epoch: (epoch += step), offset }));
-      for (const each of log) cache.confirm(each.epoch, each.offset);
+      for (const each of log) cache.reconcile(each.epoch, each.offset);
       cache.truncateFromEnd(log.length);
       for (const each of log) assert.equal(cache.epochAt(each.offset), each.epoch);
     }),

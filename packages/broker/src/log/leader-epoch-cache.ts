@@ -48,7 +48,7 @@ export class LeaderEpochCache {
   }
 
   /** Reconciles the cache with the log, which has a batch of `epoch` at `offset`. */
-  confirm(epoch: number, offset: number): void {
+  reconcile(epoch: number, offset: number): void {
     if (epoch < 0 || this.epochAt(offset) === epoch) return;
     this.#set(this.#entries.filter((entry) => entry.epoch <= epoch && entry.startOffset < offset));
     if (this.latestEpoch === epoch) return;
@@ -62,10 +62,10 @@ export class LeaderEpochCache {
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
     if (epoch < 0) return UNDEFINED_EPOCH_END;
     if (epoch === this.latestEpoch) return { epoch, endOffset: logEndOffset };
-    const higher = this.#entries.findIndex((entry) => entry.epoch > epoch);
-    if (higher === -1) return UNDEFINED_EPOCH_END;
-    const endOffset = this.#entries[higher]!.startOffset;
-    return { epoch: this.#entries[higher - 1]?.epoch ?? epoch, endOffset };
+    const nextIndex = this.#entries.findIndex((entry) => entry.epoch > epoch);
+    if (nextIndex === -1) return UNDEFINED_EPOCH_END;
+    const endOffset = this.#entries[nextIndex]!.startOffset;
+    return { epoch: this.#entries[nextIndex - 1]?.epoch ?? epoch, endOffset };
   }
 
   /** Returns the epoch of the record at `offset`, or -1 if it precedes the first known epoch. */

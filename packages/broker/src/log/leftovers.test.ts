@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Timer } from "@naru/runtime";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { tidyLeftovers } from "./leftovers.ts";
+import { cleanUpLeftovers } from "./leftovers.ts";
 import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
 import { putFile, recordCalls, sizedBatch } from "./segment.fixture.ts";
 
@@ -104,7 +104,7 @@ for (const [title, before, after] of [
       putFile(disk, `${DIRECTORY}/${name}`, ...batches);
     }
     const calls = recordCalls(disk, "unlink", "rename", "syncFolder");
-    const touched = await tidyLeftovers(disk, DIRECTORY);
+    const touched = await cleanUpLeftovers(disk, DIRECTORY);
     assert.deepEqual([namesIn(disk), disk.openFileCount], [expand(after), 0]);
     assert.deepEqual(
       calls.map((call) => call.split(" ")[1]),
@@ -113,11 +113,11 @@ for (const [title, before, after] of [
   });
 }
 
-test("tidyLeftovers ignores a directory named *.deleted, and syncs nothing if it removes nothing", async () => {
+test("cleanUpLeftovers ignores a directory named *.deleted, and syncs nothing if it removes nothing", async () => {
   const disk = new SimulatedDisk();
   disk.makeFolder(`${DIRECTORY}/backup.deleted`);
   const calls = recordCalls(disk, "syncFolder");
-  assert.deepEqual([await tidyLeftovers(disk, DIRECTORY), calls], [[], []]);
+  assert.deepEqual([await cleanUpLeftovers(disk, DIRECTORY), calls], [[], []]);
 });
 
 test("opening a log lists its directory once if it has no leftovers, and never if it is new", async () => {

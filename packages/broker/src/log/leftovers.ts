@@ -26,16 +26,16 @@ import { isLogStartMarker } from "./log-start-marker.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Cleans up the directory. Returns the names of the deleted and renamed files. */
-export async function tidyLeftovers(
+export async function cleanUpLeftovers(
   disk: Disk,
   directory: string,
   entries: readonly DiskEntry[] = disk.list(directory),
 ): Promise<string[]> {
-  const touched: string[] = [];
+  const changedFiles: string[] = [];
   const currentNames = (): string[] =>
-    fileNames(touched.length > 0 ? disk.list(directory) : entries);
+    fileNames(changedFiles.length > 0 ? disk.list(directory) : entries);
   const remove = async (name: string): Promise<void> => {
-    touched.push(name);
+    changedFiles.push(name);
     await disk.unlink(`${directory}/${name}`);
   };
   for (const name of unfinishedFiles(currentNames())) await remove(name);
@@ -43,7 +43,7 @@ export async function tidyLeftovers(
   const swaps = currentNames().filter((name) => name.endsWith(SWAP_SUFFIX));
   for (const name of replacedFiles(disk, directory, swaps)) await remove(name);
   for (const name of swaps) {
-    touched.push(name);
+    changedFiles.push(name);
     await renameWhenFree(
       disk,
       `${directory}/${name}`,
@@ -51,8 +51,8 @@ export async function tidyLeftovers(
     );
   }
   for (const name of orphans(currentNames())) await remove(name);
-  if (touched.length > 0) await disk.syncFolder(directory);
-  return touched;
+  if (changedFiles.length > 0) await disk.syncFolder(directory);
+  return changedFiles;
 }
 
 function fileNames(entries: readonly DiskEntry[]): string[] {

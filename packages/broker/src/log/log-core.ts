@@ -2,7 +2,7 @@ import { DiskError, assert, isDiskError } from "@naru/runtime";
 import type { Logger, Runtime, Timer } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
-import { unlessDiskFull } from "./disk-full.ts";
+import { tryWriteUnlessDiskFull } from "./disk-full.ts";
 import type { DiskReserve } from "./disk-reserve.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import type { FileLimits } from "./file-limits.ts";
@@ -88,14 +88,14 @@ export class LogCore {
   /** Incremented on each truncation, so that asynchronous work can detect one across an await. */
   truncationCount = 0;
   isClosed = false;
-  /** See `LoadedLog.isComplete`. */
-  readonly wasComplete: boolean;
+  /** See `LoadedLog.hasCleanFiles`. */
+  readonly hadCleanFiles: boolean;
   /** Whether an append, a roll or a truncation was attempted since the log was opened. */
   isModified = false;
   /** False while a power loss could remove the directory of a new log, or its first files. */
   isCreationDurable: boolean;
   #creationSync: Promise<unknown> | undefined;
-  #exclusive: Promise<unknown> = Promise.resolve();
+  #lastExclusiveTask: Promise<unknown> = Promise.resolve();
 
   constructor(
     parts: LogParts,
@@ -104,7 +104,7 @@ export class LogCore {
   ) {
     this.parts = parts;
     this.config = start.config;
-    this.wasComplete = loaded.isComplete;
+    this.hadCleanFiles = loaded.hasCleanFiles;
     this.isCreationDurable = !loaded.isNew;
 
     this.segments = new SegmentList(loaded.segments);
@@ -164,7 +164,7 @@ export class LogCore {
     if (!this.isClosed) await this.parts.epochCheckpoint.write();
   }
 
-  async syncFolder(): Promise<void> {
+  async syncDirectory(): Promise<void> {
     const { runtime, directory, fileLimits } = this.parts;
     await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(directory));
   }
@@ -172,7 +172,7 @@ export class LogCore {
   /** Makes a new log durable. A log that stays empty does not need this until shutdown. */
   async syncCreation(): Promise<void> {
     if (this.isCreationDurable) return;
-    this.#creationSync ??= Promise.all([this.syncFolder(), this.parts.syncParent()]);
+    this.#creationSync ??= Promise.all([this.syncDirectory(), this.parts.syncParent()]);
     await this.#creationSync;
     this.isCreationDurable = true;
   }
@@ -181,7 +181,7 @@ export class LogCore {
   beforeChange(): void {
     if (this.isModified) return;
     this.isModified = true;
-    this.syncCreation().catch((error: unknown) => this.failed(error));
+    this.syncCreation().catch((error: unknown) => this.fail(error));
   }
 
   /** Rolls to a new active segment. The old one must have no staged bytes. */
@@ -193,8 +193,8 @@ export class LogCore {
     else old.discardIndexFiles();
     snapshots.write(baseOffset, producers.entries);
     this.segments.add(Segment.create(context, baseOffset));
-    this.flusher.rolled(old);
-    old.rolled();
+    this.flusher.addRolledSegment(old);
+    old.onRolled();
   }
 
   raiseLogStart(offset: number): void {
@@ -202,7 +202,7 @@ export class LogCore {
     this.logStartOffset = offset;
     this.highWatermark = Math.max(this.highWatermark, offset);
     this.parts.epochs.truncateFromStart(offset);
-    this.parts.producers.logStartMoved(offset);
+    this.parts.producers.onLogStartUpdated(offset);
     this.onBoundsMoved?.();
   }
 
@@ -213,21 +213,21 @@ export class LogCore {
   async syncLogStart(): Promise<boolean> {
     const { checkpointLogStart, startMarker } = this.parts;
     await this.syncCreation();
-    if (!(await unlessDiskFull(checkpointLogStart))) {
-      return await unlessDiskFull(() => startMarker.raise(this.logStartOffset));
+    if (!(await tryWriteUnlessDiskFull(checkpointLogStart))) {
+      return await tryWriteUnlessDiskFull(() => startMarker.raise(this.logStartOffset));
     }
     await startMarker.remove();
     return true;
   }
 
   /** Queues disk work that no request waits for. It is skipped if the log is closed first. */
-  inBackground(work: () => Promise<void>): void {
+  runInBackground(work: () => Promise<void>): void {
     this.fileLimits.background
       .run(async () => (this.isClosed ? undefined : await work()))
-      .catch((error: unknown) => this.failed(error));
+      .catch((error: unknown) => this.fail(error));
   }
 
-  segmentSynced(): void {
+  onSegmentSynced(): void {
     this.parts.onSegmentSynced();
   }
 
@@ -252,7 +252,7 @@ export class LogCore {
   }
 
   /** Called when the disk has failed or an invariant is broken. The broker must then stop. */
-  failed(error: unknown): void {
+  fail(error: unknown): void {
     if (this.failure !== undefined || this.isClosed) return;
     const { directory, onDiskFailure } = this.parts;
     this.failure = isDiskError(error)
@@ -270,17 +270,17 @@ export class LogCore {
    * down the broker.
    */
   async exclusively<Result>(work: () => Promise<Result>): Promise<Result> {
-    const before = this.#exclusive;
+    const before = this.#lastExclusiveTask;
     const result = (async (): Promise<Result> => {
       await before;
       return await work();
     })();
     // The next operation waits for this one, and ignores its error.
-    this.#exclusive = result.catch(() => {});
+    this.#lastExclusiveTask = result.catch(() => {});
     try {
       return await result;
     } catch (error) {
-      if (isDiskError(error)) this.failed(error);
+      if (isDiskError(error)) this.fail(error);
       throw error;
     }
   }

@@ -80,9 +80,9 @@ export class LogLayout {
       if (endOffset <= this.#core.logStartOffset) return [];
       if (!isIntact) return gap;
       if (startOffset >= endOffset) return [];
-      const { timestamp, offset } = segment.largest;
+      const { timestamp, offset } = segment.maxTime;
       // The indexes refer to a record that is not in the file.
-      if (segment.wasLonger || (timestamp > 0 && offset >= startOffset)) return gap;
+      if (segment.hadIndexPastEnd || (timestamp > 0 && offset >= startOffset)) return gap;
       isCompacted ??= this.#isCompacted();
       return isCompacted ? [] : gap;
     });

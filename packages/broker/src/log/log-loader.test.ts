@@ -172,7 +172,7 @@ describe("a log without its segment of offsets 3 to 5", () => {
     [{ recoveryPoint: 0 }, [0], "012"],
     [{ recoveryPoint: 3 }, [0], "012"],
     [{ recoveryPoint: 3, acceptsGaps: true }, [0], "012"],
-    [{ recoveryPoint: 3, config, cutsCompactedAtGap: true }, [0], "012"],
+    [{ recoveryPoint: 3, config, truncatesCompactedAtGap: true }, [0], "012"],
     [{ recoveryPoint: 3, config }, [0, 6, 9], "0126789"],
     [{ recoveryPoint: 5, acceptsGaps: true }, [0, 6, 9], "0126789"],
     [{ recoveryPoint: 3, highWatermark: 6 }, [0], "012"],

@@ -14,7 +14,7 @@ import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { LOG_SUFFIX, SEGMENT_SUFFIXES, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
-import { tidyLeftovers } from "./leftovers.ts";
+import { cleanUpLeftovers } from "./leftovers.ts";
 import type { LogOptions } from "./log-options.ts";
 import type { ProducerSnapshots } from "./producer-snapshots.ts";
 import type { ProducerState } from "./producer-state.ts";
@@ -24,7 +24,7 @@ import type { ReplayedState } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
 
-export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside" | "saveRest"> {
+export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside" | "saveTail"> {
   readonly context: SegmentContext;
   /** The contents of the log's directory. Empty if the directory is new. */
   readonly entries: readonly DiskEntry[];
@@ -32,7 +32,7 @@ export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAsid
   readonly recoveryWorkers?: Workers | undefined;
   readonly cleanShutdown: boolean;
   readonly recoveryPoint: number;
-  readonly cutsCompactedAtGap?: boolean;
+  readonly truncatesCompactedAtGap?: boolean;
   readonly acceptsGaps?: boolean;
   readonly logStartOffset: number;
   readonly cleanedOffset?: number | undefined;
@@ -49,7 +49,7 @@ export interface LoadedLog {
   /** Whether the directory had no segment. It is not durable yet then. */
   readonly isNew: boolean;
   /** Whether the files are as a clean shutdown leaves them, so that another adds nothing. */
-  readonly isComplete: boolean;
+  readonly hasCleanFiles: boolean;
   readonly recovery: RecoveryReport;
 }
 
@@ -70,7 +70,7 @@ export async function loadLog(options: LoadOptions): Promise<LoadedLog> {
 
 class LogLoader {
   readonly #options: LoadOptions;
-  #found: FoundSegment[] = [];
+  #foundSegments: FoundSegment[] = [];
   #bytesVerified = 0;
   #bytesTruncated = 0;
   #truncatedFrom: number | undefined;
@@ -85,19 +85,23 @@ class LogLoader {
   async load(): Promise<LoadedLog> {
     const { context, cleanShutdown, epochs, snapshots } = this.#options;
     const startedMs = context.clock.monotonicMs();
-    const leftovers = await tidyLeftovers(context.disk, context.directory, this.#options.entries);
+    const leftovers = await cleanUpLeftovers(
+      context.disk,
+      context.directory,
+      this.#options.entries,
+    );
     const entries =
       leftovers.length > 0 ? context.disk.list(context.directory) : this.#options.entries;
-    this.#found = findSegments(context, entries);
-    const isNew = this.#found.length === 0;
+    this.#foundSegments = findSegments(context, entries);
+    const isNew = this.#foundSegments.length === 0;
     snapshots.find(entries);
     const epochsRead = this.#options.epochCheckpoint.read();
     epochs.load(epochsRead ?? []);
 
     const verifyFrom = await this.#loadIndexes();
     let logEndOffset = await this.#replay(verifyFrom, epochsRead === undefined);
-    logEndOffset = await this.#startAtLogStart(logEndOffset);
-    const segments = this.#found.map(({ segment }) => segment);
+    logEndOffset = await this.#ensureSegmentAtLogStart(logEndOffset);
+    const segments = this.#foundSegments.map(({ segment }) => segment);
     const logStartOffset = Math.max(this.#options.logStartOffset, segments[0]!.baseOffset);
 
     const isRepaired = this.#segmentsVerified > 0 || this.#indexesRebuilt > 0;
@@ -122,34 +126,34 @@ class LogLoader {
       leftovers,
       elapsedMs: context.clock.monotonicMs() - startedMs,
     };
-    const isComplete = hasIndexFiles && (snapshots.offsets.at(-1) ?? 0) === logEndOffset;
-    return { segments, logStartOffset, logEndOffset, isNew, isComplete, recovery };
+    const hasCleanFiles = hasIndexFiles && (snapshots.offsets.at(-1) ?? 0) === logEndOffset;
+    return { segments, logStartOffset, logEndOffset, isNew, hasCleanFiles, recovery };
   }
 
   closeSegments(): void {
-    for (const { segment } of this.#found) segment.close();
+    for (const { segment } of this.#foundSegments) segment.close();
   }
 
   /** Loads the indexes. Returns the index of the first segment to verify, or the segment count. */
   async #loadIndexes(): Promise<number> {
     const { cleanShutdown, recoveryPoint, cleanedOffset, context } = this.#options;
-    let verifyFrom = this.#found.length;
-    if (!cleanShutdown && this.#found.length > 0) {
+    let verifyFrom = this.#foundSegments.length;
+    if (!cleanShutdown && this.#foundSegments.length > 0) {
       // A segment that ends exactly at the recovery point may have rolled without synced indexes,
       // unless the cleaner has written it.
       const offset = cleanedOffset === recoveryPoint ? recoveryPoint : recoveryPoint - 1;
-      const at = this.#found.findLastIndex(({ segment }) => segment.baseOffset <= offset);
+      const at = this.#foundSegments.findLastIndex(({ segment }) => segment.baseOffset <= offset);
       verifyFrom = Math.max(0, at);
     }
 
     for (let index = 0; index < verifyFrom; index += 1) {
-      const { segment, files } = this.#found[index]!;
+      const { segment, files } = this.#foundSegments[index]!;
       const damage = segment.loadIndexes(files);
       if (damage !== undefined) {
         context.warn(`${damage}. Rebuilding the segment's indexes.`);
         await segment.rebuildIndexes();
         segment.seal();
-        segment.rolled();
+        segment.onRolled();
         this.#indexesRebuilt += 1;
       }
 
@@ -165,9 +169,9 @@ class LogLoader {
 
     // A clean shutdown leaves only complete batches. If the last one is partial, verify the
     // segment.
-    const last = this.#found.at(-1)?.segment;
+    const last = this.#foundSegments.at(-1)?.segment;
     const isIntact = last === undefined || !cleanShutdown || last.readEndOffset().isIntact;
-    return isIntact ? verifyFrom : this.#found.length - 1;
+    return isIntact ? verifyFrom : this.#foundSegments.length - 1;
   }
 
   /** Rebuilds producer state and epochs, and verifies segments. Returns the log end offset. */
@@ -175,7 +179,7 @@ class LogLoader {
     const { producers, snapshots, epochs, pool } = this.#options;
     const state = { producers, epochs, pool };
     const trustedEnd = this.#trustedEnd(verifyFrom);
-    const firstOffset = this.#found[0]?.segment.baseOffset ?? 0;
+    const firstOffset = this.#foundSegments[0]?.segment.baseOffset ?? 0;
     // An older snapshot may list a transaction whose marker was deleted. It would never end.
     await snapshots.remove((offset) => offset < firstOffset);
     const snapshot = await snapshots.loadNewest(trustedEnd);
@@ -183,8 +187,9 @@ class LogLoader {
     if (!this.#options.cleanShutdown) await snapshots.rewriteFrom(producers.endOffset);
     const replayFrom = epochsAreLost ? firstOffset : producers.endOffset;
     for (let index = 0; index < verifyFrom; index += 1) {
-      const end = this.#found[index + 1]?.segment.baseOffset ?? trustedEnd;
-      if (end > replayFrom) await replaySegment(this.#found[index]!.segment, state, replayFrom);
+      const end = this.#foundSegments[index + 1]?.segment.baseOffset ?? trustedEnd;
+      if (end > replayFrom)
+        await replaySegment(this.#foundSegments[index]!.segment, state, replayFrom);
     }
     const endOffset = await this.#verify(verifyFrom, trustedEnd, state);
     producers.endOffset = endOffset;
@@ -197,17 +202,19 @@ class LogLoader {
     const recoveryPoint = this.#options.cleanShutdown
       ? Number.POSITIVE_INFINITY
       : this.#options.recoveryPoint;
-    const { acceptsGaps = false, recoveryWorkers, saveRest } = this.#options;
+    const { acceptsGaps = false, recoveryWorkers, saveTail } = this.#options;
     let endOffset = trustedEnd;
 
-    for (let index = from; index < this.#found.length; index += 1) {
-      const { segment } = this.#found[index]!;
-      if (this.#isHole(endOffset, segment.baseOffset)) return await this.#endAt(endOffset, index);
-      if (endOffset < segment.baseOffset) await this.#skipProducersTo(segment.baseOffset);
+    for (let index = from; index < this.#foundSegments.length; index += 1) {
+      const { segment } = this.#foundSegments[index]!;
+      if (this.#isCrashGap(endOffset, segment.baseOffset))
+        return await this.#truncateAt(endOffset, index);
+      if (endOffset < segment.baseOffset) await this.#reloadProducersAt(segment.baseOffset);
 
       const startOffset = Math.max(endOffset, segment.baseOffset);
-      const nextBaseOffset = this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
-      const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps, saveRest };
+      const nextBaseOffset =
+        this.#foundSegments[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
+      const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps, saveTail };
       const verified = await verifySegment(segment, state, limits, recoveryWorkers);
 
       endOffset = verified.endOffset;
@@ -219,7 +226,7 @@ class LogLoader {
 
       if (verified.bytesTruncated === 0) continue;
       if (endOffset >= recoveryPoint && !this.#continuesAt(nextBaseOffset)) {
-        return await this.#endAt(endOffset, index + 1);
+        return await this.#truncateAt(endOffset, index + 1);
       }
       this.#truncatedFrom = endOffset;
     }
@@ -228,8 +235,8 @@ class LogLoader {
   }
 
   /** Sets aside the segments from `index` on, and returns `endOffset`. */
-  async #endAt(endOffset: number, index: number): Promise<number> {
-    const later = this.#found.slice(index).filter(({ files }) => files.logBytes > 0);
+  async #truncateAt(endOffset: number, index: number): Promise<number> {
+    const later = this.#foundSegments.slice(index).filter(({ files }) => files.logBytes > 0);
     if (later.length > 0) await this.#options.setAside?.(later.map(({ segment }) => segment));
     await this.#removeFrom(index);
 
@@ -251,7 +258,7 @@ class LogLoader {
    * Reloads producer state from the snapshot after a gap. Otherwise a transaction whose marker was
    * lost in the gap would stay open.
    */
-  async #skipProducersTo(offset: number): Promise<void> {
+  async #reloadProducersAt(offset: number): Promise<void> {
     const { producers, snapshots, cleanShutdown, recoveryPoint } = this.#options;
     if (!cleanShutdown && offset > recoveryPoint && !this.#continuesAt(offset)) return;
     const snapshot = await snapshots.loadNewest(offset);
@@ -264,9 +271,15 @@ class LogLoader {
    * it, because producers may still retry the missing batches, which must precede the later ones.
    * Compaction also creates gaps, but only below the recovery point.
    */
-  #isHole(endOffset: number, nextBaseOffset: number): boolean {
-    const { context, cleanShutdown, recoveryPoint, cutsCompactedAtGap = false } = this.#options;
-    if (cleanShutdown || (context.config().cleanupCompact && !cutsCompactedAtGap)) return false;
+  #isCrashGap(endOffset: number, nextBaseOffset: number): boolean {
+    const {
+      context,
+      cleanShutdown,
+      recoveryPoint,
+      truncatesCompactedAtGap = false,
+    } = this.#options;
+    if (cleanShutdown || (context.config().cleanupCompact && !truncatesCompactedAtGap))
+      return false;
     if (endOffset >= nextBaseOffset || nextBaseOffset <= recoveryPoint) return false;
     if (this.#continuesAt(nextBaseOffset)) return false;
     if (endOffset >= recoveryPoint) return true;
@@ -276,21 +289,22 @@ class LogLoader {
 
   /** Returns the end offset of the segments that need no verification. */
   #trustedEnd(verifyFrom: number): number {
-    if (verifyFrom < this.#found.length) return this.#found[verifyFrom]!.segment.baseOffset;
-    const last = this.#found.at(-1)?.segment;
+    if (verifyFrom < this.#foundSegments.length)
+      return this.#foundSegments[verifyFrom]!.segment.baseOffset;
+    const last = this.#foundSegments.at(-1)?.segment;
     if (last === undefined) return this.#options.logStartOffset;
     return last.readEndOffset().endOffset;
   }
 
   /** Creates an empty segment at the log start offset if no segment reaches that offset. */
-  async #startAtLogStart(logEndOffset: number): Promise<number> {
+  async #ensureSegmentAtLogStart(logEndOffset: number): Promise<number> {
     const { context, logStartOffset, producers } = this.#options;
     const isBehind = logEndOffset < logStartOffset;
     if (isBehind) await this.#removeFrom(0);
-    if (this.#found.length > 0) return logEndOffset;
+    if (this.#foundSegments.length > 0) return logEndOffset;
     const start = Math.max(logStartOffset, isBehind ? logStartOffset : logEndOffset);
     const segment = Segment.create(context, start);
-    this.#found.push({
+    this.#foundSegments.push({
       segment,
       files: { logBytes: 0, indexBytes: 0, timeIndexBytes: 0, transactionIndexBytes: 0 },
     });
@@ -302,7 +316,7 @@ class LogLoader {
   async #removeFrom(index: number): Promise<void> {
     const { disk, directory } = this.#options.context;
     // Delete the newest first and sync after each, so that a crash cannot leave a gap.
-    for (const { segment } of this.#found.splice(index).toReversed()) {
+    for (const { segment } of this.#foundSegments.splice(index).toReversed()) {
       const paths = await segment.markDeleted(() => disk.syncFolder(directory));
       await disk.syncFolder(directory);
       segment.close();

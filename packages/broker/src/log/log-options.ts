@@ -2,14 +2,14 @@ import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
 import type { DiskReserve } from "./disk-reserve.ts";
 import type { FileLimits } from "./file-limits.ts";
-import type { SegmentRest } from "./find-intact-batch.ts";
+import type { SegmentTail } from "./find-intact-batch.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { ProducerLimit } from "./producer-limit.ts";
 import type { Segment } from "./segment.ts";
 import type { SyncQueue } from "./sync-queue.ts";
-import type { WriteTurn } from "./write-turn.ts";
+import type { WriteScheduler } from "./write-scheduler.ts";
 import type { SyncObserver } from "./sync-observer.ts";
 
 /** Options for opening a log: its location, its configuration, and resources shared by all logs. */
@@ -28,7 +28,7 @@ export interface LogOptions {
    * Whether recovery also truncates a compacted log at a gap above the recovery point. Requires a
    * known recovery point, and other replicas that have the truncated records.
    */
-  readonly cutsCompactedAtGap?: boolean;
+  readonly truncatesCompactedAtGap?: boolean;
   /** Whether recovery keeps the segments after a missing or shortened one, instead of failing. */
   readonly acceptsGaps?: boolean;
   /** With `acceptsGaps`, a gap that ends at or below this checkpointed offset is kept too. */
@@ -36,7 +36,7 @@ export interface LogOptions {
   /** Moves the segments after a truncation out of the log. Without it, recovery deletes them. */
   readonly setAside?: (segments: readonly Pick<Segment, "path" | "baseOffset">[]) => Promise<void>;
   /** Copies the valid batches that follow damage in a segment, before recovery truncates it. */
-  readonly saveRest?: ((rest: SegmentRest) => Promise<void>) | undefined;
+  readonly saveTail?: ((rest: SegmentTail) => Promise<void>) | undefined;
   /** From `log-start-offset-checkpoint`; 0 when not known. */
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */
@@ -54,7 +54,7 @@ export interface LogOptions {
   readonly reserve?: DiskReserve | undefined;
   /** Whether the log belongs to an internal topic, which may use part of the reserve. */
   readonly isInternal?: boolean;
-  readonly turn: WriteTurn;
+  readonly scheduler: WriteScheduler;
   readonly onSync?: SyncObserver | undefined;
   /** Maximum decompressed size of a batch. */
   readonly decompressedBatchBytesMax: number;

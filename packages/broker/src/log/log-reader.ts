@@ -11,7 +11,7 @@ import type { SegmentList } from "./segment-list.ts";
 import type { Segment } from "./segment.ts";
 
 /** Reads of this size or more would block the event loop for too long, unless they are cached. */
-const LARGE_BYTES = 262_144;
+const LARGE_READ_BYTES = 262_144;
 
 export interface ReadOptions {
   readonly startOffset: number;
@@ -31,9 +31,9 @@ export interface ReadResult {
   release(): void;
 }
 
-const nothing = { chunks: [], bytes: 0, release(): void {} };
-const NOTHING: ReadResult = { error: "NONE", ...nothing };
-const OUT_OF_RANGE: ReadResult = { error: "OFFSET_OUT_OF_RANGE", ...nothing };
+const emptyFields = { chunks: [], bytes: 0, release(): void {} };
+const EMPTY_READ: ReadResult = { error: "NONE", ...emptyFields };
+const OUT_OF_RANGE: ReadResult = { error: "OFFSET_OUT_OF_RANGE", ...emptyFields };
 
 export interface ReadableLog {
   readonly logStartOffset: number;
@@ -56,7 +56,7 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
   if (startOffset < log.logStartOffset || startOffset > log.logEndOffset) return OUT_OF_RANGE;
 
   const maxOffset = Math.min(options.maxOffset, log.writtenEndOffset);
-  if (startOffset >= maxOffset) return NOTHING;
+  if (startOffset >= maxOffset) return EMPTY_READ;
   if (startOffset >= log.tail.startOffset(log.writtenEndOffset)) {
     return readTail(log.tail, { ...options, maxOffset });
   }
@@ -66,8 +66,8 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
     checkSkippedSegments(log, startOffset, found?.segment);
   }
 
-  if (found === undefined || found.batch.lastOffset >= maxOffset) return NOTHING;
-  if (found.batch.bytes > options.maxBytes && !options.minOneBatch) return NOTHING;
+  if (found === undefined || found.batch.lastOffset >= maxOffset) return EMPTY_READ;
+  if (found.batch.bytes > options.maxBytes && !options.minOneBatch) return EMPTY_READ;
   return readSegment(log.pool, found, options, maxOffset);
 }
 
@@ -83,9 +83,9 @@ function checkSkippedSegments(
 
     // A closed segment that was already cut off at startup is a reported gap, which readers skip.
     const { endOffset, isIntact } = segment.readEndOffset();
-    const hasLostEnd =
+    const isTruncated =
       !isIntact && (segment === segments.active || isShorterThan(segment.file, segment.sizeBytes));
-    if (endOffset <= Math.max(offset, segment.baseOffset) && !hasLostEnd) continue;
+    if (endOffset <= Math.max(offset, segment.baseOffset) && !isTruncated) continue;
 
     const { path } = segment;
     const message = `${path}: offset ${offset} cannot be read, because the file is corrupt or was truncated.`;
@@ -109,7 +109,7 @@ function readSegment(
     fileResult(pool, buffer, { readBytes, maxOffset });
 
   try {
-    if (bytes < LARGE_BYTES) return finish(segment.file.readAt(target, batch.position));
+    if (bytes < LARGE_READ_BYTES) return finish(segment.file.readAt(target, batch.position));
     const { file } = segment;
     const read = file.readLarge?.(target, batch.position) ?? file.readCold(target, batch.position);
     if (typeof read === "number") return finish(read);

@@ -18,14 +18,14 @@ export interface TailRead {
  * staged, which means appended but not yet written to the file.
  */
 export class LogTail {
-  readonly #hot: HotTail;
+  readonly #hotTail: HotTail;
   readonly #chunks: TailChunk[] = [];
   #stagedBytes = 0;
   /** The tail must not serve batches below this offset, because compaction has replaced them. */
   #cleanedOffset = 0;
 
-  constructor(hot: HotTail) {
-    this.#hot = hot;
+  constructor(hotTail: HotTail) {
+    this.#hotTail = hotTail;
   }
 
   get stagedBytes(): number {
@@ -34,7 +34,7 @@ export class LogTail {
 
   /** Whether staged bytes, which cannot be evicted, exceed the budget of all tails. */
   get isOverBudget(): boolean {
-    return this.#hot.isOverBudget;
+    return this.#hotTail.isOverBudget;
   }
 
   /** The first offset that can be read from the tail; `logEndOffset` when the tail is empty. */
@@ -45,7 +45,7 @@ export class LogTail {
   /** Copies a batch to the end of the tail. Returns its chunk and its position in that chunk. */
   stage(batch: Uint8Array, baseOffset: number): { chunk: TailChunk; position: number } {
     const chunk = this.#chunkFor(batch.length, baseOffset);
-    this.#countStaged(batch.length);
+    this.#adjustStagedBytes(batch.length);
     return { chunk, position: chunk.add(batch, baseOffset) };
   }
 
@@ -62,20 +62,20 @@ export class LogTail {
   /** Prevents reuse of the staged bytes' buffers until `release` is called. */
   retainStaged(): TailChunk[] {
     const chunks = this.#chunks.slice(this.#firstStaged());
-    for (const chunk of chunks) this.#hot.retain(chunk);
+    for (const chunk of chunks) this.#hotTail.retain(chunk);
     return chunks;
   }
 
   /** Marks the first `bytes` staged bytes as written to the file. */
-  written(bytes = this.#stagedBytes): void {
+  markWritten(bytes = this.#stagedBytes): void {
     for (let index = this.#firstStaged(), left = bytes; left > 0; index += 1) {
       const chunk = this.#chunks[index]!;
       const takenBytes = Math.min(left, chunk.usedBytes - chunk.writtenBytes);
       chunk.writtenBytes += takenBytes;
       left -= takenBytes;
     }
-    this.#countStaged(-bytes);
-    this.#hot.evictOverBudget();
+    this.#adjustStagedBytes(-bytes);
+    this.#hotTail.evictOverBudget();
   }
 
   /** Fills `target` with the last written bytes. Returns false if some of them were evicted. */
@@ -93,22 +93,22 @@ export class LogTail {
   /** Discards the staged bytes after a failed write. */
   dropStaged(): void {
     for (const chunk of this.#chunks) chunk.dropUnwritten();
-    while (this.#chunks.at(-1)?.usedBytes === 0) this.#hot.remove(this.#chunks.pop()!);
-    this.#countStaged(-this.#stagedBytes);
+    while (this.#chunks.at(-1)?.usedBytes === 0) this.#hotTail.remove(this.#chunks.pop()!);
+    this.#adjustStagedBytes(-this.#stagedBytes);
   }
 
   /** Drops everything, after a truncation. */
   clear(): void {
     assert(this.#stagedBytes === 0, "a tail is cleared only when all of it is written");
     this.#cleanedOffset = 0;
-    for (const chunk of this.#chunks.splice(0)) this.#hot.remove(chunk);
+    for (const chunk of this.#chunks.splice(0)) this.#hotTail.remove(chunk);
   }
 
   /** Drops the bytes below `offset`, which the cleaner has replaced in the files. */
-  forgetBelow(offset: number): void {
+  evictBelow(offset: number): void {
     this.#cleanedOffset = Math.max(this.#cleanedOffset, offset);
     while (this.#chunks.length > 1 && this.#chunks[1]!.startOffset <= offset) {
-      this.#hot.remove(this.#chunks.shift()!);
+      this.#hotTail.remove(this.#chunks.shift()!);
     }
   }
 
@@ -134,7 +134,7 @@ export class LogTail {
       if (end > start) {
         read.views.push(chunk.buffer.subarray(start, end));
         read.chunks.push(chunk);
-        this.#hot.retain(chunk);
+        this.#hotTail.retain(chunk);
         read.bytes += end - start;
       }
       if (end < chunk.writtenBytes || chunk.writtenBytes < chunk.usedBytes) break;
@@ -144,12 +144,12 @@ export class LogTail {
   }
 
   release(chunks: readonly TailChunk[]): void {
-    for (const chunk of chunks) this.#hot.release(chunk);
+    for (const chunk of chunks) this.#hotTail.release(chunk);
   }
 
-  #countStaged(moreBytes: number): void {
-    this.#stagedBytes += moreBytes;
-    this.#hot.stagedBytes += moreBytes;
+  #adjustStagedBytes(deltaBytes: number): void {
+    this.#stagedBytes += deltaBytes;
+    this.#hotTail.stagedBytes += deltaBytes;
   }
 
   #chunkFor(bytes: number, baseOffset: number): TailChunk {
@@ -157,9 +157,11 @@ export class LogTail {
     if (last !== undefined && last.freeBytes >= bytes) return last;
     const next = last === undefined ? FIRST_CHUNK_BYTES : last.buffer.length * 2;
     const size = Math.max(bytes, Math.min(next, CHUNK_BYTES_MAX));
-    const chunk = new TailChunk(this.#hot.pool.take(size), baseOffset, () => this.#evict(chunk));
+    const chunk = new TailChunk(this.#hotTail.pool.take(size), baseOffset, () =>
+      this.#evict(chunk),
+    );
     this.#chunks.push(chunk);
-    this.#hot.add(chunk);
+    this.#hotTail.add(chunk);
     return chunk;
   }
 
@@ -167,7 +169,7 @@ export class LogTail {
     // Skip a new chunk, which is still empty, so that adding it cannot evict it.
     if (chunk.usedBytes === 0 || this.#chunks[0] !== chunk) return;
     this.#chunks.shift();
-    this.#hot.remove(chunk);
+    this.#hotTail.remove(chunk);
   }
 
   #firstStaged(): number {

@@ -4,7 +4,7 @@ import { RecordBatch } from "@naru/protocol";
 import { acceptedAppend, rejectedAppend } from "./append-result.ts";
 import type { AppendResult, ValidAppend } from "./append-result.ts";
 import { areMarkers, checkFollowerOffsets } from "./append-rules/follower-batches.ts";
-import { validateOwnBatches } from "./append-rules/own-batches.ts";
+import { validateInternalBatches } from "./append-rules/internal-batches.ts";
 import { validateAppend } from "./append-rules/validate-append.ts";
 import { appendContextOf } from "./append-validation.ts";
 import { BackgroundWrite } from "./background-write.ts";
@@ -12,12 +12,12 @@ import { RESERVE_REACHED } from "./disk-reserve.ts";
 import type { LogCore } from "./log-core.ts";
 import { warnIfExpired } from "./retention.ts";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
-import type { AppendClaim, ProducerVerdict } from "./append-rules/producer-rules.ts";
+import type { AppendMetadata, ProducerVerdict } from "./append-rules/producer-rules.ts";
 import type { AbortedTransaction } from "./transaction-index.ts";
 import { RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import { shouldRoll } from "./roll.ts";
-import { stampBatch, type Stamp } from "./stamp-batch.ts";
-import type { StagedLog, WriteTurn } from "./write-turn.ts";
+import { stampBatch, type LeaderHeaderFields } from "./stamp-batch.ts";
+import type { StagedLog, WriteScheduler } from "./write-scheduler.ts";
 
 /**
  * Staged bytes are written as soon as they reach this size, instead of at the end of the iteration.
@@ -29,7 +29,7 @@ const STAGED_BYTES_MAX = 1_048_576;
  */
 export type WriteOutcome = "NONE" | "KAFKA_STORAGE_ERROR";
 
-export interface AppendOptions extends AppendClaim {
+export interface AppendOptions extends AppendMetadata {
   readonly leaderEpoch: number;
   readonly origin: "client" | "coordinator" | "raft";
   /** The Produce request's version. Versions below 7 do not allow zstd. */
@@ -49,7 +49,7 @@ export interface FollowerAppendOptions {
  */
 export class LogWriter implements StagedLog {
   readonly #core: LogCore;
-  readonly #turn: WriteTurn;
+  readonly #scheduler: WriteScheduler;
   #isScheduled = false;
   /**
    * Set after a failed write. Later appends in the same event-loop iteration are rejected, because
@@ -65,9 +65,9 @@ export class LogWriter implements StagedLog {
   #epochsBefore: readonly EpochEntry[] | undefined;
   #backgroundWrite: BackgroundWrite | undefined;
 
-  constructor(core: LogCore, turn: WriteTurn) {
+  constructor(core: LogCore, scheduler: WriteScheduler) {
     this.#core = core;
-    this.#turn = turn;
+    this.#scheduler = scheduler;
   }
 
   append(records: Uint8Array, options: AppendOptions): AppendResult {
@@ -119,7 +119,7 @@ export class LogWriter implements StagedLog {
     if (this.#hasFailed() || this.#isRollingBack())
       return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
-    const valid = validateOwnBatches(records);
+    const valid = validateInternalBatches(records);
     if (valid.error !== "NONE") return this.#reject(valid);
     const bytes = valid.batches;
     const offsetError = checkFollowerOffsets(bytes, core.logEndOffset);
@@ -153,7 +153,7 @@ export class LogWriter implements StagedLog {
 
   /** Resolves when no write is in flight. Call `writeStaged` first, so that no new one starts. */
   async awaitBackgroundWrite(): Promise<void> {
-    await this.#backgroundWrite?.ended;
+    await this.#backgroundWrite?.completion;
   }
 
   write(): void {
@@ -184,14 +184,14 @@ export class LogWriter implements StagedLog {
     }
 
     core.writtenEndOffset = core.logEndOffset;
-    tail.written();
+    tail.markWritten();
     core.parts.producers.commit();
     this.#abortedTransactions = [];
     this.#epochsBefore = undefined;
     this.#onWritten(this.#unwrittenCount);
   }
 
-  settle(): void {
+  completeAppends(): void {
     const callbacks = this.#callbacks;
     const outcomes = this.#outcomes;
     // Another log's callback may have appended here since the write. Keep those appends for the
@@ -221,7 +221,7 @@ export class LogWriter implements StagedLog {
       return true;
     } catch (error) {
       if (!isDiskError(error)) throw error;
-      if (error.code !== "ENOSPC") core.failed(error);
+      if (error.code !== "ENOSPC") core.fail(error);
       else {
         this.#reportDiskFull("a new segment could not be created");
         old.reopen();
@@ -261,12 +261,12 @@ export class LogWriter implements StagedLog {
   /**
    * Checks producer state. Returns a result for a rejected or duplicate batch, otherwise undefined.
    */
-  #checkProducers(bytes: Uint8Array, claim: AppendClaim): AppendResult | undefined {
+  #checkProducers(bytes: Uint8Array, metadata: AppendMetadata): AppendResult | undefined {
     const { producers } = this.#core.parts;
     for (let position = 0; position < bytes.length;) {
       const batch = RecordBatch.at(bytes, position);
       if (batch.hasProducerId) {
-        const verdict = producers.check(batch, claim);
+        const verdict = producers.check(batch, metadata);
         if (verdict.kind === "refused") return this.#reject(verdict);
         if (verdict.kind === "duplicate") return this.#acceptDuplicate(verdict);
       }
@@ -302,7 +302,7 @@ export class LogWriter implements StagedLog {
   #stage(
     bytes: Uint8Array,
     options: { onWritten(outcome: WriteOutcome): void },
-    stamp?: Stamp,
+    stamp?: LeaderHeaderFields,
   ): { first: number; last: number } | undefined {
     const core = this.#core;
     let first = core.logEndOffset;
@@ -328,10 +328,14 @@ export class LogWriter implements StagedLog {
   #scheduleWrite(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#turn.stage(this);
+    this.#scheduler.stage(this);
   }
 
-  #stageBatch(source: RecordBatch, baseOffset: number, stamp: Stamp | undefined): void {
+  #stageBatch(
+    source: RecordBatch,
+    baseOffset: number,
+    stamp: LeaderHeaderFields | undefined,
+  ): void {
     const core = this.#core;
     const { producers, epochs } = core.parts;
 
@@ -350,7 +354,11 @@ export class LogWriter implements StagedLog {
     this.#abortedTransactions.push({ producerId, firstOffset, lastOffset, lastStableOffset });
   }
 
-  #rollIfNeeded(batch: RecordBatch, baseOffset: number, stamp: Stamp | undefined): boolean {
+  #rollIfNeeded(
+    batch: RecordBatch,
+    baseOffset: number,
+    stamp: LeaderHeaderFields | undefined,
+  ): boolean {
     const { activeSegment, config, segmentBytesMax, parts, tail } = this.#core;
     const next = {
       lengthBytes: batch.lengthBytes,
@@ -392,12 +400,12 @@ export class LogWriter implements StagedLog {
         core.activeSegment.transactionIndex.truncateTo(core.writtenEndOffset);
       }
     } catch (truncationError) {
-      core.failed(truncationError);
+      core.fail(truncationError);
     }
     this.#abortedTransactions = [];
 
     if (error.code === "ENOSPC") this.#reportDiskFull(`${stagedBytes} bytes were not appended`);
-    else core.failed(error);
+    else core.fail(error);
   }
 
   #reportDiskFull(consequence: string): void {
@@ -414,7 +422,7 @@ export class LogWriter implements StagedLog {
 
   #mayWriteInBackground(): boolean {
     const { tail, activeSegment, flusher, writtenEndOffset } = this.#core;
-    const { backgroundBytesMin } = this.#turn;
+    const { backgroundBytesMin } = this.#scheduler;
     // An aborted transaction must be in the transaction index before its marker counts as written.
     if (tail.stagedBytes < backgroundBytesMin || this.#abortedTransactions.length > 0) return false;
 
@@ -425,7 +433,7 @@ export class LogWriter implements StagedLog {
 
   #startBackgroundWrite(): void {
     const write = (this.#backgroundWrite = new BackgroundWrite(this.#core, this.#unwrittenCount));
-    this.#core.parts.producers.setAside();
+    this.#core.parts.producers.beginBackgroundWrite();
 
     write.start((isWritten) => {
       this.#backgroundWrite = undefined;
@@ -441,8 +449,8 @@ export class LogWriter implements StagedLog {
     const core = this.#core;
     write.segment.indexWritten(write.views);
     core.writtenEndOffset = write.endOffset;
-    core.tail.written(write.bytes);
-    core.parts.producers.commitSetAside();
+    core.tail.markWritten(write.bytes);
+    core.parts.producers.commitBackgroundWrite();
     this.#epochsBefore = core.tail.stagedBytes > 0 ? write.epochs : undefined;
     this.#onWritten(write.appendCount);
   }
@@ -452,7 +460,7 @@ export class LogWriter implements StagedLog {
     try {
       core.checkOffsets();
     } catch (error) {
-      core.failed(error);
+      core.fail(error);
       this.#setOutcomes("KAFKA_STORAGE_ERROR");
       return;
     }

@@ -13,7 +13,7 @@ import {
 } from "@naru/runtime/simulated";
 
 import { parentOf } from "./file-names.ts";
-import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
+import { FileLimits, HotTail, Log, SyncQueue, WriteScheduler, defaultLogConfig } from "./log.ts";
 import type { AppendOptions, AppendResult, LogConfig, LogOptions, WriteOutcome } from "./log.ts";
 
 export const DIRECTORY = "/data/orders-0";
@@ -23,7 +23,7 @@ export interface RigOptions extends Pick<
   LogOptions,
   | "acceptsGaps"
   | "checkpointLogStart"
-  | "cutsCompactedAtGap"
+  | "truncatesCompactedAtGap"
   | "recoveryWorkers"
   | "reserve"
   | "highWatermark"
@@ -40,8 +40,8 @@ export interface RigOptions extends Pick<
   readonly directory?: string;
   readonly logger?: Logger;
   readonly clock?: SimulatedClock;
-  /** A WriteTurn to share between several logs. */
-  readonly turn?: WriteTurn;
+  /** A WriteScheduler to share between several logs. */
+  readonly scheduler?: WriteScheduler;
   readonly syncQueue?: SyncQueue;
   readonly topicId?: string;
   readonly onUnwritable?: (reason: string) => void;
@@ -92,7 +92,7 @@ export class LogRig {
       }),
       syncParent: () => disk.syncFolder(parentOf(directory)),
       syncQueue,
-      turn: options.turn ?? new WriteTurn(clock),
+      scheduler: options.scheduler ?? new WriteScheduler(clock),
       decompressedBatchBytesMax: options.decompressedBatchBytesMax ?? 67_108_864,
       onDiskFailure: (error) => failures.push(error),
       onUnwritable: (reason) => options.onUnwritable?.(reason),

@@ -8,7 +8,7 @@ import { validateOffLoop } from "./append-validation.ts";
 import { cleanLog, type CleanOptions, type PassResult } from "./cleaner/clean-log.ts";
 import { cleanableOf, type CleanableLog } from "./cleaner/cleanable.ts";
 import { loadEarlierBatches } from "./earlier-batches.ts";
-import { finishLog } from "./finish-log.ts";
+import { prepareCleanShutdown } from "./prepare-clean-shutdown.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LogCore } from "./log-core.ts";
@@ -21,7 +21,7 @@ import { openCore } from "./open-core.ts";
 import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { restoreRemovedSegments } from "./removed-files.ts";
-import { prepareRetention, retain } from "./retention.ts";
+import { prepareRetention, applyRetention } from "./retention.ts";
 import { claimOverdueRoll, claimUrgentRoll } from "./roll.ts";
 import { markDirectoryDeleted } from "./segment-removal.ts";
 import {
@@ -43,11 +43,11 @@ export type { LogOptions } from "./log-options.ts";
 export type { ReadOptions, ReadResult } from "./log-reader.ts";
 export type { AppendOptions, FollowerAppendOptions, WriteOutcome } from "./log-writer.ts";
 export type { ProducerView } from "./producer-view.ts";
-export type { AppendClaim } from "./append-rules/producer-rules.ts";
+export type { AppendMetadata } from "./append-rules/producer-rules.ts";
 export type { RecoveryReport } from "./recovery-report.ts";
 export type { TimestampedOffset } from "./timestamp-lookup.ts";
 export { SyncQueue } from "./sync-queue.ts";
-export { WriteTurn } from "./write-turn.ts";
+export { WriteScheduler } from "./write-scheduler.ts";
 
 /** A longer sync or write counts as a stalled disk. Equals the default replica.lag.time.max.ms. */
 const SYNC_MS_MAX = 30_000;
@@ -75,7 +75,7 @@ export class Log {
   private constructor(options: LogOptions, core: LogCore, recovery: RecoveryReport) {
     this.#options = options;
     this.#core = core;
-    this.#writer = new LogWriter(core, options.turn);
+    this.#writer = new LogWriter(core, options.scheduler);
     this.recovery = recovery;
     this.layout = new LogLayout(core);
     this.trimmer = new LogTrimmer(core, this.#writer);
@@ -268,14 +268,14 @@ export class Log {
     const highWatermark = Math.min(offset, core.writtenEndOffset);
     if (highWatermark <= core.highWatermark) return;
     core.highWatermark = highWatermark;
-    core.parts.producers.highWatermarkMoved(highWatermark);
+    core.parts.producers.onHighWatermarkUpdated(highWatermark);
   }
 
   /** Makes all appended records durable. If it rejects with a disk error, the broker shuts down. */
   async sync(): Promise<number> {
     this.#writer.writeStaged();
     const { journaled } = this.#core;
-    return await new Promise((resolve, reject) => journaled.syncSoon(resolve, reject));
+    return await new Promise((resolve, reject) => journaled.requestSync(resolve, reject));
   }
 
   /** Announces that the staged appends will be synced. Their sync may then overlap their write. */
@@ -290,11 +290,11 @@ export class Log {
   }
 
   /** Calls back once all data written so far is durable. Never calls back if the sync fails. */
-  syncSoon(callback: (syncedEndOffset: number) => void): void {
-    this.#core.journaled.syncSoon(callback);
+  requestSync(callback: (syncedEndOffset: number) => void): void {
+    this.#core.journaled.requestSync(callback);
   }
 
-  /** Raises the log start offset, for DeleteRecords. `retain` deletes the segments below it. */
+  /** Raises the log start offset, for DeleteRecords. Retention deletes the segments below it. */
   raiseLogStartOffset(offset: number): void {
     this.#core.raiseLogStart(Math.min(offset, this.#core.highWatermark));
   }
@@ -321,18 +321,18 @@ export class Log {
     await this.#runTruncation(() => restartLog(this.#core, offset, save));
   }
 
-  /** Raises the log start offset for `retain`. Returns whether there are segments to delete. */
+  /** Raises the log start offset for retention. Returns whether there are segments to delete. */
   prepareRetention(nowMs: number): boolean {
     return !this.#isClosed && !this.isTruncating && prepareRetention(this.#core, nowMs);
   }
 
   /** Deletes the segments that are past retention, and returns their number. */
-  async retain(nowMs: number): Promise<number> {
+  async applyRetention(nowMs: number): Promise<number> {
     const core = this.#core;
     return await core.exclusively(async () => {
       // The log may have been closed or deleted while this call was queued.
       if (this.#isClosed) return 0;
-      return await retain(core, nowMs, () => this.#writer.rollForDeletion());
+      return await applyRetention(core, nowMs, () => this.#writer.rollForDeletion());
     });
   }
 
@@ -355,7 +355,7 @@ export class Log {
     return await cleanLog(this.#core, {
       ...options,
       cleanable,
-      lastOfProducers: () => {
+      producerLastBatches: () => {
         // Write staged batches first. They could still be rolled back, so they must not count as
         // their producers' last batches.
         this.#writer.writeStaged();
@@ -383,14 +383,14 @@ export class Log {
 
     if (claimUrgentRoll(core)) this.roll();
     // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
-    if (core.flusher.hasRolledSegments && core.flusher.isIdle) core.flusher.syncSoon(() => {});
+    if (core.flusher.hasRolledSegments && core.flusher.isIdle) core.flusher.requestSync(() => {});
 
     const isUnsynced = core.writtenEndOffset > this.syncedEndOffset;
-    if (isUnsynced && !core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
+    if (isUnsynced && !core.epochsAreWritten) core.runInBackground(() => core.writeEpochs());
     if (!isUnsynced) this.#lastFlushMs = monotonicMs;
     else if (monotonicMs - this.#lastFlushMs >= core.config.flushMs) {
       this.#lastFlushMs = monotonicMs;
-      if (core.flusher.isIdle) core.flusher.syncSoon(() => {});
+      if (core.flusher.isIdle) core.flusher.requestSync(() => {});
     }
   }
 
@@ -425,12 +425,12 @@ export class Log {
     await core.exclusively(async () => {
       await this.#writer.awaitBackgroundWrite();
       await restoreRemovedSegments(core);
-      if (options.clean && core.failure === undefined) await finishLog(core);
+      if (options.clean && core.failure === undefined) await prepareCleanShutdown(core);
 
       const { name, epochCheckpoint } = core.parts;
       core.journaled.stop(new ClosedError(`${name}: the log was closed before it was synced.`));
       core.isClosed = true;
-      await epochCheckpoint.settled();
+      await epochCheckpoint.whenIdle();
 
       core.tail.clear();
       for (const timer of core.removals.keys()) timer.cancel();
@@ -481,7 +481,7 @@ export class Log {
 
   /** Treats a read error as a disk failure, unless the file was closed during the read. */
   #onReadError(error: unknown): void {
-    if (isDiskError(error) && error.code !== "CLOSED") this.#core.failed(error);
+    if (isDiskError(error) && error.code !== "CLOSED") this.#core.fail(error);
   }
 
   async #runTruncation(truncate: () => Promise<void>): Promise<void> {

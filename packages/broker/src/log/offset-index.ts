@@ -78,7 +78,7 @@ export class OffsetIndex {
 
   /** Removes the entries of `offset` and above. */
   truncateTo(offset: number): void {
-    this.file.keep(this.#firstAbove(offset - 1));
+    this.file.truncateToEntries(this.#firstAbove(offset - 1));
     this.#lastOffset =
       this.file.count === 0 ? this.baseOffset - 1 : this.#at(this.file.count - 1).offset;
   }

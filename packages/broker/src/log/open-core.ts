@@ -8,7 +8,7 @@ import { loadLog } from "./log-loader.ts";
 import type { LogOptions } from "./log-options.ts";
 import { LogStartMarker } from "./log-start-marker.ts";
 import { LogTail } from "./log-tail.ts";
-import { claimDirectory } from "./partition-metadata.ts";
+import { ensureTopicId } from "./partition-metadata.ts";
 import { ProducerSnapshots } from "./producer-snapshots.ts";
 import { ProducerState } from "./producer-state.ts";
 import { describeRecovery, type RecoveryReport } from "./recovery-report.ts";
@@ -23,7 +23,7 @@ export async function openCore(
 
   const existed = disk.stat(directory) !== undefined;
   if (!existed) disk.makeFolder(directory);
-  await claimDirectory(disk, directory, options.topicId);
+  await ensureTopicId(disk, directory, options.topicId);
   const entries = existed ? disk.list(directory) : [];
 
   const warn = (message: string): void => logger.warn(message);

@@ -17,7 +17,7 @@ export class OpenSegments {
   }
 
   /** Marks `segment` as most recently used. May close another segment's files. */
-  used(segment: ClosableSegment): void {
+  markUsed(segment: ClosableSegment): void {
     this.#segments.delete(segment);
     this.#segments.add(segment);
     if (this.#segments.size <= this.#max()) return;
@@ -26,7 +26,7 @@ export class OpenSegments {
   }
 
   /** Removes a segment that has closed its files or that must keep them open. */
-  forget(segment: ClosableSegment): void {
+  remove(segment: ClosableSegment): void {
     this.#segments.delete(segment);
   }
 }

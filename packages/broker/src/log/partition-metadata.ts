@@ -32,11 +32,7 @@ export function writeTopicId(disk: Disk, directory: string, topicId: string): Pr
 }
 
 /** Writes the topic id if the directory has none. Throws if it belongs to another topic. */
-export async function claimDirectory(
-  disk: Disk,
-  directory: string,
-  topicId: string,
-): Promise<void> {
+export async function ensureTopicId(disk: Disk, directory: string, topicId: string): Promise<void> {
   const found = readTopicId(disk, directory);
   if (found === topicId) return;
   if (found === undefined) return await writeTopicId(disk, directory, topicId);

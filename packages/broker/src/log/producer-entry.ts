@@ -3,7 +3,7 @@ import type { RecordBatch } from "@naru/protocol";
 
 /** A producer may have five requests in flight, so a retry is one of its last five batches. */
 export const RECENT_BATCHES_MAX = 5;
-const SEQUENCES = 0x8000_0000;
+const SEQUENCE_MODULUS = 0x8000_0000;
 /** The positions of a batch's fields in `batchFields`. */
 const [LAST_SEQUENCE, LAST_OFFSET, OFFSET_DELTA, TIMESTAMP, FIELD_COUNT] = [0, 1, 2, 3, 4];
 const NO_BATCHES: readonly number[] = [];
@@ -93,11 +93,11 @@ export class ProducerEntry {
    * Returns whether the batch may be an omitted one: it precedes all of fewer than five known
    * batches.
    */
-  mayLack({ producerEpoch, baseSequence }: RecordBatch): boolean {
+  mayHaveOmitted({ producerEpoch, baseSequence }: RecordBatch): boolean {
     const { length, 0: oldest } = this.recentBatches;
     if (oldest === undefined || length === RECENT_BATCHES_MAX) return false;
-    const behind = (firstSequence(oldest) - baseSequence + SEQUENCES) % SEQUENCES;
-    return producerEpoch === this.producerEpoch && behind > 0 && behind < SEQUENCES / 2;
+    const distance = (firstSequence(oldest) - baseSequence + SEQUENCE_MODULUS) % SEQUENCE_MODULUS;
+    return producerEpoch === this.producerEpoch && distance > 0 && distance < SEQUENCE_MODULUS / 2;
   }
 
   copy(): ProducerEntry {
@@ -135,5 +135,5 @@ function batchAt(fields: readonly number[], at: number): RecentBatch {
 }
 
 function firstSequence(batch: RecentBatch): number {
-  return addToSequence(batch.lastSequence, SEQUENCES - batch.offsetDelta);
+  return addToSequence(batch.lastSequence, SEQUENCE_MODULUS - batch.offsetDelta);
 }

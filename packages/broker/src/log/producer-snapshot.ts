@@ -55,10 +55,10 @@ export function decodeProducerSnapshot(input: Uint8Array): ProducerEntry[] | str
   const version = bytes.readInt16BE(0);
   if (version !== VERSION) return `has version ${version}, expected ${VERSION}`;
 
-  const found = bytes.readUInt32BE(CRC_AT);
+  const storedCrc = bytes.readUInt32BE(CRC_AT);
   const expected = crc32c(bytes.subarray(COUNT_AT));
-  if (found !== expected)
-    return `has CRC 0x${found.toString(16)}, expected 0x${expected.toString(16)}`;
+  if (storedCrc !== expected)
+    return `has CRC 0x${storedCrc.toString(16)}, expected 0x${expected.toString(16)}`;
 
   const count = bytes.readInt32BE(COUNT_AT);
   if (bytes.length !== HEADER_BYTES + count * ENTRY_BYTES)

@@ -49,7 +49,7 @@ export class ProducerSnapshots {
       const decoded = decodeProducerSnapshot(
         this.#disk.readWhole(this.#path(newest), FILE_BYTES_MAX),
       );
-      const problem = typeof decoded === "string" ? decoded : entryBeyond(decoded, newest);
+      const problem = typeof decoded === "string" ? decoded : entryOffsetProblem(decoded, newest);
       if (problem === undefined) return { offset: newest, entries: decoded as ProducerEntry[] };
       this.#warn(
         `${this.#path(newest)}: ${problem}. Recovering producer state from an older snapshot and the log.`,
@@ -91,10 +91,10 @@ export class ProducerSnapshots {
     }
   }
 
-  /** Removes the snapshots for whose offset `isUnwanted` returns true. */
-  async remove(isUnwanted: (offset: number) => boolean): Promise<void> {
-    const unwanted = this.#offsets.filter(isUnwanted);
-    this.#offsets = this.#offsets.filter((offset) => !isUnwanted(offset));
+  /** Removes the snapshots for whose offset `shouldRemove` returns true. */
+  async remove(shouldRemove: (offset: number) => boolean): Promise<void> {
+    const unwanted = this.#offsets.filter(shouldRemove);
+    this.#offsets = this.#offsets.filter((offset) => !shouldRemove(offset));
     for (const offset of unwanted) await this.#disk.unlink(this.#path(offset));
   }
 
@@ -103,7 +103,7 @@ export class ProducerSnapshots {
   }
 }
 
-function entryBeyond(entries: readonly ProducerEntry[], offset: number): string | undefined {
+function entryOffsetProblem(entries: readonly ProducerEntry[], offset: number): string | undefined {
   const entry = entries.find(
     (each) => each.lastOffset >= offset || each.currentTxnFirstOffset >= offset,
   );

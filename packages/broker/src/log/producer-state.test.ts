@@ -130,9 +130,9 @@ test("an ended transaction stays unstable until the log start offset passes its 
   rig.send({ sequence: 0, records: 3, isTransactional: true });
   rig.offer(marker("COMMIT", { producerId: 1 }), "coordinator");
 
-  rig.state.logStartMoved(3);
+  rig.state.onLogStartUpdated(3);
   assert.equal(rig.state.firstUnstableOffset, 0);
-  rig.state.logStartMoved(4);
+  rig.state.onLogStartUpdated(4);
   assert.equal(rig.state.firstUnstableOffset, undefined);
 });
 

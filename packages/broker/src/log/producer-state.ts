@@ -5,7 +5,7 @@
  * Invariants:
  *   - `check` never modifies a producer's entry
  *   - `update` is called for every batch in log order, both at runtime and during recovery
- *   - `#open` contains a transaction exactly while its producer's entry marks it as open
+ *   - `#openTransactions` has a transaction exactly while its producer's entry marks it as open
  *   - the first unstable offset is the first offset of the oldest transaction that is open, or
  *     whose marker the high watermark has not passed
  */
@@ -13,7 +13,7 @@ import type { ErrorName, RecordBatch } from "@naru/protocol";
 
 import { checkData, checkEpoch, checkMarker, isOngoing } from "./append-rules/producer-rules.ts";
 import type {
-  AppendClaim,
+  AppendMetadata,
   DataHeader,
   MarkerHeader,
   ProducerVerdict,
@@ -43,13 +43,16 @@ export class ProducerState {
   readonly rejected: RejectedBatches = new RejectedBatches();
   readonly #producers = new Map<number, ProducerEntry>();
   /** Open transactions: first offset -> producer id, oldest first. */
-  readonly #open = new Map<number, number>();
+  readonly #openTransactions = new Map<number, number>();
   /** Completed transactions whose markers the high watermark has not passed yet. */
   #unreplicated: CompletedTransaction[] = [];
   /** Entries as they were before the staged batches, for a rollback. */
-  #before = new Map<number, ProducerEntry | undefined>();
-  /** Like `#before`, for the batches of a background write, which precede the other staged ones. */
-  #beforeSetAside: ReadonlyMap<number, ProducerEntry | undefined> | undefined;
+  #undoEntries = new Map<number, ProducerEntry | undefined>();
+  /**
+   * Like `#undoEntries`, for the batches of a background write, which precede the other staged
+   * ones.
+   */
+  #backgroundUndoEntries: ReadonlyMap<number, ProducerEntry | undefined> | undefined;
   readonly #verifications = new VerificationStates();
   #limit: ProducerLimit | undefined;
   /** The offset after the last batch that was applied. */
@@ -80,7 +83,7 @@ export class ProducerState {
    */
   get firstUnstableOffset(): number | undefined {
     let first: number | undefined;
-    for (const offset of this.#open.keys()) {
+    for (const offset of this.#openTransactions.keys()) {
       first = offset;
       break;
     }
@@ -104,35 +107,35 @@ export class ProducerState {
   }
 
   /** Checks a batch with a producer id, as a leader does in Kafka. */
-  check(batch: RecordBatch, claim: AppendClaim): ProducerVerdict {
-    if (!batch.isControl) return this.checkData(batch, claim);
+  check(batch: RecordBatch, metadata: AppendMetadata): ProducerVerdict {
+    if (!batch.isControl) return this.checkData(batch, metadata);
     const marker = readTransactionMarker(batch);
     if (marker === undefined) return checkEpoch(batch, this.#producers.get(batch.producerId));
     const { producerId, producerEpoch } = batch;
     const { coordinatorEpoch } = marker;
-    return this.checkMarker({ producerId, producerEpoch, coordinatorEpoch }, claim);
+    return this.checkMarker({ producerId, producerEpoch, coordinatorEpoch }, metadata);
   }
 
-  checkData(batch: DataHeader, claim: AppendClaim): ProducerVerdict {
+  checkData(batch: DataHeader, metadata: AppendMetadata): ProducerVerdict {
     const entry = this.#producers.get(batch.producerId);
-    if (claim.origin === "client" && this.rejected.holdsBack(batch, entry))
+    if (metadata.origin === "client" && this.rejected.rejectIfBehindGap(batch, entry))
       return BEHIND_REJECTED_BATCH;
 
     const verification = this.#verifications.find(batch.producerId);
-    const isNew = entry === undefined && claim.origin === "client";
+    const isNew = entry === undefined && metadata.origin === "client";
     const rejection = isNew ? this.#limit?.check(batch) : undefined;
-    return rejection ?? checkData(batch, claim, { entry, verification });
+    return rejection ?? checkData(batch, metadata, { entry, verification });
   }
 
-  checkMarker(marker: MarkerHeader, claim: AppendClaim): ProducerVerdict {
-    return checkMarker(marker, claim, this.#producers.get(marker.producerId));
+  checkMarker(marker: MarkerHeader, metadata: AppendMetadata): ProducerVerdict {
+    return checkMarker(marker, metadata, this.#producers.get(marker.producerId));
   }
 
   /** Applies a batch from the log. Returns the transaction that it completes, if any. */
   update(batch: RecordBatch): CompletedTransaction | undefined {
     this.endOffset = batch.nextOffset;
     if (!batch.hasProducerId) return undefined;
-    if (batch.isTransactional) this.#verifications.appended(batch);
+    if (batch.isTransactional) this.#verifications.onAppended(batch);
     if (!batch.isControl) {
       this.#addData(this.#entryToChange(batch.producerId), batch);
       return undefined;
@@ -143,49 +146,52 @@ export class ProducerState {
 
   /** Commits all applied batches, so that `rollback` no longer undoes them. */
   commit(): void {
-    if (this.#before.size > 0) this.#before.clear();
-    this.#beforeSetAside = undefined;
+    if (this.#undoEntries.size > 0) this.#undoEntries.clear();
+    this.#backgroundUndoEntries = undefined;
   }
 
   /** Separates the batches applied so far, so that they can be committed without later ones. */
-  setAside(): void {
-    this.#beforeSetAside = this.#before;
-    this.#before = new Map();
+  beginBackgroundWrite(): void {
+    this.#backgroundUndoEntries = this.#undoEntries;
+    this.#undoEntries = new Map();
   }
 
-  commitSetAside(): void {
-    this.#beforeSetAside = undefined;
+  commitBackgroundWrite(): void {
+    this.#backgroundUndoEntries = undefined;
   }
 
   /** Undoes all batches since the last `commit`, and resets the end offset. */
   rollback(endOffset: number): void {
     const { count } = this;
-    for (const [producerId, entry] of [...this.#before, ...(this.#beforeSetAside ?? [])]) {
+    for (const [producerId, entry] of [
+      ...this.#undoEntries,
+      ...(this.#backgroundUndoEntries ?? []),
+    ]) {
       if (entry === undefined) this.#producers.delete(producerId);
       else this.#producers.set(producerId, entry);
     }
     this.#limit?.add(this.count - count);
     this.commit();
     this.#unreplicated = this.#unreplicated.filter(({ lastOffset }) => lastOffset < endOffset);
-    this.#findOpen();
+    this.#rebuildOpenTransactions();
     this.endOffset = endOffset;
   }
 
   /** Returns the log's last stable offset after `completed` has ended. */
   lastStableOffsetAfter(completed: CompletedTransaction): number {
-    for (const [firstOffset, producerId] of this.#open) {
+    for (const [firstOffset, producerId] of this.#openTransactions) {
       if (producerId !== completed.producerId) return firstOffset;
     }
     return completed.lastOffset + 1;
   }
 
-  highWatermarkMoved(highWatermark: number): void {
+  onHighWatermarkUpdated(highWatermark: number): void {
     if (this.#unreplicated.length === 0) return;
     this.#unreplicated = this.#unreplicated.filter(({ lastOffset }) => lastOffset >= highWatermark);
   }
 
   /** Drops ended transactions below the new log start offset. */
-  logStartMoved(logStartOffset: number): void {
+  onLogStartUpdated(logStartOffset: number): void {
     if (this.#unreplicated.length === 0) return;
     this.#unreplicated = this.#unreplicated.filter(
       ({ lastOffset }) => lastOffset >= logStartOffset,
@@ -209,11 +215,11 @@ export class ProducerState {
   reset(endOffset: number, entries: Iterable<ProducerEntry> = []): void {
     this.#limit?.add(-this.count);
     this.#producers.clear();
-    this.#before.clear();
+    this.#undoEntries.clear();
     this.#unreplicated = [];
     for (const entry of entries) this.#producers.set(entry.producerId, entry);
     this.#limit?.add(this.count);
-    this.#findOpen();
+    this.#rebuildOpenTransactions();
     this.endOffset = endOffset;
   }
 
@@ -222,7 +228,7 @@ export class ProducerState {
     entry.addBatch(recentBatchOf(batch));
     if (batch.isTransactional && !entry.isInTransaction) {
       entry.currentTxnFirstOffset = batch.baseOffset;
-      this.#open.set(batch.baseOffset, entry.producerId);
+      this.#openTransactions.set(batch.baseOffset, entry.producerId);
     }
   }
 
@@ -234,7 +240,7 @@ export class ProducerState {
     entry.lastTimestamp = marker.timestamp;
     if (firstOffset === -1) return undefined;
     entry.currentTxnFirstOffset = -1;
-    this.#open.delete(firstOffset);
+    this.#openTransactions.delete(firstOffset);
     const completed = {
       producerId: batch.producerId,
       firstOffset,
@@ -247,7 +253,7 @@ export class ProducerState {
 
   #entryToChange(producerId: number): ProducerEntry {
     let entry = this.#producers.get(producerId);
-    if (!this.#before.has(producerId)) this.#before.set(producerId, entry?.copy());
+    if (!this.#undoEntries.has(producerId)) this.#undoEntries.set(producerId, entry?.copy());
     if (entry === undefined) {
       entry = new ProducerEntry(producerId);
       this.#producers.set(producerId, entry);
@@ -256,11 +262,11 @@ export class ProducerState {
     return entry;
   }
 
-  #findOpen(): void {
-    this.#open.clear();
+  #rebuildOpenTransactions(): void {
+    this.#openTransactions.clear();
     const inTransaction = Array.from(this.#producers.values()).filter((e) => e.isInTransaction);
     inTransaction.sort((a, b) => a.currentTxnFirstOffset - b.currentTxnFirstOffset);
     for (const entry of inTransaction)
-      this.#open.set(entry.currentTxnFirstOffset, entry.producerId);
+      this.#openTransactions.set(entry.currentTxnFirstOffset, entry.producerId);
   }
 }

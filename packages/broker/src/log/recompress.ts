@@ -37,7 +37,7 @@ export interface TopicCompression {
  * Returns whether a batch must be converted to the topic's codec. Control batches are too small to
  * benefit, and Kafka does not compress them either.
  */
-export function isRecompressed(
+export function needsRecompression(
   batch: RecordBatch,
   topic: TopicCompression | undefined,
 ): topic is TopicCompression {

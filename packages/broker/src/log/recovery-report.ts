@@ -46,19 +46,19 @@ export function describeRecovery(name: string, report: RecoveryReport): string |
 export function describeRecoveries(reports: readonly RecoveryReport[], savedCount = 0): string {
   const sum = (valueOf: (report: RecoveryReport) => number): number =>
     reports.reduce((total, report) => total + valueOf(report), 0);
-  const cut = reports.filter(({ bytesTruncated }) => bytesTruncated > 0).length;
+  const truncatedCount = reports.filter(({ bytesTruncated }) => bytesTruncated > 0).length;
 
-  const found: string[] = [];
-  if (cut > 0) {
-    found.push(
+  const sentences: string[] = [];
+  if (truncatedCount > 0) {
+    sentences.push(
       `Truncated ${sum((report) => report.bytesTruncated)} bytes of incomplete batches from ` +
-        `the end of ${cut} log(s).`,
+        `the end of ${truncatedCount} log(s).`,
     );
   }
-  if (savedCount > 0) found.push(`Set aside ${savedCount} segment(s) in the data directory.`);
+  if (savedCount > 0) sentences.push(`Set aside ${savedCount} segment(s) in the data directory.`);
 
   return (
     `Recovered from an unclean shutdown: checked ${reports.length} log(s) and verified ` +
-    `${sum((report) => report.bytesVerified)} bytes. ${found.join(" ") || "No data was truncated."}`
+    `${sum((report) => report.bytesVerified)} bytes. ${sentences.join(" ") || "No data was truncated."}`
   );
 }

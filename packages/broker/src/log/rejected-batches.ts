@@ -36,7 +36,7 @@ export class RejectedBatches {
   }
 
   /** Returns whether a batch follows a rejected one that is not stored yet, and if so, adds it. */
-  holdsBack(batch: DataHeader, entry: ProducerEntry | undefined): boolean {
+  rejectIfBehindGap(batch: DataHeader, entry: ProducerEntry | undefined): boolean {
     const range = this.#ranges.get(batch.producerId);
     if (range?.producerEpoch !== batch.producerEpoch) return false;
     if (entry !== undefined && entry.producerEpoch > batch.producerEpoch) return false;

@@ -23,14 +23,14 @@ export async function restoreRemovedSegments({ segments, parts }: LogCore): Prom
 export async function restoreIfRemoved(disk: Disk, file: DiskFile, logger: Logger): Promise<void> {
   if (!isKnownMissing(disk, file.path)) return;
 
-  const removed = `${file.path} was removed while it was in use`;
+  const prefix = `${file.path} was removed while it was in use`;
   try {
     await writeBack(disk, file);
     logger.error(
-      `${removed}, and was restored from the open file. Exclude the data directory from cleanup jobs.`,
+      `${prefix}, and was restored from the open file. Exclude the data directory from cleanup jobs.`,
     );
   } catch (error) {
-    logger.error(`${removed}, and could not be restored: ${messageOf(error)}`);
+    logger.error(`${prefix}, and could not be restored: ${messageOf(error)}`);
   }
 }
 

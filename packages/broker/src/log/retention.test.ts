@@ -25,7 +25,7 @@ async function tenHours(config: RigOptions["config"] = {}): Promise<LogRig> {
   return rig;
 }
 
-const retain = (rig: LogRig): Promise<number> => rig.log.retain(rig.clock.nowMs());
+const retain = (rig: LogRig): Promise<number> => rig.log.applyRetention(rig.clock.nowMs());
 const names = (rig: LogRig): string[] => rig.disk.list(DIRECTORY).map(({ name }) => name);
 
 test("segments whose newest record is too old are deleted", async () => {

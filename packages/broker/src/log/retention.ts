@@ -11,7 +11,11 @@ const CLOCK_SKEW_MS_MAX = 3_600_000;
  * includes "delete". Segments below the log start offset are always deleted. Segments with records
  * above the high watermark are never deleted.
  */
-export async function retain(core: LogCore, nowMs: number, roll: () => boolean): Promise<number> {
+export async function applyRetention(
+  core: LogCore,
+  nowMs: number,
+  roll: () => boolean,
+): Promise<number> {
   let deleted = 0;
   const deleteFirst = async (dueCount: number, reason: string): Promise<void> => {
     // The log needs an active segment, so roll before deleting all of them.
@@ -28,7 +32,7 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
       expiredCount(core, nowMs),
       "their newest record is older than the retention time",
     );
-    await deleteFirst(surplusCount(core), "the log exceeds the retention size");
+    await deleteFirst(overSizeLimitCount(core), "the log exceeds the retention size");
   }
   await deleteFirst(belowStartCount(core), "they are below the log start offset");
 
@@ -36,12 +40,14 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
 }
 
 /**
- * Raises the log start offset past the segments that `retain` will delete, and returns whether
- * there are any. One checkpoint can then cover the deletions of all logs.
+ * Raises the log start offset past the segments that `applyRetention` will delete, and returns
+ * whether there are any. One checkpoint can then cover the deletions of all logs.
  */
 export function prepareRetention(core: LogCore, nowMs: number): boolean {
   const { config, segments, logEndOffset } = core;
-  const count = config.cleanupDelete ? Math.max(expiredCount(core, nowMs), surplusCount(core)) : 0;
+  const count = config.cleanupDelete
+    ? Math.max(expiredCount(core, nowMs), overSizeLimitCount(core))
+    : 0;
   if (count > 0) core.raiseLogStart(segments.endOffset(count - 1, logEndOffset));
   warnIfInFuture(core, segments.all[count], nowMs);
   return count > 0 || belowStartCount(core) > 0;
@@ -83,7 +89,7 @@ function warnIfInFuture(core: LogCore, oldest: Segment | undefined, nowMs: numbe
   const { cleanupDelete, retentionMs } = core.config;
   if (oldest === undefined || !cleanupDelete || retentionMs < 0) return;
 
-  const { timestamp, offset } = oldest.largest;
+  const { timestamp, offset } = oldest.maxTime;
   if (timestamp - nowMs <= CLOCK_SKEW_MS_MAX) return;
 
   advise(
@@ -103,7 +109,7 @@ function expiredCount(core: LogCore, nowMs: number): number {
   return countWhile(core, (segment) => nowMs - segment.largestTimestampMs > retentionMs);
 }
 
-function surplusCount(core: LogCore): number {
+function overSizeLimitCount(core: LogCore): number {
   const { retentionBytes } = core.config;
   let surplusBytes = core.segments.sizeBytes - retentionBytes;
   if (retentionBytes < 0 || surplusBytes <= 0) return 0;
@@ -116,7 +122,7 @@ function surplusCount(core: LogCore): number {
 function belowStartCount(core: LogCore): number {
   const { segments, logEndOffset, logStartOffset } = core;
   const { reserve, startMarker } = core.parts;
-  const needsSpace = reserve?.isNear === true || startMarker.offset !== undefined;
+  const needsSpace = reserve?.isNearlyReached === true || startMarker.offset !== undefined;
 
   return countWhile(core, (segment, index) => {
     // As in Kafka, keep the active segment, unless its space is needed.
@@ -153,14 +159,14 @@ export async function deleteOldest(
 
   // Make a newly rolled segment's name durable first. If a crash persisted the deletions but not
   // that name, offsets would be reused for other records.
-  await core.syncFolder();
+  await core.syncDirectory();
   await core.syncLogStart();
-  await core.journaled.leave();
+  await core.journaled.syncAndInvalidateEntries();
 
   for (const segment of removed) {
-    const paths = await segment.markDeleted(() => core.syncFolder());
+    const paths = await segment.markDeleted(() => core.syncDirectory());
     // Delete the oldest first and sync after each, so that a crash cannot leave a gap.
-    await core.syncFolder();
+    await core.syncDirectory();
     if (needsSpace) await removeNow(core, [segment], paths);
     else removeLater(core, [segment], paths);
   }

@@ -31,7 +31,7 @@ export interface RollContext {
 
 /** Returns whether the log must roll before appending the batch. */
 export function shouldRoll(active: Segment, next: NextBatch, context: RollContext): boolean {
-  if (!active.holdsRelative(next.lastOffset)) return true;
+  if (!active.fitsRelativeOffset(next.lastOffset)) return true;
   const { segmentBytesMax, stagedBytes } = context;
   const sizeBytes = active.sizeBytes + stagedBytes;
   // An empty segment need not be rolled.
@@ -72,8 +72,8 @@ export function claimOverdueRoll(core: LogCore): boolean {
 function isTooOld(active: Segment, next: NextBatch, { config, clock }: RollContext): boolean {
   if (active.sizeBytes === 0) return false;
   const first = active.firstTimestamp;
-  const waitedMs = first >= 0 ? next.maxTimestamp - first : clock.nowMs() - active.createdMs;
-  return waitedMs > config.segmentMs - active.jitterMs;
+  const ageMs = first >= 0 ? next.maxTimestamp - first : clock.nowMs() - active.createdMs;
+  return ageMs > config.segmentMs - active.jitterMs;
 }
 
 /** Whether the indexes might outgrow their limit once the staged bytes are in the file. */

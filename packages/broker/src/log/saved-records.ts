@@ -179,11 +179,11 @@ export class SavedRecords {
     }
   }
 
-  #files(only?: Kind): SavedFile[] {
+  #files(kindFilter?: Kind): SavedFile[] {
     const { runtime, path } = this.#options;
     return runtime.disk.list(path).flatMap(({ name, bytes }) => {
       const [, logName, savedMs, kind] = FILE_NAME.exec(name) ?? [];
-      if (logName === undefined || kind !== (only ?? kind)) return [];
+      if (logName === undefined || kind !== (kindFilter ?? kind)) return [];
       return {
         path: `${path}/${name}`,
         logName,

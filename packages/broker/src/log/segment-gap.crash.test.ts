@@ -86,7 +86,7 @@ async function fillSegments(disk: SimulatedDisk, model: Model): Promise<LogRig> 
 async function deleteOldest({ log, clock }: LogRig, model: Model): Promise<void> {
   model.floor = 25;
   log.raiseLogStartOffset(25);
-  await log.retain(clock.nowMs());
+  await log.applyRetention(clock.nowMs());
   await clock.advance(20);
 }
 

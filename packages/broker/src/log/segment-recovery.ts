@@ -16,16 +16,16 @@ import { findIntactBatch } from "./find-intact-batch.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { LogOptions } from "./log-options.ts";
 import type { ProducerState } from "./producer-state.ts";
-import { isOldMessage } from "./old-message.ts";
+import { isLegacyMessage } from "./legacy-message.ts";
 import { rewriteFile } from "./rewrite-file.ts";
 import { scanBatches, type BatchVisitor, type ScanEnd } from "./segment-scan.ts";
 import type { Segment } from "./segment.ts";
-import { headBytesOf, verifyBatchesJob } from "./verify-batches.job.ts";
+import { recoveryBytesOf, verifyBatchesJob } from "./verify-batches.job.ts";
 
 /** A smaller segment can be verified in less time than it takes to start a worker thread. */
 const THREAD_BYTES_MIN = 8_388_608;
 /** The default of `socket.request.max.bytes`, which limits the size of a batch. */
-const CUT_BATCH_BYTES_MAX = 104_857_600;
+const PARTIAL_BATCH_BYTES_MAX = 104_857_600;
 /** The position of the length field in a batch. */
 const LENGTH_POSITION = 8;
 
@@ -36,7 +36,7 @@ export interface ReplayedState {
   readonly pool: BufferPool;
 }
 
-export interface SegmentLimits extends Pick<LogOptions, "saveRest"> {
+export interface SegmentLimits extends Pick<LogOptions, "saveTail"> {
   readonly startOffset: number;
   readonly nextBaseOffset: number;
   readonly recoveryPoint: number;
@@ -85,8 +85,8 @@ export async function verifySegment(
   segment.transactionIndex.clear();
   const fileBytes = segment.file.bytes;
 
-  const take: BatchVisitor = (bytes, position, filePosition) => {
-    problem = problemWith(segment, { bytes, position }, { endOffset, ...limits });
+  const visitBatch: BatchVisitor = (bytes, position, filePosition) => {
+    problem = offsetProblem(segment, { bytes, position }, { endOffset, ...limits });
     if (problem !== undefined) return true;
 
     segment.indexBatch(bytes, position, filePosition);
@@ -98,22 +98,22 @@ export async function verifySegment(
   };
 
   const usesThread = workers !== undefined && fileBytes >= THREAD_BYTES_MIN;
-  const from = usesThread ? await takeFromThread(workers, segment.path, take) : 0;
+  const from = usesThread ? await verifyOnWorker(workers, segment.path, visitBatch) : 0;
   // The worker stops at an invalid batch without a diagnosis, so scan the rest here.
   const end = await scanBatches(
     segment,
     { from, to: fileBytes, pool: state.pool },
     (bytes, position, filePosition) => {
       problem = crcProblem(bytes, position);
-      return problem !== undefined || take(bytes, position, filePosition);
+      return problem !== undefined || visitBatch(bytes, position, filePosition);
     },
   );
 
   const bytesTruncated = fileBytes - end.position;
-  if (end.found !== "end") {
+  if (end.reason !== "end") {
     checkTruncation(segment, { ...end, problem, endOffset }, limits);
     const rest = await findIntactBatch(segment, end.position);
-    if (rest !== undefined) await limits.saveRest?.(rest);
+    if (rest !== undefined) await limits.saveTail?.(rest);
     segment.file.truncate(end.position);
   }
 
@@ -123,15 +123,20 @@ export async function verifySegment(
 }
 
 /**
- * Passes the header of each batch that a worker has verified to `take`. Returns the end position.
+ * Passes the header of each batch that a worker has verified to `visitBatch`. Returns the end
+ * position.
  */
-async function takeFromThread(workers: Workers, path: string, take: BatchVisitor): Promise<number> {
+async function verifyOnWorker(
+  workers: Workers,
+  path: string,
+  visitBatch: BatchVisitor,
+): Promise<number> {
   for (let from = 0; ;) {
-    const heads = await workers.run(verifyBatchesJob, { path, from });
-    if (heads.length === 0) return from;
-    for (let at = 0; at < heads.length; at += headBytesOf(RecordBatch.at(heads, at))) {
-      if (take(heads, at, from)) return from;
-      from += batchLengthBytes(heads, at);
+    const headers = await workers.run(verifyBatchesJob, { path, from });
+    if (headers.length === 0) return from;
+    for (let at = 0; at < headers.length; at += recoveryBytesOf(RecordBatch.at(headers, at))) {
+      if (visitBatch(headers, at, from)) return from;
+      from += batchLengthBytes(headers, at);
     }
   }
 }
@@ -141,7 +146,7 @@ function replayBatch(
   batch: RecordBatch,
   { producers, epochs }: ReplayedState,
 ): Parameters<Segment["transactionIndex"]["append"]>[0] | undefined {
-  epochs.confirm(batch.partitionLeaderEpoch, batch.baseOffset);
+  epochs.reconcile(batch.partitionLeaderEpoch, batch.baseOffset);
   // The producer snapshot may include this batch already.
   if (batch.lastOffset < producers.endOffset) return undefined;
   const completed = producers.update(batch);
@@ -152,7 +157,7 @@ function replayBatch(
   return { producerId, firstOffset, lastOffset, lastStableOffset };
 }
 
-function problemWith(
+function offsetProblem(
   segment: Segment,
   at: { bytes: Uint8Array; position: number },
   limits: { endOffset: number; nextBaseOffset: number },
@@ -165,7 +170,7 @@ function problemWith(
   if (lastOffset < baseOffset || lastOffset >= limits.nextBaseOffset) {
     return `ends with offset ${lastOffset}, expected ${baseOffset} to ${limits.nextBaseOffset - 1}`;
   }
-  if (!segment.holdsRelative(lastOffset))
+  if (!segment.fitsRelativeOffset(lastOffset))
     return `has offset ${lastOffset}, too far from the segment's`;
   return undefined;
 }
@@ -185,19 +190,20 @@ function checkTruncation(
 ): void {
   const { position: at, endOffset } = end;
   if (endOffset < recoveryPoint) {
-    if (acceptsGaps && end.found === "truncated" && isCutShort(segment.file, at)) return;
-    const found = end.problem ?? describeFrame(end.found);
-    throw corruption(segment, { found, at, endOffset }, recoveryPoint);
+    if (acceptsGaps && end.reason === "truncated" && endsMidBatch(segment.file, at)) return;
+    const found = end.problem ?? describeFrame(end.reason);
+    throw corruptionError(segment, { found, at, endOffset }, recoveryPoint);
   }
-  if (end.found === "old-magic" && isOldMessage(frameAt(segment, at))) throw oldMagic(segment, at);
+  if (end.reason === "old-magic" && isLegacyMessage(frameAt(segment, at)))
+    throw oldMagicError(segment, at);
 }
 
 /**
  * Returns whether a file really ends inside the batch at `position`. A corrupt length field looks
  * the same, but then that batch or a later one is intact.
  */
-function isCutShort(file: DiskFile, position: number): boolean {
-  if (file.bytes - position > CUT_BATCH_BYTES_MAX) return false;
+function endsMidBatch(file: DiskFile, position: number): boolean {
+  if (file.bytes - position > PARTIAL_BATCH_BYTES_MAX) return false;
   const rest = Buffer.allocUnsafe(file.bytes - position);
   if (file.readAt(rest, position) < LOG_OVERHEAD_BYTES) return true;
   rest.writeInt32BE(rest.length - LOG_OVERHEAD_BYTES, LENGTH_POSITION);
@@ -207,17 +213,17 @@ function isCutShort(file: DiskFile, position: number): boolean {
   );
 }
 
-function corruption(
+function corruptionError(
   segment: Segment,
   damage: { found: string; at: number; endOffset: number },
   recoveryPoint: number,
 ): CorruptLogError {
-  const proof = Number.isFinite(recoveryPoint)
+  const durability = Number.isFinite(recoveryPoint)
     ? `durable up to ${recoveryPoint}`
     : "closed cleanly";
   return new CorruptLogError(
     `${segment.path}: record batch at byte ${damage.at} ${damage.found}. The log is intact ` +
-      `up to offset ${damage.endOffset}, but was ${proof}, so this is ` +
+      `up to offset ${damage.endOffset}, but was ${durability}, so this is ` +
       "corruption and not an interrupted write. The partition cannot be opened.",
     {
       path: segment.path,
@@ -239,7 +245,7 @@ function frameAt(segment: Segment, position: number): Uint8Array {
   return bytes.subarray(0, segment.file.readAt(bytes, position));
 }
 
-function oldMagic(segment: Segment, position: number): CorruptLogError {
+function oldMagicError(segment: Segment, position: number): CorruptLogError {
   return new CorruptLogError(
     `${segment.path}: the message at byte ${position} has magic 0 or 1, a format from before Kafka 0.11 that Naru cannot read.`,
     { path: segment.path, hint: "Keep this partition on Apache Kafka, or delete its topic." },

@@ -53,7 +53,7 @@ export function removeLater(
   const timer: Timer = clock.schedule(core.config.fileDeleteDelayMs, () => {
     core.removals.delete(timer);
     for (const segment of segments) segment.close();
-    core.inBackground(() => deferIfInUse(core.parts.logger, removeFiles(disk, paths)));
+    core.runInBackground(() => deferIfInUse(core.parts.logger, removeFiles(disk, paths)));
   });
   core.removals.set(timer, segments);
 }

@@ -46,7 +46,7 @@ describe("scanBatches", () => {
   })) {
     test(`reads ${what}`, async () => {
       const { bytes, batches } = layout(sizes);
-      const expected = { position: bytes.length, found: "end", visited: batches };
+      const expected = { position: bytes.length, reason: "end", visited: batches };
       assert.deepEqual(await scan(bytes), expected);
     });
   }
@@ -54,9 +54,9 @@ describe("scanBatches", () => {
   test("reads only its range, and ends before the batch at which the visitor stops", async () => {
     const { bytes, batches } = layout([100, 100, 100, 100]);
     const visited = batches.slice(1, 3);
-    const ended = { position: 300, found: "end", visited };
+    const ended = { position: 300, reason: "end", visited };
     assert.deepEqual(await scan(bytes, { from: 100, to: 300 }), ended);
-    const stopped = { position: 200, found: "stopped", visited };
+    const stopped = { position: 200, reason: "stopped", visited };
     assert.deepEqual(await scan(bytes, { from: 100, stopOffset: 2 }), stopped);
   });
 
@@ -68,8 +68,8 @@ describe("scanBatches", () => {
   ] as const) {
     test(`reports ${what} as truncated`, async () => {
       const bytes = layout(sizes).bytes.subarray(0, keptBytes);
-      const { position, found } = await scan(bytes, { from: 100, to });
-      assert.deepEqual([position, found], [200, "truncated"]);
+      const { position, reason } = await scan(bytes, { from: 100, to });
+      assert.deepEqual([position, reason], [200, "truncated"]);
     });
   }
 
@@ -86,8 +86,8 @@ describe("scanBatches", () => {
 
   test("stops at a malformed batch, even before the last chunk", async () => {
     const bytes = Buffer.concat([sizedBatch(0), Buffer.alloc(CHUNK_BYTES)]);
-    const { position, found } = await scan(bytes);
-    assert.deepEqual([position, found], [100, "bad-length"]);
+    const { position, reason } = await scan(bytes);
+    assert.deepEqual([position, reason], [100, "bad-length"]);
   });
 
   test("returns its buffer to the pool, even if a read fails", async () => {

@@ -18,7 +18,7 @@ const BATCH_BYTES_MAX = 0x7fff_ffff;
 /** The position at which a scan stopped, and the reason. */
 export interface ScanEnd {
   readonly position: number;
-  readonly found: Exclude<BatchFrame, "whole"> | "end" | "stopped";
+  readonly reason: Exclude<BatchFrame, "whole"> | "end" | "stopped";
 }
 
 export interface ScanOptions {
@@ -50,25 +50,25 @@ export async function scanBatches(
       // Access `segment.file` for each read, because the segment may close its file in between.
       const bytes = await segment.file.readCold(buffer.subarray(0, readBytes), at);
       const end = walkChunk(buffer, { bytes, filePosition: at }, visit);
-      if (end.isStopped) return { position: at + end.position, found: "stopped" };
+      if (end.isStopped) return { position: at + end.position, reason: "stopped" };
 
       const found = batchFrameAt(buffer, end.position, bytes);
-      const isCut = found === "truncated" && at + bytes < to && bytes === readBytes;
-      if (!isCut) {
+      const continuesInNextChunk = found === "truncated" && at + bytes < to && bytes === readBytes;
+      if (!continuesInNextChunk) {
         const isEnd = end.position === bytes && at + bytes >= to;
-        return { position: at + end.position, found: isEnd || found === "whole" ? "end" : found };
+        return { position: at + end.position, reason: isEnd || found === "whole" ? "end" : found };
       }
 
       if (end.position === 0) {
         // The batch is larger than the buffer.
         const needed = Math.min(batchLengthBytes(buffer, 0), BATCH_BYTES_MAX, to - at);
-        if (at + batchLengthBytes(buffer, 0) > to) return { position: at, found: "truncated" };
+        if (at + batchLengthBytes(buffer, 0) > to) return { position: at, reason: "truncated" };
         pool.release(buffer);
         buffer = pool.take(needed);
       }
       at += end.position;
     }
-    return { position: to, found: "end" };
+    return { position: to, reason: "end" };
   } finally {
     pool.release(buffer);
   }

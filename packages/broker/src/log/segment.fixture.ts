@@ -4,7 +4,7 @@ import { BATCH_HEADER_BYTES, LOG_OVERHEAD_BYTES, computeBatchCrc } from "@naru/p
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 
 import { parentOf } from "./file-names.ts";
-import { Flusher, type FlushedLog } from "./flusher.ts";
+import { Flusher, type FlushableLog } from "./flusher.ts";
 import { LogTail } from "./log-tail.ts";
 import { DIRECTORY, batch } from "./log.fixture.ts";
 import { FileLimits, HotTail, SyncQueue, defaultLogConfig } from "./log.ts";
@@ -51,7 +51,7 @@ export function recordCalls(disk: SimulatedDisk, ...kinds: string[]): string[] {
 }
 
 /** A log whose state the test sets directly, with real segments and a real flusher. */
-export class StubLog implements FlushedLog {
+export class StubLog implements FlushableLog {
   readonly clock = new SimulatedClock();
   readonly disk = new SimulatedDisk({ clock: this.clock });
   readonly fileLimits = new FileLimits();
@@ -81,7 +81,7 @@ export class StubLog implements FlushedLog {
 
   writeStaged(): void {
     this.activeSegment.write(this.tail.staged());
-    this.tail.written();
+    this.tail.markWritten();
     this.writtenEndOffset = this.logEndOffset;
   }
 
@@ -93,13 +93,13 @@ export class StubLog implements FlushedLog {
 
   roll(): void {
     this.activeSegment.seal();
-    this.flusher.rolled(this.activeSegment);
+    this.flusher.addRolledSegment(this.activeSegment);
     this.activeSegment = this.#newSegment();
   }
 
   async syncCreation(): Promise<void> {}
 
-  syncFolder(): Promise<void> {
+  syncDirectory(): Promise<void> {
     return this.disk.syncFolder(DIRECTORY);
   }
 
@@ -107,11 +107,11 @@ export class StubLog implements FlushedLog {
     this.epochsAreWritten = true;
   }
 
-  segmentSynced(): void {
+  onSegmentSynced(): void {
     this.segmentSyncedCount += 1;
   }
 
-  failed(error: unknown): void {
+  fail(error: unknown): void {
     this.failures.push(error);
   }
 

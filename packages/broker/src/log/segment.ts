@@ -61,7 +61,7 @@ export class Segment {
   /** The size of the log file, without staged bytes. */
   sizeBytes: number;
   /** The largest timestamp (-1 if there is none), and the last offset of the batch that has it. */
-  largest: TimestampOffset;
+  maxTime: TimestampOffset;
   readonly createdMs: number;
   /**
    * A random value below `segment.jitter.ms`, so that segments created together roll at different
@@ -71,7 +71,7 @@ export class Segment {
   /** Whether the files were renamed to `.deleted` or removed. */
   isDeleted = false;
   /** Whether the offset index pointed past the end of the log file when it was loaded. */
-  wasLonger = false;
+  hadIndexPastEnd = false;
   hasLoggedCorruption = false;
   /** When a batch was last appended whose timestamp was already past the retention time. */
   expiredAppendMs = -Infinity;
@@ -95,7 +95,7 @@ export class Segment {
     const jitterMs = Math.min(context.config().segmentJitterMs, context.config().segmentMs);
     this.jitterMs = jitterMs > 0 ? Math.floor(context.random.next() * jitterMs) : 0;
     this.createdMs = context.clock.nowMs();
-    this.largest = { timestamp: -1, offset: baseOffset };
+    this.maxTime = { timestamp: -1, offset: baseOffset };
     this.offsetIndex = new OffsetIndex(context.disk, pathOf(INDEX_SUFFIX), baseOffset);
     this.timeIndex = new TimeIndex(context.disk, pathOf(TIME_INDEX_SUFFIX), baseOffset);
     this.transactionIndex = new TransactionIndex(
@@ -121,32 +121,32 @@ export class Segment {
   loadIndexes(files: SegmentFiles): string | undefined {
     if (files.indexBytes === undefined) return `${this.offsetIndex.file.path} is missing`;
     if (files.timeIndexBytes === undefined) return `${this.timeIndex.file.path} is missing`;
-    const offsets = this.offsetIndex.load(files.indexBytes);
-    if (offsets !== undefined) return `${this.offsetIndex.file.path} ${offsets}`;
-    const times = this.timeIndex.load(files.timeIndexBytes);
-    if (times !== undefined) return `${this.timeIndex.file.path} ${times}`;
+    const offsetIndexError = this.offsetIndex.load(files.indexBytes);
+    if (offsetIndexError !== undefined) return `${this.offsetIndex.file.path} ${offsetIndexError}`;
+    const timeIndexError = this.timeIndex.load(files.timeIndexBytes);
+    if (timeIndexError !== undefined) return `${this.timeIndex.file.path} ${timeIndexError}`;
     if (this.offsetIndex.lastEntry.position > Math.max(0, this.sizeBytes - 1)) {
-      this.wasLonger = true;
+      this.hadIndexPastEnd = true;
       return `${this.offsetIndex.file.path} ends with position ${this.offsetIndex.lastEntry.position}`;
     }
 
-    const largest = this.timeIndex.lastEntry;
+    const maxTime = this.timeIndex.lastEntry;
     // An empty or all-zero time index is valid only if the records have no later timestamp.
-    if (largest.timestamp <= 0 && largest.timestamp < this.firstTimestamp) {
+    if (maxTime.timestamp <= 0 && maxTime.timestamp < this.firstTimestamp) {
       return `${this.timeIndex.file.path} has no entry`;
     }
-    this.largest = largest;
+    this.maxTime = maxTime;
     // Loading opened the index files, so allow the cache to close them.
-    this.#mayClose();
+    this.#moveToReadCache();
     return undefined;
   }
 
   /** Starts empty in-memory indexes, which `indexBatch` then fills. */
   startIndexes(): void {
-    this.#moveTo(undefined);
+    this.#moveToCache(undefined);
     this.offsetIndex.startEmpty();
     this.timeIndex.startEmpty();
-    this.largest = { timestamp: -1, offset: this.baseOffset };
+    this.maxTime = { timestamp: -1, offset: this.baseOffset };
     this.#bytesSinceIndexEntry = 0;
     this.#firstTimestamp = undefined;
   }
@@ -163,7 +163,7 @@ export class Segment {
 
   get file(): DiskFile {
     this.#checkOpen();
-    this.#cache?.used(this);
+    this.#cache?.markUsed(this);
     this.#file ??= this.#context.disk.open(this.#path, { mode: "existing" });
     return this.#file;
   }
@@ -187,7 +187,7 @@ export class Segment {
    * time.
    */
   get largestTimestampMs(): number {
-    return this.largest.timestamp >= 0 ? this.largest.timestamp : this.modifiedMs;
+    return this.maxTime.timestamp >= 0 ? this.maxTime.timestamp : this.modifiedMs;
   }
 
   get modifiedMs(): number {
@@ -211,7 +211,7 @@ export class Segment {
    * Returns whether `offset` fits the indexes as a signed 32-bit offset relative to the base
    * offset.
    */
-  holdsRelative(offset: number): boolean {
+  fitsRelativeOffset(offset: number): boolean {
     return offset - this.baseOffset <= RELATIVE_OFFSET_MAX;
   }
 
@@ -246,10 +246,10 @@ export class Segment {
     const timestamp = batchMaxTimestamp(bytes, position);
     const lastOffset = batchLastOffset(bytes, position);
     this.#firstTimestamp ??= timestamp;
-    if (timestamp > this.largest.timestamp) this.largest = { timestamp, offset: lastOffset };
+    if (timestamp > this.maxTime.timestamp) this.maxTime = { timestamp, offset: lastOffset };
     if (this.#bytesSinceIndexEntry > this.#context.config().indexIntervalBytes) {
       this.offsetIndex.append(lastOffset, filePosition);
-      this.timeIndex.append(this.largest.timestamp, this.largest.offset);
+      this.timeIndex.append(this.maxTime.timestamp, this.maxTime.offset);
       this.#bytesSinceIndexEntry = 0;
     }
     this.#bytesSinceIndexEntry += batchLengthBytes(bytes, position);
@@ -278,7 +278,7 @@ export class Segment {
   locate(offset: number): FoundBatch | undefined {
     this.#checkOpen();
     let entry = this.offsetIndex.lookup(offset);
-    if (!this.#isPlausible(entry)) {
+    if (!this.#isValidIndexEntry(entry)) {
       // If the log file is damaged, only the existing index leads to the batches after the damage.
       const all = { from: 0, to: this.sizeBytes };
       if (endOfBatches(this.file, all) < all.to) return findBatch(this.file, all, offset);
@@ -303,13 +303,13 @@ export class Segment {
     if (entry.timestamp === -1) return 0;
     const batch = this.locate(entry.offset);
     if (batch === undefined) return 0;
-    let isTrue = false;
+    let isValid = false;
     const range = { from: batch.position, to: this.sizeBytes };
     walkHeaders(this.file, range, (bytes, position) => {
-      isTrue = batchMaxTimestamp(bytes, position) === entry.timestamp;
+      isValid = batchMaxTimestamp(bytes, position) === entry.timestamp;
       return true;
     });
-    if (isTrue) return batch.position;
+    if (isValid) return batch.position;
     this.#context.warn(
       `${this.timeIndex.file.path}: entry for timestamp ${entry.timestamp} points at offset ` +
         `${entry.offset}, whose batch has a different timestamp. The index will be rebuilt.`,
@@ -329,13 +329,13 @@ export class Segment {
     this.transactionIndex.truncateTo(end);
     this.reopen();
 
-    this.largest = this.timeIndex.lastEntry;
-    const from = this.offsetIndex.lookup(this.largest.offset).position;
+    this.maxTime = this.timeIndex.lastEntry;
+    const from = this.offsetIndex.lookup(this.maxTime.offset).position;
     const range = { from, to: this.sizeBytes, pool: this.#context.pool };
     await scanBatches(this, range, (bytes, position) => {
       const timestamp = batchMaxTimestamp(bytes, position);
-      if (timestamp > this.largest.timestamp) {
-        this.largest = { timestamp, offset: batchLastOffset(bytes, position) };
+      if (timestamp > this.maxTime.timestamp) {
+        this.maxTime = { timestamp, offset: batchLastOffset(bytes, position) };
       }
       return false;
     });
@@ -345,7 +345,7 @@ export class Segment {
 
   /** Reopens the segment for appends. */
   reopen(): void {
-    this.#moveTo(undefined);
+    this.#moveToCache(undefined);
     this.offsetIndex.file.reopen();
     this.timeIndex.file.reopen();
     this.#bytesSinceIndexEntry = 0;
@@ -354,15 +354,15 @@ export class Segment {
   /** Writes the indexes to their files. The segment accepts no more appends. */
   seal(): void {
     if (!this.timeIndex.file.isSealed) {
-      this.timeIndex.append(this.largest.timestamp, this.largest.offset);
+      this.timeIndex.append(this.maxTime.timestamp, this.maxTime.offset);
     }
     this.offsetIndex.file.seal();
     this.timeIndex.file.seal();
   }
 
   /** Called when the next segment has become the active one. */
-  rolled(): void {
-    this.#moveTo(this.#context.fileLimits.rolledSegments);
+  onRolled(): void {
+    this.#moveToCache(this.#context.fileLimits.rolledSegments);
   }
 
   /** Empties the active segment's index files, so that a restart would rebuild them. */
@@ -393,7 +393,7 @@ export class Segment {
       this.#checkOpen();
       await index.sync();
     }
-    this.#mayClose();
+    this.#moveToReadCache();
   }
 
   /** Closes the segment permanently. Reads in progress fail instead of reopening its files. */
@@ -404,7 +404,7 @@ export class Segment {
 
   /** Closes the files. The next read reopens them. */
   closeFiles(): void {
-    this.#cache?.forget(this);
+    this.#cache?.remove(this);
     this.#file?.close();
     this.#file = undefined;
     for (const index of this.#indexFiles) index.close();
@@ -424,7 +424,7 @@ export class Segment {
   /** The first step of `markDeleted`. Index files without a log file are ignored at startup. */
   markLogDeleted(): Promise<string[]> {
     this.isDeleted = true;
-    this.#moveTo(undefined);
+    this.#moveToCache(undefined);
     return this.renameLog(DELETED_SUFFIX);
   }
 
@@ -457,31 +457,31 @@ export class Segment {
     throw new DiskError(message, { code: "CLOSED", path: this.#path });
   }
 
-  #moveTo(cache: OpenSegments | undefined): void {
-    this.#cache?.forget(this);
+  #moveToCache(cache: OpenSegments | undefined): void {
+    this.#cache?.remove(this);
     this.#cache = cache;
-    cache?.used(this);
+    cache?.markUsed(this);
   }
 
-  #mayClose(): void {
+  #moveToReadCache(): void {
     // In the meantime, a truncation may have made it active again, or retention may have deleted
     // it.
     if (this.isDeleted || !this.offsetIndex.file.isSealed) return;
-    this.#moveTo(this.#context.fileLimits.readSegments);
+    this.#moveToCache(this.#context.fileLimits.readSegments);
   }
 
-  #isPlausible(entry: OffsetPosition): boolean {
+  #isValidIndexEntry(entry: OffsetPosition): boolean {
     if (entry.position === 0) return true;
     if (entry.position >= this.sizeBytes) return false;
-    let isTrue = false;
+    let isValid = false;
     walkHeaders(this.file, { from: entry.position, to: this.sizeBytes }, (bytes, position) => {
       // Kafka before 4.1 indexed the last offset of a whole append, which could span several
       // batches.
       const baseOffset = batchBaseOffset(bytes, position);
-      isTrue = baseOffset >= this.baseOffset && baseOffset <= entry.offset;
+      isValid = baseOffset >= this.baseOffset && baseOffset <= entry.offset;
       return true;
     });
-    return isTrue;
+    return isValid;
   }
 
   /** Rebuilds both indexes synchronously, because corruption is rare and a reader is waiting. */
@@ -495,6 +495,6 @@ export class Segment {
       return false;
     });
     if (wasSealed) this.seal();
-    this.#moveTo(cache);
+    this.#moveToCache(cache);
   }
 }

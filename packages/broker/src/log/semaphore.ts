@@ -10,15 +10,15 @@ export class Semaphore {
   }
 
   /**
-   * Acquires a permit. Returns a promise only if it must wait. The caller must then call `leave`.
+   * Acquires a permit. Returns a promise only if it must wait. The caller must then call `release`.
    */
-  enter(): Promise<void> | undefined {
+  acquire(): Promise<void> | undefined {
     if (this.#freeCount === 0) return new Promise((resolve) => this.#waiting.push(resolve));
     this.#freeCount -= 1;
     return undefined;
   }
 
-  leave(): void {
+  release(): void {
     const next = this.#waiting.shift();
     if (next === undefined) this.#freeCount += 1;
     else next();
@@ -26,12 +26,12 @@ export class Semaphore {
 
   /** Runs a task, which must not wait for another task of this semaphore. */
   async run(task: () => Promise<void>): Promise<void> {
-    const permit = this.enter();
+    const permit = this.acquire();
     if (permit !== undefined) await permit;
     try {
       await task();
     } finally {
-      this.leave();
+      this.release();
     }
   }
 }

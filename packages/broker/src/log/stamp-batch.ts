@@ -1,7 +1,7 @@
 import type { RecordBatch } from "@naru/protocol";
 
 /** The header fields that a leader sets on appended batches. Follower appends have no stamp. */
-export interface Stamp {
+export interface LeaderHeaderFields {
   readonly leaderEpoch: number;
   /** The LogAppendTime timestamp, or undefined to keep the producer's timestamps. */
   readonly appendTimeMs: number | undefined;
@@ -10,7 +10,11 @@ export interface Stamp {
 }
 
 /** Sets the base offset, the leader epoch and the timestamp in a batch's header, in place. */
-export function stampBatch(batch: RecordBatch, baseOffset: number, stamp: Stamp): void {
+export function stampBatch(
+  batch: RecordBatch,
+  baseOffset: number,
+  stamp: LeaderHeaderFields,
+): void {
   const { leaderEpoch, appendTimeMs, maxTimestamp } = stamp;
   batch.baseOffset = baseOffset;
   batch.partitionLeaderEpoch = leaderEpoch;

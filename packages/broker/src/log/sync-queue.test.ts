@@ -34,7 +34,7 @@ async function sixLogs(context: TestContext) {
   const write = async (): Promise<void> => {
     for (const rig of rigs) {
       await rig.append(batch());
-      rig.log.syncSoon(() => {});
+      rig.log.requestSync(() => {});
     }
   };
   /** Completes the `count` oldest syncs, or fails them with `error`. */
@@ -90,7 +90,7 @@ test("a log with a rolled segment bypasses the queue", async (context) => {
   const { rigs, end, makeBusy, syncing } = await sixLogs(context);
   await makeBusy();
   await rigs[0]!.append(batch({ valueBytes: 1_000 }));
-  rigs[0]!.log.syncSoon(() => {});
+  rigs[0]!.log.requestSync(() => {});
   await end(1);
   assert.deepEqual(syncing(), [1, 2, 0, 3]);
 });

@@ -32,14 +32,16 @@ export class SyncQueueHandle {
     this.#queue = queue;
   }
 
-  /** Like `SyncQueue.enter`. Syncing a whole segment may take seconds, so it bypasses the queue. */
-  enter({ isWholeSegment }: { isWholeSegment: boolean }): Promise<void> | undefined {
+  /**
+   * Like `SyncQueue.acquire`. Syncing a whole segment may take seconds, so it bypasses the queue.
+   */
+  acquire({ isWholeSegment }: { isWholeSegment: boolean }): Promise<void> | undefined {
     this.#isInQueue = this.#busyCount > 0 && !isWholeSegment;
-    return this.#isInQueue ? this.#queue.enter() : undefined;
+    return this.#isInQueue ? this.#queue.acquire() : undefined;
   }
 
-  leave({ wasWrittenTo }: { wasWrittenTo: boolean }): void {
-    if (this.#isInQueue) this.#queue.leave();
+  release({ wasWrittenTo }: { wasWrittenTo: boolean }): void {
+    if (this.#isInQueue) this.#queue.release();
     this.#busyCount = wasWrittenTo ? BUSY_SYNC_COUNT : Math.max(0, this.#busyCount - 1);
   }
 }

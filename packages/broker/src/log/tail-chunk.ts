@@ -1,7 +1,7 @@
 import { batchBaseOffset, batchLastOffset, batchLengthBytes } from "@naru/protocol";
 
 /** The interval of the chunk's sparse index, which limits the batches scanned per offset lookup. */
-const MARK_EVERY_BYTES = 4096;
+const INDEX_INTERVAL_BYTES = 4096;
 
 /** A buffer of consecutive, complete batches in one log's tail. */
 export class TailChunk {
@@ -13,9 +13,9 @@ export class TailChunk {
   /** The number of bytes that have been written to the file. */
   writtenBytes = 0;
   /** Reference count: one for the tail, and one for each read or write that is using the buffer. */
-  users = 1;
-  readonly #markOffsets: number[] = [];
-  readonly #markPositions: number[] = [];
+  refCount = 1;
+  readonly #indexOffsets: number[] = [];
+  readonly #indexPositions: number[] = [];
 
   constructor(buffer: Uint8Array, startOffset: number, evict: () => void) {
     this.buffer = buffer;
@@ -34,25 +34,25 @@ export class TailChunk {
     const position = this.usedBytes;
     this.buffer.set(batch, position);
     this.usedBytes += batch.length;
-    const lastMark = this.#markPositions.at(-1) ?? -MARK_EVERY_BYTES;
-    if (position - lastMark >= MARK_EVERY_BYTES) {
-      this.#markOffsets.push(baseOffset);
-      this.#markPositions.push(position);
+    const lastIndexed = this.#indexPositions.at(-1) ?? -INDEX_INTERVAL_BYTES;
+    if (position - lastIndexed >= INDEX_INTERVAL_BYTES) {
+      this.#indexOffsets.push(baseOffset);
+      this.#indexPositions.push(position);
     }
     return position;
   }
 
   dropUnwritten(): void {
     this.usedBytes = this.writtenBytes;
-    while ((this.#markPositions.at(-1) ?? -1) >= this.usedBytes) {
-      this.#markPositions.pop();
-      this.#markOffsets.pop();
+    while ((this.#indexPositions.at(-1) ?? -1) >= this.usedBytes) {
+      this.#indexPositions.pop();
+      this.#indexOffsets.pop();
     }
   }
 
   /** Returns the position of the batch that contains `offset`, or else of the next batch. */
   positionOf(offset: number): number {
-    let position = this.#markBefore(this.#markOffsets, offset);
+    let position = this.#floorPosition(this.#indexOffsets, offset);
     while (position < this.writtenBytes && batchLastOffset(this.buffer, position) < offset) {
       position += batchLengthBytes(this.buffer, position);
     }
@@ -64,8 +64,8 @@ export class TailChunk {
    */
   endWithin(start: number, limits: { bytes: number; maxOffset: number }): number {
     const bytesEnd = Math.min(this.writtenBytes, start + limits.bytes);
-    const byBytes = this.#markBefore(this.#markPositions, bytesEnd);
-    const byOffset = this.#markBefore(this.#markOffsets, limits.maxOffset);
+    const byBytes = this.#floorPosition(this.#indexPositions, bytesEnd);
+    const byOffset = this.#floorPosition(this.#indexOffsets, limits.maxOffset);
     let end = Math.max(start, Math.min(byBytes, byOffset));
     while (end < bytesEnd) {
       const next = end + batchLengthBytes(this.buffer, end);
@@ -87,7 +87,7 @@ export class TailChunk {
   }
 
   /** Returns the position of the last index entry whose key is at or below `limit`. */
-  #markBefore(keys: readonly number[], limit: number): number {
+  #floorPosition(keys: readonly number[], limit: number): number {
     let low = 0;
     let high = keys.length;
     while (low < high) {
@@ -95,6 +95,6 @@ export class TailChunk {
       if (keys[middle]! <= limit) low = middle + 1;
       else high = middle;
     }
-    return low === 0 ? 0 : this.#markPositions[low - 1]!;
+    return low === 0 ? 0 : this.#indexPositions[low - 1]!;
   }
 }

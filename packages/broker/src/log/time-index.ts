@@ -70,7 +70,7 @@ export class TimeIndex {
 
   /** Returns the last entry at or below `timestamp`, or (-1, baseOffset) if there is none. */
   lookup(timestamp: number): TimestampOffset {
-    return this.#at(this.#count((entry) => entry.timestamp <= timestamp) - 1);
+    return this.#at(this.#countWhile((entry) => entry.timestamp <= timestamp) - 1);
   }
 
   get lastEntry(): TimestampOffset {
@@ -79,16 +79,16 @@ export class TimeIndex {
 
   /** Removes the entries of `offset` and above. */
   truncateTo(offset: number): void {
-    this.file.keep(this.#count((entry) => entry.offset < offset));
+    this.file.truncateToEntries(this.#countWhile((entry) => entry.offset < offset));
   }
 
-  /** Counts the entries that match `included` by binary search. They must form a prefix. */
-  #count(included: (entry: TimestampOffset) => boolean, start = 0): number {
+  /** Counts the entries that match `matches` by binary search. They must form a prefix. */
+  #countWhile(matches: (entry: TimestampOffset) => boolean, start = 0): number {
     let low = start;
     let high = this.file.count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (included(this.#at(middle))) low = middle + 1;
+      if (matches(this.#at(middle))) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -109,7 +109,7 @@ export class TimeIndex {
     // timestamps. An all-zero file counts as that entry only if it is exactly one entry long.
     const { count } = this.file;
     if (count <= 1 || this.#at(count - 1).timestamp > 0) return count;
-    const realCount = this.#count(({ timestamp }) => timestamp > 0, 1);
+    const realCount = this.#countWhile(({ timestamp }) => timestamp > 0, 1);
     const { timestamp, offset } = this.#at(0);
     const isZero = timestamp === 0 && offset === this.baseOffset;
     return realCount === 1 && isZero ? 0 : realCount;

@@ -18,7 +18,7 @@ export async function findByTimestamp(
 ): Promise<TimestampedOffset | undefined> {
   const { logStartOffset } = core;
   for (const segment of core.segments.all) {
-    if (segment.sizeBytes === 0 || segment.largest.timestamp < timestamp) continue;
+    if (segment.sizeBytes === 0 || segment.maxTime.timestamp < timestamp) continue;
     const found = await findInSegment(
       core,
       segment,
@@ -36,10 +36,10 @@ export async function findByTimestamp(
 export async function findLargestTimestamp(core: LogCore): Promise<TimestampedOffset | undefined> {
   let newest: Segment | undefined;
   for (const segment of core.segments.all) {
-    if (segment.largest.timestamp > (newest?.largest.timestamp ?? -1)) newest = segment;
+    if (segment.maxTime.timestamp > (newest?.maxTime.timestamp ?? -1)) newest = segment;
   }
   if (newest === undefined) return undefined;
-  const { timestamp, offset } = newest.largest;
+  const { timestamp, offset } = newest.maxTime;
   return await findInSegment(core, newest, (record) => record.timestamp === timestamp, {
     timestamp,
     startOffset: offset,

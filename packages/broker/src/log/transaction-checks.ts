@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 
-import type { AppendClaim, MarkerHeader } from "./append-rules/producer-rules.ts";
+import type { AppendMetadata, MarkerHeader } from "./append-rules/producer-rules.ts";
 import type { ProducerState } from "./producer-state.ts";
 import type { TransactionBegin } from "./verification-states.ts";
 
@@ -30,8 +30,8 @@ export class TransactionChecks {
   }
 
   /** Returns the error that appending this marker would cause now, or NONE. */
-  markerError(marker: MarkerHeader, claim: AppendClaim): ErrorName {
-    const verdict = this.#producers.checkMarker(marker, claim);
+  markerError(marker: MarkerHeader, metadata: AppendMetadata): ErrorName {
+    const verdict = this.#producers.checkMarker(marker, metadata);
     return verdict.kind === "refused" ? verdict.error : "NONE";
   }
 
@@ -39,9 +39,9 @@ export class TransactionChecks {
    * Returns the error that a coordinator's append in this producer's transaction would cause now,
    * or NONE.
    */
-  recordsError(producer: TransactionalProducer, claim: AppendClaim): ErrorName {
+  recordsError(producer: TransactionalProducer, metadata: AppendMetadata): ErrorName {
     const header = { ...producer, baseSequence: 0, lastSequence: 0, isTransactional: true };
-    const verdict = this.#producers.checkData(header, claim);
+    const verdict = this.#producers.checkData(header, metadata);
     return verdict.kind === "refused" ? verdict.error : "NONE";
   }
 }

@@ -93,12 +93,12 @@ export class TransactionIndex {
   truncateTo(offset: number): void {
     if (this.#fileBytes === 0) return;
     const kept = this.entries.filter((entry) => entry.lastOffset < offset);
-    this.#cut(kept.length * TRANSACTION_INDEX_ENTRY_BYTES);
+    this.#truncateFile(kept.length * TRANSACTION_INDEX_ENTRY_BYTES);
     this.#entries = kept;
   }
 
   clear(): void {
-    if (this.#fileBytes > 0) this.#cut(0);
+    if (this.#fileBytes > 0) this.#truncateFile(0);
     this.#entries = [];
   }
 
@@ -121,7 +121,7 @@ export class TransactionIndex {
     return this.#entries;
   }
 
-  #cut(bytes: number): void {
+  #truncateFile(bytes: number): void {
     this.#open().truncate(bytes);
     this.#fileBytes = bytes;
   }

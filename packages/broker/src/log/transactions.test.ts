@@ -145,7 +145,7 @@ async function withStaleSnapshot(): Promise<LogRig> {
   const rig = await LogRig.open({ disk: before.disk, config, cleanShutdown: false });
   rig.log.updateHighWatermark(5);
   rig.log.raiseLogStartOffset(2);
-  assert.equal(await rig.log.retain(rig.clock.nowMs()), 2);
+  assert.equal(await rig.log.applyRetention(rig.clock.nowMs()), 2);
   return rig;
 }
 

@@ -1,5 +1,5 @@
 import type { Disk } from "@naru/runtime";
-import { unlessDiskFull } from "./disk-full.ts";
+import { tryWriteUnlessDiskFull } from "./disk-full.ts";
 import { LOG_SUFFIX, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import { journaledEndOffset } from "./journal/replay-journal.ts";
 import { LogStartMarker } from "./log-start-marker.ts";
@@ -17,7 +17,7 @@ export async function trimStoppedLog(
 ): Promise<number> {
   const startOffset = baseOffset ?? (await startEmptySegment(disk, directory));
   const marker = new LogStartMarker(disk, directory);
-  const isMarked = await unlessDiskFull(() => marker.raise(startOffset));
+  const isMarked = await tryWriteUnlessDiskFull(() => marker.raise(startOffset));
 
   // Delete the snapshots first, since they may list transactions that ended in the deleted
   // segments.

@@ -23,7 +23,7 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
   }
 
   core.beforeChange();
-  await core.journaled.leave();
+  await core.journaled.syncAndInvalidateEntries();
 
   const removed = core.segments.takeFrom(offset + 1);
   setEnd(core, offset);
@@ -47,20 +47,20 @@ export async function restartLog(core: LogCore, offset: number, save?: SaveSegme
   const { context, epochs, producers, snapshots } = core.parts;
 
   core.beforeChange();
-  await core.journaled.leave();
+  await core.journaled.syncAndInvalidateEntries();
   await core.parts.startMarker.remove();
 
   const removed = core.segments.takeFrom(0);
   core.tail.clear();
   core.logStartOffset = offset;
   core.logEndOffset = core.writtenEndOffset = core.highWatermark = offset;
-  core.flusher.restarted(offset);
+  core.flusher.resetTo(offset);
   core.cleanedOffset = undefined;
   core.truncationCount += 1;
 
   await removeNewestFirst(core, removed, save);
   core.segments.add(Segment.create(context, offset));
-  await core.syncFolder();
+  await core.syncDirectory();
 
   epochs.clear();
   producers.reset(offset);
@@ -73,7 +73,7 @@ function setEnd(core: LogCore, offset: number): void {
   core.logEndOffset = offset;
   core.writtenEndOffset = offset;
   core.highWatermark = Math.min(core.highWatermark, offset);
-  core.flusher.truncated(offset);
+  core.flusher.onTruncated(offset);
   core.truncationCount += 1;
   if (core.cleanedOffset !== undefined) core.cleanedOffset = Math.min(core.cleanedOffset, offset);
 }
@@ -85,9 +85,9 @@ async function removeNewestFirst(
 ): Promise<void> {
   for (const segment of removed) {
     if (segment.sizeBytes > 0) await save?.(segment);
-    const paths = await segment.markDeleted(() => core.syncFolder());
+    const paths = await segment.markDeleted(() => core.syncDirectory());
     // Sync each deletion before the next, so that a crash cannot leave a gap.
-    await core.syncFolder();
+    await core.syncDirectory();
     segment.close();
     await removeFiles(core.parts.runtime.disk, paths);
   }

@@ -62,7 +62,7 @@ export class VerificationStates {
   }
 
   /** Removes a producer's state when one of its transactional batches or markers is appended. */
-  appended(batch: {
+  onAppended(batch: {
     readonly producerId: number;
     readonly producerEpoch: number;
     readonly isControl: boolean;
@@ -72,8 +72,8 @@ export class VerificationStates {
     if (state === undefined) return;
     // With KIP-890, a marker has the epoch of the producer's next transaction, whose first batch
     // may already be waiting. Keep the state for that batch.
-    const isOfTransactionBefore = batch.isControl && batch.producerEpoch === state.epoch;
-    if (state.bumpsEpoch && isOfTransactionBefore) return;
+    const endsPreviousTransaction = batch.isControl && batch.producerEpoch === state.epoch;
+    if (state.bumpsEpoch && endsPreviousTransaction) return;
     this.#states.delete(batch.producerId);
   }
 

@@ -10,7 +10,7 @@ import { BufferPool } from "./buffer-pool.ts";
 import { scanBatches } from "./segment-scan.ts";
 
 /** Maximum size of one job's result. */
-const HEADS_BYTES_MAX = 262_144;
+const HEADERS_BYTES_MAX = 262_144;
 
 const pool = new BufferPool({ freeBytesMax: 4_194_304 });
 
@@ -21,7 +21,7 @@ interface VerifyInput {
 }
 
 /** Returns how many of a batch's bytes recovery needs: the header, or all of a control batch. */
-export function headBytesOf(batch: RecordBatch): number {
+export function recoveryBytesOf(batch: RecordBatch): number {
   return batch.isControl ? batch.lengthBytes : BATCH_HEADER_BYTES;
 }
 
@@ -31,15 +31,15 @@ export async function verifyBatches({ path, from }: VerifyInput): Promise<Uint8A
   // A worker thread can use blocking reads.
   const readCold = async (target: Uint8Array, at: number): Promise<number> =>
     file.readAt(target, at);
-  const heads = new Uint8Array(HEADS_BYTES_MAX);
+  const headers = new Uint8Array(HEADERS_BYTES_MAX);
   let length = 0;
 
   try {
     await scanBatches({ file: { readCold } }, { from, to: file.bytes, pool }, (bytes, position) => {
       const batch = RecordBatch.at(bytes, position);
-      const headBytes = headBytesOf(batch);
-      if (length + headBytes > heads.length || !batch.crcIsValid) return true;
-      heads.set(bytes.subarray(position, position + headBytes), length);
+      const headBytes = recoveryBytesOf(batch);
+      if (length + headBytes > headers.length || !batch.crcIsValid) return true;
+      headers.set(bytes.subarray(position, position + headBytes), length);
       length += headBytes;
       return false;
     });
@@ -47,7 +47,7 @@ export async function verifyBatches({ path, from }: VerifyInput): Promise<Uint8A
     file.close();
   }
 
-  return heads.slice(0, length);
+  return headers.slice(0, length);
 }
 
 export const verifyBatchesJob: Job<VerifyInput, Promise<Uint8Array>> = {

@@ -71,7 +71,7 @@ export function replayConfig(configs: ConfigsImage, record: ConfigRecord): Confi
 
 export function* configRecords(
   configs: ConfigsImage,
-  kept: UnsupportedRecords,
+  preserved: UnsupportedRecords,
 ): Generator<MetadataRecordDraft> {
   for (const resource of configs.resources()) {
     for (const [name, value] of configs.of(resource.type, resource.name)) {
@@ -80,7 +80,7 @@ export function* configRecords(
         resourceName: resource.name,
         name,
         value,
-        unknownTaggedFields: tagsOf(kept, { of: "config", ...resource, key: name }),
+        unknownTaggedFields: tagsOf(preserved, { of: "config", ...resource, key: name }),
       });
     }
   }

@@ -4,7 +4,7 @@ export class CorruptMetadataError extends Error {
   readonly code = "CORRUPT_METADATA";
   readonly retriable = false;
 
-  constructor(finding: string, options?: { cause?: unknown }) {
-    super(`__cluster_metadata-0: ${finding}`, options);
+  constructor(detail: string, options?: { cause?: unknown }) {
+    super(`__cluster_metadata-0: ${detail}`, options);
   }
 }

@@ -22,7 +22,7 @@ export function electionOf({ before, after }: PartitionDelta): Election | undefi
 export class UncleanElections {
   readonly #epochs = new Map<string, Map<number, number>>();
 
-  take(delta: MetadataDelta): void {
+  applyDelta(delta: MetadataDelta): void {
     for (const { id } of delta.topics.deleted) this.#epochs.delete(id);
     for (const change of changedPartitions(delta)) {
       if (electionOf(change) !== "unclean") continue;

@@ -65,7 +65,7 @@ export interface FeatureRange {
  * The features that Naru supports, with their level ranges. Other finalized features are preserved
  * in the data directory but not advertised to clients.
  */
-export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
+export const supportedFeatureRanges: ReadonlyMap<string, FeatureRange> = new Map([
   [ELIGIBLE_LEADER_REPLICAS, { min: 0, max: 1 }],
   [GROUP_VERSION, { min: 0, max: 1 }],
   [KRAFT_VERSION, { min: 0, max: 1 }],
@@ -79,7 +79,7 @@ export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
  * the broker, although it does not implement the streams group APIs.
  */
 export const featuresWithStreams: ReadonlyMap<string, FeatureRange> = new Map([
-  ...servedFeatures,
+  ...supportedFeatureRanges,
   [STREAMS_VERSION, { min: 0, max: 1 }],
 ]);
 

@@ -1,7 +1,7 @@
 import {
   ELIGIBLE_LEADER_REPLICAS,
   METADATA_VERSION,
-  servedFeatures,
+  supportedFeatureRanges,
   SHARE_VERSION,
   SHARE_VERSION_DEAD_LETTERS,
   TRANSACTION_VERSION,
@@ -39,10 +39,10 @@ export function replayFeatureLevel(
  */
 export function* featureRecords(
   features: FeaturesImage,
-  kept: UnsupportedRecords,
+  preserved: UnsupportedRecords,
 ): Generator<MetadataRecordDraft> {
   const record = (name: string, featureLevel: number): MetadataRecordDraft => {
-    const unknownTaggedFields = tagsOf(kept, { of: "feature", name });
+    const unknownTaggedFields = tagsOf(preserved, { of: "feature", name });
     return draftRecord("FeatureLevelRecord", 0, { name, featureLevel, unknownTaggedFields });
   };
   if (features.metadataVersion !== 0) {
@@ -70,16 +70,16 @@ export function transactionVersionOf(features: FeaturesImage): number {
 }
 
 /** Returns the finalized features that this broker supports, which it advertises to clients. */
-export function servedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
-  const served = new Map<string, number>();
-  if (features.metadataVersion !== 0) served.set(METADATA_VERSION, features.metadataVersion);
+export function supportedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
+  const supported = new Map<string, number>();
+  if (features.metadataVersion !== 0) supported.set(METADATA_VERSION, features.metadataVersion);
   for (const [name, level] of features.levels) {
-    if (servedFeatures.has(name)) served.set(name, level);
+    if (supportedFeatureRanges.has(name)) supported.set(name, level);
   }
-  return served;
+  return supported;
 }
 
 /** Returns the finalized features that Naru does not support, which are logged at startup. */
-export function unservedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
-  return new Map([...features.levels].filter(([name]) => !servedFeatures.has(name)));
+export function unsupportedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
+  return new Map([...features.levels].filter(([name]) => !supportedFeatureRanges.has(name)));
 }

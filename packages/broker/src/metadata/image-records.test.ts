@@ -86,7 +86,7 @@ const bytesOf = (drafts: Iterable<MetadataRecordDraft>): Buffer[] =>
 function imageOf(drafts: readonly MetadataRecordDraft[]): MetadataImage {
   const replay = new MetadataReplay(emptyImage);
   const decoded = bytesOf(drafts).map((bytes) => decodeMetadataRecord(bytes));
-  replay.batch(decoded, { lastOffset: drafts.length - 1, epoch: 1 });
+  replay.replayBatch(decoded, { lastOffset: drafts.length - 1, epoch: 1 });
   return replay.image;
 }
 
@@ -97,10 +97,10 @@ test("unknown tagged fields from a newer Kafka are preserved in a snapshot", () 
 test("unknown tagged fields are dropped when their value is overwritten or deleted", () => {
   const plain = draftRecord("ConfigRecord", 0, config(orders, "6"));
   const overwritten = imageOf([...records, plain]);
-  assert.equal(overwritten.kept.unknownTags.size, 3);
+  assert.equal(overwritten.preserved.unknownTags.size, 3);
   const unset = imageOf([...records, newer("ConfigRecord", 10, config(orders, null))]);
-  assert.equal(unset.kept.unknownTags.size, 3);
+  assert.equal(unset.preserved.unknownTags.size, 3);
   const removed = imageOf([...records, draftRecord("RemoveTopicRecord", 0, { topicId: TOPIC })]);
-  assert.equal(removed.kept.unknownTags.size, 3);
-  assert.equal(imageOf(records).kept.unknownTags.size, 4);
+  assert.equal(removed.preserved.unknownTags.size, 3);
+  assert.equal(imageOf(records).preserved.unknownTags.size, 4);
 });

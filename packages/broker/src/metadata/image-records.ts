@@ -13,12 +13,12 @@ import { topicRecords } from "./topics-image.ts";
  * client quotas, producer ids, ACLs, SCRAM credentials and delegation tokens.
  */
 export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft> {
-  const { kept } = image;
-  yield* featureRecords(image.features, kept);
+  const { preserved } = image;
+  yield* featureRecords(image.features, preserved);
   yield* brokerRecords(image.brokers, image.features.metadataVersion);
-  yield* kept.controllers.values();
+  yield* preserved.controllers.values();
   yield* topicRecords(image.topics);
-  yield* configRecords(image.configs, kept);
+  yield* configRecords(image.configs, preserved);
   yield* image.clientQuotas.records();
 
   if (image.nextProducerId > 0) {
@@ -27,11 +27,11 @@ export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft>
       brokerId: -1,
       brokerEpoch: -1,
       nextProducerId: image.nextProducerId,
-      unknownTaggedFields: tagsOf(kept, { of: "producer ids" }),
+      unknownTaggedFields: tagsOf(preserved, { of: "producer ids" }),
     });
   }
 
   yield* image.acls.records();
   yield* image.scramCredentials.records();
-  yield* kept.delegationTokens.values();
+  yield* preserved.delegationTokens.values();
 }

@@ -78,30 +78,30 @@ export class MetadataChanges implements TouchedMetadata {
     return copy;
   }
 
-  features(): void {
+  markFeatures(): void {
     this.#features = true;
   }
 
-  broker(id: number): void {
+  markBroker(id: number): void {
     this.#brokers.add(id);
   }
 
-  topic(id: string): Set<number> {
+  markTopic(id: string): Set<number> {
     let partitions = this.#topics.get(id);
     if (partitions === undefined) this.#topics.set(id, (partitions = new Set()));
     return partitions;
   }
 
-  partition(topicId: string, partition: number): void {
-    this.topic(topicId).add(partition);
+  markPartition(topicId: string, partition: number): void {
+    this.markTopic(topicId).add(partition);
   }
 
-  config(resource: ConfigResource): void {
+  markConfig(resource: ConfigResource): void {
     this.#configs.set(`${resource.type}:${resource.name}`, resource);
   }
 
   /** Returns the delta between two images, comparing only the touched metadata. */
-  between(previous: MetadataImage, image: MetadataImage): MetadataDelta {
+  toDelta(previous: MetadataImage, image: MetadataImage): MetadataDelta {
     const created: TopicImage[] = [];
     const deleted: TopicImage[] = [];
     const changed: TopicChange[] = [];
@@ -144,13 +144,13 @@ export function deltaFromEmpty(image: MetadataImage): MetadataDelta {
 /** Returns the delta between any two images, for a subscriber that missed the commits between. */
 export function deltaBetween(previous: MetadataImage, image: MetadataImage): MetadataDelta {
   const changes = new MetadataChanges();
-  changes.features();
+  changes.markFeatures();
   for (const { brokers, topics, configs } of [previous, image]) {
-    for (const id of brokers.keys()) changes.broker(id);
+    for (const id of brokers.keys()) changes.markBroker(id);
     for (const { id, partitions } of topics.all()) {
-      for (const partition of partitions.keys()) changes.partition(id, partition);
+      for (const partition of partitions.keys()) changes.markPartition(id, partition);
     }
-    for (const resource of configs.resources()) changes.config(resource);
+    for (const resource of configs.resources()) changes.markConfig(resource);
   }
-  return changes.between(previous, image);
+  return changes.toDelta(previous, image);
 }

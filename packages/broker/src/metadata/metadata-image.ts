@@ -28,7 +28,7 @@ export interface MetadataImage {
   readonly scramCredentials: ScramCredentialsImage;
   /** The first producer id that has not been allocated to a broker. */
   readonly nextProducerId: number;
-  readonly kept: UnsupportedRecords;
+  readonly preserved: UnsupportedRecords;
 }
 
 export const emptyImage: MetadataImage = {
@@ -42,5 +42,5 @@ export const emptyImage: MetadataImage = {
   clientQuotas: ClientQuotasImage.none,
   scramCredentials: ScramCredentialsImage.none,
   nextProducerId: 0,
-  kept: noUnsupportedRecords,
+  preserved: noUnsupportedRecords,
 };

@@ -33,20 +33,20 @@ export class MetadataReplay {
   }
 
   /** Replays one batch and returns its delta, or undefined while a transaction is open. */
-  batch(
+  replayBatch(
     records: readonly MetadataRecord[],
-    at: { readonly lastOffset: number; readonly epoch: number },
+    position: { readonly lastOffset: number; readonly epoch: number },
   ): MetadataDelta | undefined {
-    for (const record of records) this.#record(record);
-    this.#working = { ...this.#working, offset: at.lastOffset, epoch: at.epoch };
+    for (const record of records) this.#replayRecord(record);
+    this.#working = { ...this.#working, offset: position.lastOffset, epoch: position.epoch };
     if (this.#transaction !== undefined) return undefined;
-    const delta = this.#changes.between(this.#published, this.#working);
+    const delta = this.#changes.toDelta(this.#published, this.#working);
     this.#published = this.#working;
     this.#changes = new MetadataChanges();
     return delta;
   }
 
-  #record(record: MetadataRecord): void {
+  #replayRecord(record: MetadataRecord): void {
     switch (record.type) {
       case "BeginTransactionRecord":
         if (this.inTransaction) {
@@ -71,9 +71,9 @@ export class MetadataReplay {
   }
 
   #abort(): void {
-    const begin = this.#transaction!;
-    this.#working = begin.image;
-    this.#changes = begin.changes;
+    const savepoint = this.#transaction!;
+    this.#working = savepoint.image;
+    this.#changes = savepoint.changes;
     this.#transaction = undefined;
   }
 }

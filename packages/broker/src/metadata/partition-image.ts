@@ -68,7 +68,7 @@ export function partitionImageOf(record: PartitionRecord): PartitionImage {
  * Applies a change record to a partition. Every change bumps the partition epoch. A change that
  * sets the leader, even to the current one, also bumps the leader epoch.
  */
-export function partitionAfter(
+export function applyPartitionChange(
   before: PartitionImage,
   change: PartitionChangeRecord,
 ): PartitionImage {
@@ -96,11 +96,11 @@ export function partitionAfter(
 
 /** Returns the PartitionRecord that reproduces a partition. */
 export function partitionRecordOf(
-  at: { readonly topicId: string; readonly partitionId: number },
+  partitionRef: { readonly topicId: string; readonly partitionId: number },
   partition: PartitionImage,
 ): PartitionRecordDraft {
   return {
-    ...at,
+    ...partitionRef,
     replicas: [...partition.replicas],
     isr: [...partition.isr],
     removingReplicas: [...partition.removing],

@@ -17,18 +17,18 @@ import * as kept from "./unsupported-records.ts";
 import type { MetadataImage } from "./metadata-image.ts";
 import type { MetadataRecord, MetadataRecordOf, MetadataRecordType } from "./metadata-record.ts";
 import type { PartitionImage } from "./partition-image.ts";
-import { partitionAfter, partitionImageOf } from "./partition-image.ts";
+import { applyPartitionChange, partitionImageOf } from "./partition-image.ts";
 import { SortedMap } from "./sorted-map.ts";
 import type { TopicImage, TopicsImage } from "./topics-image.ts";
 import { replayTopic } from "./topics-image.ts";
 
 /** Receives the metadata that each record touches, from which a commit's delta is built. */
 export interface TouchedMetadata {
-  features(): void;
-  broker(id: number): void;
-  topic(id: string): void;
-  partition(topicId: string, partition: number): void;
-  config(resource: { readonly type: number; readonly name: string }): void;
+  markFeatures(): void;
+  markBroker(id: number): void;
+  markTopic(id: string): void;
+  markPartition(topicId: string, markPartition: number): void;
+  markConfig(resource: { readonly type: number; readonly name: string }): void;
 }
 
 /** The transaction marker records (KIP-868), which `MetadataReplay` handles itself. */
@@ -56,70 +56,70 @@ export function replayRecord(
   touched: TouchedMetadata,
 ): MetadataImage {
   // TypeScript cannot correlate the table's key with the record's type.
-  const step = replayTable[record.type] as (
+  const replay = replayTable[record.type] as (
     image: MetadataImage,
     record: MetadataRecord,
     touched: TouchedMetadata,
   ) => MetadataImage;
-  return step(image, record, touched);
+  return replay(image, record, touched);
 }
 
 const replayTable: ReplayTable = {
   FeatureLevelRecord(image, { record }, touched) {
-    touched.features();
+    touched.markFeatures();
     const owner = { of: "feature", name: record.name } as const;
     return {
       ...image,
       features: replayFeatureLevel(image.features, record),
-      kept: kept.keepTags(image.kept, owner, record.unknownTaggedFields),
+      preserved: kept.withTags(image.preserved, owner, record.unknownTaggedFields),
     };
   },
   RegisterBrokerRecord(image, { record }, touched) {
-    touched.broker(record.brokerId);
+    touched.markBroker(record.brokerId);
     return { ...image, brokers: replayRegisterBroker(image.brokers, record) };
   },
   UnregisterBrokerRecord(image, { record }, touched) {
-    touched.broker(record.brokerId);
+    touched.markBroker(record.brokerId);
     const brokerRef = { id: record.brokerId, epoch: record.brokerEpoch };
     return { ...image, brokers: replayUnregisterBroker(image.brokers, brokerRef) };
   },
   FenceBrokerRecord(image, { record }, touched) {
-    touched.broker(record.id);
+    touched.markBroker(record.id);
     return { ...image, brokers: replayFencing(image.brokers, record, { fenced: true }) };
   },
   UnfenceBrokerRecord(image, { record }, touched) {
-    touched.broker(record.id);
+    touched.markBroker(record.id);
     return { ...image, brokers: replayFencing(image.brokers, record, { fenced: false }) };
   },
   BrokerRegistrationChangeRecord(image, { record }, touched) {
-    touched.broker(record.brokerId);
+    touched.markBroker(record.brokerId);
     return { ...image, brokers: replayRegistrationChange(image.brokers, record) };
   },
   TopicRecord(image, { record }, touched) {
-    touched.topic(record.topicId);
+    touched.markTopic(record.topicId);
     return { ...image, topics: replayTopic(image.topics, record) };
   },
   RemoveTopicRecord(image, { record }, touched) {
-    const topic = image.topics.existing(record.topicId);
+    const topic = image.topics.requireTopic(record.topicId);
     const resource = { type: configResourceTypes.TOPIC, name: topic.name };
-    touched.topic(topic.id);
-    touched.config(resource);
+    touched.markTopic(topic.id);
+    touched.markConfig(resource);
     return {
       ...image,
       topics: image.topics.without(topic),
       // A topic recreated with the same name must not inherit this configuration.
       configs: image.configs.with(resource, SortedMap.empty()),
-      kept: kept.forgetConfigTags(image.kept, resource),
+      preserved: kept.withoutConfigTags(image.preserved, resource),
     };
   },
   PartitionRecord(image, { record }, touched) {
-    touched.partition(record.topicId, record.partitionId);
+    touched.markPartition(record.topicId, record.partitionId);
     return withPartition(image, record, partitionImageOf(record));
   },
   PartitionChangeRecord(image, { record }, touched) {
-    touched.partition(record.topicId, record.partitionId);
-    const before = image.topics.existingPartition(record.topicId, record.partitionId);
-    return withPartition(image, record, partitionAfter(before, record));
+    touched.markPartition(record.topicId, record.partitionId);
+    const before = image.topics.requirePartition(record.topicId, record.partitionId);
+    return withPartition(image, record, applyPartitionChange(before, record));
   },
   ClearElrRecord(image, { record }, touched) {
     return { ...image, topics: clearElr(image.topics, record.topicName, touched) };
@@ -127,18 +127,22 @@ const replayTable: ReplayTable = {
   ConfigRecord(image, { record }, touched) {
     const resource = { type: record.resourceType, name: record.resourceName };
     const tags = record.value === null ? [] : record.unknownTaggedFields;
-    touched.config(resource);
+    touched.markConfig(resource);
     return {
       ...image,
       configs: replayConfig(image.configs, record),
-      kept: kept.keepTags(image.kept, { of: "config", ...resource, key: record.name }, tags),
+      preserved: kept.withTags(
+        image.preserved,
+        { of: "config", ...resource, key: record.name },
+        tags,
+      ),
     };
   },
   ProducerIdsRecord(image, { record }) {
     return {
       ...image,
       nextProducerId: record.nextProducerId,
-      kept: kept.keepTags(image.kept, { of: "producer ids" }, record.unknownTaggedFields),
+      preserved: kept.withTags(image.preserved, { of: "producer ids" }, record.unknownTaggedFields),
     };
   },
 
@@ -149,11 +153,11 @@ const replayTable: ReplayTable = {
 
   RegisterControllerRecord: (image, record) => ({
     ...image,
-    kept: kept.keepController(image.kept, record),
+    preserved: kept.withController(image.preserved, record),
   }),
   UnregisterControllerRecord: (image, { record }) => ({
     ...image,
-    kept: kept.forgetController(image.kept, record.controllerId),
+    preserved: kept.withoutController(image.preserved, record.controllerId),
   }),
   ClientQuotaRecord: (image, record) => ({
     ...image,
@@ -177,20 +181,23 @@ const replayTable: ReplayTable = {
   }),
   DelegationTokenRecord: (image, record) => ({
     ...image,
-    kept: kept.keepDelegationToken(image.kept, record),
+    preserved: kept.withDelegationToken(image.preserved, record),
   }),
   RemoveDelegationTokenRecord: (image, { record }) => ({
     ...image,
-    kept: kept.forgetDelegationToken(image.kept, record.tokenId),
+    preserved: kept.withoutDelegationToken(image.preserved, record.tokenId),
   }),
 };
 
 function withPartition(
   image: MetadataImage,
-  at: { readonly topicId: string; readonly partitionId: number },
+  target: { readonly topicId: string; readonly partitionId: number },
   partition: PartitionImage,
 ): MetadataImage {
-  return { ...image, topics: image.topics.withPartition(at.topicId, at.partitionId, partition) };
+  return {
+    ...image,
+    topics: image.topics.withPartition(target.topicId, target.partitionId, partition),
+  };
 }
 
 /**
@@ -204,7 +211,7 @@ function clearElr(topics: TopicsImage, name: string, touched: TouchedMetadata): 
   for (const topic of cleared) {
     for (const [number, partition] of topic.partitions) {
       if (partition.elr.length === 0 && partition.lastKnownElr.length === 0) continue;
-      touched.partition(topic.id, number);
+      touched.markPartition(topic.id, number);
       after = after.withPartition(topic.id, number, { ...partition, elr: [], lastKnownElr: [] });
     }
   }

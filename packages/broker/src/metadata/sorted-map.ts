@@ -97,9 +97,10 @@ function find<Key extends string | number, Value>(
   tree: Tree<Key, Value>,
   key: Key,
 ): Tree<Key, Value> {
-  let at = tree;
-  while (at !== undefined && at.key !== key) at = key < at.key ? at.left : at.right;
-  return at;
+  let current = tree;
+  while (current !== undefined && current.key !== key)
+    current = key < current.key ? current.left : current.right;
+  return current;
 }
 
 function insert<Key extends string | number, Value>(
@@ -135,8 +136,8 @@ function balance<Key, Value>(
   left: Tree<Key, Value>,
   right: Tree<Key, Value>,
 ): Node<Key, Value> {
-  const lean = heightOf(left) - heightOf(right);
-  if (lean > 1 && left !== undefined) {
+  const balanceFactor = heightOf(left) - heightOf(right);
+  if (balanceFactor > 1 && left !== undefined) {
     const inner = left.right;
     if (inner === undefined || heightOf(left.left) >= inner.height) {
       return node(left, left.left, node(entry, inner, right));
@@ -144,7 +145,7 @@ function balance<Key, Value>(
     return node(inner, node(left, left.left, inner.left), node(entry, inner.right, right));
   }
 
-  if (lean < -1 && right !== undefined) {
+  if (balanceFactor < -1 && right !== undefined) {
     const inner = right.left;
     if (inner === undefined || heightOf(right.right) >= inner.height) {
       return node(right, node(entry, left, inner), right.right);
@@ -156,14 +157,14 @@ function balance<Key, Value>(
 }
 
 function* walk<Key, Value>(tree: Tree<Key, Value>): Iteration<[Key, Value]> {
-  const above: Node<Key, Value>[] = [];
-  let at = tree;
-  while (at !== undefined || above.length > 0) {
-    for (; at !== undefined; at = at.left) above.push(at);
-    const next = above.pop();
+  const stack: Node<Key, Value>[] = [];
+  let current = tree;
+  while (current !== undefined || stack.length > 0) {
+    for (; current !== undefined; current = current.left) stack.push(current);
+    const next = stack.pop();
     if (next === undefined) return;
     yield [next.key, next.value];
-    at = next.right;
+    current = next.right;
   }
 }
 

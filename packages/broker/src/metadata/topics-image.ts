@@ -63,12 +63,12 @@ export class TopicsImage {
   }
 
   withPartition(topicId: string, partition: number, image: PartitionImage): TopicsImage {
-    const topic = this.existing(topicId);
+    const topic = this.requireTopic(topicId);
     return this.with({ ...topic, partitions: topic.partitions.set(partition, image) });
   }
 
   /** Returns the topic that a record refers to. Throws CorruptMetadataError if it is missing. */
-  existing(id: string): TopicImage {
+  requireTopic(id: string): TopicImage {
     const topic = this.#byId.get(id);
     if (topic === undefined) {
       throw new CorruptMetadataError(`a record names topic id ${id}, which does not exist.`);
@@ -79,8 +79,8 @@ export class TopicsImage {
   /**
    * Returns the partition that a record refers to. Throws CorruptMetadataError if it is missing.
    */
-  existingPartition(topicId: string, partition: number): PartitionImage {
-    const topic = this.existing(topicId);
+  requirePartition(topicId: string, partition: number): PartitionImage {
+    const topic = this.requireTopic(topicId);
     const image = topic.partitions.get(partition);
     if (image === undefined) {
       throw new CorruptMetadataError(

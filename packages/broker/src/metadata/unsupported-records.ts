@@ -30,32 +30,37 @@ export const noUnsupportedRecords: UnsupportedRecords = {
 };
 
 /** Stores the unknown tagged fields of the latest record. Usually there are none. */
-export function keepTags(
-  kept: UnsupportedRecords,
+export function withTags(
+  preserved: UnsupportedRecords,
   owner: TagOwner,
   tags: readonly UnknownTaggedField[],
 ): UnsupportedRecords {
   const id = tagOwnerId(owner);
-  if (tags.length > 0) return { ...kept, unknownTags: kept.unknownTags.set(id, tags) };
-  if (kept.unknownTags.get(id) === undefined) return kept;
-  return { ...kept, unknownTags: kept.unknownTags.delete(id) };
+  if (tags.length > 0) return { ...preserved, unknownTags: preserved.unknownTags.set(id, tags) };
+  if (preserved.unknownTags.get(id) === undefined) return preserved;
+  return { ...preserved, unknownTags: preserved.unknownTags.delete(id) };
 }
 
-export function tagsOf(kept: UnsupportedRecords, owner: TagOwner): readonly UnknownTaggedField[] {
-  return kept.unknownTags.size === 0 ? [] : (kept.unknownTags.get(tagOwnerId(owner)) ?? []);
+export function tagsOf(
+  preserved: UnsupportedRecords,
+  owner: TagOwner,
+): readonly UnknownTaggedField[] {
+  return preserved.unknownTags.size === 0
+    ? []
+    : (preserved.unknownTags.get(tagOwnerId(owner)) ?? []);
 }
 
 /** Drops the tagged fields of all configuration values of a removed resource. */
-export function forgetConfigTags(
-  kept: UnsupportedRecords,
+export function withoutConfigTags(
+  preserved: UnsupportedRecords,
   resource: { readonly type: number; readonly name: string },
 ): UnsupportedRecords {
   const prefix = configTagPrefix(resource);
-  let { unknownTags } = kept;
-  for (const id of kept.unknownTags.keys()) {
+  let { unknownTags } = preserved;
+  for (const id of preserved.unknownTags.keys()) {
     if (id.startsWith(prefix)) unknownTags = unknownTags.delete(id);
   }
-  return unknownTags === kept.unknownTags ? kept : { ...kept, unknownTags };
+  return unknownTags === preserved.unknownTags ? preserved : { ...preserved, unknownTags };
 }
 
 function tagOwnerId(owner: TagOwner): string {
@@ -68,28 +73,31 @@ function configTagPrefix({ type, name }: { type: number; name: string }): string
   return `config ${type} ${name}\0`;
 }
 
-export function keepController(
-  kept: UnsupportedRecords,
+export function withController(
+  preserved: UnsupportedRecords,
   record: MetadataRecordOf<"RegisterControllerRecord">,
 ): UnsupportedRecords {
-  return { ...kept, controllers: kept.controllers.set(record.record.controllerId, record) };
+  return {
+    ...preserved,
+    controllers: preserved.controllers.set(record.record.controllerId, record),
+  };
 }
 
-export function forgetController(kept: UnsupportedRecords, id: number): UnsupportedRecords {
-  return { ...kept, controllers: kept.controllers.delete(id) };
+export function withoutController(preserved: UnsupportedRecords, id: number): UnsupportedRecords {
+  return { ...preserved, controllers: preserved.controllers.delete(id) };
 }
 
-export function keepDelegationToken(
-  kept: UnsupportedRecords,
+export function withDelegationToken(
+  preserved: UnsupportedRecords,
   record: MetadataRecordOf<"DelegationTokenRecord">,
 ): UnsupportedRecords {
-  const delegationTokens = kept.delegationTokens.set(record.record.tokenId, record);
-  return { ...kept, delegationTokens };
+  const delegationTokens = preserved.delegationTokens.set(record.record.tokenId, record);
+  return { ...preserved, delegationTokens };
 }
 
-export function forgetDelegationToken(
-  kept: UnsupportedRecords,
+export function withoutDelegationToken(
+  preserved: UnsupportedRecords,
   tokenId: string,
 ): UnsupportedRecords {
-  return { ...kept, delegationTokens: kept.delegationTokens.delete(tokenId) };
+  return { ...preserved, delegationTokens: preserved.delegationTokens.delete(tokenId) };
 }

@@ -21,15 +21,15 @@ export class ClusterMetrics {
   families(): Iterable<Family> {
     const hasController = this.#hasController();
     // The outdated metadata of one isolated broker must not keep an alert firing.
-    const current = (value: number) => () => (hasController ? value : undefined);
+    const unlessStale = (value: number) => () => (hasController ? value : undefined);
     const fenced = [...this.#controller.image.brokers.values()].filter((broker) => broker.fenced);
     return families("naru_cluster_", {
       active_controllers: [
         "1 while an active controller accepts this broker's heartbeats.",
         () => Number(hasController),
       ],
-      fenced_brokers: ["Registered brokers that are fenced.", current(fenced.length)],
-      offline_partitions: ["Partitions without a leader.", current(this.#partitions.offline)],
+      fenced_brokers: ["Registered brokers that are fenced.", unlessStale(fenced.length)],
+      offline_partitions: ["Partitions without a leader.", unlessStale(this.#partitions.offline)],
       unclean_leader_elections_total: [
         "Unclean leader elections in the cluster since this broker started.",
         () => this.#partitions.uncleanElections,

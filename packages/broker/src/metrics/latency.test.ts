@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Latency, latencyFamilies } from "./latency.ts";
+import { LatencyHistogram, latencyFamilies } from "./latency.ts";
 import { labels, prometheusText } from "./prometheus-text.ts";
 
 test("quantiles are accurate to 4% from microseconds to minutes", () => {
   for (const stepMs of [0.001, 0.37, 600]) {
-    const latency = new Latency();
+    const latency = new LatencyHistogram();
     for (let rank = 1; rank <= 1_000; rank += 1) latency.record(rank * stepMs);
     const found = latency.quantiles();
     for (const [at, rank] of [500, 750, 950, 980, 990, 999].entries())
@@ -14,7 +14,7 @@ test("quantiles are accurate to 4% from microseconds to minutes", () => {
 });
 
 test("a duration drops out of the quantiles after two windows but stays in the count", () => {
-  const latency = new Latency();
+  const latency = new LatencyHistogram();
   const families = latencyFamilies("a_seconds", "A.", [[labels({ name: '"\\\n' }), latency]]);
   const text = (): string => [...prometheusText(families)].join("");
   latency.record(2_500);

@@ -2,16 +2,16 @@ import { Histogram } from "@naru/runtime";
 import type { Family, Sample } from "./prometheus-text.ts";
 
 /** Quantiles are accurate to 3%, and a histogram takes 3 KB. */
-const GROWTH = 1.06;
+const BUCKET_GROWTH_FACTOR = 1.06;
 /** The quantiles of Kafka's histograms, as the JMX exporter labels them. */
 const QUANTILES = ["0.50", "0.75", "0.95", "0.98", "0.99", "0.999"];
 
 /** A histogram of recent durations. Quantiles cover the current and the previous window. */
-export class Latency {
+export class LatencyHistogram {
   /** The number of durations recorded since startup. */
   count = 0;
-  #current = new Histogram(GROWTH);
-  #previous = new Histogram(GROWTH);
+  #current = new Histogram(BUCKET_GROWTH_FACTOR);
+  #previous = new Histogram(BUCKET_GROWTH_FACTOR);
 
   record(durationMs: number): void {
     this.#current.record(durationMs);
@@ -21,7 +21,7 @@ export class Latency {
   /** Starts a new window and discards the oldest one. */
   rotate(): void {
     this.#previous = this.#current;
-    this.#current = new Histogram(GROWTH);
+    this.#current = new Histogram(BUCKET_GROWTH_FACTOR);
   }
 
   /** Returns one sample per quantile in units of `unitMs`, or none if both windows are empty. */
@@ -39,7 +39,7 @@ export class Latency {
 export function latencyFamilies(
   name: string,
   help: string,
-  series: readonly (readonly [labels: string, latency: Latency])[],
+  series: readonly (readonly [labels: string, latency: LatencyHistogram])[],
 ): Family[] {
   const unitMs = name.endsWith("_seconds") ? 1_000 : 1;
   return [

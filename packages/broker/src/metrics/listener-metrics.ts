@@ -1,4 +1,4 @@
-import type { LoginReport } from "../network/listener-security.ts";
+import type { AuthenticationReport } from "../network/listener-security.ts";
 import type { SocketServer } from "../network/socket-server.ts";
 import { families, labels, type Family, type Sample } from "./prometheus-text.ts";
 
@@ -8,29 +8,33 @@ export class ListenerMetrics {
   readonly #successful = new Map<string, number>();
   readonly #failed = new Map<string, number>();
 
-  authenticated({ listenerName, failure }: LoginReport): void {
+  recordAuthentication({ listenerName, failure }: AuthenticationReport): void {
     const counts = failure === undefined ? this.#successful : this.#failed;
     counts.set(listenerName, (counts.get(listenerName) ?? 0) + 1);
   }
 
   families(): Family[] {
-    const each = (valueOf: (name: string, server: SocketServer) => number | undefined) => () =>
-      this.servers.flatMap((server) =>
-        server.endpoints.map(({ name }): Sample => [
-          labels({ listener: name }),
-          valueOf(name, server) ?? 0,
-        ]),
-      );
+    const perListener =
+      (valueOf: (name: string, server: SocketServer) => number | undefined) => () =>
+        this.servers.flatMap((server) =>
+          server.endpoints.map(({ name }): Sample => [
+            labels({ listener: name }),
+            valueOf(name, server) ?? 0,
+          ]),
+        );
 
     return families("kafka_server_socket_server_metrics_", {
-      connection_count: ["Open connections.", each((name, server) => server.connectionCount(name))],
+      connection_count: [
+        "Open connections.",
+        perListener((name, server) => server.connectionCount(name)),
+      ],
       successful_authentication_total: [
         "Successful authentications.",
-        each((name) => this.#successful.get(name)),
+        perListener((name) => this.#successful.get(name)),
       ],
       failed_authentication_total: [
         "Failed authentications.",
-        each((name) => this.#failed.get(name)),
+        perListener((name) => this.#failed.get(name)),
       ],
     });
   }

@@ -10,18 +10,20 @@ export function metricsRoutes(
 ): (request: TextRequest) => TextResponse {
   return ({ path, query, hostName }) => {
     // With DNS rebinding, a web page could read topic names and paths from a loopback address.
-    const isForeign = isLoopbackHost(host) && !isLoopbackHost(hostName.replaceAll(/[[\]]/g, ""));
+    const isUntrustedHost =
+      isLoopbackHost(host) && !isLoopbackHost(hostName.replaceAll(/[[\]]/g, ""));
 
-    if (path === "/healthz") return line(200, "alive");
+    if (path === "/healthz") return textResponse(200, "alive");
     if (path === "/readyz") {
       const { readiness, readinessDetail } = metrics;
-      const detail = isForeign || readinessDetail === undefined ? "" : `\n${readinessDetail}`;
-      return line(readiness === "ready" ? 200 : 503, readiness + detail);
+      const detail = isUntrustedHost || readinessDetail === undefined ? "" : `\n${readinessDetail}`;
+      return textResponse(readiness === "ready" ? 200 : 503, readiness + detail);
     }
-    if (path !== "/metrics") return line(404, "Not found. Use /metrics, /healthz or /readyz.");
+    if (path !== "/metrics")
+      return textResponse(404, "Not found. Use /metrics, /healthz or /readyz.");
 
-    if (isForeign)
-      return line(
+    if (isUntrustedHost)
+      return textResponse(
         403,
         "The Host header must be a loopback address. For remote access, set naru.metrics.host.",
       );
@@ -37,6 +39,6 @@ function* selectFamilies(all: Iterable<Family>, names: readonly string[]): Itera
   for (const family of all) if (names.length === 0 || names.includes(family.name)) yield family;
 }
 
-function line(status: number, text: string): TextResponse {
+function textResponse(status: number, text: string): TextResponse {
   return { status, chunks: [`${text}\n`] };
 }

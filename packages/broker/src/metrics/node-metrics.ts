@@ -39,7 +39,7 @@ export class NodeMetrics {
   readonly #process: ProcessMetrics;
   readonly #isBroker: boolean;
   #state: NodeState = "starting";
-  #goal: string | undefined;
+  #waitingFor: string | undefined;
   #timer: Timer | undefined;
 
   constructor(runtime: Runtime, node: { readonly dataDir: string; readonly isBroker: boolean }) {
@@ -51,20 +51,20 @@ export class NodeMetrics {
     this.#rotate(runtime.clock);
   }
 
-  enter(state: NodeState): void {
+  setState(state: NodeState): void {
     this.#state = state;
-    this.#goal = undefined;
+    this.#waitingFor = undefined;
   }
 
   /** Sets or clears the end of the sentence "Waiting for". A new state also clears it. */
-  waitFor(goal: string | undefined): void {
-    this.#goal = goal;
+  setWaitingFor(description: string | undefined): void {
+    this.#waitingFor = description;
   }
 
   /** Explains `readiness` while the startup waits for another process. */
   get readinessDetail(): string | undefined {
-    if (this.#state === "running" || this.#goal === undefined) return undefined;
-    return `Waiting for ${this.#goal}`;
+    if (this.#state === "running" || this.#waitingFor === undefined) return undefined;
+    return `Waiting for ${this.#waitingFor}`;
   }
 
   /** "ready", or the reason why the node is not ready. */

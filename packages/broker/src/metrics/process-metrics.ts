@@ -1,6 +1,6 @@
 import type { Runtime, Timer } from "@naru/runtime";
 import { eventLoopIdleMs, openDescriptorCount, processUsage } from "@naru/runtime/node";
-import { Latency, latencyFamilies } from "./latency.ts";
+import { LatencyHistogram, latencyFamilies } from "./latency.ts";
 import { families, type Family } from "./prometheus-text.ts";
 
 const PROBE_INTERVAL_MS = 100;
@@ -9,7 +9,7 @@ const IDLE_HELP = "Idle fraction of the event loop in the last 10 to 20 seconds,
 
 /** Measures the event loop and the resources of the process. */
 export class ProcessMetrics {
-  readonly eventLoopDelay = new Latency();
+  readonly eventLoopDelay = new LatencyHistogram();
   readonly #runtime: Runtime;
   /** The last two readings of the idle time, oldest first. */
   #readings: { readonly atMs: number; readonly idleMs: number }[] = [];

@@ -40,8 +40,8 @@ export function labels(values: Readonly<Record<string, string | number>>): strin
 /** Formats families in the Prometheus text format, in small chunks so that callers can yield. */
 export function* prometheusText(all: Iterable<Family>): Generator<string> {
   for (const { name, help, type, read } of all) {
-    const found = read();
-    const samples: Iterable<Sample> = typeof found === "object" ? found : [["", found]];
+    const reading = read();
+    const samples: Iterable<Sample> = typeof reading === "object" ? reading : [["", reading]];
     let header = `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
     let text = "";
     for (const [labelText, value] of samples) {

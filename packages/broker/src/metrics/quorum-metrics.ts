@@ -10,18 +10,18 @@ export interface VoterProgress {
 
 /** Returns the metrics of the voters. They have no samples while the voters are unknown. */
 export function quorumFamilies(voters: readonly VoterProgress[] | undefined): Family[] {
-  const each = (valueOf: (voter: VoterProgress) => number | undefined) => () =>
+  const perVoter = (valueOf: (voter: VoterProgress) => number | undefined) => () =>
     voters?.map((voter): Sample => [labels({ voter: voter.nodeId }), valueOf(voter)]);
 
   return families("naru_quorum_", {
     voters: ["Voters of the metadata quorum.", () => voters?.length],
     voter_in_sync: [
       "1 if the voter leads, or caught up with the leader in the last 5 seconds.",
-      each(({ isInSync }) => Number(isInSync)),
+      perVoter(({ isInSync }) => Number(isInSync)),
     ],
     voter_lag_records: [
       "Committed metadata records that the voter has not fetched.",
-      each(({ lagRecords }) => lagRecords),
+      perVoter(({ lagRecords }) => lagRecords),
     ],
   });
 }

@@ -30,7 +30,7 @@ export class ReplicaMetrics {
   }
 
   /** Counts the ISR changes of the partitions that this broker leads. */
-  published(delta: MetadataDelta): void {
+  countIsrChanges(delta: MetadataDelta): void {
     for (const { before, after } of changedPartitions(delta)) {
       if (before?.leader !== this.#options.nodeId || after.leader !== before.leader) continue;
       if (before.isr.some((id) => !after.isr.includes(id))) this.#isrShrinkCount += 1;
@@ -101,7 +101,7 @@ export class ReplicaMetrics {
 }
 
 function partitionFamilies(all: readonly Partition[]): Family[] {
-  const each = (valueOf: (partition: Partition) => number | boolean) =>
+  const perPartition = (valueOf: (partition: Partition) => number | boolean) =>
     function* (): Iterable<Sample> {
       for (const partition of all) {
         if (partition.log.isClosed) continue;
@@ -112,16 +112,25 @@ function partitionFamilies(all: readonly Partition[]): Family[] {
     };
 
   return families("kafka_", {
-    cluster_partition_underminisr: ["1 on a leader below the minimum ISR.", each(isUnderMinIsr)],
-    cluster_partition_atminisr: ["1 on a leader at the minimum ISR.", each(isAtMinIsr)],
+    cluster_partition_underminisr: [
+      "1 on a leader below the minimum ISR.",
+      perPartition(isUnderMinIsr),
+    ],
+    cluster_partition_atminisr: ["1 on a leader at the minimum ISR.", perPartition(isAtMinIsr)],
     cluster_partition_replicascount: [
       "Number of replicas on the leader, and 0 on a follower.",
-      each(({ isLeader, replicas }) => (isLeader ? replicas.length : 0)),
+      perPartition(({ isLeader, replicas }) => (isLeader ? replicas.length : 0)),
     ],
-    log_log_size: ["Size of the log's segments in bytes.", each(({ log }) => log.sizeBytes)],
-    log_log_logstartoffset: ["First offset of the log.", each(({ log }) => log.logStartOffset)],
-    log_log_logendoffset: ["Next offset of the log.", each(({ log }) => log.logEndOffset)],
-    log_log_numlogsegments: ["Number of segments.", each(({ log }) => log.segmentCount)],
+    log_log_size: [
+      "Size of the log's segments in bytes.",
+      perPartition(({ log }) => log.sizeBytes),
+    ],
+    log_log_logstartoffset: [
+      "First offset of the log.",
+      perPartition(({ log }) => log.logStartOffset),
+    ],
+    log_log_logendoffset: ["Next offset of the log.", perPartition(({ log }) => log.logEndOffset)],
+    log_log_numlogsegments: ["Number of segments.", perPartition(({ log }) => log.segmentCount)],
   });
 }
 

@@ -2,12 +2,12 @@ import { apis, errorByCode } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 import type { ObservedCall, RequestObserver } from "../network/request-dispatch.ts";
 import { forEachErrorCode } from "../network/response-errors.ts";
-import { Latency, latencyFamilies } from "./latency.ts";
+import { LatencyHistogram, latencyFamilies } from "./latency.ts";
 import { families, labels, type Family, type Sample } from "./prometheus-text.ts";
 
 const PREFIX = "kafka_network_requestmetrics_";
 const FETCH_KEY = apis.Fetch.key;
-const phases = {
+const helpByPhase = {
   total: "Milliseconds from the start of decoding until the response is ready.",
   local: "Milliseconds spent decoding and handling a request.",
   remote: "Milliseconds that a handled request waited for the disk, replicas or new records.",
@@ -26,9 +26,9 @@ class RequestSeries {
   readonly request: string;
   readonly countByVersion: number[] = [];
   readonly countByErrorCode = new Map<number, number>();
-  readonly total = new Latency();
-  readonly local = new Latency();
-  readonly remote = new Latency();
+  readonly total = new LatencyHistogram();
+  readonly local = new LatencyHistogram();
+  readonly remote = new LatencyHistogram();
   #windowCount = 0;
 
   constructor(request: string) {
@@ -36,7 +36,7 @@ class RequestSeries {
   }
 
   /** Returns whether to measure the local and remote time of the next request. */
-  sample(): boolean {
+  shouldSample(): boolean {
     const count = (this.#windowCount += 1);
     return count <= SAMPLE_AFTER_COUNT || count % SAMPLE_INTERVAL === 0;
   }
@@ -50,7 +50,7 @@ class RequestSeries {
     const { apiVersion, receivedMs } = request;
     this.countByVersion[apiVersion] = (this.countByVersion[apiVersion] ?? 0) + 1;
     this.total.record(nowMs - receivedMs);
-    if (deferredMs === undefined ? !this.sample() : deferredMs === NOT_SAMPLED) return;
+    if (deferredMs === undefined ? !this.shouldSample() : deferredMs === NOT_SAMPLED) return;
     this.local.record((deferredMs ?? nowMs) - receivedMs);
     this.remote.record(nowMs - (deferredMs ?? nowMs));
   }
@@ -71,11 +71,11 @@ export class RequestMetrics implements RequestObserver {
     this.#clock = clock;
   }
 
-  deferred(call: ObservedCall): void {
-    call.deferredMs = this.#seriesOf(call).sample() ? this.#clock.monotonicMs() : NOT_SAMPLED;
+  onDeferred(call: ObservedCall): void {
+    call.deferredMs = this.#seriesOf(call).shouldSample() ? this.#clock.monotonicMs() : NOT_SAMPLED;
   }
 
-  completed(call: ObservedCall, response: unknown): void {
+  onCompleted(call: ObservedCall, response: unknown): void {
     const { api } = call;
     const nowMs = this.#clock.monotonicMs();
     const series = this.#seriesOf(call);
@@ -83,7 +83,7 @@ export class RequestMetrics implements RequestObserver {
     forEachErrorCode(api, response, series.countError);
     if (api.key !== FETCH_KEY) return;
     // As in Kafka, a Fetch is also counted as FetchConsumer or FetchFollower.
-    const isConsumer = api.isFromNode?.(call.body) === false;
+    const isConsumer = api.isFromBroker?.(call.body) === false;
     (isConsumer ? this.#consumerFetches : this.#followerFetches).record(call, nowMs);
   }
 
@@ -100,7 +100,7 @@ export class RequestMetrics implements RequestObserver {
     });
     for (const phase of ["total", "local", "remote"] as const) {
       const series = all.map((each) => [labels({ request: each.request }), each[phase]] as const);
-      yield* latencyFamilies(`${PREFIX}${phase}timems`, phases[phase], series);
+      yield* latencyFamilies(`${PREFIX}${phase}timems`, helpByPhase[phase], series);
     }
   }
 

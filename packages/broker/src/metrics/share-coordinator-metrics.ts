@@ -19,7 +19,7 @@ export function shareCoordinatorFamilies(coordinators: {
   const shardCounts = (): Sample[] =>
     (["loading", "active", "failed"] as const).map((state) => [
       labels({ state }),
-      shareCoordinator.shards.countIn(state),
+      shareCoordinator.shards.countInState(state),
     ]);
 
   return families("kafka_server_", {

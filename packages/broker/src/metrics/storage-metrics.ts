@@ -4,7 +4,7 @@ import type { DiskReserve } from "../log/disk-reserve.ts";
 import { diskSpace } from "../log/disk-space.ts";
 import type { Journal } from "../log/journal/journal.ts";
 import type { TotalRetention } from "../partition/total-retention.ts";
-import { Latency, latencyFamilies } from "./latency.ts";
+import { LatencyHistogram, latencyFamilies } from "./latency.ts";
 import { families, type Family } from "./prometheus-text.ts";
 
 /** The data directory counts as offline for this long after a write has failed or stalled. */
@@ -19,7 +19,7 @@ export class StorageMetrics {
   readonly #clock: Clock;
   readonly #disk: Disk;
   readonly #path: string;
-  readonly #syncs = { segment: new Latency(), journal: new Latency() };
+  readonly #syncs = { segment: new LatencyHistogram(), journal: new LatencyHistogram() };
   #offlineUntilMs = -Infinity;
 
   constructor({ clock, disk }: Runtime, path: string) {
@@ -36,7 +36,7 @@ export class StorageMetrics {
   };
 
   /** Records that a write has failed or stalled. */
-  unwritable(): void {
+  markUnwritable(): void {
     this.#offlineUntilMs = this.#clock.monotonicMs() + OFFLINE_MS;
   }
 

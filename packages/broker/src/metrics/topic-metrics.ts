@@ -4,11 +4,11 @@ import { labels, type Family, type Sample } from "./prometheus-text.ts";
 
 type CounterName = Exclude<
   keyof TopicCounters,
-  "appended" | "idleFetchCount" | "startIdling" | "stopIdling"
+  "recordAppend" | "idleFetchCount" | "startIdling" | "stopIdling"
 >;
 type Topic = Pick<TopicImage, "name" | "id">;
 
-const helps: Readonly<Record<CounterName, string>> = {
+const helpTexts: Readonly<Record<CounterName, string>> = {
   messagesIn: "Records appended as the leader.",
   bytesIn: "Bytes of record batches appended as the leader.",
   bytesOut: "Bytes of record batches sent to consumers.",
@@ -23,7 +23,7 @@ const helps: Readonly<Record<CounterName, string>> = {
   totalShareAcknowledgementRequests: "Share acknowledgements, counted per partition.",
   failedShareAcknowledgementRequests: "Share acknowledgements that failed on the leader.",
 };
-const counterNames = Object.keys(helps) as CounterName[];
+const counterNames = Object.keys(helpTexts) as CounterName[];
 
 interface Entry {
   readonly id: string;
@@ -35,7 +35,7 @@ interface Entry {
 export class TopicMetrics {
   readonly #byName = new Map<string, Entry>();
   /** Keeps the totals from decreasing when a topic is deleted. */
-  readonly #deleted = new TopicCounters();
+  readonly #deletedTopicTotals = new TopicCounters();
 
   countersOf({ name, id }: Topic): TopicCounters {
     const known = this.#byName.get(name);
@@ -49,14 +49,15 @@ export class TopicMetrics {
   remove({ name, id }: Topic): void {
     const known = this.#byName.get(name);
     if (known?.id !== id) return;
-    for (const counter of counterNames) this.#deleted[counter] += countOf(known.counters, counter);
+    for (const counter of counterNames)
+      this.#deletedTopicTotals[counter] += countOf(known.counters, counter);
     this.#byName.delete(name);
   }
 
   families(): Family[] {
     return counterNames.map((counter) => ({
       name: `kafka_server_brokertopicmetrics_${counter.toLowerCase()}_total`,
-      help: helps[counter],
+      help: helpTexts[counter],
       type: "counter",
       read: () => this.#samples(counter),
     }));
@@ -66,7 +67,10 @@ export class TopicMetrics {
     const topics = [...this.#byName.values()];
     yield [
       "",
-      topics.reduce((sum, each) => sum + countOf(each.counters, counter), this.#deleted[counter]),
+      topics.reduce(
+        (sum, each) => sum + countOf(each.counters, counter),
+        this.#deletedTopicTotals[counter],
+      ),
     ];
     // Kafka reports replication only for the whole broker.
     if (counter.startsWith("replication")) return;

@@ -2,7 +2,7 @@ import type { ErrorName, Reader, Writer } from "@naru/protocol";
 import type { Caller } from "../security/access.ts";
 import type { ClientAddress } from "../security/added-loopback.ts";
 import type { Guard } from "../security/guard.ts";
-import type { Need } from "../security/needs.ts";
+import type { RequiredAcl } from "../security/required-acls.ts";
 import type { DeferredResponse } from "./deferred-response.ts";
 import type { SaslAuthenticator } from "./sasl-authenticator.ts";
 
@@ -25,11 +25,11 @@ export interface Api<Request, Response> {
    */
   readonly advertisedMinVersion?: number;
   /** Limitations compared with Apache Kafka, as sentences for the documentation. */
-  readonly gaps?: readonly string[];
+  readonly limitations?: readonly string[];
   /** The required ACLs, in the order in which they are checked. */
-  readonly needs: readonly Need<Request>[];
+  readonly requiredAcls: readonly RequiredAcl<Request>[];
   /** Returns whether a broker sent the request. Brokers are exempt from the request time quota. */
-  isFromNode?(request: Request): boolean;
+  isFromBroker?(request: Request): boolean;
   decode(reader: Reader, version: number): Request;
   handle(request: Request, context: RequestContext): EventualResponse<Response>;
   encode(writer: Writer, response: Response, version: number): void;
@@ -37,7 +37,7 @@ export interface Api<Request, Response> {
    * Builds a response in which every item has failed, used for errors after decoding. If this is
    * absent or returns undefined, the connection is closed.
    */
-  failed?(request: Request, error: ErrorName, message: string | null): Response | undefined;
+  errorResponse?(request: Request, error: ErrorName, message: string | null): Response | undefined;
   /** Lets metrics skip the generic search for error codes in the responses of a frequent API. */
   hasErrors?(response: Response): boolean;
   /** Whether the connection may start another pipelined request while this one is in flight. */

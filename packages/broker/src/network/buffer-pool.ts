@@ -8,7 +8,7 @@ const SMALLEST_BYTES = 1_024;
  */
 export class BufferPool {
   /** Total size of the buffers in use. */
-  takenBytes = 0;
+  usedBytes = 0;
   retainedBytes = 0;
   readonly #retainBytesMax: number;
   readonly #free = new Map<number, Uint8Array[]>();
@@ -20,7 +20,7 @@ export class BufferPool {
   /** Returns a buffer of at least `bytes`. Its contents are uninitialized. */
   take(bytes: number): Uint8Array {
     const size = sizeFor(bytes);
-    this.takenBytes += size;
+    this.usedBytes += size;
     const buffer = this.#free.get(size)?.pop();
     // Not zeroed. Wrapped in a plain Uint8Array, whose views are cheaper than a Buffer's.
     if (buffer === undefined) return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
@@ -29,9 +29,9 @@ export class BufferPool {
   }
 
   /** Returns a buffer to the pool. No view of it may remain in use. */
-  giveBack(buffer: Uint8Array): void {
+  release(buffer: Uint8Array): void {
     const size = buffer.length;
-    this.takenBytes -= size;
+    this.usedBytes -= size;
     if (this.retainedBytes + size > this.#retainBytesMax) return;
     this.retainedBytes += size;
     const free = this.#free.get(size);

@@ -19,7 +19,11 @@ import { ReadTimeouts } from "./read-timeouts.ts";
 import type { Requester, RequestDispatch } from "./request-dispatch.ts";
 import { READ_BYTES, type MemoryOwner, type RequestMemory } from "./request-memory.ts";
 import { InFlightRequest, type RequestHead } from "./in-flight-request.ts";
-import { REQUEST_BYTES, type EventLoopBudget, type BudgetWaiter } from "./event-loop-budget.ts";
+import {
+  REQUEST_OVERHEAD_BYTES,
+  type EventLoopBudget,
+  type BudgetWaiter,
+} from "./event-loop-budget.ts";
 
 /** Deferred frames must be copied. Above this many buffered bytes, frames are not deferred. */
 const WAITING_BYTES_MAX = 8_388_608;
@@ -34,7 +38,7 @@ const rawTokenHead: RequestHead = {
   pipelined: false,
 };
 
-export interface ConnectionName {
+export interface ConnectionInfo {
   readonly isOnAddedLoopback: boolean;
   readonly listenerName: string;
   readonly connectionId: string;
@@ -43,7 +47,7 @@ export interface ConnectionName {
 }
 
 /** The objects that all connections of a server share. */
-export interface SharedByConnections {
+export interface ServerContext {
   readonly clock: Clock;
   readonly dispatch: RequestDispatch;
   readonly guard: Guard;
@@ -56,7 +60,7 @@ export interface SharedByConnections {
   warn(message: string): void;
   /** Schedules a timeout check no later than this monotonic time. */
   scheduleTimeoutCheck(atMs: number): void;
-  ended(connection: ClientConnection): void;
+  onConnectionClosed(connection: ClientConnection): void;
 }
 
 /**
@@ -84,7 +88,7 @@ export class ClientConnection
   readonly guard: Guard;
   readonly authenticator: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware = { name: "unknown", version: "unknown" };
-  readonly #shared: SharedByConnections;
+  readonly #shared: ServerContext;
   readonly #connection: Connection;
   readonly #frames: FrameAssembler;
   readonly #responses = new ResponseQueue();
@@ -97,7 +101,7 @@ export class ClientConnection
   #frameBytes = 0;
   /** Set once a read has filled the default buffer. Later reads use the large buffer. */
   #usesLargeBuffer = false;
-  /** Set while the connection is yielding to the event loop, until `budgetRenewed` is called. */
+  /** Set while the connection is yielding to the event loop, until `onBudgetRenewed` is called. */
   #isYielding = false;
   #state: "open" | "closing" | "closed" = "open";
   #onDisconnected: (() => void)[] | undefined;
@@ -106,20 +110,20 @@ export class ClientConnection
   #isGraceful = false;
   #closeDeadlineMs = Number.POSITIVE_INFINITY;
 
-  constructor(shared: SharedByConnections, connection: Connection, name: ConnectionName) {
+  constructor(shared: ServerContext, connection: Connection, info: ConnectionInfo) {
     this.#shared = shared;
     this.#connection = connection;
     this.clientHost = connection.remoteHost;
-    this.isOnAddedLoopback = name.isOnAddedLoopback;
-    this.listenerName = name.listenerName;
-    this.connectionId = name.connectionId;
+    this.isOnAddedLoopback = info.isOnAddedLoopback;
+    this.listenerName = info.listenerName;
+    this.connectionId = info.connectionId;
 
     this.#frames = new FrameAssembler(shared.memory, this);
     this.#outbox = new Outbox(connection, shared.writer);
     this.#timeouts = new ReadTimeouts(shared.clock.monotonicMs());
 
     this.guard = shared.guard;
-    this.authenticator = name.security && new SaslAuthenticator(this, name.security, shared.clock);
+    this.authenticator = info.security && new SaslAuthenticator(this, info.security, shared.clock);
     this.#anonymousAccess =
       this.authenticator === undefined ? this.guard.accessOf(ANONYMOUS, this) : noAccess;
   }
@@ -143,16 +147,16 @@ export class ClientConnection
     if (this.#state !== "open") return;
 
     this.#usesLargeBuffer ||= bytes.length >= READ_BYTES && this.access !== noAccess;
-    this.#frames.received(bytes);
+    this.#frames.onData(bytes);
     this.#shared.budget.spend(bytes.length);
-    this.#afterFrames();
+    this.#updateReadState();
   }
 
   drained(): void {
     if (this.#state === "closed") return;
 
-    this.#outbox.drained();
-    this.#timeouts.active(this.#shared.clock.monotonicMs());
+    this.#outbox.onDrain();
+    this.#timeouts.recordActivity(this.#shared.clock.monotonicMs());
     this.#processWaitingFrames();
   }
 
@@ -160,11 +164,11 @@ export class ClientConnection
     this.#onClosed();
   }
 
-  memoryFreed(): void {
-    this.#afterFrames();
+  onMemoryFreed(): void {
+    this.#updateReadState();
   }
 
-  budgetRenewed(): void {
+  onBudgetRenewed(): void {
     this.#isYielding = false;
     this.#processWaitingFrames();
   }
@@ -190,9 +194,9 @@ export class ClientConnection
     return this.#responses.mayBegin(this.#shared.dispatch.isPipelined(apiKey));
   }
 
-  frame(bytes: Uint8Array): void {
+  onFrame(bytes: Uint8Array): void {
     this.#frameBytes = bytes.length;
-    this.#shared.budget.spend(REQUEST_BYTES + bytes.length);
+    this.#shared.budget.spend(REQUEST_OVERHEAD_BYTES + bytes.length);
 
     try {
       if (this.authenticator?.expectsRawToken === true)
@@ -211,8 +215,8 @@ export class ClientConnection
   // Requester implementation.
 
   begin(request: InFlightRequest): void {
-    request.hasBegun = true;
-    this.#responses.begin(request);
+    request.isQueued = true;
+    this.#responses.add(request);
   }
 
   respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void {
@@ -221,13 +225,13 @@ export class ClientConnection
       return;
     }
 
-    if (!request.hasBegun) {
+    if (!request.isQueued) {
       // The request completed synchronously. If others are in flight, it queues behind them.
       if (this.#responses.count === 0) return this.#write(request, write);
       this.begin(request);
     }
 
-    const wasWritten = this.#responses.ready(request, () => this.#write(request, write));
+    const wasWritten = this.#responses.markReady(request, () => this.#write(request, write));
     if (wasWritten) this.#processWaitingFrames();
   }
 
@@ -295,7 +299,7 @@ export class ClientConnection
       this.#responses.count === 0 &&
       this.#outbox.unsentBytes === 0 &&
       this.#frames.bufferedBytes === 0;
-    return isIdle ? this.#timeouts.activeMs : Number.POSITIVE_INFINITY;
+    return isIdle ? this.#timeouts.lastActiveMs : Number.POSITIVE_INFINITY;
   }
 
   /** Closes the connection if a timeout has expired. Returns the time of the next check. */
@@ -318,35 +322,35 @@ export class ClientConnection
       // As in Kafka, closing an idle connection is not logged.
       this.destroy();
     } else if (expired === "idle") {
-      this.#timeouts.active(nowMs);
+      this.#timeouts.recordActivity(nowMs);
     }
 
-    return this.#timeouts.nextMs(limits);
+    return this.#timeouts.nextDeadlineMs(limits);
   }
 
   /**
    * Pauses or resumes reading, and updates the frame timeout and memory accounting. Called after
    * each read, and whenever a limit is lifted.
    */
-  #afterFrames(): void {
+  #updateReadState(): void {
     if (this.#state !== "open") return;
 
     const nowMs = this.#shared.clock.monotonicMs();
     const isReading = this.#updateReading();
     this.#timeouts.recordFrameProgress(isReading ? this.#frames.bufferedBytes : 0, nowMs);
 
-    if (this.#frames.bufferedBytes === 0) this.#shared.memory.released(this);
-    else this.#shared.scheduleTimeoutCheck(this.#timeouts.nextMs(this.#shared.limits));
+    if (this.#frames.bufferedBytes === 0) this.#shared.memory.removeOwner(this);
+    else this.#shared.scheduleTimeoutCheck(this.#timeouts.nextDeadlineMs(this.#shared.limits));
     if (this.access === noAccess) this.#countUnauthenticatedMemory();
   }
 
   #countUnauthenticatedMemory(): void {
     const verifyingBytes = this.#responses.count > 0 ? this.#frameBytes : 0;
     const bytes = this.#frames.heldBytes + verifyingBytes + this.#outbox.unsentBytes;
-    this.#shared.unauthenticatedMemory.holds(this, bytes);
+    this.#shared.unauthenticatedMemory.recordUsage(this, bytes);
   }
 
-  authenticated(): void {
+  onAuthenticated(): void {
     this.#shared.unauthenticatedMemory.release(this);
   }
 
@@ -383,7 +387,7 @@ export class ClientConnection
     if (this.#state === "closing") this.#closeIfDrained();
     if (this.#state !== "open" || !this.#isPaused) return;
     this.#frames.deliverBuffered();
-    this.#afterFrames();
+    this.#updateReadState();
   }
 
   #updateReading(): boolean {
@@ -434,13 +438,13 @@ export class ClientConnection
     this.authenticator?.close();
     this.#shared.unauthenticatedMemory.release(this);
     this.#frames.release();
-    this.#shared.memory.released(this);
+    this.#shared.memory.removeOwner(this);
 
     this.#responses.abandonAll();
     this.#outbox.close();
 
     for (const callback of this.#onDisconnected ?? []) callback();
-    this.#shared.ended(this);
+    this.#shared.onConnectionClosed(this);
   }
 
   #isBacklogged(): boolean {

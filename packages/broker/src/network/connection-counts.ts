@@ -26,13 +26,13 @@ export class ConnectionCounts {
   /** Counts a new connection, or returns a message that names the limit it would exceed. */
   admit(source: ConnectionSource, limits: NetworkLimits): string | undefined {
     const { clientHost: host, listenerName } = source;
-    const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
+    const { connectionsMax = Number.POSITIVE_INFINITY, isExemptFromNodeLimits } =
       limits.byListener.get(listenerName) ?? {};
     const listenerCount = this.ofListener(listenerName);
     if (listenerCount >= connectionsMax) {
       return `${listenerCount} connections are open on ${listenerName}, its limit is ${connectionsMax} (max.connections)`;
     }
-    if (this.total >= limits.connectionsMax && isProtected !== true) {
+    if (this.total >= limits.connectionsMax && isExemptFromNodeLimits !== true) {
       return `${this.total} connections are open, the limit is ${limits.connectionsMax} (max.connections)`;
     }
 
@@ -70,8 +70,8 @@ export class ConnectionCounts {
     const count = this.#perHost.get(address) ?? 0;
     if (address !== IPV4_LOOPBACK) return count;
 
-    const added = { clientHost: IPV6_LOOPBACK, isOnAddedLoopback: true };
-    const isShared = this.#hosts.limitedAddresses(added, overrides).includes(address);
+    const loopbackClient = { clientHost: IPV6_LOOPBACK, isOnAddedLoopback: true };
+    const isShared = this.#hosts.limitedAddresses(loopbackClient, overrides).includes(address);
     return isShared ? count + this.#addedLoopbackCount : count;
   }
 }

@@ -24,7 +24,7 @@ export class ConnectionRates {
   readonly #hosts: HostNames;
   readonly #byAddress = new Map<string, SampledRate>();
   /** Keyed by listener name, or by "" for the whole node. */
-  readonly #queues = new Map<string, { readonly rate: SampledRate; nextTurnMs: number }>();
+  readonly #queues = new Map<string, { readonly rate: SampledRate; nextSlotMs: number }>();
 
   constructor(quotas: ClientQuotas, hosts: HostNames) {
     this.#hosts = hosts;
@@ -33,14 +33,16 @@ export class ConnectionRates {
 
   /** Records a new connection, and decides whether to delay or reject it. */
   admit(source: ConnectionSource, limits: NetworkLimits, nowMs: number): Admission {
-    const refused = this.#admitClient(source, nowMs);
-    if (refused !== undefined) return refused;
+    const rejection = this.#admitClient(source, nowMs);
+    if (rejection !== undefined) return rejection;
 
     const { listenerName } = source;
     const listenerLimits = limits.byListener.get(listenerName);
     const delayMs = Math.max(
       this.#waitMs(listenerName, listenerLimits?.creationRateMax ?? UNLIMITED, nowMs),
-      listenerLimits?.isProtected === true ? 0 : this.#waitMs("", limits.creationRateMax, nowMs),
+      listenerLimits?.isExemptFromNodeLimits === true
+        ? 0
+        : this.#waitMs("", limits.creationRateMax, nowMs),
     );
     if (delayMs <= WAIT_MS_MAX) return { delayMs };
     return {
@@ -52,13 +54,13 @@ export class ConnectionRates {
   #admitClient(source: ConnectionSource, nowMs: number): Admission | undefined {
     const addresses = this.#hosts.limitedAddresses(source, this.#quotas.connectionRates);
     for (const [index, address] of addresses.entries()) {
-      const refused = this.#admitAddress(address, nowMs);
-      if (refused === undefined) continue;
+      const rejection = this.#admitAddress(address, nowMs);
+      if (rejection === undefined) continue;
 
       // A refused connection counts towards no quota.
-      for (const charged of addresses.slice(0, index))
-        this.#byAddress.get(charged)?.record(-1, nowMs);
-      return refused;
+      for (const chargedAddress of addresses.slice(0, index))
+        this.#byAddress.get(chargedAddress)?.record(-1, nowMs);
+      return rejection;
     }
     return undefined;
   }
@@ -84,12 +86,12 @@ export class ConnectionRates {
   #waitMs(name: string, perSecond: number, nowMs: number): number {
     if (perSecond >= UNLIMITED) return 0;
     const { window } = this.#quotas;
-    const queue = this.#queues.get(name) ?? { rate: new SampledRate(window), nextTurnMs: 0 };
+    const queue = this.#queues.get(name) ?? { rate: new SampledRate(window), nextSlotMs: 0 };
     this.#queues.set(name, queue);
     queue.rate.record(1, nowMs);
     if (queue.rate.throttleMs(perSecond, nowMs) === 0) return 0;
-    const turnMs = Math.max(queue.nextTurnMs, nowMs) + Math.min(1_000 / perSecond, window.sampleMs);
-    if (turnMs - nowMs <= WAIT_MS_MAX) queue.nextTurnMs = turnMs;
-    return turnMs - nowMs;
+    const slotMs = Math.max(queue.nextSlotMs, nowMs) + Math.min(1_000 / perSecond, window.sampleMs);
+    if (slotMs - nowMs <= WAIT_MS_MAX) queue.nextSlotMs = slotMs;
+    return slotMs - nowMs;
   }
 }

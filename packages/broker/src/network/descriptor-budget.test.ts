@@ -14,7 +14,7 @@ test("two thirds of the file descriptors, up to 1,024, are reserved for files", 
   ] as const) {
     const budget = new DescriptorBudget(descriptorsMax);
     const refusal = (connectionCount: number): string | undefined =>
-      budget.refusal({ descriptor: connectionCount, connectionCount });
+      budget.refusalReason({ descriptor: connectionCount, connectionCount });
     assert.equal(refusal(connectionsMax - 1), undefined);
     assert.match(
       refusal(connectionsMax) ?? "",
@@ -22,13 +22,13 @@ test("two thirds of the file descriptors, up to 1,024, are reserved for files", 
     );
   }
   const unknown = new DescriptorBudget(Number.POSITIVE_INFINITY);
-  assert.equal(unknown.refusal({ descriptor: -1, connectionCount: 1e6 }), undefined);
+  assert.equal(unknown.refusalReason({ descriptor: -1, connectionCount: 1e6 }), undefined);
 });
 
 test("the last free descriptors are reserved for files, even with few connections", () => {
   const budget = new DescriptorBudget(256);
-  assert.equal(budget.refusal({ descriptor: 200, connectionCount: 3 }), undefined);
-  assert.match(budget.refusal({ descriptor: 230, connectionCount: 3 }) ?? "", /ulimit -n/);
+  assert.equal(budget.refusalReason({ descriptor: 200, connectionCount: 3 }), undefined);
+  assert.match(budget.refusalReason({ descriptor: 230, connectionCount: 3 }) ?? "", /ulimit -n/);
 });
 
 test("when descriptors run out, a new connection evicts the one that has been idle longest", async () => {

@@ -1,5 +1,5 @@
 /** Maximum number of descriptors reserved for files. */
-const KEPT_FOR_FILES_MAX = 1_024;
+const RESERVED_FOR_FILES_MAX = 1_024;
 const WARNING_RATIO = 0.75;
 
 /**
@@ -12,18 +12,18 @@ const WARNING_RATIO = 0.75;
  */
 export class DescriptorBudget {
   readonly #max: number;
-  readonly #keptForFiles: number;
+  readonly #reservedForFiles: number;
   /** The descriptors that connections and active segments can use together. */
   readonly #usable: number;
 
   constructor(descriptorsMax: number) {
     this.#max = descriptorsMax;
-    this.#keptForFiles = Math.min(Math.floor((descriptorsMax * 2) / 3), KEPT_FOR_FILES_MAX);
-    this.#usable = descriptorsMax - this.#keptForFiles / 4;
+    this.#reservedForFiles = Math.min(Math.floor((descriptorsMax * 2) / 3), RESERVED_FOR_FILES_MAX);
+    this.#usable = descriptorsMax - this.#reservedForFiles / 4;
   }
 
   /** Returns the descriptors that remain if each replica also opens its transaction index. */
-  spare(counts: { replicaCount: number; connectionCount: number }): number {
+  spareCount(counts: { replicaCount: number; connectionCount: number }): number {
     return this.#usable - 2 * counts.replicaCount - counts.connectionCount;
   }
 
@@ -33,7 +33,7 @@ export class DescriptorBudget {
     return (
       `This broker hosts ${replicaCount} replicas, and the process can open only ${this.#max} ` +
       "files. Near that limit the broker refuses connections, and at the limit it stops. Raise " +
-      `the open file limit (ulimit -n) to at least ${2 * replicaCount + KEPT_FOR_FILES_MAX} plus ` +
+      `the open file limit (ulimit -n) to at least ${2 * replicaCount + RESERVED_FOR_FILES_MAX} plus ` +
       "the number of connections."
     );
   }
@@ -42,10 +42,10 @@ export class DescriptorBudget {
    * Returns the reason to refuse a new connection, if any. The operating system assigns the lowest
    * free descriptor, so a high number means that all lower ones are in use.
    */
-  refusal(options: { descriptor: number; connectionCount: number }): string | undefined {
-    const isFull = options.connectionCount >= this.#max - this.#keptForFiles;
-    const isNearEnd = options.descriptor >= this.#usable;
-    if (!isFull && !isNearEnd) return undefined;
+  refusalReason(options: { descriptor: number; connectionCount: number }): string | undefined {
+    const isFull = options.connectionCount >= this.#max - this.#reservedForFiles;
+    const isNearLimit = options.descriptor >= this.#usable;
+    if (!isFull && !isNearLimit) return undefined;
     return (
       `${options.connectionCount} connections are open, and the rest of the process's ` +
       `${this.#max} file descriptors are reserved for logs. Raise the open file limit ` +

@@ -25,7 +25,7 @@ test("waiting connections resume in FIFO order, a few per iteration, ahead of ne
   budget.spend(2 * MIB);
   for (const name of ["a", "b", "c", "d", "e"]) {
     budget.wait({
-      budgetRenewed() {
+      onBudgetRenewed() {
         seen.push(name);
         budget.spend(MIB / 2);
         if (budget.isSpent) clock.atEndOfTurn(() => seen.push(`spent: ${budget.isSpent}`));
@@ -42,6 +42,6 @@ test("waiting connections resume even if the clock does not implement atEndOfNex
   Object.assign(clock, { atEndOfNextTurn: undefined });
   const budget = new EventLoopBudget(clock);
   budget.spend(2 * MIB);
-  await clock.run(new Promise<void>((resolve) => budget.wait({ budgetRenewed: resolve })));
+  await clock.run(new Promise<void>((resolve) => budget.wait({ onBudgetRenewed: resolve })));
   assert.equal(budget.isSpent, false);
 });

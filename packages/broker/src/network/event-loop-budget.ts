@@ -1,13 +1,13 @@
 import { Fifo, type Clock } from "@naru/runtime";
 
 /** The budget of one iteration, a few ms: 600 small requests, or 1 MiB received and appended. */
-const TURN_BYTES = 2_097_152;
+const ITERATION_BUDGET_BYTES = 2_097_152;
 /** The fixed cost of a request, in bytes, in addition to its size. */
-export const REQUEST_BYTES = 3_072;
+export const REQUEST_OVERHEAD_BYTES = 3_072;
 
 /** A connection that has yielded to the event loop. */
 export interface BudgetWaiter {
-  budgetRenewed(): void;
+  onBudgetRenewed(): void;
 }
 
 /**
@@ -31,14 +31,14 @@ export class EventLoopBudget {
 
   /** Stays true while connections wait, except while they are served, so that none is overtaken. */
   get isSpent(): boolean {
-    return this.#spentBytes >= TURN_BYTES;
+    return this.#spentBytes >= ITERATION_BUDGET_BYTES;
   }
 
   spend(bytes: number): void {
     this.#spentBytes += bytes;
     if (this.#isRenewalDue) return;
     this.#isRenewalDue = true;
-    this.#clock.atEndOfTurn(this.#turnEnded);
+    this.#clock.atEndOfTurn(this.#onIterationEnd);
   }
 
   /** Queues a connection. Call it only when the budget is spent. */
@@ -46,7 +46,7 @@ export class EventLoopBudget {
     this.#waiting.push(waiter);
   }
 
-  readonly #turnEnded = (): void => {
+  readonly #onIterationEnd = (): void => {
     if (this.#waiting.size === 0) this.#renew();
     else if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, this.#serveWaiting);
     else this.#clock.atEndOfNextTurn(this.#serveWaiting);
@@ -55,8 +55,8 @@ export class EventLoopBudget {
   readonly #serveWaiting = (): void => {
     this.#renew();
     // Serve only half a budget, so that fewer requests are live during a garbage collection.
-    this.#spentBytes = TURN_BYTES / 2;
-    while (!this.isSpent && this.#waiting.size > 0) this.#waiting.shift()!.budgetRenewed();
+    this.#spentBytes = ITERATION_BUDGET_BYTES / 2;
+    while (!this.isSpent && this.#waiting.size > 0) this.#waiting.shift()!.onBudgetRenewed();
   };
 
   #renew(): void {

@@ -22,7 +22,7 @@ class Collector implements FrameSink {
     return this.mayTake;
   }
 
-  frame(bytes: Uint8Array): void {
+  onFrame(bytes: Uint8Array): void {
     this.frames.push(Buffer.from(bytes).toString("latin1"));
   }
 
@@ -58,7 +58,7 @@ function deliver(assembler: FrameAssembler, bytes: Uint8Array): void {
     assert.notEqual(target.length, 0);
     const landed = target.subarray(0, Math.min(target.length, rest.length));
     landed.set(rest.subarray(0, landed.length));
-    assembler.received(landed);
+    assembler.onData(landed);
     if (own === undefined) landed.fill(0xdd);
     rest = rest.subarray(landed.length);
   }

@@ -1,6 +1,6 @@
 import type { RequestMemory } from "./request-memory.ts";
 
-const NOTHING = new Uint8Array(0);
+const EMPTY_BUFFER = new Uint8Array(0);
 const SMALLEST_BYTES = 1_024;
 
 /** The consumer of assembled frames. */
@@ -12,7 +12,7 @@ export interface FrameSink {
   /** Returns whether the connection is closing, in which case remaining bytes are discarded. */
   isClosing(): boolean;
   /** Receives one frame without its size prefix. The bytes are valid only during the call. */
-  frame(bytes: Uint8Array): void;
+  onFrame(bytes: Uint8Array): void;
   /** Called when the bytes are not Kafka's protocol. The rest of the stream is ignored. */
   reject(reason: string): void;
 }
@@ -39,7 +39,7 @@ export interface FrameSink {
 export class FrameAssembler {
   readonly #memory: RequestMemory;
   readonly #sink: FrameSink;
-  #buffer: Uint8Array = NOTHING;
+  #buffer: Uint8Array = EMPTY_BUFFER;
   #start = 0;
   #end = 0;
   #isDelivering = false;
@@ -68,8 +68,8 @@ export class FrameAssembler {
   /** Returns the buffer for the rest of a partial frame, or undefined to use the shared one. */
   receiveInto(): Uint8Array | undefined {
     // The buffer of waiting frames can be released at any time, so the socket must not use it.
-    if (this.#buffer === NOTHING || this.#hasWaitingFrame) return undefined;
-    const frameEnd = this.#start + announcedBytes(this.#buffer, this.#start, this.#end);
+    if (this.#buffer === EMPTY_BUFFER || this.#hasWaitingFrame) return undefined;
+    const frameEnd = this.#start + declaredFrameBytes(this.#buffer, this.#start, this.#end);
     const end = Math.min(this.#buffer.length, frameEnd);
     // If the buffer is full, the memory limit kept it from growing. Further bytes are copied.
     return end === this.#end ? undefined : this.#buffer.subarray(this.#end, end);
@@ -79,11 +79,11 @@ export class FrameAssembler {
    * Processes bytes from the socket. They are either in the buffer from `receiveInto`, or in
    * another buffer that is valid only during the call.
    */
-  received(bytes: Uint8Array): void {
+  onData(bytes: Uint8Array): void {
     const buffer = this.#buffer;
-    if (buffer === NOTHING) {
+    if (buffer === EMPTY_BUFFER) {
       const consumed = this.#deliverFrames(bytes, 0, bytes.length);
-      if (consumed < bytes.length) this.#keep(bytes.subarray(consumed));
+      if (consumed < bytes.length) this.#bufferLeftover(bytes.subarray(consumed));
       return;
     }
 
@@ -97,7 +97,7 @@ export class FrameAssembler {
 
   /** Delivers the buffered frames that are complete, for as long as the sink accepts them. */
   deliverBuffered(): void {
-    if (this.#buffer === NOTHING || this.#isDelivering) return;
+    if (this.#buffer === EMPTY_BUFFER || this.#isDelivering) return;
     this.#start = this.#deliverFrames(this.#buffer, this.#start, this.#end);
     if (this.#start === this.#end) this.release();
     else this.#grow();
@@ -106,10 +106,10 @@ export class FrameAssembler {
   /** Returns the buffer to the pool, discarding any leftover bytes. */
   release(): void {
     // A frame in the buffer may still be in use. `deliverBuffered` then releases it afterwards.
-    if (this.#buffer === NOTHING || this.#isDelivering) return;
+    if (this.#buffer === EMPTY_BUFFER || this.#isDelivering) return;
 
-    this.#memory.giveBack(this.#buffer);
-    this.#buffer = NOTHING;
+    this.#memory.release(this.#buffer);
+    this.#buffer = EMPTY_BUFFER;
     this.#start = 0;
     this.#end = 0;
     this.#hasWaitingFrame = false;
@@ -135,7 +135,7 @@ export class FrameAssembler {
         break;
       }
 
-      this.#sink.frame(bytes.subarray(at + 4, at + 4 + size));
+      this.#sink.onFrame(bytes.subarray(at + 4, at + 4 + size));
       at += 4 + size;
     }
 
@@ -143,9 +143,9 @@ export class FrameAssembler {
     return this.#sink.isClosing() ? to : at;
   }
 
-  #keep(rest: Uint8Array): void {
+  #bufferLeftover(rest: Uint8Array): void {
     const capacity = this.#memory.hasCapacity
-      ? capacityFor(rest.length, announcedBytes(rest, 0, rest.length))
+      ? capacityFor(rest.length, declaredFrameBytes(rest, 0, rest.length))
       : rest.length;
     this.#buffer = this.#memory.take(capacity);
     this.#buffer.set(rest);
@@ -168,8 +168,8 @@ export class FrameAssembler {
     // No need to grow while reading is paused for a waiting frame or by the memory limit.
     if (this.#hasWaitingFrame || !this.#memory.hasCapacity) return;
 
-    const announced = announcedBytes(this.#buffer, this.#start, this.#end);
-    const capacity = capacityFor(this.bufferedBytes, announced);
+    const declaredBytes = declaredFrameBytes(this.#buffer, this.#start, this.#end);
+    const capacity = capacityFor(this.bufferedBytes, declaredBytes);
     if (capacity <= this.#buffer.length && this.#start > 0) this.#shiftToFront();
     else this.#moveTo(this.#memory.take(capacity));
   }
@@ -184,7 +184,7 @@ export class FrameAssembler {
     larger.set(this.#buffer.subarray(this.#start, this.#end));
     this.#end -= this.#start;
     this.#start = 0;
-    this.#memory.giveBack(this.#buffer);
+    this.#memory.release(this.#buffer);
     this.#buffer = larger;
   }
 }
@@ -193,12 +193,12 @@ export class FrameAssembler {
  * Returns the buffer size for a partial frame: up to four times the bytes received. This keeps
  * copies rare, and limits the memory that a false size prefix can claim.
  */
-function capacityFor(heldBytes: number, announced: number): number {
-  return Math.max(heldBytes, Math.min(announced, Math.max(SMALLEST_BYTES, 4 * heldBytes)));
+function capacityFor(heldBytes: number, declaredBytes: number): number {
+  return Math.max(heldBytes, Math.min(declaredBytes, Math.max(SMALLEST_BYTES, 4 * heldBytes)));
 }
 
 /** Returns the length of the frame at `start` including its prefix, or Infinity if unknown. */
-function announcedBytes(bytes: Uint8Array, start: number, end: number): number {
+function declaredFrameBytes(bytes: Uint8Array, start: number, end: number): number {
   if (end - start < 4) return Number.POSITIVE_INFINITY;
   return 4 + readInt32(bytes, start);
 }

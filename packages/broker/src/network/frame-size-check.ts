@@ -13,15 +13,15 @@ export function frameSizeError(
   if (size < 0)
     return `announced a frame of ${size} bytes, expected 8 or more${guessProtocol(size)}`;
   if (size > requestMaxBytes) {
-    const found = guessProtocol(size);
-    return `announced a frame of ${size} bytes, the limit is ${requestMaxBytes} (${key})${found}`;
+    const hint = guessProtocol(size);
+    return `announced a frame of ${size} bytes, the limit is ${requestMaxBytes} (${key})${hint}`;
   }
   if (size < SHORTEST_FRAME_BYTES) return `announced a frame of ${size} bytes, expected 8 or more`;
   return undefined;
 }
 
 /** The first four bytes of other protocols, which are often sent to this port by mistake. */
-const openings: readonly [prefix: string, meaning: string][] = [
+const protocolPrefixes: readonly [prefix: string, meaning: string][] = [
   ["GET ", "an HTTP request"],
   ["POST", "an HTTP request"],
   ["HEAD", "an HTTP request"],
@@ -41,6 +41,6 @@ function guessProtocol(size: number): string {
     return "; it looks like a TLS hello, and this listener is PLAINTEXT (security.protocol of the client)";
   }
   const text = String.fromCharCode(...bytes);
-  const known = openings.find(([prefix]) => prefix === text);
+  const known = protocolPrefixes.find(([prefix]) => prefix === text);
   return known === undefined ? "" : `; it looks like ${known[1]}`;
 }

@@ -19,7 +19,7 @@ export class HostNames {
   }
 
   /** Replaces the set of tracked hosts. Resolves when the new names have been looked up. */
-  async follow(hosts: ReadonlySet<string>): Promise<void> {
+  async setHosts(hosts: ReadonlySet<string>): Promise<void> {
     for (const host of this.#addresses.keys()) if (!hosts.has(host)) this.#addresses.delete(host);
     const added = [...hosts].filter((host) => !this.#addresses.has(host));
     for (const host of added) this.#addresses.set(host, [javaAddress(host)]);

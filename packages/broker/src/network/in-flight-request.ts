@@ -40,11 +40,11 @@ export class InFlightRequest implements RequestContext {
   pipelined: boolean;
   throttleMs = 0;
   readonly #origin: RequestOrigin;
-  #sent: (() => void)[] | undefined;
-  #closed: (() => void)[] | undefined;
+  #sentCallbacks: (() => void)[] | undefined;
+  #closedCallbacks: (() => void)[] | undefined;
   #isAbandoned = false;
   /** Whether the request is in the response queue because it did not complete synchronously. */
-  hasBegun = false;
+  isQueued = false;
   /** Writes the response. Set while a ready response waits for earlier ones. */
   write: (() => void) | undefined;
 
@@ -97,12 +97,12 @@ export class InFlightRequest implements RequestContext {
 
   onSent(callback: () => void): void {
     if (this.#isAbandoned) callback();
-    else (this.#sent ??= []).push(callback);
+    else (this.#sentCallbacks ??= []).push(callback);
   }
 
   onClosed(callback: () => void): void {
     if (this.#isAbandoned) callback();
-    else (this.#closed ??= []).push(callback);
+    else (this.#closedCallbacks ??= []).push(callback);
   }
 
   onDisconnected(callback: () => void): void {
@@ -119,19 +119,19 @@ export class InFlightRequest implements RequestContext {
 
   /** Removes and returns the `onSent` callbacks. */
   takeSentCallbacks(): readonly (() => void)[] {
-    const callbacks = this.#sent ?? NONE;
-    this.#sent = undefined;
+    const callbacks = this.#sentCallbacks ?? NO_CALLBACKS;
+    this.#sentCallbacks = undefined;
     return callbacks;
   }
 
   /** Runs the `onSent` and `onClosed` callbacks when the connection closes before the response. */
   abandon(): void {
     this.#isAbandoned = true;
-    const closed = this.#closed ?? NONE;
-    this.#closed = undefined;
-    for (const callback of closed) callback();
+    const callbacks = this.#closedCallbacks ?? NO_CALLBACKS;
+    this.#closedCallbacks = undefined;
+    for (const callback of callbacks) callback();
     for (const callback of this.takeSentCallbacks()) callback();
   }
 }
 
-const NONE: readonly (() => void)[] = [];
+const NO_CALLBACKS: readonly (() => void)[] = [];

@@ -11,8 +11,8 @@ export interface ListenerSecurity {
   /** `connection.failed.authentication.delay.ms` */
   readonly failureDelayMs: number;
   /** `sasl.server.max.receive.size` */
-  readonly loginFrameMaxBytes: number;
-  report(login: LoginReport): void;
+  readonly saslFrameMaxBytes: number;
+  report(outcome: AuthenticationReport): void;
 }
 
 export interface ListenerTls {
@@ -29,7 +29,7 @@ export interface SaslMechanism {
 }
 
 /** The outcome of an authentication attempt. */
-export interface LoginReport {
+export interface AuthenticationReport {
   readonly clientHost: string;
   readonly listenerName: string;
   /** The SASL mechanism, or SSL. Undefined if the client has not selected one. */

@@ -32,7 +32,7 @@ export interface ListenerLimits {
   readonly connectionsMax: number | undefined;
   readonly creationRateMax: number | undefined;
   /** Exempts the inter-broker listener from node limits, so clients cannot lock out brokers. */
-  readonly isProtected: boolean;
+  readonly isExemptFromNodeLimits: boolean;
 }
 
 /** Apache Kafka's defaults, plus Naru's for the two limits that Kafka does not have. */

@@ -158,14 +158,14 @@ type EchoApi = Api<string, string>;
 export function echoApi(
   key: number,
   handle: EchoHandler,
-  more: Partial<Pick<EchoApi, "failed" | "pipelined" | "unsupportedVersion">> = {},
+  more: Partial<Pick<EchoApi, "errorResponse" | "pipelined" | "unsupportedVersion">> = {},
 ): EchoApi {
   return {
     key,
     name: `Echo${key}`,
     minVersion: 0,
     maxVersion: 3,
-    needs: [],
+    requiredAcls: [],
     decode: (reader) => reader.string("text", false),
     handle,
     encode: (writer, text) => writer.string(text, false),

@@ -43,7 +43,7 @@ test("a response counts as unsent until it has been handed to the operating syst
   await clock.settle();
   assert.deepEqual(writes, [16], "one write for both");
   assert.equal(outbox.unsentBytes, 16);
-  outbox.drained();
+  outbox.onDrain();
   assert.equal(outbox.unsentBytes, 0);
 });
 
@@ -54,11 +54,11 @@ test("a socket drain does not complete responses that have not been written to t
   response("a");
   await clock.settle();
   response("b");
-  outbox.drained();
+  outbox.onDrain();
   assert.deepEqual(events, ["a"]);
   assert.equal(outbox.unsentBytes, 8);
   await clock.settle();
-  outbox.drained();
+  outbox.onDrain();
   assert.deepEqual(events, ["a", "b"]);
 });
 

@@ -14,9 +14,9 @@ import type { InFlightRequest } from "./in-flight-request.ts";
 export class Outbox {
   readonly #connection: Connection;
   readonly #writer: ResponseWriter;
-  #turnChunks: Uint8Array[] | undefined;
-  #turnBytes = 0;
-  #turnCallbacks: (() => void)[] = [];
+  #bufferedChunks: Uint8Array[] | undefined;
+  #bufferedBytes = 0;
+  #bufferedCallbacks: (() => void)[] = [];
   #queuedBytes = 0;
   #queuedCallbacks: (() => void)[] = [];
   #isClosed = false;
@@ -28,40 +28,40 @@ export class Outbox {
 
   /** Bytes of responses that have not been passed to the operating system. */
   get unsentBytes(): number {
-    return this.#turnBytes + this.#queuedBytes;
+    return this.#bufferedBytes + this.#queuedBytes;
   }
 
   /** Encodes one response and returns its length. Errors from `write` propagate. */
   add(request: InFlightRequest, write: Parameters<ResponseWriter["frame"]>[1]): number {
     const bytes = this.#writer.frame(this, write);
-    this.#turnBytes += bytes;
-    for (const callback of request.takeSentCallbacks()) this.#turnCallbacks.push(callback);
+    this.#bufferedBytes += bytes;
+    for (const callback of request.takeSentCallbacks()) this.#bufferedCallbacks.push(callback);
     return bytes;
   }
 
-  keep(chunks: Uint8Array[]): void {
-    if (this.#turnChunks === undefined) this.#turnChunks = chunks;
-    else this.#turnChunks.push(...chunks);
+  bufferChunks(chunks: Uint8Array[]): void {
+    if (this.#bufferedChunks === undefined) this.#bufferedChunks = chunks;
+    else this.#bufferedChunks.push(...chunks);
   }
 
   /** Sends the responses of this event-loop iteration in a single write. */
   send(): void {
-    const chunks = this.#turnChunks;
-    this.#turnChunks = undefined;
+    const chunks = this.#bufferedChunks;
+    this.#bufferedChunks = undefined;
     if (this.#isClosed || chunks === undefined || chunks.length === 0) return;
 
-    this.#queuedBytes += this.#turnBytes;
-    this.#turnBytes = 0;
-    if (this.#turnCallbacks.length > 0) {
-      this.#queuedCallbacks.push(...this.#turnCallbacks);
-      this.#turnCallbacks = [];
+    this.#queuedBytes += this.#bufferedBytes;
+    this.#bufferedBytes = 0;
+    if (this.#bufferedCallbacks.length > 0) {
+      this.#queuedCallbacks.push(...this.#bufferedCallbacks);
+      this.#bufferedCallbacks = [];
     }
 
     this.#connection.write(chunks);
   }
 
   /** Called when the socket has sent all queued bytes. */
-  drained(): void {
+  onDrain(): void {
     this.#queuedBytes = 0;
     const callbacks = this.#queuedCallbacks;
     if (callbacks.length === 0) return;
@@ -74,11 +74,11 @@ export class Outbox {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#writer.drop(this);
-    this.#turnBytes = 0;
+    this.#bufferedBytes = 0;
 
-    const callbacks = this.#turnCallbacks;
-    this.#turnCallbacks = [];
-    this.drained();
+    const callbacks = this.#bufferedCallbacks;
+    this.#bufferedCallbacks = [];
+    this.onDrain();
     for (const callback of callbacks) callback();
   }
 }

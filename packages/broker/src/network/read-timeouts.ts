@@ -8,26 +8,26 @@ const PROGRESS_BYTES = 65_536;
  * connections and large frames are allowed. Only a frame that barely grows times out.
  */
 export class ReadTimeouts {
-  #activeMs: number;
+  #lastActiveMs: number;
   /** When the incomplete frame last made progress, or undefined if there is none. */
   #progressMs: number | undefined;
   #progressBytes = 0;
 
   constructor(nowMs: number) {
-    this.#activeMs = nowMs;
+    this.#lastActiveMs = nowMs;
   }
 
-  get activeMs(): number {
-    return this.#activeMs;
+  get lastActiveMs(): number {
+    return this.#lastActiveMs;
   }
 
-  active(nowMs: number): void {
-    this.#activeMs = nowMs;
+  recordActivity(nowMs: number): void {
+    this.#lastActiveMs = nowMs;
   }
 
   /** Records the received bytes of an incomplete frame. 0 means no frame, or reading is paused. */
   recordFrameProgress(bytes: number, nowMs: number): void {
-    this.#activeMs = nowMs;
+    this.#lastActiveMs = nowMs;
     if (bytes === 0) {
       this.#progressMs = undefined;
       return;
@@ -45,14 +45,14 @@ export class ReadTimeouts {
     if (this.#progressMs !== undefined && nowMs >= this.#progressMs + limits.frameTimeoutMs) {
       return "frame";
     }
-    if (limits.idleMaxMs >= 0 && nowMs >= this.#activeMs + limits.idleMaxMs) return "idle";
+    if (limits.idleMaxMs >= 0 && nowMs >= this.#lastActiveMs + limits.idleMaxMs) return "idle";
     return undefined;
   }
 
   /** Returns when `check` must be called next. */
-  nextMs(limits: NetworkLimits): number {
+  nextDeadlineMs(limits: NetworkLimits): number {
     const idleMs =
-      limits.idleMaxMs < 0 ? Number.POSITIVE_INFINITY : this.#activeMs + limits.idleMaxMs;
+      limits.idleMaxMs < 0 ? Number.POSITIVE_INFINITY : this.#lastActiveMs + limits.idleMaxMs;
     if (this.#progressMs === undefined) return idleMs;
     return Math.min(idleMs, this.#progressMs + limits.frameTimeoutMs);
   }

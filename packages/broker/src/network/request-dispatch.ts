@@ -11,11 +11,11 @@ import {
 import { AssertionError, type Clock, isAssertionError, type Logger } from "@naru/runtime";
 
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import { unmetNeed } from "../security/needs.ts";
+import { missingAclError } from "../security/required-acls.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
 import { DeferredResponse } from "./deferred-response.ts";
 import { failureOf } from "./handler-failure.ts";
-import { readClientId, readRequestStart, type RequestStart } from "./request-header.ts";
+import { readClientId, readHeaderPrefix, type RequestHeaderPrefix } from "./request-header.ts";
 import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
 import { forEachErrorCode } from "./response-errors.ts";
 
@@ -48,9 +48,9 @@ export interface ObservedCall {
 /** Measures requests. */
 export interface RequestObserver {
   /** Called when a handler has returned and its response is not ready yet. */
-  deferred(call: ObservedCall): void;
+  onDeferred(call: ObservedCall): void;
   /** Called when the response is ready. It is undefined for a request without one. */
-  completed(call: ObservedCall, response: unknown): void;
+  onCompleted(call: ObservedCall, response: unknown): void;
 }
 
 export interface DispatchOptions {
@@ -79,25 +79,27 @@ export class RequestDispatch {
   handleFrame(frame: Uint8Array, requester: Requester): void {
     this.requestCount += 1;
     const reader = new Reader(frame, { keepsClass: true });
-    const start = readRequestStart(reader);
+    const headerPrefix = readHeaderPrefix(reader);
     const receivedMs = this.#options.clock.monotonicMs();
-    if (requester.authenticator?.admits(start, receivedMs) === false) return;
+    if (requester.authenticator?.admitOrClose(headerPrefix, receivedMs) === false) return;
 
-    const api = this.#options.table.find(start.apiKey);
+    const api = this.#options.table.find(headerPrefix.apiKey);
     if (api === undefined) {
-      requester.reject(`sent a request with API key ${start.apiKey}, which is not supported`);
+      requester.reject(
+        `sent a request with API key ${headerPrefix.apiKey}, which is not supported`,
+      );
       return;
     }
-    if (start.apiVersion < api.minVersion || start.apiVersion > api.maxVersion) {
-      this.#handleUnsupportedVersion(api, start, requester);
+    if (headerPrefix.apiVersion < api.minVersion || headerPrefix.apiVersion > api.maxVersion) {
+      this.#handleUnsupportedVersion(api, headerPrefix, requester);
       return;
     }
 
     let clientId: string | null;
     let body: unknown;
     try {
-      clientId = readClientId(reader, headerVersions(start).request);
-      body = api.decode(reader, start.apiVersion);
+      clientId = readClientId(reader, headerVersions(headerPrefix).request);
+      body = api.decode(reader, headerPrefix.apiVersion);
     } catch (error) {
       if (!isDecodeError(error)) throw error;
       const reason = error.message.replace(/\.$/, "");
@@ -107,22 +109,26 @@ export class RequestDispatch {
 
     const request = new InFlightRequest(requester, {
       apiName: api.name,
-      apiVersion: start.apiVersion,
-      correlationId: start.correlationId,
+      apiVersion: headerPrefix.apiVersion,
+      correlationId: headerPrefix.correlationId,
       sizeBytes: frame.length,
       clientId,
       receivedMs,
       pipelined: api.pipelined === true,
     });
-    this.#handle({ api, start, body, request, requester, deferredMs: undefined });
+    this.#handle({ api, headerPrefix, body, request, requester, deferredMs: undefined });
   }
 
-  #handleUnsupportedVersion(api: AnyApi, start: RequestStart, requester: Requester): void {
+  #handleUnsupportedVersion(
+    api: AnyApi,
+    headerPrefix: RequestHeaderPrefix,
+    requester: Requester,
+  ): void {
     const response = api.unsupportedVersion?.();
     if (response === undefined) {
       const supported = `${api.minVersion} to ${api.maxVersion}`;
       requester.reject(
-        `sent a ${api.name} request of version ${start.apiVersion}, but the supported versions are ${supported}`,
+        `sent a ${api.name} request of version ${headerPrefix.apiVersion}, but the supported versions are ${supported}`,
       );
       return;
     }
@@ -130,14 +136,21 @@ export class RequestDispatch {
     const request = new InFlightRequest(requester, {
       apiName: api.name,
       apiVersion: 0,
-      correlationId: start.correlationId,
+      correlationId: headerPrefix.correlationId,
       sizeBytes: 0,
       clientId: null,
       receivedMs: this.#options.clock.monotonicMs(),
       pipelined: false,
     });
-    const v0 = { ...start, apiVersion: 0 };
-    const call = { api, start: v0, body: undefined, request, requester, deferredMs: undefined };
+    const v0 = { ...headerPrefix, apiVersion: 0 };
+    const call = {
+      api,
+      headerPrefix: v0,
+      body: undefined,
+      request,
+      requester,
+      deferredMs: undefined,
+    };
     this.#respond(call, response);
   }
 
@@ -146,7 +159,7 @@ export class RequestDispatch {
 
     let result: unknown;
     try {
-      const denial = unmetNeed(api.needs, call.body, request);
+      const denial = missingAclError(api.requiredAcls, call.body, request);
       result =
         denial === undefined ? api.handle(call.body, request) : this.#errorResponse(call, denial);
     } catch (error) {
@@ -178,27 +191,27 @@ export class RequestDispatch {
 
   #defer(call: Call): void {
     call.requester.begin(call.request);
-    this.#options.observer?.deferred(call);
+    this.#options.observer?.onDeferred(call);
   }
 
   /** Charges the time since `sinceMs` to `request_percentage`, and returns the throttle time. */
   #chargeRequestQuota({ api, body, request }: Call, sinceMs: number): number {
     const { access, guard, authenticator } = request;
-    const isFromNode =
-      api.needs.some(({ operation }) => operation === "CLUSTER_ACTION") &&
-      api.isFromNode?.(body) !== false &&
+    const isFromBroker =
+      api.requiredAcls.some(({ operation }) => operation === "CLUSTER_ACTION") &&
+      api.isFromBroker?.(body) !== false &&
       access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
-    if (isFromNode || authenticator?.isAuthenticated === false) return 0;
+    if (isFromBroker || authenticator?.isAuthenticated === false) return 0;
 
     const nowMs = this.#options.clock.monotonicMs();
     return guard.quotas.recordBusyTime(request, nowMs - sinceMs, nowMs);
   }
 
   #respond(call: Call, response: unknown): void {
-    const { api, start, request, requester } = call;
+    const { api, headerPrefix, request, requester } = call;
     const { observer, logger, clock } = this.#options;
 
-    observer?.completed(call, response);
+    observer?.onCompleted(call, response);
     if (logger.level === "debug")
       logger.debug(describeRequest(call, response, clock.monotonicMs()));
 
@@ -211,10 +224,10 @@ export class RequestDispatch {
     const body = hasQuotas ? applyThrottle(call, response as object) : response;
     requester.respond(request, (writer) => {
       const startMs = hasQuotas ? this.#options.clock.monotonicMs() : 0;
-      writer.int32(start.correlationId);
+      writer.int32(headerPrefix.correlationId);
       // No tagged fields.
-      if (headerVersions(start).response === 1) writer.uvarint(0);
-      api.encode(writer, body, start.apiVersion);
+      if (headerVersions(headerPrefix).response === 1) writer.uvarint(0);
+      api.encode(writer, body, headerPrefix.apiVersion);
       if (hasQuotas) this.#chargeRequestQuota(call, startMs);
     });
   }
@@ -238,7 +251,7 @@ export class RequestDispatch {
   }
 
   #errorResponse({ api, body, requester }: Call, failure: ApiError): unknown {
-    const response = api.failed?.(body, failure.error, failure.message);
+    const response = api.errorResponse?.(body, failure.error, failure.message);
     if (response === undefined)
       requester.closeConnection(`no response could be sent for ${api.name}`);
     return response;
@@ -262,7 +275,7 @@ function applyThrottle(
 interface Call extends ObservedCall {
   /** The throttle time from `request_percentage`. Not applied to requests without a response. */
   requestThrottleMs?: number;
-  readonly start: RequestStart;
+  readonly headerPrefix: RequestHeaderPrefix;
   readonly requester: Requester;
 }
 
@@ -283,11 +296,11 @@ function describeRequest(
 }
 
 /** Returns the request and response header versions, which determine if there are tagged fields. */
-function headerVersions(start: RequestStart): { request: 1 | 2; response: 0 | 1 } {
-  const api = apiByKey(start.apiKey);
+function headerVersions(headerPrefix: RequestHeaderPrefix): { request: 1 | 2; response: 0 | 1 } {
+  const api = apiByKey(headerPrefix.apiKey);
   if (api === undefined) return { request: 1, response: 0 };
   return {
-    request: requestHeaderVersion(api, start.apiVersion),
-    response: responseHeaderVersion(api, start.apiVersion),
+    request: requestHeaderVersion(api, headerPrefix.apiVersion),
+    response: responseHeaderVersion(api, headerPrefix.apiVersion),
   };
 }

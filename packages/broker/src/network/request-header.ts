@@ -10,14 +10,14 @@ import type { Reader } from "@naru/protocol";
  *                                          classic     flexible versions
  *                                          string      (header version 2) only
  */
-export interface RequestStart {
+export interface RequestHeaderPrefix {
   readonly apiKey: number;
   readonly apiVersion: number;
   readonly correlationId: number;
 }
 
 /** Reads the header fields that can be parsed without knowing the API or its version. */
-export function readRequestStart(reader: Reader): RequestStart {
+export function readHeaderPrefix(reader: Reader): RequestHeaderPrefix {
   return {
     apiKey: reader.int16("requestApiKey"),
     apiVersion: reader.int16("requestApiVersion"),

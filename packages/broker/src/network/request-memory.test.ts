@@ -5,7 +5,7 @@ import { RequestMemory, type MemoryOwner } from "./request-memory.ts";
 
 class Owner implements MemoryOwner {
   freed = 0;
-  memoryFreed(): void {
+  onMemoryFreed(): void {
     this.freed += 1;
   }
 }
@@ -19,12 +19,12 @@ test("above the limit, only one connection may read, and the others wait until i
   assert.equal(memory.mayReceive(c), false);
   assert.equal(memory.mayReceive(a), true);
 
-  memory.released(a);
+  memory.removeOwner(a);
   assert.equal(b.freed, 1, "still above the limit, so only the next one resumes");
   assert.equal(c.freed, 0);
 
-  memory.giveBack(buffer);
-  memory.released(b);
+  memory.release(buffer);
+  memory.removeOwner(b);
   assert.equal(c.freed, 1);
 });
 
@@ -38,7 +38,7 @@ test("a released buffer is reused", () => {
   const memory = new RequestMemory(-1);
   const buffer = memory.take(5_000);
   assert.equal(buffer.length, 8_192);
-  memory.giveBack(buffer);
+  memory.release(buffer);
   assert.equal(memory.heldBytes, 0);
   assert.equal(memory.take(6_000), buffer);
 });

@@ -10,7 +10,7 @@ const RETAIN_BYTES_MAX = 16 * 1_048_576;
 /** A connection that holds memory for partial or waiting frames. */
 export interface MemoryOwner {
   /** Called when the connection may resume reading. */
-  memoryFreed(): void;
+  onMemoryFreed(): void;
 }
 
 /**
@@ -34,15 +34,15 @@ export class RequestMemory {
   }
 
   get heldBytes(): number {
-    return this.#pool.takenBytes;
+    return this.#pool.usedBytes;
   }
 
   /** Whether usage is within the limit, so that buffers may be allocated ahead of need. */
   get hasCapacity(): boolean {
-    return this.limitBytes < 0 || this.#pool.takenBytes <= this.limitBytes;
+    return this.limitBytes < 0 || this.#pool.usedBytes <= this.limitBytes;
   }
 
-  /** Shared by high-throughput connections. Its contents are valid until `received` returns. */
+  /** Shared by high-throughput connections. Its contents are valid until `onData` returns. */
   get largeReadBuffer(): Uint8Array {
     return (this.#largeReadBuffer ??= new Uint8Array(LARGE_READ_BYTES));
   }
@@ -51,12 +51,12 @@ export class RequestMemory {
     return this.#pool.take(bytes);
   }
 
-  giveBack(buffer: Uint8Array): void {
-    this.#pool.giveBack(buffer);
+  release(buffer: Uint8Array): void {
+    this.#pool.release(buffer);
   }
 
   /**
-   * Returns whether a connection may read more of its partial frame. If not, `memoryFreed` is
+   * Returns whether a connection may read more of its partial frame. If not, `onMemoryFreed` is
    * called once it may.
    */
   mayReceive(owner: MemoryOwner): boolean {
@@ -68,7 +68,7 @@ export class RequestMemory {
   }
 
   /** Records that a connection no longer holds memory, and wakes the waiting connections. */
-  released(owner: MemoryOwner): void {
+  removeOwner(owner: MemoryOwner): void {
     this.#waiting.delete(owner);
     if (this.#exemptOwner === owner) this.#exemptOwner = undefined;
     this.wakeWaiting();
@@ -80,7 +80,7 @@ export class RequestMemory {
       if (!this.hasCapacity && this.#exemptOwner !== undefined) return;
       this.#waiting.delete(owner);
       if (!this.hasCapacity) this.#exemptOwner = owner;
-      owner.memoryFreed();
+      owner.onMemoryFreed();
     }
   }
 }

@@ -22,7 +22,7 @@ export class ResponseQueue {
     return isPipelined && last.pipelined && this.#pending.length < PENDING_MAX;
   }
 
-  begin(request: InFlightRequest): void {
+  add(request: InFlightRequest): void {
     this.#pending.push(request);
   }
 
@@ -30,7 +30,7 @@ export class ResponseQueue {
    * Marks a response as ready, and writes the ready responses at the head of the queue. Returns
    * whether any were written.
    */
-  ready(request: InFlightRequest, write: () => void): boolean {
+  markReady(request: InFlightRequest, write: () => void): boolean {
     request.write = write;
     if (this.#pending[0] !== request) return false;
     while (this.#pending[0]?.write !== undefined) this.#pending.shift()!.write!();

@@ -4,7 +4,7 @@ import type { Clock } from "@naru/runtime";
 /** Receives the encoded responses of one connection. */
 export interface ResponseSink {
   /** Buffers the next chunks of this event-loop iteration. */
-  keep(chunks: Uint8Array[]): void;
+  bufferChunks(chunks: Uint8Array[]): void;
   /** Sends all buffered chunks. May be called more than once at the end of an iteration. */
   send(): void;
 }
@@ -21,7 +21,7 @@ export class ResponseWriter {
    * The connections with responses in this iteration. Not a Map, because V8 links a cleared Map's
    * old table to the new one, which retains the entries until the next full garbage collection.
    */
-  #turn: ResponseSink[] = [];
+  #pendingSinks: ResponseSink[] = [];
   /** The connection whose responses are still in the writer's buffer. */
   #owner: ResponseSink | undefined;
 
@@ -37,13 +37,13 @@ export class ResponseWriter {
     const writer = this.#writer;
     if (this.#owner !== sink) {
       this.#flushToOwner();
-      this.#claim(sink);
+      this.#setOwner(sink);
     }
     const before = writer.size;
-    const mark = writer.beginFrame();
+    const frameStart = writer.beginFrame();
     try {
       write(writer);
-      writer.endFrame(mark);
+      writer.endFrame(frameStart);
     } catch (error) {
       // This also discards the connection's earlier responses in the buffer, which is acceptable
       // because the connection is about to be closed.
@@ -60,21 +60,21 @@ export class ResponseWriter {
     this.#owner = undefined;
   }
 
-  #claim(sink: ResponseSink): void {
+  #setOwner(sink: ResponseSink): void {
     this.#owner = sink;
-    if (this.#turn.length === 0) this.#clock.atEndOfTurn(this.#sendAll);
-    this.#turn.push(sink);
+    if (this.#pendingSinks.length === 0) this.#clock.atEndOfTurn(this.#sendAll);
+    this.#pendingSinks.push(sink);
   }
 
   #flushToOwner(): void {
-    this.#owner?.keep(this.#writer.finish());
+    this.#owner?.bufferChunks(this.#writer.finish());
     this.#owner = undefined;
   }
 
   readonly #sendAll = (): void => {
     this.#flushToOwner();
-    const turn = this.#turn;
-    this.#turn = [];
-    for (const sink of turn) sink.send();
+    const sinks = this.#pendingSinks;
+    this.#pendingSinks = [];
+    for (const sink of sinks) sink.send();
   };
 }

@@ -22,8 +22,8 @@ import {
   type SaslFailure,
 } from "../security/sasl/sasl-exchange.ts";
 import { frameSizeError, SHORTEST_FRAME_BYTES } from "./frame-size-check.ts";
-import type { ListenerSecurity, LoginReport } from "./listener-security.ts";
-import type { RequestStart } from "./request-header.ts";
+import type { ListenerSecurity, AuthenticationReport } from "./listener-security.ts";
+import type { RequestHeaderPrefix } from "./request-header.ts";
 
 /** The operations that the authenticator needs from its connection. */
 export interface AuthenticatorOwner extends ClientAddress {
@@ -32,7 +32,7 @@ export interface AuthenticatorOwner extends ClientAddress {
   /** Closes the connection after the pending response is sent. */
   endAfterResponse(): void;
   destroy(): void;
-  authenticated(): void;
+  onAuthenticated(): void;
 }
 
 /** The response to one SASL message. */
@@ -94,8 +94,9 @@ export class SaslAuthenticator {
       });
     } catch (error) {
       // A health check that connects and disconnects is not an authentication failure.
-      const isGone = (error as { code?: unknown }).code === "ECONNRESET";
-      if (!isGone) this.#report({ message: "SSL handshake failed", reason: messageOf(error) });
+      const isDisconnected = (error as { code?: unknown }).code === "ECONNRESET";
+      if (!isDisconnected)
+        this.#reportFailure({ message: "SSL handshake failed", reason: messageOf(error) });
       this.#owner.destroy();
     }
   }
@@ -109,20 +110,20 @@ export class SaslAuthenticator {
   /** Returns the reason to reject a frame of this size before authentication, if there is one. */
   checkFrameSize(size: number): string | undefined {
     if (this.expectsRawToken && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
-    return frameSizeError(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
+    return frameSizeError(size, this.#security.saslFrameMaxBytes, "sasl.server.max.receive.size");
   }
 
   /** Returns whether a request is allowed in the current state. If not, closes the connection. */
-  admits({ apiKey, apiVersion }: RequestStart, nowMs: number): boolean {
+  admitOrClose({ apiKey, apiVersion }: RequestHeaderPrefix, nowMs: number): boolean {
     if (this.#state === "in" && (nowMs < this.#sessionEndsMs || apiKey === HANDSHAKE)) return true;
-    if (this.#isNext(apiKey)) {
+    if (this.#isExpectedRequest(apiKey)) {
       // After an unsupported ApiVersions version, the client retries, so the state must not change.
-      const isGreeting =
+      const isSupportedApiVersions =
         apiKey === apis.ApiVersions.key && apiVersion <= apis.ApiVersions.maxStableVersion;
-      if (isGreeting) this.#state = "greeted";
+      if (isSupportedApiVersions) this.#state = "greeted";
       return true;
     }
-    this.#report(this.isAuthenticated ? sessionExpired : unexpectedRequest(apiKey));
+    this.#reportFailure(this.isAuthenticated ? sessionExpired : unexpectedRequest(apiKey));
     this.#owner.destroy();
     return false;
   }
@@ -137,7 +138,7 @@ export class SaslAuthenticator {
     this.#exchange = (this.#mechanism ?? name) === name ? offered.get(name)?.exchange : undefined;
     if (this.#exchange === undefined) {
       const reason = `expected ${this.#mechanism ?? mechanisms.join(", ")}`;
-      this.#report({ message: `Unsupported SASL mechanism ${name}`, reason });
+      this.#reportFailure({ message: `Unsupported SASL mechanism ${name}`, reason });
       this.#state = "over";
       this.#owner.endAfterResponse();
       return { error: "UNSUPPORTED_SASL_MECHANISM", mechanisms };
@@ -162,9 +163,9 @@ export class SaslAuthenticator {
     }
 
     const { user, expiresAtMs = Number.POSITIVE_INFINITY } = step.identity;
-    const before = this.#identity?.user ?? user;
-    if (before !== user) {
-      const message = `Cannot change principals during re-authentication from User.${before}: User.${user}`;
+    const previousUser = this.#identity?.user ?? user;
+    if (previousUser !== user) {
+      const message = `Cannot change principals during re-authentication from User.${previousUser}: User.${user}`;
       return this.#fail({ kind: "failure", message, reason: "another user", user });
     }
 
@@ -176,7 +177,7 @@ export class SaslAuthenticator {
     return { ...replyOf(step.reply), sessionMs: Number.isSafeInteger(sessionMs) ? sessionMs : 0 };
   }
 
-  #isNext(apiKey: number): boolean {
+  #isExpectedRequest(apiKey: number): boolean {
     if (this.#state === "exchanging") return apiKey === AUTHENTICATE;
     if (this.#state === "greeted") return apiKey === HANDSHAKE;
     return this.#state === "new" && (apiKey === HANDSHAKE || apiKey === apis.ApiVersions.key);
@@ -200,7 +201,7 @@ export class SaslAuthenticator {
     this.expectsRawToken = false;
     this.principal = `User:${identity.user}`;
     this.access = guard.accessOf(this.principal, this.#owner);
-    this.#owner.authenticated();
+    this.#owner.onAuthenticated();
     this.#security.report({
       clientHost,
       listenerName,
@@ -215,7 +216,7 @@ export class SaslAuthenticator {
       failure.message ??
       `Authentication failed during ${phase} due to invalid credentials ` +
         `with SASL mechanism ${this.#mechanism}`;
-    this.#report({ message, reason: failure.reason }, failure.user);
+    this.#reportFailure({ message, reason: failure.reason }, failure.user);
     this.#state = "over";
     await this.#clock.after(this.#security.failureDelayMs);
     this.#owner.endAfterResponse();
@@ -226,12 +227,12 @@ export class SaslAuthenticator {
     const { loginTimeoutMs } = this.#security;
     this.#deadline = this.#clock.schedule(loginTimeoutMs, () => {
       const reason = `no login within ${loginTimeoutMs} ms (naru.login.timeout.ms)`;
-      this.#report({ message: "Authentication timed out", reason });
+      this.#reportFailure({ message: "Authentication timed out", reason });
       this.#owner.destroy();
     });
   }
 
-  #report(failure: LoginFailure, user = this.#identity?.user): void {
+  #reportFailure(failure: AuthenticationFailure, user = this.#identity?.user): void {
     if (this.#hasReportedFailure) return;
     this.#hasReportedFailure = true;
     const { clientHost, listenerName } = this.#owner;
@@ -239,14 +240,14 @@ export class SaslAuthenticator {
   }
 }
 
-type LoginFailure = NonNullable<LoginReport["failure"]>;
+type AuthenticationFailure = NonNullable<AuthenticationReport["failure"]>;
 
-const sessionExpired: LoginFailure = {
+const sessionExpired: AuthenticationFailure = {
   message: "Session expired",
   reason: "the client has not logged in again in time (connections.max.reauth.ms, or its token)",
 };
 
-function unexpectedRequest(apiKey: number): LoginFailure {
+function unexpectedRequest(apiKey: number): AuthenticationFailure {
   const name =
     apiByKey(apiKey)
       ?.name.replaceAll(/\B[A-Z]/g, "_$&")

@@ -24,7 +24,7 @@ const sumApi: Api<Uint8Array, number> = {
   name: "Sum",
   minVersion: 0,
   maxVersion: 0,
-  needs: [],
+  requiredAcls: [],
   decode: (reader) => reader.bytes("body", false),
   handle: (bytes) => sumOf(bytes),
   encode: (writer, sum) => writer.int32(sum),

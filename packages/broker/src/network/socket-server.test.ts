@@ -101,7 +101,7 @@ test("a handler exception returns UNKNOWN_SERVER_ERROR and logs the stack trace"
       if (text === "later") return Promise.reject(new Error("broken later"));
       throw new Error("broken");
     },
-    { failed: (_text, error, message) => `${error} ${message}` },
+    { errorResponse: (_text, error, message) => `${error} ${message}` },
   );
   const { sim, lines, connect } = await startRig({ apis: [api] });
   const client = await connect();
@@ -120,7 +120,7 @@ test("an exception with a protocol error code returns that error", async () => {
     () => {
       throw Object.assign(new Error("It moved."), { code: "NOT_COORDINATOR" });
     },
-    { failed: (_text, error, message) => `${error} ${message}` },
+    { errorResponse: (_text, error, message) => `${error} ${message}` },
   );
   const { sim, lines, connect } = await startRig({ apis: [api] });
   const client = await connect();

@@ -10,12 +10,12 @@ import {
 } from "@naru/runtime";
 
 import { IPV6_LOOPBACK } from "../security/added-loopback.ts";
-import { openGuard, type Guard } from "../security/guard.ts";
+import { allowAllGuard, type Guard } from "../security/guard.ts";
 import { ConnectionRates } from "./connection-rates.ts";
 import type { ListenerSecurity } from "./listener-security.ts";
 import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 import { ResponseWriter } from "./response-writer.ts";
-import { ClientConnection, type SharedByConnections } from "./client-connection.ts";
+import { ClientConnection, type ServerContext } from "./client-connection.ts";
 import { ConnectionCounts, type ConnectionSource } from "./connection-counts.ts";
 import { DescriptorBudget } from "./descriptor-budget.ts";
 import { HostNames } from "./host-names.ts";
@@ -59,9 +59,9 @@ export interface SocketServerOptions {
   /** Maximum length of each listener's accept queue. */
   readonly backlog?: number;
   /** If true, connections are accepted but not read until `open` is called. */
-  readonly isHeld?: boolean;
+  readonly startsPaused?: boolean;
   /** Called when a connection has closed. */
-  onEnded?(connectionId: string): void;
+  onConnectionClosed?(connectionId: string): void;
   /** Called when a handler breaks an invariant. The broker should then stop. */
   onBug?(error: AssertionError): void;
 }
@@ -76,15 +76,15 @@ export interface SocketServerStats {
 /** Manages a node's listeners and their connections. */
 export class SocketServer {
   readonly #runtime: Runtime;
-  readonly #refusals: RejectionLog;
+  readonly #rejectionLog: RejectionLog;
   readonly #hosts: HostNames;
   readonly #counts: ConnectionCounts;
   readonly #descriptors: DescriptorBudget;
   readonly #rates: ConnectionRates;
   readonly #security: ServerSecurity | undefined;
   readonly #connections = new Set<ClientConnection>();
-  readonly #shared: SharedByConnections;
-  readonly #onEnded: ((connectionId: string) => void) | undefined;
+  readonly #shared: ServerContext;
+  readonly #onConnectionClosed: ((connectionId: string) => void) | undefined;
   #listeners: Listener[] = [];
   #endpoints: ListenerAddress[] = [];
   #connectionIndex = 0;
@@ -110,18 +110,19 @@ export class SocketServer {
   private constructor(options: SocketServerOptions) {
     const { runtime, table, limits } = options;
     const logger = componentLogger(options.logger, "network");
-    if (options.isHeld === true) this.#deferredStarts = [];
-    this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
+    if (options.startsPaused === true) this.#deferredStarts = [];
+    this.#onConnectionClosed =
+      options.onConnectionClosed && ((connectionId) => options.onConnectionClosed?.(connectionId));
 
     this.#runtime = runtime;
-    this.#refusals = new RejectionLog(runtime.clock, logger);
+    this.#rejectionLog = new RejectionLog(runtime.clock, logger);
     this.#descriptors = new DescriptorBudget(runtime.network.descriptorsMax);
     this.#security = options.security;
     this.#security?.onChanged(() => {
       this.#closeRevoked();
       void this.#resolveHosts();
     });
-    const guard = options.security ?? openGuard;
+    const guard = options.security ?? allowAllGuard;
 
     this.#hosts = new HostNames(runtime.network, logger);
     this.#counts = new ConnectionCounts(this.#hosts);
@@ -142,9 +143,9 @@ export class SocketServer {
       writer: new ResponseWriter(runtime.clock),
       budget: new EventLoopBudget(runtime.clock),
       limits,
-      warn: (message) => this.#refusals.warn(message),
+      warn: (message) => this.#rejectionLog.warn(message),
       scheduleTimeoutCheck: (atMs) => this.#scheduleTimeoutCheck(atMs),
-      ended: (connection) => this.#onConnectionEnded(connection),
+      onConnectionClosed: (connection) => this.#onConnectionEnded(connection),
     };
   }
 
@@ -192,7 +193,7 @@ export class SocketServer {
     this.#isClosing = true;
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
     for (const connection of this.#connections) connection.closeGracefully();
-    if (this.#connections.size > 0) await this.#emptyWithin(graceMs);
+    if (this.#connections.size > 0) await this.#waitUntilEmpty(graceMs);
     for (const connection of this.#connections) connection.destroy();
     this.#timer?.timer.cancel();
     this.#timer = undefined;
@@ -200,7 +201,7 @@ export class SocketServer {
 
   #resolveHosts(): Promise<void> {
     const { guard, limits } = this.#shared;
-    return this.#hosts.follow(
+    return this.#hosts.setHosts(
       new Set([
         ...guard.quotas.connectionRates.keys(),
         ...limits.connectionsPerHostOverrides.keys(),
@@ -263,11 +264,11 @@ export class SocketServer {
   #admit(connection: Connection, source: ConnectionSource): boolean {
     const { remoteHost, remotePort, descriptor } = connection;
     const connectionCount = this.#connections.size;
-    const shortage = this.#descriptors.refusal({ descriptor, connectionCount });
-    if (shortage !== undefined) this.#closeIdlest();
-    const refusal = shortage ?? this.#counts.admit(source, this.#shared.limits);
+    const descriptorError = this.#descriptors.refusalReason({ descriptor, connectionCount });
+    if (descriptorError !== undefined) this.#closeIdlest();
+    const refusal = descriptorError ?? this.#counts.admit(source, this.#shared.limits);
     if (refusal === undefined) return true;
-    this.#refusals.warn(`Connection from ${remoteHost}:${remotePort} is refused: ${refusal}.`);
+    this.#rejectionLog.warn(`Connection from ${remoteHost}:${remotePort} is refused: ${refusal}.`);
     return false;
   }
 
@@ -287,7 +288,7 @@ export class SocketServer {
   }
 
   #onConnectionEnded(connection: ClientConnection): void {
-    this.#onEnded?.(connection.connectionId);
+    this.#onConnectionClosed?.(connection.connectionId);
     this.#connections.delete(connection);
     this.#counts.release(connection);
     if (this.#connections.size === 0) this.#whenEmpty?.();
@@ -313,7 +314,7 @@ export class SocketServer {
     if (this.#connections.size > 0) this.#scheduleTimeoutCheck(nextMs);
   }
 
-  #emptyWithin(graceMs: number): Promise<void> {
+  #waitUntilEmpty(graceMs: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.#runtime.clock.schedule(graceMs, resolve);
       this.#whenEmpty = () => {

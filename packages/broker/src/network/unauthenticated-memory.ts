@@ -1,5 +1,5 @@
 /** Maximum bytes held by all unauthenticated connections together. */
-const LOGIN_BYTES_MAX = 16 * 1_048_576;
+const TOTAL_BYTES_MAX = 16 * 1_048_576;
 /** Maximum unauthenticated connections. Each TLS handshake holds buffers besides its frames. */
 const CONNECTIONS_MAX = 4_096;
 
@@ -19,7 +19,7 @@ export class UnauthenticatedMemory {
   #totalBytes = 0;
 
   /** Records how many bytes a connection currently holds. */
-  holds(connection: UnauthenticatedConnection, bytes: number): void {
+  recordUsage(connection: UnauthenticatedConnection, bytes: number): void {
     this.#totalBytes += bytes - (this.#bytesByConnection.get(connection) ?? 0);
     this.#bytesByConnection.set(connection, bytes);
     if (this.#bytesByConnection.size > CONNECTIONS_MAX) {
@@ -27,14 +27,14 @@ export class UnauthenticatedMemory {
       this.release(oldest);
       oldest.reject(`is the oldest of more than ${CONNECTIONS_MAX} unauthenticated connections`);
     }
-    while (this.#totalBytes > LOGIN_BYTES_MAX) {
+    while (this.#totalBytes > TOTAL_BYTES_MAX) {
       const [largest, heldBytes] = [...this.#bytesByConnection].reduce((a, b) =>
         b[1] > a[1] ? b : a,
       );
       this.release(largest);
       largest.reject(
         `is using ${heldBytes} bytes, the most of any unauthenticated connection, and their ` +
-          `combined limit is ${LOGIN_BYTES_MAX}`,
+          `combined limit is ${TOTAL_BYTES_MAX}`,
       );
     }
   }

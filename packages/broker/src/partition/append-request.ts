@@ -1,11 +1,11 @@
 import type { ErrorName } from "@naru/protocol";
-import type { AppendClaim, AppendResult } from "../log/log.ts";
+import type { AppendMetadata, AppendResult } from "../log/log.ts";
 
 /** The value of `acks=all` on the wire. */
 export const ACKS_ALL = -1;
 
 /** An append to a partition, with the callback for its outcome. */
-export interface AppendRequest extends AppendClaim {
+export interface AppendRequest extends AppendMetadata {
   readonly bytes: Uint8Array;
   readonly requiredAcks: number;
   /** If true, the append waits for enough in-sync replicas instead of being rejected. */

@@ -25,7 +25,7 @@ test("a lookup fails without a disk failure if its segment is deleted while it r
   const { rig, search } = await searching();
   const rejected = assert.rejects(search, { code: "CLOSED" });
   const { clock, partition, failures } = rig;
-  assert.equal(await clock.run(partition.log.retain(clock.nowMs())), 1);
+  assert.equal(await clock.run(partition.log.applyRetention(clock.nowMs())), 1);
   await clock.run(rejected);
   assert.deepEqual(failures, []);
 });

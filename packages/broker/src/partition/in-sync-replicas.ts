@@ -84,9 +84,9 @@ interface Follower {
    * Whether the high watermark waits for this follower although it is outside the ISR. Otherwise it
    * might never reach the high watermark under steady load.
    */
-  isAwaited: boolean;
+  limitsHighWatermark: boolean;
   /** The times of the follower's fetch session, while the partition is idle in it. */
-  idleIn: FetchTimes | undefined;
+  idleSessionTimes: FetchTimes | undefined;
 }
 
 export class InSyncReplicas {
@@ -222,25 +222,25 @@ export class InSyncReplicas {
     if (follower === undefined || !this.#committedIsr.includes(replicaId)) return false;
     if (!follower.keepsUp || follower.endOffset !== follower.leaderEndOffset) return false;
 
-    follower.idleIn = session;
+    follower.idleSessionTimes = session;
     return true;
   }
 
   stopIdling(replicaId: number): void {
     this.#countIdleFetches();
     const follower = this.#followers.get(replicaId);
-    if (follower !== undefined) follower.idleIn = undefined;
+    if (follower !== undefined) follower.idleSessionTimes = undefined;
   }
 
   isIdle(replicaId: number): boolean {
-    return this.#followers.get(replicaId)?.idleIn !== undefined;
+    return this.#followers.get(replicaId)?.idleSessionTimes !== undefined;
   }
 
   #countIdleFetches(): void {
     for (const follower of this.#followers.values()) {
-      if (follower.idleIn === undefined) continue;
-      follower.caughtUpMs = follower.fetchedMs = follower.idleIn.fetchedMs;
-      follower.receivedMs = follower.idleIn.receivedMs;
+      if (follower.idleSessionTimes === undefined) continue;
+      follower.caughtUpMs = follower.fetchedMs = follower.idleSessionTimes.fetchedMs;
+      follower.receivedMs = follower.idleSessionTimes.receivedMs;
     }
   }
 
@@ -270,7 +270,7 @@ export class InSyncReplicas {
   /** Returns the ISR to propose, or undefined if it is unchanged or a proposal is pending. */
   evaluate(view: LeaderView): readonly IsrMember[] | undefined {
     this.#countIdleFetches();
-    this.#updateAwaited(view);
+    this.#updateWatermarkFollowers(view);
     if (this.#proposedIsr !== undefined) return undefined;
 
     const isr: IsrMember[] = [view.leader];
@@ -305,10 +305,10 @@ export class InSyncReplicas {
     this.#proposedIsr = undefined;
   }
 
-  #updateAwaited(view: LeaderView): void {
+  #updateWatermarkFollowers(view: LeaderView): void {
     for (const [id, follower] of this.#followers) {
       const isRecent = follower.keepsUp && view.nowMs - follower.caughtUpMs <= view.lagTimeMaxMs;
-      follower.isAwaited =
+      follower.limitsHighWatermark =
         isRecent && !this.#committedIsr.includes(id) && hasCurrentEpoch(follower, view.broker(id));
     }
   }
@@ -325,7 +325,7 @@ export class InSyncReplicas {
   highWatermarkWaitsFor(id: number): boolean {
     return (
       this.#committedIsr.includes(id) ||
-      this.#followers.get(id)?.isAwaited === true ||
+      this.#followers.get(id)?.limitsHighWatermark === true ||
       (this.#proposedIsr?.some(({ brokerId }) => brokerId === id) ?? false)
     );
   }
@@ -343,8 +343,8 @@ function newFollower(caughtUpMs: number): Follower {
     isCandidate: false,
     leaderEndOffset: 0,
     keepsUp: false,
-    isAwaited: false,
-    idleIn: undefined,
+    limitsHighWatermark: false,
+    idleSessionTimes: undefined,
   };
 }
 

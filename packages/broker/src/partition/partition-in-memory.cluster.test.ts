@@ -3,7 +3,14 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { TOPIC_ID, batch } from "../log/log.fixture.ts";
-import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "../log/log.ts";
+import {
+  FileLimits,
+  HotTail,
+  Log,
+  SyncQueue,
+  WriteScheduler,
+  defaultLogConfig,
+} from "../log/log.ts";
 import { Partition } from "./partition.ts";
 import { image } from "./partition.fixture.ts";
 
@@ -50,7 +57,7 @@ async function inMemory(): Promise<Partition> {
     fileLimits: new FileLimits(),
     syncParent: async () => {},
     syncQueue: new SyncQueue(),
-    turn: new WriteTurn(runtime.clock),
+    scheduler: new WriteScheduler(runtime.clock),
     decompressedBatchBytesMax: 1_048_576,
     onDiskFailure,
   });

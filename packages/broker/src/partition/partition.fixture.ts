@@ -99,7 +99,7 @@ export class PartitionRig {
   /** Records a fetch of a follower. A broker's epoch is its id plus 10. */
   fetched(replicaId: number, offset: number): void {
     const nowMs = this.clock.monotonicMs();
-    this.partition.followerFetched({ replicaId, offset, brokerEpoch: 10 + replicaId, nowMs });
+    this.partition.onFollowerFetch({ replicaId, offset, brokerEpoch: 10 + replicaId, nowMs });
   }
 
   /** Counts the syncs from now on. */

@@ -173,7 +173,7 @@ export class Partition {
   }
 
   /** Records a follower's fetch, which may advance the high watermark or expand the ISR. */
-  followerFetched(fetch: FollowerFetch): void {
+  onFollowerFetch(fetch: FollowerFetch): void {
     // A request from another session replaces the follower's state, so its session must read again.
     if (this.inSync.isIdle(fetch.replicaId)) this.#notifyWaiters();
 
@@ -183,7 +183,7 @@ export class Partition {
   }
 
   /** Applies an ISR that the controller has committed. */
-  isrChanged(change: { readonly isr: readonly number[]; readonly partitionEpoch: number }): void {
+  onIsrChanged(change: { readonly isr: readonly number[]; readonly partitionEpoch: number }): void {
     // The metadata update may have arrived first.
     if (change.partitionEpoch <= this.partitionEpoch) return;
 
@@ -199,12 +199,12 @@ export class Partition {
    * Recomputes the high watermark after an ISR evaluation, which may change the followers it waits
    * for.
    */
-  isrEvaluated(): void {
+  onIsrEvaluated(): void {
     this.#advanceHighWatermark();
   }
 
   /** Handles the controller's rejection of an ISR change. */
-  isrRejected(): void {
+  onIsrRejected(): void {
     this.inSync.clearProposal();
     this.#advanceHighWatermark();
   }
@@ -219,7 +219,7 @@ export class Partition {
     const needsMinIsr = request.requiredAcks === ACKS_ALL && request.awaitsReplicas !== true;
     if (needsMinIsr && this.inSync.isUnderMinIsr) {
       const result = rejectedAppend({ error: "NOT_ENOUGH_REPLICAS" }, this.log.logStartOffset);
-      this.counters?.appended(result, 0);
+      this.counters?.recordAppend(result, 0);
       request.done(result.error, result);
       return;
     }
@@ -242,7 +242,7 @@ export class Partition {
     const isOutOfOrder = result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER";
     if (isOutOfOrder && this.#validations.retryAsDuplicate(request)) return;
 
-    this.counters?.appended(result, request.bytes.length);
+    this.counters?.recordAppend(result, request.bytes.length);
     if (result.error !== "NONE") return request.done(result.error, result);
     this.#appendedBytes += result.storedBytes;
 
@@ -411,7 +411,7 @@ export class Partition {
     if (this.#isSyncing || !(isBehind || this.#pendingAcks.needsSync(this.log))) return;
 
     this.#isSyncing = true;
-    this.log.syncSoon(this.#onSynced);
+    this.log.requestSync(this.#onSynced);
   }
 
   readonly #onSynced = (): void => {
@@ -461,9 +461,9 @@ export class Partition {
 
   /** Updates `readableBytes`. Exact if `to` is the log end offset, and estimated otherwise. */
   #countReadableBytes(from: number, to: number): void {
-    const hiddenBytes = this.#appendedBytes - this.readableBytes;
-    const share = (to - from) / (this.log.logEndOffset - from);
-    this.readableBytes += Math.ceil(hiddenBytes * share);
+    const uncommittedBytes = this.#appendedBytes - this.readableBytes;
+    const fraction = (to - from) / (this.log.logEndOffset - from);
+    this.readableBytes += Math.ceil(uncommittedBytes * fraction);
   }
 
   #throwReadError(error: unknown): never {

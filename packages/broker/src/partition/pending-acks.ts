@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { AppendResult } from "../log/log.ts";
 
-type Done = (error: ErrorName, result: AppendResult) => void;
+type AckCallback = (error: ErrorName, result: AppendResult) => void;
 
 /** The log offsets that determine whether an append can be acknowledged. */
 interface DurableOffsets {
@@ -16,7 +16,7 @@ interface PendingAck {
   /** The offset up to which the log must be synced before the batch is acknowledged or readable. */
   readonly syncOffset: number;
   readonly result: AppendResult;
-  readonly done: Done;
+  readonly done: AckCallback;
 }
 
 /**
@@ -27,7 +27,7 @@ interface PendingAck {
 export class PendingAcks {
   #waiting: PendingAck[] = [];
 
-  add(result: AppendResult, syncOffset: number, done: Done): void {
+  add(result: AppendResult, syncOffset: number, done: AckCallback): void {
     const { firstOffset: baseOffset, lastOffset } = result;
     const ack = { baseOffset, endOffset: lastOffset + 1, syncOffset, result, done };
 

@@ -27,7 +27,7 @@ export class Replicas {
   }
 
   /** Returns `<topic>-<partition>` of each replica that is not in its ISR. */
-  outOfSync(nodeId: number): string[] {
+  outOfSyncNames(nodeId: number): string[] {
     const behind = [...this.all()].filter(({ isr }) => !isr.includes(nodeId));
     return behind.map(({ topic, index }) => `${topic}-${index}`);
   }

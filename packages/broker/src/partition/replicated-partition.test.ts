@@ -5,7 +5,7 @@ import { pairs } from "../log/cleaner/cleaner.fixture.ts";
 import { Throttle } from "../log/cleaner/throttle.ts";
 import { batch } from "../log/log.fixture.ts";
 import { leaderBatches, PartitionRig } from "./partition.fixture.ts";
-import { highWatermarkAt } from "./high-watermark-at.ts";
+import { waitForHighWatermark } from "./wait-for-high-watermark.ts";
 import { TopicCounters } from "./topic-counters.ts";
 
 /** A leader, node 1, with two followers in sync. */
@@ -93,15 +93,15 @@ describe("a leader", () => {
 
   test("applies a committed ISR, unless newer metadata has arrived first", async () => {
     const { sent, partition } = await waitingForThree();
-    partition.isrChanged({ isr: [1, 2], partitionEpoch: 1 });
+    partition.onIsrChanged({ isr: [1, 2], partitionEpoch: 1 });
     assert.deepEqual([sent.error, partition.isr], [undefined, [1, 2, 3]]);
-    partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
+    partition.onIsrChanged({ isr: [1, 2], partitionEpoch: 2 });
     assert.deepEqual([sent.error, partition.isr, partition.partitionEpoch], ["NONE", [1, 2], 2]);
   });
 
   test("keeps a pending ISR proposal when metadata with the current partition epoch arrives", async () => {
     const rig = await leader();
-    rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
+    rig.partition.onIsrChanged({ isr: [1, 2], partitionEpoch: 2 });
     rig.partition.inSync.setProposal(withThree);
     rig.applyMetadata({ isr: [1, 2], partitionEpoch: 2 });
     assert.equal(rig.partition.inSync.hasProposal, true);
@@ -111,7 +111,7 @@ describe("a leader", () => {
 
   test("updates its replica list from metadata even if it has already applied that partition epoch", async () => {
     const rig = await leader();
-    rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
+    rig.partition.onIsrChanged({ isr: [1, 2], partitionEpoch: 2 });
     rig.applyMetadata({ replicas: [1, 2], isr: [1, 2], partitionEpoch: 2 });
     assert.equal(rig.partition.inSync.isFollower(3), false);
   });
@@ -200,14 +200,15 @@ describe("a leader", () => {
   test("resolves a wait for the high watermark when it is reached or leadership is lost", async () => {
     const { rig, partition } = await waitingForThree();
     const resolved: number[] = [];
-    for (const at of [0, 1, 2]) void highWatermarkAt(partition, at).then(() => resolved.push(at));
+    for (const at of [0, 1, 2])
+      void waitForHighWatermark(partition, at).then(() => resolved.push(at));
     await rig.turn();
     assert.deepEqual(resolved, [0]);
     rig.fetched(3, 1);
     await rig.turn();
     assert.deepEqual(resolved, [0, 1]);
     rig.applyMetadata({ leader: 2, leaderEpoch: 2 });
-    await rig.clock.run(highWatermarkAt(partition, 9));
+    await rig.clock.run(waitForHighWatermark(partition, 9));
     assert.deepEqual(resolved, [0, 1, 2]);
   });
 
@@ -219,7 +220,7 @@ describe("a leader", () => {
     test(`fails pending appends when the leader becomes ${leaderId} with ISR ${isr.join()}`, async () => {
       const { rig, sent, partition } = await waitingForThree();
       rig.applyMetadata({ leader: leaderId, isr, leaderEpoch: 2 });
-      partition.isrEvaluated();
+      partition.onIsrEvaluated();
       assert.deepEqual([sent.error, partition.highWatermark], ["NOT_LEADER_OR_FOLLOWER", 0]);
     });
   }

@@ -27,7 +27,7 @@ export class ReplicationThrottle {
    * Caches each list of throttled replicas as a set. The lists can be long, and every fetch
    * searches them.
    */
-  readonly #sets = new WeakMap<readonly string[], ReadonlySet<string>>();
+  readonly #replicaSetCache = new WeakMap<readonly string[], ReadonlySet<string>>();
   #balanceBytes = 0;
   #filledMs: number;
 
@@ -37,32 +37,32 @@ export class ReplicationThrottle {
   }
 
   /** Whether a rate is set and the topic lists this broker's replica of the partition. */
-  covers({ topic, index }: { readonly topic: string; readonly index: number }): boolean {
+  isThrottled({ topic, index }: { readonly topic: string; readonly index: number }): boolean {
     const { rate, replicasOf, nodeId } = this.#options;
     if (rate() >= Number.MAX_SAFE_INTEGER) return false;
     const list = replicasOf(topic);
-    const listed = this.#sets.get(list) ?? new Set(list);
-    this.#sets.set(list, listed);
+    const listed = this.#replicaSetCache.get(list) ?? new Set(list);
+    this.#replicaSetCache.set(list, listed);
     return listed.has("*") || listed.has(`${index}:${nodeId}`);
   }
 
   /** Returns the bytes that replicas outside the ISR may transfer now, or 0 if they must wait. */
   allowedBytes(): number {
-    this.#fill();
+    this.#refill();
     return Math.max(0, Math.floor(this.#balanceBytes));
   }
 
   /** Records bytes that were sent or fetched for throttled replicas. */
-  count(bytes: number, { isInSync }: { readonly isInSync: boolean }): void {
+  recordBytes(bytes: number, { isInSync }: { readonly isInSync: boolean }): void {
     if (bytes === 0) return;
-    this.#fill();
+    this.#refill();
     const { rate, sampleSeconds, sampleCount } = this.#options;
     const windowBytes = rate() * sampleSeconds * sampleCount;
     const lowest = isInSync ? Math.min(this.#balanceBytes, -windowBytes) : -Infinity;
     this.#balanceBytes = Math.max(lowest, this.#balanceBytes - bytes);
   }
 
-  #fill(): void {
+  #refill(): void {
     const { clock, rate, sampleSeconds } = this.#options;
     const nowMs = clock.monotonicMs();
     const earnedBytes = (rate() * (nowMs - this.#filledMs)) / 1_000;

@@ -51,7 +51,7 @@ export class TopicCounters {
   }
 
   /** Counts an append on the leader. As in Kafka, a duplicate batch counts again. */
-  appended({ error, firstOffset, lastOffset }: AppendResult, sizeBytes: number): void {
+  recordAppend({ error, firstOffset, lastOffset }: AppendResult, sizeBytes: number): void {
     this.totalProduceRequests += 1;
     if (error === "NONE") {
       this.messagesIn += lastOffset - firstOffset + 1;

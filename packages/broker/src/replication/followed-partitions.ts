@@ -15,7 +15,7 @@ export interface FollowedPartition extends PartitionWaiter {
   /** Whether the partition has not yet been in a Fetch request in this leader epoch. */
   isNew: boolean;
   /** The latest append or truncation, which may still be in progress. */
-  working: Promise<unknown> | undefined;
+  pendingWrite: Promise<unknown> | undefined;
   isRemoved: boolean;
 }
 
@@ -59,7 +59,7 @@ export class FollowedPartitions {
       backoffMs: 0,
       lag: 0,
       isNew: true,
-      working: undefined,
+      pendingWrite: undefined,
       isRemoved: false,
       onPartitionChange: () => this.activate(followed),
     };

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { LeaderEpochCache } from "../log/leader-epoch-cache.ts";
-import { afterFetch, afterOutOfRange, type FollowedLog } from "./follower-rules.ts";
+import { stepAfterFetch, stepAfterOutOfRange, type FollowedLog } from "./follower-rules.ts";
 
 function logOf(logEndOffset: number, epochs: readonly (readonly [number, number])[]): FollowedLog {
   const cache = new LeaderEpochCache();
@@ -16,12 +16,14 @@ describe("a follower", () => {
   ]);
 
   test("appends the records of a successful response", () => {
-    assert.deepEqual(afterFetch(log, { error: "NONE", diverging: undefined }), { kind: "append" });
+    assert.deepEqual(stepAfterFetch(log, { error: "NONE", diverging: undefined }), {
+      kind: "append",
+    });
   });
 
   test("truncates to the leader's end offset of the diverging epoch", () => {
     const shorter = { epoch: 3, endOffset: 80 };
-    assert.deepEqual(afterFetch(log, { error: "NONE", diverging: shorter }), {
+    assert.deepEqual(stepAfterFetch(log, { error: "NONE", diverging: shorter }), {
       kind: "truncate",
       offset: 80,
     });
@@ -29,7 +31,7 @@ describe("a follower", () => {
 
   test("truncates to the end of its own earlier epoch if it lacks the diverging epoch", () => {
     const other = { epoch: 2, endOffset: 90 };
-    assert.deepEqual(afterFetch(log, { error: "NONE", diverging: other }), {
+    assert.deepEqual(stepAfterFetch(log, { error: "NONE", diverging: other }), {
       kind: "truncate",
       offset: 60,
     });
@@ -37,7 +39,7 @@ describe("a follower", () => {
 
   test("appends if the diverging epoch has its default value of -1", () => {
     const diverging = { epoch: -1, endOffset: -1 };
-    assert.deepEqual(afterFetch(log, { error: "NONE", diverging }), { kind: "append" });
+    assert.deepEqual(stepAfterFetch(log, { error: "NONE", diverging }), { kind: "append" });
   });
 
   // The expected offsets follow Kafka's AbstractFetcherThread.getOffsetTruncationState.
@@ -54,7 +56,7 @@ describe("a follower", () => {
     ["no more than its log end offset", log, 5, 120, 100],
   ] as const) {
     test(`truncates to ${what}`, () => {
-      const step = afterFetch(own, { error: "NONE", diverging: { epoch, endOffset } });
+      const step = stepAfterFetch(own, { error: "NONE", diverging: { epoch, endOffset } });
       assert.deepEqual(step, { kind: "truncate", offset });
     });
   }
@@ -68,7 +70,7 @@ describe("a follower", () => {
     "INCONSISTENT_TOPIC_ID",
   ] as const) {
     test(`waits for new metadata after ${error}`, () => {
-      assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "wait" });
+      assert.deepEqual(stepAfterFetch(log, { error, diverging: undefined }), { kind: "wait" });
     });
   }
 
@@ -77,24 +79,24 @@ describe("a follower", () => {
       { startOffset: 100, endOffset: 300 },
       { startOffset: 0, endOffset: 100 },
     ]) {
-      assert.deepEqual(afterOutOfRange(log, leader), { kind: "truncate", offset: 100 });
+      assert.deepEqual(stepAfterOutOfRange(log, leader), { kind: "truncate", offset: 100 });
     }
   });
 
   test("reports an error that new metadata cannot fix", () => {
     const error = "TOPIC_AUTHORIZATION_FAILED";
-    assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "report" });
+    assert.deepEqual(stepAfterFetch(log, { error, diverging: undefined }), { kind: "report" });
   });
 
   test("after OFFSET_OUT_OF_RANGE, restarts at the leader's log start or truncates to its log end", () => {
-    assert.deepEqual(afterFetch(log, { error: "OFFSET_OUT_OF_RANGE", diverging: undefined }), {
+    assert.deepEqual(stepAfterFetch(log, { error: "OFFSET_OUT_OF_RANGE", diverging: undefined }), {
       kind: "find-start",
     });
-    assert.deepEqual(afterOutOfRange(log, { startOffset: 200, endOffset: 300 }), {
+    assert.deepEqual(stepAfterOutOfRange(log, { startOffset: 200, endOffset: 300 }), {
       kind: "restart",
       offset: 200,
     });
-    assert.deepEqual(afterOutOfRange(log, { startOffset: 0, endOffset: 50 }), {
+    assert.deepEqual(stepAfterOutOfRange(log, { startOffset: 0, endOffset: 50 }), {
       kind: "truncate",
       offset: 50,
     });

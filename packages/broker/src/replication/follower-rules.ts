@@ -43,7 +43,7 @@ const transientErrors: ReadonlySet<ErrorName> = new Set([
   "INCONSISTENT_TOPIC_ID",
 ]);
 
-export function afterFetch(log: FollowedLog, { error, diverging }: FetchOutcome): FollowerStep {
+export function stepAfterFetch(log: FollowedLog, { error, diverging }: FetchOutcome): FollowerStep {
   if (error === "OFFSET_OUT_OF_RANGE") return { kind: "find-start" };
   if (error !== "NONE") return { kind: transientErrors.has(error) ? "wait" : "report" };
   if (diverging === undefined || diverging.epoch < 0) return { kind: "append" };
@@ -58,13 +58,14 @@ function truncationOffset(
   const localEnd = log.endOffsetForEpoch(leader.epoch);
   // If this log lacks the leader's epoch, use the end of its earlier epoch. The next fetch compares
   // again.
-  const ends = localEnd.epoch === leader.epoch || localEnd.epoch < 0 ? [leader.endOffset] : [];
-  if (localEnd.endOffset >= 0) ends.push(localEnd.endOffset);
-  return Math.min(...ends, log.logEndOffset);
+  const endOffsets =
+    localEnd.epoch === leader.epoch || localEnd.epoch < 0 ? [leader.endOffset] : [];
+  if (localEnd.endOffset >= 0) endOffsets.push(localEnd.endOffset);
+  return Math.min(...endOffsets, log.logEndOffset);
 }
 
 /** Decides where to resume after OFFSET_OUT_OF_RANGE. */
-export function afterOutOfRange(
+export function stepAfterOutOfRange(
   log: Pick<FollowedLog, "logEndOffset">,
   leader: { readonly startOffset: number; readonly endOffset: number },
 ): { readonly kind: "truncate" | "restart"; readonly offset: number } {

@@ -25,7 +25,12 @@ async function follower({ savedBatchesMax = 100, isLossAllowed = false, logStart
       info: (line) => lines.push(`info ${line}`),
       error: (line) => lines.push(`error ${line}`),
     },
-    saved: new SavedRecords({ runtime: { disk, clock }, path: "/data", bytesMax, retentionMs: 0 }),
+    savedRecords: new SavedRecords({
+      runtime: { disk, clock },
+      path: "/data",
+      bytesMax,
+      retentionMs: 0,
+    }),
     shorten: (_, offset, work) => {
       checkpoints.push(offset);
       return work();

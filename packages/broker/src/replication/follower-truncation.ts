@@ -4,7 +4,7 @@ import type { Partition } from "../partition/partition.ts";
 
 export interface FollowerTruncationOptions {
   readonly logger: Logger;
-  readonly saved: SavedRecords;
+  readonly savedRecords: SavedRecords;
   /** Lowers the partition's checkpoints to `offset` while `work` shortens its log. */
   shorten(partition: Partition, offset: number, work: () => Promise<void>): Promise<void>;
   /** Whether the operator has allowed the unclean election that made the leader's log shorter. */
@@ -27,22 +27,23 @@ export class FollowerTruncation {
 
   async truncate(partition: Partition, offset: number): Promise<string | undefined> {
     const { log } = partition;
-    const { saved } = this.#options;
+    const { savedRecords } = this.#options;
     if (offset >= log.logEndOffset) {
       await log.truncateTo(offset);
       return undefined;
     }
 
-    const refusal = this.#refusal(partition, offset);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.#rejectionReason(partition, offset);
+    if (rejection !== undefined) return rejection;
 
     let problem: string | undefined;
     const diskProblem = await this.#shorten(
       partition,
       log.layout.endAfterTruncation(offset),
       async () => {
-        problem = await saved.exclusively(
-          async () => this.#refusal(partition, offset) ?? (await this.#save(partition, offset)),
+        problem = await savedRecords.exclusively(
+          async () =>
+            this.#rejectionReason(partition, offset) ?? (await this.#save(partition, offset)),
         );
         if (problem === undefined) await log.truncateTo(offset);
       },
@@ -55,10 +56,10 @@ export class FollowerTruncation {
     return this.#shorten(partition, 0, () => partition.log.truncateFullyAndStartAt(offset));
   }
 
-  #refusal(partition: Partition, offset: number): string | undefined {
+  #rejectionReason(partition: Partition, offset: number): string | undefined {
     const { log, highWatermark, leaderId } = partition;
     const bytes = log.layout.bytesBetween(Math.max(offset, log.logStartOffset), highWatermark);
-    if (bytes === 0 || bytes <= this.#options.saved.availableBytes) return undefined;
+    if (bytes === 0 || bytes <= this.#options.savedRecords.availableBytes) return undefined;
     if (this.#options.isLossAllowed(partition)) return undefined;
     return (
       `replication is stopped. The leader, broker ${leaderId}, lacks the committed offsets ${offset} to ` +
@@ -69,20 +70,20 @@ export class FollowerTruncation {
   }
 
   async #save(partition: Partition, offset: number): Promise<undefined> {
-    const { logger, saved } = this.#options;
+    const { logger, savedRecords } = this.#options;
     const { log, highWatermark, leaderId } = partition;
     const name = `${partition.topic}-${partition.index}`;
     const startOffset = Math.max(offset, log.logStartOffset);
-    const file = await saved.saveTail(name, log, startOffset);
-    const truncating = `${name}: truncating from offset ${log.logEndOffset} to ${offset} to match the leader, broker ${leaderId}.`;
+    const file = await savedRecords.saveTail(name, log, startOffset);
+    const summary = `${name}: truncating from offset ${log.logEndOffset} to ${offset} to match the leader, broker ${leaderId}.`;
     const savedText =
       file === undefined
         ? "No records were saved (naru.saved.records.max.bytes)."
         : `Offsets ${startOffset} to ${file.endOffset - 1} are saved in ${file.path}.`;
-    if (startOffset >= highWatermark) logger.info(`${truncating} ${savedText}`);
+    if (startOffset >= highWatermark) logger.info(`${summary} ${savedText}`);
     else {
       const loss = `Offsets ${startOffset} to ${highWatermark - 1} were committed, and the leader has lost them.`;
-      logger.error(`${truncating} ${loss} ${savedText}`);
+      logger.error(`${summary} ${loss} ${savedText}`);
     }
   }
 

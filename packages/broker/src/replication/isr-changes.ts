@@ -19,7 +19,7 @@ export interface IsrChangesOptions {
 
 interface Proposal {
   readonly partition: Partition;
-  readonly wanted: readonly IsrMember[];
+  readonly proposedIsr: readonly IsrMember[];
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
 }
@@ -88,19 +88,19 @@ export class IsrChanges {
     while (this.#changed.size + retries.length > 0 && !this.#isClosed) {
       const changed = [...this.#changed];
       this.#changed.clear();
-      const proposals = changed.flatMap((partition) => this.#changeOf(partition) ?? []);
+      const proposals = changed.flatMap((partition) => this.#createProposal(partition) ?? []);
       proposals.push(...retries.filter(isPending));
       retries = proposals.length === 0 ? [] : await this.#send(proposals);
     }
     this.#isProposing = false;
   }
 
-  #changeOf(partition: Partition): Proposal | undefined {
+  #createProposal(partition: Partition): Proposal | undefined {
     if (!partition.isLeader) return undefined;
 
     const { clock, identity, brokers, config } = this.#options;
     const image = brokers();
-    const wanted = partition.inSync.evaluate({
+    const proposedIsr = partition.inSync.evaluate({
       nowMs: clock.monotonicMs(),
       highWatermark: partition.highWatermark,
       leaderEndOffset: partition.effectiveEndOffset,
@@ -113,11 +113,11 @@ export class IsrChanges {
       },
     });
 
-    if (wanted !== undefined) partition.inSync.setProposal(wanted);
-    partition.isrEvaluated();
-    if (wanted === undefined) return undefined;
+    if (proposedIsr !== undefined) partition.inSync.setProposal(proposedIsr);
+    partition.onIsrEvaluated();
+    if (proposedIsr === undefined) return undefined;
     const { leaderEpoch, partitionEpoch } = partition;
-    return { partition, wanted, leaderEpoch, partitionEpoch };
+    return { partition, proposedIsr, leaderEpoch, partitionEpoch };
   }
 
   /**
@@ -129,14 +129,14 @@ export class IsrChanges {
     try {
       const response = await controller.request(controllerCalls.alterPartition, {
         ...identity(),
-        topics: proposals.map(({ partition, wanted, leaderEpoch, partitionEpoch }) => ({
+        topics: proposals.map(({ partition, proposedIsr, leaderEpoch, partitionEpoch }) => ({
           topicId: partition.topicId,
           partitions: [
             {
               partitionIndex: partition.index,
               leaderEpoch,
               partitionEpoch,
-              newIsrWithEpochs: wanted,
+              newIsrWithEpochs: proposedIsr,
             },
           ],
         })),
@@ -157,8 +157,8 @@ export class IsrChanges {
   #onResponse(proposal: Proposal, result: PartitionResult): void {
     if (!isPending(proposal)) return;
     const error = errorByCode(result.errorCode);
-    if (error === "NONE") proposal.partition.isrChanged(result);
-    else if (!awaitMetadataErrors.has(error)) proposal.partition.isrRejected();
+    if (error === "NONE") proposal.partition.onIsrChanged(result);
+    else if (!awaitMetadataErrors.has(error)) proposal.partition.onIsrRejected();
   }
 }
 

@@ -22,13 +22,13 @@ export interface BrokerRequests {
  * Requests the log end offset and last epoch of another broker's replica of a leaderless partition.
  */
 export async function requestLogEnd(
-  others: BrokerRequests,
+  otherBrokers: BrokerRequests,
   brokerId: number,
   { topic, index, leaderEpoch }: Partition,
 ): Promise<LogEnd> {
   // With the current leader epoch, a replica responds only after it has stopped appending.
   const query = { partitionIndex: index, currentLeaderEpoch: leaderEpoch, timestamp: LATEST };
-  const { topics } = await others.request(brokerId, listOffsetsCall, {
+  const { topics } = await otherBrokers.request(brokerId, listOffsetsCall, {
     replicaId: DEBUGGING_REPLICA_ID,
     topics: [{ name: topic, partitions: [query] }],
   });

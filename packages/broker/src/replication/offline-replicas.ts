@@ -12,23 +12,23 @@ import type { Replicas } from "../partition/replicas.ts";
 import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
 import { requestLogEnd, type BrokerRequests } from "./log-ends.ts";
 import {
-  afterComparison,
+  stepAfterComparison,
   isRebuilt,
   needsReview,
   offlineStep,
   type OfflineStep,
 } from "./offline-rules.ts";
 
-const REVIEW_MS = 1_000;
+const REVIEW_INTERVAL_MS = 1_000;
 /** Gives an intact replica that has never had a record the time to be elected. */
 const EMPTIED_WARNING_DELAY_MS = 5_000;
-const UNCLEAN = 1;
+const UNCLEAN_ELECTION = 1;
 
 export interface OfflineReplicasOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly controller: Pick<ControllerChannel, "request">;
-  readonly others: BrokerRequests;
+  readonly otherBrokers: BrokerRequests;
   readonly replicas: Replicas;
   readonly directoryId: string;
   readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
@@ -64,7 +64,7 @@ export class OfflineReplicas {
   readonly #watched = new Map<string, WatchedPartition>();
   #timer: Timer | undefined;
   #isReviewing = false;
-  #isStale = false;
+  #isReviewRequested = false;
   #isDiskWritable = true;
   #isProbing = false;
   #isClosed = false;
@@ -74,7 +74,7 @@ export class OfflineReplicas {
   }
 
   /** Must be called after each metadata update. */
-  published(delta: MetadataDelta): void {
+  onMetadataUpdate(delta: MetadataDelta): void {
     const { brokerId } = this.#options.identity();
     for (const { topic, partition, after } of changedPartitions(delta)) {
       if (!after.replicas.includes(brokerId) || !needsReview(after)) continue;
@@ -87,7 +87,7 @@ export class OfflineReplicas {
   resign(replica: ReplicaId, reason: string): void {
     const partition = this.#imageOf(replica);
     const isAtReserve = reason === RESERVE_REACHED;
-    if (partition === undefined || !this.#isDispensable({ ...replica, isAtReserve }, partition))
+    if (partition === undefined || !this.#canLeaveIsr({ ...replica, isAtReserve }, partition))
       return;
 
     const watched = this.#watch(replica);
@@ -110,10 +110,7 @@ export class OfflineReplicas {
     this.#timer?.cancel();
   }
 
-  #isDispensable(
-    { topic, isAtReserve }: WatchedPartition,
-    { leader, isr }: PartitionImage,
-  ): boolean {
+  #canLeaveIsr({ topic, isAtReserve }: WatchedPartition, { leader, isr }: PartitionImage): boolean {
     const { identity, topicConfig } = this.#options;
     const { brokerId } = identity();
     if (this.#isClosed || !isr.includes(brokerId)) return false;
@@ -138,15 +135,15 @@ export class OfflineReplicas {
   }
 
   async #review(): Promise<void> {
-    this.#isStale = true;
+    this.#isReviewRequested = true;
     if (this.#isReviewing) return;
     this.#isReviewing = true;
-    while (this.#isStale && !this.#isClosed) {
-      this.#isStale = false;
+    while (this.#isReviewRequested && !this.#isClosed) {
+      this.#isReviewRequested = false;
       for (const [key, each] of this.#watched) if (this.#isSettled(each)) this.#watched.delete(key);
       if (this.#watched.size === 0) break;
       // The next review retries a failed request.
-      await this.#takeSteps([...this.#watched.values()]).catch((error: unknown) =>
+      await this.#runSteps([...this.#watched.values()]).catch((error: unknown) =>
         this.#options.logger.debug(`Offline replicas could not be updated. ${messageOf(error)}`),
       );
     }
@@ -163,7 +160,7 @@ export class OfflineReplicas {
 
   #reviewLater(): void {
     if (this.#timer !== undefined || this.#watched.size === 0 || this.#isClosed) return;
-    this.#timer = this.#options.clock.schedule(REVIEW_MS, () => {
+    this.#timer = this.#options.clock.schedule(REVIEW_INTERVAL_MS, () => {
       this.#timer = undefined;
       void this.#probeDisk();
       void this.#review();
@@ -178,18 +175,18 @@ export class OfflineReplicas {
     if (this.#isDiskWritable) await this.#review();
   }
 
-  async #takeSteps(watched: readonly WatchedPartition[]): Promise<void> {
+  async #runSteps(watched: readonly WatchedPartition[]): Promise<void> {
     const steps = await Promise.all(watched.map((each) => this.#stepOf(each)));
     if (this.#isClosed) return;
-    const taking = (step: OfflineStep): WatchedPartition[] =>
+    const partitionsWithStep = (step: OfflineStep): WatchedPartition[] =>
       watched.filter((_, at) => steps[at] === step);
-    const online = taking("go-online");
+    const online = partitionsWithStep("go-online");
     const leaderless = online.filter((each) => this.#imageOf(each)?.leader === -1);
     await this.#assign(this.#options.directoryId, online);
     // Kafka's controller elects based on the directories before the request, so send it again.
     await this.#assign(this.#options.directoryId, leaderless);
-    await this.#assign(LOST_DIRECTORY, taking("go-offline"));
-    await this.#elect(taking("elect"));
+    await this.#assign(LOST_DIRECTORY, partitionsWithStep("go-offline"));
+    await this.#elect(partitionsWithStep("elect"));
   }
 
   async #stepOf(watched: WatchedPartition): Promise<OfflineStep> {
@@ -208,7 +205,7 @@ export class OfflineReplicas {
     if (step !== "compare") return step;
 
     try {
-      const next = await this.#compare(localReplica, partition);
+      const next = await this.#compareLogs(localReplica, partition);
       if (!this.#needsOperator(localReplica, partition, next)) return next;
 
       this.#warnEmptied(watched);
@@ -232,8 +229,8 @@ export class OfflineReplicas {
     return log.sizeBytes === 0 && isEmptied({ topic, topicId, partition: index });
   }
 
-  async #compare(localReplica: Partition, partition: PartitionImage): Promise<OfflineStep> {
-    const { identity, image, others, topicConfig } = this.#options;
+  async #compareLogs(localReplica: Partition, partition: PartitionImage): Promise<OfflineStep> {
+    const { identity, image, otherBrokers, topicConfig } = this.#options;
     const { brokerId } = identity();
     const { brokers } = image();
     if (!isActive(brokers, brokerId)) return "wait";
@@ -250,15 +247,15 @@ export class OfflineReplicas {
     const ends = partition.replicas
       .filter((id) => isActive(brokers, id))
       .map(async (id) =>
-        id === brokerId ? ownEnd : await requestLogEnd(others, id, localReplica),
+        id === brokerId ? ownEnd : await requestLogEnd(otherBrokers, id, localReplica),
       );
-    return afterComparison(partition, brokerId, await Promise.all(ends));
+    return stepAfterComparison(partition, brokerId, await Promise.all(ends));
   }
 
   async #elect(watched: readonly WatchedPartition[]): Promise<void> {
     if (watched.length === 0) return;
     const response = await this.#options.controller.request(controllerCalls.electLeaders, {
-      electionType: UNCLEAN,
+      electionType: UNCLEAN_ELECTION,
       topicPartitions: watched.map(({ topic, partition }) => ({ topic, partitions: [partition] })),
     });
     if (response.errorCode !== codeOf("CLUSTER_AUTHORIZATION_FAILED")) return;

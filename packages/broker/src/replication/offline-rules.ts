@@ -34,17 +34,17 @@ export interface LogEnd {
 export type OfflineStep = "wait" | "go-online" | "go-offline" | "elect";
 
 /** The local state of this broker's replica. */
-export interface OwnReplica {
+export interface LocalReplica {
   readonly brokerId: number;
   /** Whether it went offline because its disk was full or stalled, without losing any records. */
   readonly hasResigned: boolean;
   readonly isDiskWritable: boolean;
 }
 
-/** Returns the next step for this broker's replica. After "compare", call `afterComparison`. */
+/** Returns the next step for this broker's replica. After "compare", call `stepAfterComparison`. */
 export function offlineStep(
   partition: PartitionImage,
-  localReplica: OwnReplica,
+  localReplica: LocalReplica,
 ): OfflineStep | "compare" {
   const { leader, isr, elr } = partition;
   const lost = lostReplicas(partition);
@@ -82,7 +82,7 @@ export function isRebuilt({ isr, elr, lastKnownElr }: PartitionImage): boolean {
 }
 
 /** Returns the next step, given the log ends of the replicas in the order of their assignment. */
-export function afterComparison(
+export function stepAfterComparison(
   partition: PartitionImage,
   brokerId: number,
   ends: readonly LogEnd[],
@@ -103,8 +103,8 @@ export function afterComparison(
     return online[0] === best ? "elect" : "wait";
   }
 
-  const before = ends.slice(0, ends.indexOf(best)).filter((end) => online.includes(end));
-  return before.some((end) => end.brokerId === brokerId) ? "go-offline" : "wait";
+  const precedingReplicas = ends.slice(0, ends.indexOf(best)).filter((end) => online.includes(end));
+  return precedingReplicas.some((end) => end.brokerId === brokerId) ? "go-offline" : "wait";
 }
 
 /** Compares by epoch first, because a later epoch's leader had all earlier committed records. */

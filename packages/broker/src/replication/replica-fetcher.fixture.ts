@@ -53,7 +53,12 @@ export class FetcherRig {
     });
     const truncation = new FollowerTruncation({
       logger,
-      saved: new SavedRecords({ runtime: sim, path: "/data", bytesMax: 1_000, retentionMs: 0 }),
+      savedRecords: new SavedRecords({
+        runtime: sim,
+        path: "/data",
+        bytesMax: 1_000,
+        retentionMs: 0,
+      }),
       shorten: (_partition, _offset, work) => work(),
       isLossAllowed: () => false,
     });

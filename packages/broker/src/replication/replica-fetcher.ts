@@ -14,7 +14,7 @@ import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime"
 import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
 import type { LeaderOffsets, Partition } from "../partition/partition.ts";
 import { FollowedPartitions, type FollowedPartition } from "./followed-partitions.ts";
-import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
+import { stepAfterFetch, stepAfterOutOfRange } from "./follower-rules.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
 import { EARLIEST, LATEST } from "./log-ends.ts";
 import { ResponseBuffer } from "./response-buffer.ts";
@@ -30,7 +30,7 @@ const BACKOFF_MS_MIN = 2;
 const INTERRUPT_MS = 2;
 const LOGGED_FAILURES_MAX = 4;
 /** Metadata normally propagates faster than this. A longer mismatch suggests a wrong address. */
-const DISAGREEMENT_MS_MAX = 30_000;
+const METADATA_MISMATCH_MS_MAX = 30_000;
 
 /** Kafka's `replica.*` settings for followers. */
 export interface FetcherConfig {
@@ -109,7 +109,7 @@ export class ReplicaFetcher {
     this.#followed.remove(followed);
     if (this.#followed.size === 0) this.#disconnect();
     // The fetch loop reports any failure.
-    await followed.working?.catch(() => {});
+    await followed.pendingWrite?.catch(() => {});
   }
 
   async close(): Promise<void> {
@@ -156,7 +156,7 @@ export class ReplicaFetcher {
   }
 
   async #step(signal: AbortSignal): Promise<void> {
-    const ready = this.#ready();
+    const ready = this.#readyPartitions();
     // A fetch offset acknowledges all earlier records, so sync first. A former leader may have
     // unsynced records.
     const unsynced = ready.filter(({ partition }) => !partition.meetsFlushPolicy);
@@ -182,12 +182,13 @@ export class ReplicaFetcher {
   }
 
   /** Returns the active partitions that are neither backing off nor throttled. */
-  #ready(): FollowedPartition[] {
+  #readyPartitions(): FollowedPartition[] {
     const nowMs = this.#options.runtime.clock.monotonicMs();
     for (const followed of this.#followed.active) {
-      const isHeld =
-        followed.retryAtMs <= nowMs && this.#options.throttled.holdsBack(followed.partition);
-      if (isHeld) followed.retryAtMs = nowMs + THROTTLED_MS;
+      const isThrottled =
+        followed.retryAtMs <= nowMs &&
+        this.#options.throttled.excludesFromFetch(followed.partition);
+      if (isThrottled) followed.retryAtMs = nowMs + THROTTLED_MS;
     }
     return [...this.#followed.active].filter(({ retryAtMs }) => retryAtMs <= nowMs);
   }
@@ -195,8 +196,9 @@ export class ReplicaFetcher {
   /** Waits until a partition is added or a partition's backoff expires. */
   async #untilReady(): Promise<void> {
     const { clock } = this.#options.runtime;
-    const due = Array.from(this.#followed.active, ({ retryAtMs }) => retryAtMs);
-    const sleepMs = due.length === 0 ? Infinity : Math.min(...due) - clock.monotonicMs();
+    const retryTimesMs = Array.from(this.#followed.active, ({ retryAtMs }) => retryAtMs);
+    const sleepMs =
+      retryTimesMs.length === 0 ? Infinity : Math.min(...retryTimesMs) - clock.monotonicMs();
     await this.#sleep(sleepMs, clock);
   }
 
@@ -216,7 +218,10 @@ export class ReplicaFetcher {
     const maxWaitMs = this.#waitMs(ready);
     if (maxWaitMs > 0) this.#longPoll = {};
     const requested = ready.map(({ partition }) => partition);
-    const maxBytesOf = this.#options.throttled.shares(requested, config.replicaFetchMaxBytes);
+    const maxBytesOf = this.#options.throttled.divideAllowance(
+      requested,
+      config.replicaFetchMaxBytes,
+    );
     const draft = {
       replicaState: { replicaId: this.#options.nodeId, replicaEpoch: this.#options.brokerEpoch() },
       maxWaitMs,
@@ -242,20 +247,20 @@ export class ReplicaFetcher {
     this.#session.answered(response);
     if (response.responses.length === 0) this.#buffer.release();
 
-    const working: Promise<void>[] = [];
+    const pendingWrites: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
       for (const result of partitions) {
         const followed = this.#followed.get(topicId, result.partitionIndex);
         // Ignore the response for a partition that was re-added since the request, in a new leader
         // epoch.
         if (followed?.isNew === false)
-          working.push(this.#handlePartition(followed, result, connection));
+          pendingWrites.push(this.#handlePartition(followed, result, connection));
         else this.#renewSession();
       }
     }
     // Wait for all partitions even if one fails, so that the next fetch cannot repeat a truncation.
-    const ends = await Promise.allSettled(working);
-    const failed = ends.find((each) => each.status === "rejected");
+    const outcomes = await Promise.allSettled(pendingWrites);
+    const failed = outcomes.find((each) => each.status === "rejected");
     if (failed !== undefined) throw failed.reason;
   }
 
@@ -301,29 +306,33 @@ export class ReplicaFetcher {
 
     const error = errorByCode(result.errorCode);
     const diverging = result.divergingEpoch.epoch < 0 ? undefined : result.divergingEpoch;
-    const step = afterFetch(followed.partition.log, { error, diverging });
+    const step = stepAfterFetch(followed.partition.log, { error, diverging });
 
     if (step.kind === "append") await this.#handleRecords(followed, result);
     else if (step.kind === "truncate") await this.#truncate(followed, step.offset);
-    else if (step.kind === "find-start") await this.#findStart(followed, connection);
-    else if (step.kind === "wait") this.#backOff(followed, this.#disagreement(followed, error));
-    else this.#backOff(followed, refusalText(this.#options.leaderId, error));
+    else if (step.kind === "find-start") await this.#handleOutOfRange(followed, connection);
+    else if (step.kind === "wait")
+      this.#backOff(followed, this.#checkMetadataMismatch(followed, error));
+    else this.#backOff(followed, rejectionText(this.#options.leaderId, error));
   }
 
   async #handleRecords(followed: FollowedPartition, result: PartitionResult): Promise<void> {
     const { partition } = followed;
     const { highWatermark, logStartOffset } = result;
-    const received = result.records ?? NOTHING;
+    const received = result.records ?? EMPTY_RECORDS;
     const records = upToEpoch(received, partition.leaderEpoch);
 
     const appending = this.#append(partition, records, { highWatermark, logStartOffset });
-    const problem = await (followed.working = appending);
+    const problem = await (followed.pendingWrite = appending);
     followed.lag = Math.max(0, highWatermark - partition.log.logEndOffset);
-    this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
+    this.#options.throttled.recordFetch(partition, { bytes: records.length, highWatermark });
 
     if (problem !== undefined) this.#backOff(followed, problem);
     else if (records.length < received.length)
-      this.#backOff(followed, this.#disagreement(followed, "records of a newer leader epoch"));
+      this.#backOff(
+        followed,
+        this.#checkMetadataMismatch(followed, "records of a newer leader epoch"),
+      );
     else {
       followed.backoffMs = 0;
       followed.problem = undefined;
@@ -337,18 +346,21 @@ export class ReplicaFetcher {
     const { logEndOffset, latestEpoch } = log;
 
     this.#renewSession();
-    const problem = await (followed.working = this.#options.truncation.truncate(partition, offset));
+    const problem = await (followed.pendingWrite = this.#options.truncation.truncate(
+      partition,
+      offset,
+    ));
 
     if (problem !== undefined) this.#backOff(followed, problem);
     else if (log.logEndOffset === logEndOffset && log.latestEpoch === latestEpoch)
-      this.#backOff(followed, this.#disagreement(followed, "a diverging epoch"));
+      this.#backOff(followed, this.#checkMetadataMismatch(followed, "a diverging epoch"));
   }
 
-  #disagreement(followed: FollowedPartition, response: string): string | undefined {
+  #checkMetadataMismatch(followed: FollowedPartition, response: string): string | undefined {
     const { runtime, leaderId, address } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     followed.waitingSinceMs ??= nowMs;
-    if (nowMs - followed.waitingSinceMs < DISAGREEMENT_MS_MAX) return undefined;
+    if (nowMs - followed.waitingSinceMs < METADATA_MISMATCH_MS_MAX) return undefined;
     const { host, port } = address();
     return (
       `the leader, broker ${leaderId}, keeps returning ${response} at ${host}:${port}. Check ` +
@@ -376,22 +388,25 @@ export class ReplicaFetcher {
     return error === "NONE" ? undefined : appendFailureText(partition, error);
   }
 
-  async #findStart(followed: FollowedPartition, connection: BrokerConnection): Promise<void> {
+  async #handleOutOfRange(
+    followed: FollowedPartition,
+    connection: BrokerConnection,
+  ): Promise<void> {
     const { partition } = followed;
-    const ends = [];
+    const offsets = [];
     for (const timestamp of [LATEST, EARLIEST]) {
       const offset = await this.#listOffset(partition, timestamp, connection);
       if (offset === undefined) {
         this.#backOff(followed, undefined);
         return;
       }
-      ends.push(offset);
+      offsets.push(offset);
     }
-    const [endOffset, startOffset] = ends as [number, number];
-    const next = afterOutOfRange(partition.log, { startOffset, endOffset });
+    const [endOffset, startOffset] = offsets as [number, number];
+    const next = stepAfterOutOfRange(partition.log, { startOffset, endOffset });
     if (followed.isRemoved) return;
-    const working = this.#options.truncation[next.kind](partition, next.offset);
-    this.#backOff(followed, await (followed.working = working));
+    const truncation = this.#options.truncation[next.kind](partition, next.offset);
+    this.#backOff(followed, await (followed.pendingWrite = truncation));
   }
 
   async #listOffset(
@@ -430,7 +445,7 @@ export class ReplicaFetcher {
   }
 }
 
-const NOTHING = new Uint8Array();
+const EMPTY_RECORDS = new Uint8Array();
 
 function appendFailureText({ leaderId, log }: Partition, error: ErrorName): string {
   const failure = `records from broker ${leaderId} could not be appended at offset ${log.logEndOffset} (${error})`;
@@ -439,7 +454,7 @@ function appendFailureText({ leaderId, log }: Partition, error: ErrorName): stri
     : `${failure}. The leader's log may be corrupt there: see docs/operating/damaged-data.md`;
 }
 
-function refusalText(leaderId: number, error: ErrorName): string {
+function rejectionText(leaderId: number, error: ErrorName): string {
   const hint =
     error === "TOPIC_AUTHORIZATION_FAILED" ? ": brokers need CLUSTER_ACTION on the cluster" : "";
   return `broker ${leaderId} rejects this follower with ${error}${hint}`;

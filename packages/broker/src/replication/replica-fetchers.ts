@@ -23,19 +23,19 @@ export interface FetchersOptions {
 export class ReplicaFetchers {
   readonly #options: FetchersOptions;
   readonly #fetchers = new Map<string, ReplicaFetcher>();
-  readonly #following = new Map<Partition, ReplicaFetcher>();
-  #count: number;
+  readonly #fetcherByPartition = new Map<Partition, ReplicaFetcher>();
+  #fetchersPerLeader: number;
 
   constructor(options: FetchersOptions) {
     this.#options = options;
-    this.#count = options.config().numReplicaFetchers;
+    this.#fetchersPerLeader = options.config().numReplicaFetchers;
   }
 
   /** Replicates a partition from its leader until `release` is called. */
   follow(partition: Partition): void {
-    if (this.#following.has(partition)) return;
+    if (this.#fetcherByPartition.has(partition)) return;
     const fetcher = this.#fetcherOf(partition);
-    this.#following.set(partition, fetcher);
+    this.#fetcherByPartition.set(partition, fetcher);
     fetcher.follow(partition);
   }
 
@@ -43,18 +43,18 @@ export class ReplicaFetchers {
    * Stops replicating a partition. Resolves when its log is idle, so that it can become the leader.
    */
   async release(partition: Partition): Promise<void> {
-    const fetcher = this.#following.get(partition);
+    const fetcher = this.#fetcherByPartition.get(partition);
     if (fetcher === undefined) return;
-    this.#following.delete(partition);
+    this.#fetcherByPartition.delete(partition);
     await fetcher.unfollow(partition);
   }
 
   /** Redistributes the partitions if `num.replica.fetchers` has changed. */
   async resize(): Promise<void> {
     const count = this.#options.config().numReplicaFetchers;
-    if (count === this.#count) return;
-    this.#count = count;
-    const partitions = [...this.#following.keys()];
+    if (count === this.#fetchersPerLeader) return;
+    this.#fetchersPerLeader = count;
+    const partitions = [...this.#fetcherByPartition.keys()];
     for (const partition of partitions) await this.release(partition);
     for (const partition of partitions) this.follow(partition);
   }
@@ -77,7 +77,7 @@ export class ReplicaFetchers {
 
   /** Returns the fetcher with the fewest partitions among those for the partition's leader. */
   #fetcherOf({ leaderId }: Partition): ReplicaFetcher {
-    const fetchers = Array.from({ length: this.#count }, (_, index) =>
+    const fetchers = Array.from({ length: this.#fetchersPerLeader }, (_, index) =>
       this.#fetcherAt(leaderId, index),
     );
     return fetchers.reduce((best, other) =>

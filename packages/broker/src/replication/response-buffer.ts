@@ -1,5 +1,5 @@
 /** Maximum size of the reused buffer. It exceeds the default `replica.fetch.response.max.bytes`. */
-const KEPT_BYTES_MAX = 16_777_216;
+const REUSED_BYTES_MAX = 16_777_216;
 
 /**
  * A reusable buffer for one fetcher's responses, which it handles one at a time. Allocating a
@@ -10,7 +10,7 @@ export class ResponseBuffer {
 
   /** Returns memory of this size, and invalidates the previous response. */
   readonly allocate = (bytes: number): Uint8Array => {
-    if (bytes > KEPT_BYTES_MAX) return new Uint8Array(bytes);
+    if (bytes > REUSED_BYTES_MAX) return new Uint8Array(bytes);
     if (bytes > this.#buffer.length)
       this.#buffer = new Uint8Array(2 ** Math.ceil(Math.log2(bytes)));
     return this.#buffer.subarray(0, bytes);

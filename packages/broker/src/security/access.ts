@@ -10,21 +10,21 @@ export interface Access {
   /** Returns whether the principal may be able to write to at least one topic. */
   allowsWritingSomeTopic(): boolean;
   /** Reports that an action was denied to a request of the given API. */
-  refused(action: Action, apiName: string): void;
+  reportDenial(action: Action, apiName: string): void;
 }
 
 /** Allows everything. Used for super users, and for all clients if there is no authorizer. */
 export const fullAccess: Access = {
   allows: () => true,
   allowsWritingSomeTopic: () => true,
-  refused() {},
+  reportDenial() {},
 };
 
 /** Denies everything. Used for a connection that has not authenticated yet. */
 export const noAccess: Access = {
   allows: () => false,
   allowsWritingSomeTopic: () => false,
-  refused() {},
+  reportDenial() {},
 };
 
 /** The sender of one request. */
@@ -42,12 +42,12 @@ export function isAuthorized(
 ): boolean {
   const { access } = caller;
   if (access.allows(operation, resourceType, resourceName)) return true;
-  access.refused({ operation, resourceType, resourceName }, caller.apiName);
+  access.reportDenial({ operation, resourceType, resourceName }, caller.apiName);
   return false;
 }
 
 /** Authorizes CREATE or DELETE on a topic. The same permission on the cluster covers all topics. */
-export function mayOnClusterOrTopic(
+export function isAuthorizedOnClusterOrTopic(
   caller: Caller,
   operation: "CREATE" | "DELETE",
   topic: string,
@@ -73,7 +73,7 @@ export const authorizationErrors = {
  * Authorizes access to a configuration and returns the error if it is denied. Broker and logger
  * configurations require the permission on the cluster resource.
  */
-export function configRefusal(
+export function configAuthorizationError(
   caller: Caller,
   operation: "DESCRIBE_CONFIGS" | "ALTER_CONFIGS",
   resource: { readonly resourceType: number; readonly resourceName: string },

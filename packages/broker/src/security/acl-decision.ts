@@ -94,12 +94,13 @@ export function hasWritableTopic(acls: AclsImage, requestor: Requestor): boolean
   for (const { record: allow } of acls.records()) {
     if (allow.resourceType !== resourceTypes.TOPIC || isDeny(allow) || !applies(allow)) continue;
     const { resourceName } = allow;
-    const others = aclsForResource(acls, {
+    const topicAcls = aclsForResource(acls, {
       operation: "WRITE",
       resourceType: "TOPIC",
       resourceName,
     });
-    if (![...others].some((acl) => isDeny(acl) && applies(acl) && covers(acl, allow))) return true;
+    if (![...topicAcls].some((acl) => isDeny(acl) && applies(acl) && covers(acl, allow)))
+      return true;
   }
   return false;
 }

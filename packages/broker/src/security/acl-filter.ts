@@ -18,13 +18,13 @@ const MATCH = 2;
 
 /** Returns the ACLs that match a filter, with their ids. */
 export function filterAcls(acls: AclsImage, filter: AclFilter): (Acl & { readonly id: string })[] {
-  const isCode = (requested: number, code: number): boolean =>
+  const matchesCode = (requested: number, code: number): boolean =>
     requested === ANY || requested === code;
   return Array.from(acls.records(), ({ record }) => record).filter(
     (acl) =>
-      isCode(filter.resourceTypeFilter, acl.resourceType) &&
-      isCode(filter.operation, acl.operation) &&
-      isCode(filter.permissionType, acl.permissionType) &&
+      matchesCode(filter.resourceTypeFilter, acl.resourceType) &&
+      matchesCode(filter.operation, acl.operation) &&
+      matchesCode(filter.permissionType, acl.permissionType) &&
       (filter.principalFilter ?? acl.principal) === acl.principal &&
       (filter.hostFilter ?? acl.host) === acl.host &&
       matchesPattern(filter, acl),

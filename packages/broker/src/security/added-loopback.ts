@@ -38,12 +38,16 @@ export function forwardedHost(
   const rules = Array.from(acls.records(), ({ record }) => record).filter(
     ({ principal, host }) => host !== "*" && [client.principal, "User:*"].includes(principal),
   );
-  const namedBy = (type: number): string | undefined =>
+  const findHostInAcls = (type: number): string | undefined =>
     [IPV4_LOOPBACK, IPV6_LOOPBACK].find((address) =>
       rules.some(
         (rule) => rule.permissionType === type && hostMatches(rule.host, javaAddress(address)),
       ),
     );
 
-  return namedBy(permissionTypes.DENY) ?? namedBy(permissionTypes.ALLOW) ?? client.clientHost;
+  return (
+    findHostInAcls(permissionTypes.DENY) ??
+    findHostInAcls(permissionTypes.ALLOW) ??
+    client.clientHost
+  );
 }

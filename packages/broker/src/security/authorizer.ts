@@ -18,11 +18,11 @@ export interface AuthorizerOptions {
   readonly superUsers: ReadonlySet<string>;
   /** `allow.everyone.if.no.acl.found` */
   readonly allowsWithoutAcl: boolean;
-  readonly onRefusal: (refusal: Refusal) => void;
+  readonly onDenial: (denial: Denial) => void;
 }
 
 /** A denied action, with the DENY ACL that caused it, if any. */
-export interface Refusal extends Requestor, Action {
+export interface Denial extends Requestor, Action {
   readonly apiName: string;
   readonly deniedBy: Acl | undefined;
 }
@@ -43,7 +43,7 @@ export class Authorizer {
   }
 
   /** Switches to a new set of ACLs, which also applies to existing `Access` objects. */
-  follow(acls: AclsImage): void {
+  updateAcls(acls: AclsImage): void {
     if (acls === this.#shared.acls) return;
     this.#shared.acls = acls;
     this.#shared.clearCaches();
@@ -69,7 +69,7 @@ export class Authorizer {
 class SharedDecisions {
   readonly options: AuthorizerOptions;
   acls = AclsImage.none;
-  readonly #caching = new Set<AclAccess>();
+  readonly #accessesWithCache = new Set<AclAccess>();
   #count = 0;
 
   constructor(options: AuthorizerOptions) {
@@ -80,12 +80,12 @@ class SharedDecisions {
   reserve(access: AclAccess): void {
     if (this.#count >= DECISIONS_MAX) this.clearCaches();
     this.#count += 1;
-    this.#caching.add(access);
+    this.#accessesWithCache.add(access);
   }
 
   clearCaches(): void {
-    for (const access of this.#caching) access.clearCache();
-    this.#caching.clear();
+    for (const access of this.#accessesWithCache) access.clearCache();
+    this.#accessesWithCache.clear();
     this.#count = 0;
   }
 }
@@ -114,10 +114,10 @@ class AclAccess implements Access {
     return (this.#writesSomeTopic ??= hasWritableTopic(this.#shared.acls, this.#requestor));
   }
 
-  refused(action: Action, apiName: string): void {
+  reportDenial(action: Action, apiName: string): void {
     const finding = this.#find(action.operation, action.resourceType, action.resourceName);
     const deniedBy = typeof finding === "object" ? finding : undefined;
-    this.#shared.options.onRefusal({ ...this.#requestor, ...action, apiName, deniedBy });
+    this.#shared.options.onDenial({ ...this.#requestor, ...action, apiName, deniedBy });
   }
 
   clearCache(): void {
@@ -127,8 +127,8 @@ class AclAccess implements Access {
 
   #find(operation: AclOperation, resourceType: ResourceType, resourceName: string): AclFinding {
     const slot = resourceTypes[resourceType] * 16 + aclOperations[operation];
-    const known = this.#decisions[slot]?.get(resourceName);
-    if (known !== undefined) return known;
+    const cached = this.#decisions[slot]?.get(resourceName);
+    if (cached !== undefined) return cached;
     const acls = aclsForResource(this.#shared.acls, { operation, resourceType, resourceName });
     const finding = decidingAcl(acls, this.#requestor, operation);
     if (resourceName.length <= NAME_LENGTH_MAX) {

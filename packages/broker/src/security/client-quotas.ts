@@ -26,29 +26,34 @@ export class ClientQuotas {
   readonly connectionRates = new Map<string, number>();
   defaultConnectionRate: number | undefined;
   readonly window: QuotaWindow;
-  readonly #produced: QuotaKind<SampledRate>;
-  readonly #fetched: QuotaKind<SampledRate>;
-  readonly #time: QuotaKind<SampledRate>;
+  readonly #produceQuotas: QuotaKind<SampledRate>;
+  readonly #fetchQuotas: QuotaKind<SampledRate>;
+  readonly #requestQuotas: QuotaKind<SampledRate>;
   readonly #mutations: QuotaKind<TokenBucket>;
   #image = ClientQuotasImage.none;
 
   constructor(windows: { readonly clients: QuotaWindow; readonly mutations: QuotaWindow }) {
     const rate = (): SampledRate => new SampledRate(windows.clients);
     this.window = windows.clients;
-    this.#produced = new QuotaKind("producer_byte_rate", rate);
-    this.#fetched = new QuotaKind("consumer_byte_rate", rate);
-    this.#time = new QuotaKind("request_percentage", rate);
+    this.#produceQuotas = new QuotaKind("producer_byte_rate", rate);
+    this.#fetchQuotas = new QuotaKind("consumer_byte_rate", rate);
+    this.#requestQuotas = new QuotaKind("request_percentage", rate);
     this.#mutations = new QuotaKind(
       "controller_mutation_rate",
       () => new TokenBucket(windows.mutations),
     );
   }
 
-  follow(image: ClientQuotasImage): void {
+  updateImage(image: ClientQuotasImage): void {
     if (image === this.#image) return;
     this.#image = image;
-    for (const kind of [this.#produced, this.#fetched, this.#time, this.#mutations])
-      kind.follow(image);
+    for (const kind of [
+      this.#produceQuotas,
+      this.#fetchQuotas,
+      this.#requestQuotas,
+      this.#mutations,
+    ])
+      kind.updateImage(image);
     this.isActive = false;
     this.connectionRates.clear();
     this.defaultConnectionRate = undefined;
@@ -64,29 +69,29 @@ export class ClientQuotas {
   }
 
   /** Records the bytes of a Produce request and returns the throttle time. */
-  produced(client: QuotaClient, bytes: number, nowMs: number): number {
-    return charge(this.#produced.of(client), bytes, nowMs);
+  recordProduce(client: QuotaClient, bytes: number, nowMs: number): number {
+    return charge(this.#produceQuotas.of(client), bytes, nowMs);
   }
 
   /**
    * Records fetched bytes and returns the throttle time. A throttled response is sent empty, so its
    * bytes are not counted.
    */
-  fetched(client: QuotaClient, bytes: number, nowMs: number): number {
-    const quota = this.#fetched.of(client);
+  recordFetch(client: QuotaClient, bytes: number, nowMs: number): number {
+    const quota = this.#fetchQuotas.of(client);
     const throttleMs = charge(quota, bytes, nowMs);
     if (throttleMs > 0) quota?.meter.record(-bytes, nowMs);
     return throttleMs;
   }
 
   /** Records fetched bytes that are sent even if the client is over its quota. */
-  delivered(client: QuotaClient, bytes: number, nowMs: number): number {
-    return charge(this.#fetched.of(client), bytes, nowMs);
+  recordSentBytes(client: QuotaClient, bytes: number, nowMs: number): number {
+    return charge(this.#fetchQuotas.of(client), bytes, nowMs);
   }
 
   /** Returns the largest Fetch response that would not be throttled indefinitely. */
   fetchBytesMax(client: QuotaClient): number {
-    const perSecond = this.#fetched.of(client)?.perSecond ?? Number.POSITIVE_INFINITY;
+    const perSecond = this.#fetchQuotas.of(client)?.perSecond ?? Number.POSITIVE_INFINITY;
     const { sampleCount, sampleMs } = this.window;
     return Math.floor((perSecond * Math.max(1, sampleCount - 1) * sampleMs) / 1_000);
   }
@@ -94,11 +99,14 @@ export class ClientQuotas {
   /** Records event-loop time and returns the throttle time, which is capped at one sample. */
   recordBusyTime(client: QuotaClient, busyMs: number, nowMs: number): number {
     // 10 ms per second is one percent.
-    return Math.min(charge(this.#time.of(client), busyMs / 10, nowMs), this.window.sampleMs);
+    return Math.min(
+      charge(this.#requestQuotas.of(client), busyMs / 10, nowMs),
+      this.window.sampleMs,
+    );
   }
 
   /** Records created or deleted partitions and returns the throttle time. */
-  mutated(client: QuotaClient, partitionCount: number, nowMs: number): number {
+  recordMutations(client: QuotaClient, partitionCount: number, nowMs: number): number {
     const quota = this.#mutations.of(client);
     return quota?.meter.take(partitionCount, { perSecond: quota.perSecond, nowMs }) ?? 0;
   }
@@ -128,7 +136,7 @@ class QuotaKind<Meter> {
     this.#newMeter = newMeter;
   }
 
-  follow(image: ClientQuotasImage): void {
+  updateImage(image: ClientQuotasImage): void {
     const isUsed = [...image.records()].some(({ record }) => record.key === this.#key);
     this.#image = isUsed ? image : undefined;
     this.#byClient.clear();
@@ -158,7 +166,7 @@ class QuotaKind<Meter> {
   ): MeteredQuota<Meter> | null {
     for (const user of [clientIdentity.user, null, undefined]) {
       for (const client of [clientIdentity.client, null, undefined]) {
-        const entity = [...partOf("user", user), ...partOf("client-id", client)];
+        const entity = [...entityComponent("user", user), ...entityComponent("client-id", client)];
         const perSecond = image.get(entity, this.#key);
         if (perSecond === undefined) continue;
         // A default quota is metered separately for each user or client id.
@@ -181,6 +189,6 @@ class QuotaKind<Meter> {
   }
 }
 
-function partOf(entityType: string, entityName: string | null | undefined): QuotaEntity {
+function entityComponent(entityType: string, entityName: string | null | undefined): QuotaEntity {
   return entityName === undefined ? [] : [{ entityType, entityName }];
 }

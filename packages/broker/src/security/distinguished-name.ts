@@ -14,7 +14,7 @@ interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
   /** The complete encoding, including the tag and length. */
-  readonly whole: Uint8Array;
+  readonly encodedBytes: Uint8Array;
 }
 
 const keywords: ReadonlyMap<string, string> = new Map([
@@ -46,7 +46,7 @@ export function subjectOf(certificate: Uint8Array): string {
   const fields = valuesIn(valueAt(valueAt(certificate, 0).content, 0).content);
   const subject = fields[fields[0]?.tag === VERSION_TAG ? 5 : 4];
   if (subject === undefined) throw new RangeError("the certificate has no subject");
-  return distinguishedName(subject.whole);
+  return distinguishedName(subject.encodedBytes);
 }
 
 /** Formats a DER-encoded distinguished name. */
@@ -59,11 +59,11 @@ export function distinguishedName(name: Uint8Array): string {
 
 function attributeText({ content }: DerValue): string {
   const type = valueAt(content, 0);
-  const value = valueAt(content, type.whole.length);
+  const value = valueAt(content, type.encodedBytes.length);
   const oid = oidText(type.content);
   const [keyword, encoding] = [keywords.get(oid), encodings.get(value.tag)];
   if (keyword === undefined || encoding === undefined) {
-    return `${keyword ?? oid}=#${Buffer.from(value.whole).toString("hex")}`;
+    return `${keyword ?? oid}=#${Buffer.from(value.encodedBytes).toString("hex")}`;
   }
   // Decode strictly, so that two different names never produce the same string.
   const text = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(value.content);
@@ -91,7 +91,7 @@ function oidText(bytes: Uint8Array): string {
 
 function valuesIn(bytes: Uint8Array): DerValue[] {
   const values: DerValue[] = [];
-  for (let at = 0; at < bytes.length; at += values.at(-1)!.whole.length)
+  for (let at = 0; at < bytes.length; at += values.at(-1)!.encodedBytes.length)
     values.push(valueAt(bytes, at));
   return values;
 }
@@ -106,5 +106,9 @@ function valueAt(bytes: Uint8Array, at: number): DerValue {
   const end = start + length;
   if (lengthByte === 0x80 || end > bytes.length)
     throw new RangeError("the certificate is not in DER");
-  return { tag: bytes[at]!, content: bytes.subarray(start, end), whole: bytes.subarray(at, end) };
+  return {
+    tag: bytes[at]!,
+    content: bytes.subarray(start, end),
+    encodedBytes: bytes.subarray(at, end),
+  };
 }

@@ -28,17 +28,17 @@ export interface Guard {
   readonly quotas: ClientQuotas;
   accessOf(principal: string, address: ClientAddress): Access;
   /** Writes changes to the audit log. If there is no audit log, `changes` is not iterated. */
-  changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void;
+  auditChanges(author: ChangeAuthor, changes: Iterable<AuditedChange>): void;
 }
 
 /** Kafka's default window for all quotas. */
 export const defaultQuotaWindow: QuotaWindow = { sampleCount: 11, sampleMs: 1_000 };
 
 /** A guard that allows everything, for a node without an authorizer. */
-export const openGuard: Guard = {
+export const allowAllGuard: Guard = {
   hasAuthorizer: false,
   hasAuditFile: false,
   quotas: new ClientQuotas({ clients: defaultQuotaWindow, mutations: defaultQuotaWindow }),
   accessOf: () => fullAccess,
-  changed() {},
+  auditChanges() {},
 };

@@ -11,12 +11,12 @@ const RULE = /\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\
  * Throws if a rule is invalid.
  */
 export function principalMapping(text: string): PrincipalMapping {
-  const found = [...text.matchAll(RULE)];
-  const rest = text.slice(found.reduce((length, [rule]) => length + rule.length, 0));
-  if (rest !== "" || found.length === 0) {
+  const ruleMatches = [...text.matchAll(RULE)];
+  const rest = text.slice(ruleMatches.reduce((length, [rule]) => length + rule.length, 0));
+  if (rest !== "" || ruleMatches.length === 0) {
     throw new SyntaxError(`found '${rest}', expected RULE:pattern/replacement/[LU] or DEFAULT`);
   }
-  const rules = found.map(([, pattern, replacement = "", letterCase]): PrincipalMapping => {
+  const rules = ruleMatches.map(([, pattern, replacement = "", letterCase]): PrincipalMapping => {
     if (pattern === undefined) return (name) => name;
     const compiled = RE2JS.compile(pattern);
     return (name) => {

@@ -1,6 +1,6 @@
 import { apis, errorByCode, type ErrorName } from "@naru/protocol";
 import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
-import type { WrittenPartitions } from "../coordinator/transaction/add-partitions.ts";
+import type { AddOrVerifyRequest } from "../coordinator/transaction/add-partitions.ts";
 import { TRANSACTION_TOPIC } from "../metadata/internal-topics.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
@@ -13,23 +13,23 @@ const addPartitionsCall = {
 
 /** Sends AddPartitionsToTxn to a remote transaction coordinator, to add or verify partitions. */
 export async function addPartitionsRemotely(
-  { others, image }: { readonly others: OtherBrokers; readonly image: MetadataImage },
+  { otherBrokers, image }: { readonly otherBrokers: OtherBrokers; readonly image: MetadataImage },
   coordinatorPartition: number,
-  written: WrittenPartitions,
+  request: AddOrVerifyRequest,
 ): Promise<readonly ErrorName[]> {
-  const { partitions } = written;
+  const { partitions } = request;
   const topic = image.topics.byName(TRANSACTION_TOPIC);
   const leader = topic?.partitions.get(coordinatorPartition)?.leader ?? -1;
   if (leader < 0) return partitions.map(() => "COORDINATOR_NOT_AVAILABLE");
 
   try {
-    const { transactionalId, producerId, producerEpoch, verifyOnly } = written;
+    const { transactionalId, producerId, producerEpoch, verifyOnly } = request;
     const topics = partitions.map(({ topic: name, partition }) => ({
       name,
       partitions: [partition],
     }));
     const transaction = { transactionalId, producerId, producerEpoch, verifyOnly, topics };
-    const response = await others.request(leader, addPartitionsCall, {
+    const response = await otherBrokers.request(leader, addPartitionsCall, {
       transactions: [transaction],
     });
 

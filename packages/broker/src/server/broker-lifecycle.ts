@@ -53,12 +53,12 @@ export class BrokerLifecycle {
   #wantsShutDown = false;
   /** The cordon state sent in the last heartbeat. */
   #isCordoned = false;
-  #acceptedMs = 0;
+  #lastHeartbeatMs = 0;
   #timer: Timer | undefined;
   #isStopped = false;
   readonly #stopped = deferred<undefined>();
   /** The last warning, kept so that a persistent problem is logged only once. */
-  #problem: string | undefined;
+  #lastWarning: string | undefined;
 
   constructor(options: LifecycleOptions) {
     this.#options = options;
@@ -71,7 +71,7 @@ export class BrokerLifecycle {
 
   /** The time since the controller last accepted a heartbeat. */
   get heartbeatAgeMs(): number {
-    return this.#options.clock.monotonicMs() - this.#acceptedMs;
+    return this.#options.clock.monotonicMs() - this.#lastHeartbeatMs;
   }
 
   get identity(): { readonly brokerId: number; readonly brokerEpoch: number } {
@@ -102,11 +102,11 @@ export class BrokerLifecycle {
     return this.#untilRegistration((broker) => broker?.fenced !== true);
   }
 
-  async #untilRegistration(isAwaited: (broker?: BrokerImage) => boolean): Promise<void> {
+  async #untilRegistration(predicate: (broker?: BrokerImage) => boolean): Promise<void> {
     const { controller, identity } = this.#options;
     const { promise, resolve } = deferred<void>();
     const unsubscribe = controller.subscribe(({ image }) => {
-      if (isAwaited(image.brokers.get(identity.brokerId))) resolve();
+      if (predicate(image.brokers.get(identity.brokerId))) resolve();
     });
     await Promise.race([promise, this.#stopped.promise]);
     unsubscribe();
@@ -129,7 +129,7 @@ export class BrokerLifecycle {
    * Called after each metadata change. If a running broker was removed with UnregisterBroker, it
    * registers again immediately.
    */
-  published({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
+  onMetadataUpdate({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
     const { logger, identity } = this.#options;
     if (this.#isCordoned !== this.#options.isCordoned()) void this.#sendHeartbeat();
     if (!brokers.includes(identity.brokerId) || this.#wantsFence || this.#isStopped) return;
@@ -176,10 +176,10 @@ export class BrokerLifecycle {
         return;
       }
 
-      const refusal = refusalOf(identity.brokerId, error);
+      const rejection = registrationError(identity.brokerId, error);
       if (!isTransient(error) || this.#isStopped || clock.monotonicMs() >= deadlineMs)
-        throw refusal;
-      this.#warn(`${refusal.message} Retrying.`);
+        throw rejection;
+      this.#warn(`${rejection.message} Retrying.`);
       await clock.after(heartbeatIntervalMs);
     }
   }
@@ -198,11 +198,11 @@ export class BrokerLifecycle {
     if (!hasControlledShutdown) return;
     this.#wantsShutDown = true;
     const timer = clock.schedule(CONTROLLED_SHUTDOWN_MAX_MS, () => this.stop());
-    const leaving = this.#heartbeatUntil((response) => response.shouldShutDown);
+    const shutdownApproval = this.#heartbeatUntil((response) => response.shouldShutDown);
     // Race against the timeout, because a heartbeat to an unresponsive controller can outlast it.
-    const left = await Promise.race([leaving, this.#stopped.promise]);
+    const finalResponse = await Promise.race([shutdownApproval, this.#stopped.promise]);
     timer.cancel();
-    if (left === undefined) {
+    if (finalResponse === undefined) {
       logger.warn("The controlled shutdown timed out. Stopping the broker anyway.");
     }
   }
@@ -243,7 +243,7 @@ export class BrokerLifecycle {
     const { controller, identity } = this.#options;
     this.#isCordoned = this.#options.isCordoned();
     const cordoned = this.#isCordoned ? identity.logDirs : [];
-    const hasCordons = controller.image.features.metadataVersion >= METADATA_VERSION_CORDONS;
+    const supportsCordoning = controller.image.features.metadataVersion >= METADATA_VERSION_CORDONS;
 
     try {
       const response = await controller.request(controllerCalls.heartbeat, {
@@ -252,13 +252,13 @@ export class BrokerLifecycle {
         currentMetadataOffset: this.#options.appliedOffset(),
         wantFence: this.#wantsFence,
         wantShutDown: this.#wantsShutDown,
-        cordonedLogDirs: hasCordons ? cordoned : null,
+        cordonedLogDirs: supportsCordoning ? cordoned : null,
       });
 
       const error = errorByCode(response.errorCode);
       if (error === "NONE") {
-        this.#problem = undefined;
-        this.#acceptedMs = this.#options.clock.monotonicMs();
+        this.#lastWarning = undefined;
+        this.#lastHeartbeatMs = this.#options.clock.monotonicMs();
         return response;
       }
       this.#warn(`The controller rejected a heartbeat with ${error}. ${reasonOf(error)}`);
@@ -269,8 +269,8 @@ export class BrokerLifecycle {
   }
 
   #warn(problem: string): void {
-    if (problem !== this.#problem && !this.#isStopped) this.#options.logger.warn(problem);
-    this.#problem = problem;
+    if (problem !== this.#lastWarning && !this.#isStopped) this.#options.logger.warn(problem);
+    this.#lastWarning = problem;
   }
 }
 
@@ -299,7 +299,7 @@ function reasonOf(error: ErrorName): string {
   return reasons[error] ?? errors[error].description;
 }
 
-function refusalOf(brokerId: number, error: ErrorName): ProtocolError {
+function registrationError(brokerId: number, error: ErrorName): ProtocolError {
   return new ProtocolError(
     error,
     `broker ${brokerId}: the controller rejected its registration with ${error}. ${reasonOf(error)}`,

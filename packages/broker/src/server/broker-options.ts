@@ -119,28 +119,32 @@ function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedB
     return onBothLoopbackAddresses(parsed);
 
   const { listeners, controllerListeners } = parsed.listeners;
-  const open = [...listeners, ...controllerListeners].filter(
-    (endpoint) => !isLoopbackHost(endpoint.host) && !isSafe(parsed, endpoint),
+  const insecureListeners = [...listeners, ...controllerListeners].filter(
+    (endpoint) => !isLoopbackHost(endpoint.host) && !isSecure(parsed, endpoint),
   );
-  if (open.length > 0 && options.insecureListen !== true) throw refusedListeners(open);
+  if (insecureListeners.length > 0 && options.insecureListen !== true)
+    throw insecureListenersError(insecureListeners);
   // A test's own runtime usually has a simulated network.
   if (options.runtime !== undefined) return parsed;
-  const exposures = open.map(
-    (each) => `${riskOf(each)} Use this listener only on a trusted network.`,
+  const exposures = insecureListeners.map(
+    (each) => `${describeRisk(each)} Use this listener only on a trusted network.`,
   );
   return { ...parsed, exposures };
 }
 
 /** Binds the default listener to ::1 too, for clients of `localhost`. It advertises 127.0.0.1. */
 function onBothLoopbackAddresses(parsed: ParsedBrokerConfig): ParsedBrokerConfig {
-  const onBoth = (endpoint: Endpoint): Endpoint => ({ ...endpoint, bindHost: "localhost" });
-  const listeners = parsed.listeners.listeners.map(onBoth);
-  const controllerListeners = parsed.listeners.controllerListeners.map(onBoth);
+  const bindToLocalhost = (endpoint: Endpoint): Endpoint => ({
+    ...endpoint,
+    bindHost: "localhost",
+  });
+  const listeners = parsed.listeners.listeners.map(bindToLocalhost);
+  const controllerListeners = parsed.listeners.controllerListeners.map(bindToLocalhost);
   return { ...parsed, listeners: { ...parsed.listeners, listeners, controllerListeners } };
 }
 
 /** Whether a listener uses TLS and authenticates its clients. */
-function isSafe(settings: ParsedBrokerConfig, endpoint: Endpoint): boolean {
+function isSecure(settings: ParsedBrokerConfig, endpoint: Endpoint): boolean {
   const { securityProtocol } = endpoint;
   if (securityProtocol === "SASL_SSL") return true;
   return securityProtocol === "SSL" && clientAuthOf(settings, endpoint) === "required";
@@ -171,7 +175,7 @@ export function addressOf(host: string, port: number): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-function riskOf({ listenerName, host, port, securityProtocol }: Endpoint): string {
+function describeRisk({ listenerName, host, port, securityProtocol }: Endpoint): string {
   return (
     `${listenerName}://${host}:${port} can be reached from other machines, and there is no ` +
     (securityProtocol === "SASL_PLAINTEXT"
@@ -180,13 +184,13 @@ function riskOf({ listenerName, host, port, securityProtocol }: Endpoint): strin
   );
 }
 
-function refusedListeners(open: readonly Endpoint[]): ConfigError {
+function insecureListenersError(insecureListeners: readonly Endpoint[]): ConfigError {
   return new ConfigError(
-    open.map((endpoint) => ({
+    insecureListeners.map((endpoint) => ({
       key: "listeners",
       source: "listeners",
       problem:
-        `${riskOf(endpoint)} ` +
+        `${describeRisk(endpoint)} ` +
         "Listen on localhost, use --secure (SASL_SSL, or SSL with ssl.client.auth=required), or set " +
         "--insecure-listen (in code: insecureListen: true).",
     })),

@@ -27,7 +27,7 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { ProducerIds } from "./producer-ids.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
-import { throttleOf } from "./throttles.ts";
+import { createThrottle } from "./throttles.ts";
 
 export interface BrokerServicesOptions {
   readonly nodeId: number;
@@ -91,7 +91,7 @@ export class BrokerServices implements ApiBroker {
       catchUp: () => options.controller.catchUp(),
       configOf: (groupId) => this.shareGroupConfig(groupId),
     });
-    this.leaderThrottle = throttleOf("leader", options);
+    this.leaderThrottle = createThrottle("leader", options);
     this.selectsReplicaByRack = options.configs.broker.replicaSelectorClass !== null;
   }
 

@@ -7,8 +7,8 @@ import { isCombinedNode } from "../config/combined-node.ts";
 import { hasRemoteController } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
-import { forgetJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
-import { featuresWithStreams, servedFeatures } from "../metadata/feature-levels.ts";
+import { clearJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
+import { featuresWithStreams, supportedFeatureRanges } from "../metadata/feature-levels.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { LOST_DIRECTORY } from "../metadata/partition-image.ts";
@@ -31,13 +31,13 @@ import { createLocalState, type LocalState } from "./local-state.ts";
 import { logConfigOf } from "./log-settings.ts";
 import { nameOf, type Logs } from "./logs.ts";
 import { checkCopiesExist, restoreTopicIds } from "./lost-topic-ids.ts";
-import { measureBroker } from "./measure-broker.ts";
+import { registerBrokerMetrics } from "./register-metrics.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import { openBrokerOnlyNode } from "./open-broker-only-node.ts";
 import { openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
-import { publishedController } from "./published-controller.ts";
+import { withMetadataWait } from "./published-controller.ts";
 import { closeReplication } from "./replication.ts";
 import { RunningBroker, type BrokerComponents, type BrokerEnvironment } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
@@ -82,7 +82,7 @@ export class BrokerStartup {
     this.#identity = () => lifecycle.identity;
 
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
-    const controller = publishedController(data.controller, publisher);
+    const controller = withMetadataWait(data.controller, publisher);
     const coordinators = this.#createCoordinators(data, state, controller, producerIds);
     const services = this.#createServices(data, state, controller, producerIds, coordinators);
     this.#cancellations.push(() => lifecycle.stop());
@@ -109,7 +109,7 @@ export class BrokerStartup {
     await createStartupTopics(configs.broker.naruCreateTopics, controller, this.#options.logger);
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
-    publisher.onPublished((delta) => lifecycle.published(delta));
+    publisher.onPublished((delta) => lifecycle.onMetadataUpdate(delta));
 
     server.open();
     const housekeeping = this.#startHousekeeping(data, state);
@@ -192,7 +192,7 @@ export class BrokerStartup {
   ): BrokerLifecycle {
     const { runtime, logger, settings } = this.#options;
     const { config } = settings;
-    const features = config.naruAllowStreamsVersion ? featuresWithStreams : servedFeatures;
+    const features = config.naruAllowStreamsVersion ? featuresWithStreams : supportedFeatureRanges;
 
     return new BrokerLifecycle({
       clock: runtime.clock,
@@ -235,7 +235,7 @@ export class BrokerStartup {
       configs,
       replicas,
       producerIds,
-      others: replication.others,
+      otherBrokers: replication.otherBrokers,
       deadLetterLeaders: replication.deadLetterLeaders,
       onFailure: (error) => this.#fail(error),
     });
@@ -291,7 +291,7 @@ export class BrokerStartup {
       security,
       observer: metrics?.requests,
       backlog: services.config().socketListenBacklogSize,
-      isHeld: true,
+      startsPaused: true,
       onBug: (error) => this.#fail(error),
     });
   }
@@ -319,12 +319,15 @@ export class BrokerStartup {
 
     const stored = readLastIncarnation(disk, directory, brokers.get(directory.nodeId));
     // A directory that holds the controller's own log cannot be older than the metadata.
-    const last = { ...stored, isUnknown: stored.isUnknown && hasRemoteController(config) };
+    const lastIncarnation = {
+      ...stored,
+      isUnknown: stored.isUnknown && hasRemoteController(config),
+    };
 
-    metrics?.enter("recovering");
+    metrics?.setState("recovering");
     await logs.replayJournal();
-    const unidentified = await this.#repairTopicIds(directory, logs, topics);
-    checkCopiesExist(unidentified, topics, directory.nodeId);
+    const logsWithoutTopicId = await this.#repairTopicIds(directory, logs, topics);
+    checkCopiesExist(logsWithoutTopicId, topics, directory.nodeId);
 
     const { damaged, unchecked } = await findDamage({
       logger,
@@ -332,23 +335,24 @@ export class BrokerStartup {
       directory,
       logs,
       topics,
-      last,
+      lastIncarnation,
       configOf: (topic) => logConfigOf(configs.topic(topic)),
     });
 
     // A single node without ELR skips the file, as its controller ignores how the broker stopped.
     const isInCluster = hasRemoteController(config) || brokers.size > 1 || elrEnabled(features);
     const current = { incarnationId, isSynced: config.naruAcksAllFlush === "disk" };
-    if (isInCluster && !last.isUnknown) await writeIncarnation(disk, directory, current, last);
+    if (isInCluster && !lastIncarnation.isUnknown)
+      await writeIncarnation(disk, directory, current, lastIncarnation);
 
-    const isClean = last.isSynced && damaged.length === 0;
+    const isClean = lastIncarnation.isSynced && damaged.length === 0;
     this.#reportWaitForController("register this broker");
-    await lifecycle.register(advertised, isClean ? last.registered?.epoch : -1);
+    await lifecycle.register(advertised, isClean ? lastIncarnation.registered?.epoch : -1);
     this.#cleanupSteps.push(() => lifecycle.stop());
     await lifecycle.untilInMetadata();
-    metrics?.waitFor(undefined);
+    metrics?.setWaitingFor(undefined);
     // The other replicas may have registered with the same damage in the meantime.
-    checkCopiesExist(unidentified, controller.image.topics, directory.nodeId);
+    checkCopiesExist(logsWithoutTopicId, controller.image.topics, directory.nodeId);
 
     const offline = [...new Set([...damaged, ...unchecked])].filter(isReplicated);
     const offlineNames = new Set(offline.map(nameOf));
@@ -360,8 +364,9 @@ export class BrokerStartup {
     );
     this.#throwIfFailed();
 
-    if (last.isUnknown) await writeIncarnation(disk, directory, current, last);
-    await forgetJournalLoss(disk, directory.path);
+    if (lastIncarnation.isUnknown)
+      await writeIncarnation(disk, directory, current, lastIncarnation);
+    await clearJournalLoss(disk, directory.path);
   }
 
   /** Repairs the `partition.metadata` files, and returns the logs whose topic is still unknown. */
@@ -396,7 +401,7 @@ export class BrokerStartup {
     this.#cleanupSteps.push(controller.subscribe((delta) => onDelta(delta)));
     const { topics, brokers } = buffered[0]!.image;
 
-    await logs.tidy(topics);
+    await logs.cleanUpDirectories(topics);
     await markEmptiedReplicas(this.#options.runtime.disk, { directory, logs, topics });
     await logs.delete(
       outdatedReplicas({
@@ -409,7 +414,7 @@ export class BrokerStartup {
       await logs.checkpoints.writeIfSpace(["highWatermark", "recoveryPoint"]);
     }
 
-    onDelta = (delta) => publisher.take(delta);
+    onDelta = (delta) => publisher.enqueueDelta(delta);
     for (const delta of buffered.splice(0)) onDelta(delta);
     await publisher.whenPublished(controller.image.offset);
     await logs.endRecovery();
@@ -439,7 +444,7 @@ export class BrokerStartup {
         logs.checkFilesExist();
         checkMetadataExists?.();
       },
-      catchingUp: () => replicas.outOfSync(directory.nodeId),
+      outOfSyncLogs: () => replicas.outOfSyncNames(directory.nodeId),
       onFailure: (error) => this.#fail(error),
     });
   }
@@ -449,7 +454,7 @@ export class BrokerStartup {
     const { runtime, logger, metrics } = this.#options;
 
     this.#broker = new RunningBroker(this.#options, components);
-    if (metrics !== undefined) measureBroker(metrics, components, runtime.clock);
+    if (metrics !== undefined) registerBrokerMetrics(metrics, components, runtime.clock);
 
     const { nodeId } = components.data.directory;
     const replicaCount = [...components.state.replicas.all()].length;
@@ -463,7 +468,8 @@ export class BrokerStartup {
 
   #reportWaitForController(action: string): void {
     const { settings, metrics } = this.#options;
-    if (hasRemoteController(settings.config)) metrics?.waitFor(`the controller to ${action}.`);
+    if (hasRemoteController(settings.config))
+      metrics?.setWaitingFor(`the controller to ${action}.`);
   }
 
   #fail(error: unknown): void {
@@ -479,10 +485,10 @@ export class BrokerStartup {
 
 function describeStartup({ directory }: OpenedData): string {
   const { nodeId, clusterId, path, isUnused, cleanShutdown } = directory;
-  const starting = `Starting broker ${nodeId} of cluster ${clusterId}`;
+  const prefix = `Starting broker ${nodeId} of cluster ${clusterId}`;
 
-  if (isUnused) return `${starting} in the new data directory ${path}.`;
+  if (isUnused) return `${prefix} in the new data directory ${path}.`;
   return cleanShutdown === undefined
-    ? `${starting}. Recovering the logs in ${path} after an unclean shutdown.`
-    : `${starting}. Loading the logs in ${path} after a clean shutdown.`;
+    ? `${prefix}. Recovering the logs in ${path} after an unclean shutdown.`
+    : `${prefix}. Loading the logs in ${path} after a clean shutdown.`;
 }

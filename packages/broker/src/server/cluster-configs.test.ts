@@ -12,7 +12,11 @@ function set(image: ConfigsImage, of: ConfigResource, name: string, value: strin
 }
 
 test("a group's config overrides the broker default, and both can change dynamically", () => {
-  const configs = new ClusterConfigs({ fixed: new Map(), nodeId: 1, image: ConfigsImage.none });
+  const configs = new ClusterConfigs({
+    staticConfig: new Map(),
+    nodeId: 1,
+    image: ConfigsImage.none,
+  });
   const intervals = (): number[] =>
     ["plain", "special"].map((group) => configs.consumerGroup(group).heartbeatIntervalMs);
   assert.deepEqual(intervals(), [5_000, 5_000]);
@@ -20,11 +24,11 @@ test("a group's config overrides the broker default, and both can change dynamic
 
   const special = { type: GROUP, name: "special" };
   let image = set(ConfigsImage.none, special, "consumer.heartbeat.interval.ms", "6000");
-  configs.take(image);
+  configs.updateImage(image);
   assert.deepEqual(intervals(), [5_000, 6_000]);
 
   const all = { type: BROKER, name: "" };
   image = set(image, all, "group.consumer.heartbeat.interval.ms", "7000");
-  configs.take(image);
+  configs.updateImage(image);
   assert.deepEqual(intervals(), [7_000, 6_000]);
 });

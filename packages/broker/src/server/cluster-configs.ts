@@ -17,7 +17,7 @@ import {
  * cluster-wide, per-broker and per-topic configs in the metadata log.
  */
 export class ClusterConfigs {
-  readonly #fixed: ConfigTexts;
+  readonly #staticConfig: ConfigTexts;
   readonly #brokerName: string;
   #image: ConfigsImage;
   #layers: BrokerConfigLayers;
@@ -31,8 +31,8 @@ export class ClusterConfigs {
   /** Cached in the same way, because every throttled fetch needs the topic config. */
   #topics = new WeakMap<ConfigValues, TopicConfig>();
 
-  constructor(options: { fixed: ConfigTexts; nodeId: number; image: ConfigsImage }) {
-    this.#fixed = options.fixed;
+  constructor(options: { staticConfig: ConfigTexts; nodeId: number; image: ConfigsImage }) {
+    this.#staticConfig = options.staticConfig;
     this.#brokerName = String(options.nodeId);
     this.#image = options.image;
     this.#layers = this.#layersOf(options.image);
@@ -47,7 +47,7 @@ export class ClusterConfigs {
     return this.#broker;
   }
 
-  take(image: ConfigsImage): void {
+  updateImage(image: ConfigsImage): void {
     if (image === this.#image) return;
     this.#image = image;
     this.#layers = this.#layersOf(image);
@@ -62,7 +62,7 @@ export class ClusterConfigs {
   }
 
   overridesOf(topic: string): ConfigTexts {
-    return textsOf(this.#image, configResourceTypes.TOPIC, topic);
+    return configValuesOf(this.#image, configResourceTypes.TOPIC, topic);
   }
 
   topic(name: string): TopicConfig {
@@ -76,17 +76,17 @@ export class ClusterConfigs {
   /** Returns the effective settings of a consumer group. */
   consumerGroup(groupId: string): ConsumerGroupConfig {
     const values = this.#image.of(configResourceTypes.GROUP, groupId);
-    let found = this.#consumerGroups.get(values);
-    if (found === undefined) {
+    let groupConfig = this.#consumerGroups.get(values);
+    if (groupConfig === undefined) {
       const config = effectiveGroupConfig(new Map(values.entries()), this.#layers);
-      found = {
+      groupConfig = {
         sessionTimeoutMs: config.consumerSessionTimeoutMs,
         heartbeatIntervalMs: config.consumerHeartbeatIntervalMs,
         assignmentIntervalMs: config.consumerAssignmentIntervalMs,
       };
-      this.#consumerGroups.set(values, found);
+      this.#consumerGroups.set(values, groupConfig);
     }
-    return found;
+    return groupConfig;
   }
 
   /** Returns the effective settings of a share group. */
@@ -114,13 +114,13 @@ export class ClusterConfigs {
 
   #layersOf(image: ConfigsImage): BrokerConfigLayers {
     return {
-      fixed: this.#fixed,
-      clusterDefault: textsOf(image, configResourceTypes.BROKER, ""),
-      broker: textsOf(image, configResourceTypes.BROKER, this.#brokerName),
+      staticConfig: this.#staticConfig,
+      clusterDefault: configValuesOf(image, configResourceTypes.BROKER, ""),
+      broker: configValuesOf(image, configResourceTypes.BROKER, this.#brokerName),
     };
   }
 }
 
-function textsOf(image: ConfigsImage, type: number, name: string): ConfigTexts {
+function configValuesOf(image: ConfigsImage, type: number, name: string): ConfigTexts {
   return new Map(image.of(type, name).entries());
 }

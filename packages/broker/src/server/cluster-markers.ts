@@ -11,8 +11,8 @@ export interface ClusterMarkersOptions {
   readonly clock: Clock;
   readonly nodeId: number;
   /** Writes markers to the partitions that this broker leads. */
-  readonly own: MarkerWriter;
-  readonly others: OtherBrokers;
+  readonly localWriter: MarkerWriter;
+  readonly otherBrokers: OtherBrokers;
   readonly image: () => MetadataImage;
 }
 
@@ -28,36 +28,36 @@ interface PendingMarker {
  */
 export class ClusterMarkers implements MarkerWriter {
   readonly #options: ClusterMarkersOptions;
-  readonly #waiting = new Map<number, PendingMarker[]>();
+  readonly #pendingByLeader = new Map<number, PendingMarker[]>();
 
   constructor(options: ClusterMarkersOptions) {
     this.#options = options;
   }
 
   write(marker: EndMarker, partition: TopicPartition, done: (error: ErrorName) => void): void {
-    const { nodeId, own, clock, image } = this.#options;
+    const { nodeId, localWriter, clock, image } = this.#options;
     const topic = image().topics.byName(partition.topic);
     const leader = topic?.partitions.get(partition.partition)?.leader ?? nodeId;
-    if (leader === nodeId) return own.write(marker, partition, done);
+    if (leader === nodeId) return localWriter.write(marker, partition, done);
     // The coordinator retries until the partition has a leader.
     if (leader < 0) return done("NOT_LEADER_OR_FOLLOWER");
-    const waiting = this.#waiting.get(leader);
-    if (waiting !== undefined) {
-      waiting.push({ marker, partition, done });
+    const pendingMarkers = this.#pendingByLeader.get(leader);
+    if (pendingMarkers !== undefined) {
+      pendingMarkers.push({ marker, partition, done });
       return;
     }
-    this.#waiting.set(leader, [{ marker, partition, done }]);
+    this.#pendingByLeader.set(leader, [{ marker, partition, done }]);
     clock.atEndOfTurn(() => void this.#send(leader));
   }
 
   async #send(leader: number): Promise<void> {
-    const waiting = this.#waiting.get(leader) ?? [];
-    this.#waiting.delete(leader);
+    const pendingMarkers = this.#pendingByLeader.get(leader) ?? [];
+    this.#pendingByLeader.delete(leader);
 
     let errorOf: (each: PendingMarker) => ErrorName;
     try {
-      const { markers } = await this.#options.others.request(leader, writeTxnMarkersCall, {
-        markers: waiting.map(({ marker, partition: { topic, partition } }) => ({
+      const { markers } = await this.#options.otherBrokers.request(leader, writeTxnMarkersCall, {
+        markers: pendingMarkers.map(({ marker, partition: { topic, partition } }) => ({
           ...marker,
           transactionResult: marker.outcome === "COMMIT",
           topics: [{ name: topic, partitionIndexes: [partition] }],
@@ -81,7 +81,7 @@ export class ClusterMarkers implements MarkerWriter {
       errorOf = () => "NOT_LEADER_OR_FOLLOWER";
     }
 
-    for (const each of waiting) each.done(errorOf(each));
+    for (const each of pendingMarkers) each.done(errorOf(each));
   }
 }
 

@@ -23,26 +23,26 @@ export function withContainerListener(
   const { listeners, advertised, protocols } = parsed.listeners;
   if (name === null) {
     if (bind === null && port === 0) return parsed;
-    throw invalid(
+    throw configError(
       "host",
       "must be set together with naru.containers.bind or naru.containers.port.",
     );
   }
 
   if (!/^[\w.-]+$/.test(name) || name === ALL_INTERFACES)
-    throw invalid("host", `is '${name}', expected a host name or IPv4 address without a port.`);
+    throw configError("host", `is '${name}', expected a host name or IPv4 address without a port.`);
 
   const host = bind ?? defaultBindAddress(name);
-  if (!IPV4.test(host)) throw invalid("bind", `is '${host}', expected an IPv4 address.`);
+  if (!IPV4.test(host)) throw configError("bind", `is '${host}', expected an IPv4 address.`);
   if (host === ALL_INTERFACES && !insecureListen)
-    throw invalid(
+    throw configError(
       "bind",
       "needs --insecure-listen (in code: insecureListen: true) for all interfaces.",
     );
 
   const { securityProtocol } = listeners[0]!;
   if (securityProtocol.endsWith("SSL"))
-    throw invalid("host", "does not support TLS. Add the listener to listeners instead.");
+    throw configError("host", "does not support TLS. Add the listener to listeners instead.");
 
   const endpoint = { listenerName: CONTAINER_LISTENER, securityProtocol, port };
   return {
@@ -91,9 +91,9 @@ export function bridgeAddress(routes: string, trie: string): string | undefined 
   );
 }
 
-function describeAccess(host: string, isOpen: boolean): string {
+function describeAccess(host: string, isUnauthenticated: boolean): string {
   const intro = `The listener for containers binds ${host}.`;
-  const access = isOpen ? "can read and write everything" : "can connect";
+  const access = isUnauthenticated ? "can read and write everything" : "can connect";
   if (!isLoopbackHost(host))
     return `${intro} All containers, and any machine with a route to that address, ${access}.`;
 
@@ -103,7 +103,7 @@ function describeAccess(host: string, isOpen: boolean): string {
   );
 }
 
-function invalid(suffix: "host" | "bind", problem: string): ConfigError {
+function configError(suffix: "host" | "bind", problem: string): ConfigError {
   const key = `naru.containers.${suffix}`;
   return new ConfigError([{ key, source: "containers", problem: `${key} ${problem}` }]);
 }

@@ -39,11 +39,14 @@ export async function openControllerListener(
   const { runtime, logger, settings, clusterId, controller, metadataLog } = options;
   const { config, listeners } = settings;
   const endpoint = { ...options.voterEndpoint };
-  const ends = config.naruFenceOnLostConnection ? new CrashedBrokerDetector(options) : undefined;
-  ends?.begin();
+  const crashDetector = config.naruFenceOnLostConnection
+    ? new CrashedBrokerDetector(options)
+    : undefined;
+  crashDetector?.markAllDisconnected();
 
   const table = controllerTable({
-    recordHeartbeat: (brokerId, connectionId) => ends?.recordHeartbeat(brokerId, connectionId),
+    recordHeartbeat: (brokerId, connectionId) =>
+      crashDetector?.recordHeartbeat(brokerId, connectionId),
     nodeId: config.nodeId,
     clusterId,
     clock: runtime.clock,
@@ -64,7 +67,7 @@ export async function openControllerListener(
     limits: networkLimitsOf(config, settings),
     security: options.security,
     observer: options.metrics?.requests,
-    onEnded: (connectionId) => ends?.connectionEnded(connectionId),
+    onConnectionClosed: (connectionId) => crashDetector?.onConnectionClosed(connectionId),
     onBug: (error) => options.onFailure(error),
   });
   options.metrics?.listeners.servers.push(server);
@@ -73,7 +76,7 @@ export async function openControllerListener(
   return {
     endpoint,
     close: () => {
-      ends?.close();
+      crashDetector?.close();
       return server.close(0);
     },
   };

@@ -32,7 +32,7 @@ export interface CoordinatorsOptions {
   readonly producerIds: ProducerIds;
   readonly configs: ClusterConfigs;
   readonly nodeId: number;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
   readonly deadLetterLeaders: OtherBrokers;
   readonly controller: ControllerChannel;
   readonly onFailure: (error: unknown) => void;
@@ -51,7 +51,8 @@ export interface Coordinators {
 }
 
 export function createCoordinators(options: CoordinatorsOptions): Coordinators {
-  const { runtime, logger, nodeId, controller, publisher, configs, replicas, others } = options;
+  const { runtime, logger, nodeId, controller, publisher, configs, replicas, otherBrokers } =
+    options;
   const { producerIds, onFailure } = options;
   const { clock } = runtime;
 
@@ -72,7 +73,7 @@ export function createCoordinators(options: CoordinatorsOptions): Coordinators {
     publisher,
     configs,
     replicas,
-    others,
+    otherBrokers,
     shareState,
   });
 
@@ -83,16 +84,16 @@ export function createCoordinators(options: CoordinatorsOptions): Coordinators {
     controller,
     publisher,
     replicas,
-    others,
+    otherBrokers,
     config: () => configs.broker,
     markers: new ClusterMarkers({
       clock,
       nodeId,
-      own: markers,
-      others,
+      localWriter: markers,
+      otherBrokers,
       image: () => publisher.image,
     }),
-    newProducerId: () => producerIds.take(),
+    newProducerId: () => producerIds.tryNext(),
     onFailure,
   });
 
@@ -108,7 +109,7 @@ export function createCoordinators(options: CoordinatorsOptions): Coordinators {
 }
 
 function createShareState(
-  { runtime, logger, nodeId, controller, publisher, configs, others }: CoordinatorsOptions,
+  { runtime, logger, nodeId, controller, publisher, configs, otherBrokers }: CoordinatorsOptions,
   local: ShareCoordinator,
 ): ClusterShareState {
   const topicCreation = new CoordinatorTopicCreation(
@@ -119,7 +120,7 @@ function createShareState(
   return new ClusterShareState({
     clock: runtime.clock,
     nodeId,
-    others,
+    otherBrokers,
     local,
     image: () => publisher.image,
     createTopic: () => topicCreation.create(),

@@ -5,7 +5,7 @@ import { probePort } from "./probe-port.ts";
 export interface CrashedBrokerDetectorOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  readonly controller: Pick<EmbeddedController, "image" | "lostConnection" | "fenceEnded">;
+  readonly controller: Pick<EmbeddedController, "image" | "onConnectionLost" | "fenceExitedBroker">;
 }
 
 /** Delays between probes, needed because the OS closes a killed process's sockets one by one. */
@@ -32,20 +32,20 @@ export class CrashedBrokerDetector {
    * Marks all brokers as disconnected at controller startup. After a power failure, the restarted
    * brokers then need not wait for their previous sessions to expire.
    */
-  begin(): void {
+  markAllDisconnected(): void {
     const { controller } = this.#options;
-    for (const brokerId of controller.image.brokers.keys()) controller.lostConnection(brokerId);
+    for (const brokerId of controller.image.brokers.keys()) controller.onConnectionLost(brokerId);
   }
 
   recordHeartbeat(brokerId: number, connectionId: string): void {
     this.#connections.set(brokerId, connectionId);
   }
 
-  connectionEnded(connectionId: string): void {
+  onConnectionClosed(connectionId: string): void {
     const [brokerId] = [...this.#connections].find(([, id]) => id === connectionId) ?? [];
     if (brokerId === undefined) return;
     this.#connections.delete(brokerId);
-    this.#options.controller.lostConnection(brokerId);
+    this.#options.controller.onConnectionLost(brokerId);
     // Rejects only after `close`, or after a metadata log failure that is already reported.
     this.#probeAndFence(brokerId).catch(() => {});
   }
@@ -65,7 +65,7 @@ export class CrashedBrokerDetector {
       if (backoffsMs.length === 0) return;
       await runtime.clock.after(backoffsMs.shift()!, this.#stop.signal);
     }
-    if (!(await controller.fenceEnded({ brokerId, brokerEpoch: broker.epoch }))) return;
+    if (!(await controller.fenceExitedBroker({ brokerId, brokerEpoch: broker.epoch }))) return;
     logger.warn(
       `Fencing broker ${brokerId}, which has exited: its connection closed and ` +
         `${endpoint.host}:${endpoint.port} refuses new connections ` +

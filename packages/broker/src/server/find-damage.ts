@@ -33,9 +33,9 @@ import type { LastIncarnation } from "./data-directory/synced-incarnations.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { nameOf, type Logs } from "./logs.ts";
 
-const LOST =
+const DATA_LOSS_NOTICE =
   "This is the only replica, so the missing records are lost. The remaining records are served.";
-const FOREIGN =
+const OTHER_TOPIC_NOTICE =
   "This is the only replica, so the partition starts empty. The directory is kept as *-stray. " +
   'To serve its records, see "Attaching a stray or old log" in docs/operating/damaged-data.md.';
 
@@ -44,7 +44,7 @@ export interface DamageCheck {
   readonly directory: DataDirectory;
   readonly logs: Logs;
   readonly topics: TopicsImage;
-  readonly last: Pick<LastIncarnation, "isSynced" | "isUnknown">;
+  readonly lastIncarnation: Pick<LastIncarnation, "isSynced" | "isUnknown">;
   /** The journal was missing or damaged, so any log may lack its last records. */
   readonly isJournalLost: boolean;
   readonly configOf: (topic: string) => LogConfig;
@@ -64,33 +64,33 @@ export interface DamageReport {
 
 /** Checks all replicas of this broker, and logs an error for each damaged one. */
 export async function findDamage(check: DamageCheck): Promise<DamageReport> {
-  const { logger, directory, logs, topics, last } = check;
+  const { logger, directory, logs, topics, lastIncarnation } = check;
   const allDirs = directory.partitions();
   logStraysOfCurrentTopics(check, allDirs);
 
   const partitionDirs = allDirs.filter(({ kind }) => kind === "log");
-  const found = new Map(partitionDirs.map((each) => [each.name, each]));
+  const dirsByName = new Map(partitionDirs.map((each) => [each.name, each]));
   const damaged: AssignedReplica[] = [];
   const unchecked: AssignedReplica[] = [];
   const postpone = (replica: AssignedReplica, error: unknown): undefined => {
     if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-    logs.checkWhenOpened(replica, (log) => checkLater(check, replica, log));
+    logs.checkWhenOpened(replica, (log) => runPostponedCheck(check, replica, log));
     unchecked.push(replica);
   };
   const assigned = [...assignedReplicas(topics, directory.nodeId)];
   logs.checkDescriptors(assigned);
-  await forEachConcurrently(assigned, logs.opensAtOnce, async (replica) => {
-    const partitionDir = found.get(nameOf(replica));
+  await forEachConcurrently(assigned, logs.openConcurrency, async (replica) => {
+    const partitionDir = dirsByName.get(nameOf(replica));
     const damage =
       partitionDir?.topicId === replica.topicId
         ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
         : checkMissing(check, replica, partitionDir);
-    if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
+    if (damage === undefined && !lastIncarnation.isUnknown && !check.isJournalLost) return;
     damaged.push(replica);
     if (damage === undefined) return;
     logger.error(`${nameOf(replica)}: ${damage} ${consequenceOf(replica, partitionDir)}`);
   });
-  if (last.isUnknown) {
+  if (lastIncarnation.isUnknown) {
     logger.error(
       `${directory.path} was not used by the last process that ran as broker ${directory.nodeId}, ` +
         "so it may be an older copy. Its replicas will catch up from their leaders, and cannot " +
@@ -165,7 +165,9 @@ export async function markEmptiedReplicas(
     .filter(({ image }) => isRebuilt(image))
     .filter((replica) => disk.stat(`${directory.path}/${nameOf(replica)}`) === undefined);
 
-  await forEachConcurrently(emptied, logs.opensAtOnce, (replica) => logs.emptied.add(replica));
+  await forEachConcurrently(emptied, logs.openConcurrency, (replica) =>
+    logs.emptiedMarkers.add(replica),
+  );
 }
 
 export function isReplicated({ image }: AssignedReplica): boolean {
@@ -173,9 +175,11 @@ export function isReplicated({ image }: AssignedReplica): boolean {
 }
 
 function consequenceOf(replica: AssignedReplica, partitionDir: FoundPartition | undefined): string {
-  const isForeign = partitionDir?.topicId !== undefined && partitionDir.topicId !== replica.topicId;
-  if (!isReplicated(replica) && isForeign) return FOREIGN;
-  if (!isReplicated(replica)) return isRebuilt(replica.image) ? "This is the only replica." : LOST;
+  const hasOtherTopicId =
+    partitionDir?.topicId !== undefined && partitionDir.topicId !== replica.topicId;
+  if (!isReplicated(replica) && hasOtherTopicId) return OTHER_TOPIC_NOTICE;
+  if (!isReplicated(replica))
+    return isRebuilt(replica.image) ? "This is the only replica." : DATA_LOSS_NOTICE;
 
   return "This replica will copy the records from the leader, and cannot become leader while another replica may have more records.";
 }
@@ -185,27 +189,30 @@ function checkMissing(
   replica: AssignedReplica,
   partitionDir: FoundPartition | undefined,
 ): string | undefined {
-  const { directory, logs, last } = check;
-  if (partitionDir?.topicId !== undefined) return checkForeign(check, replica, partitionDir);
+  const { directory, logs, lastIncarnation } = check;
+  if (partitionDir?.topicId !== undefined)
+    return checkTopicIdMismatch(check, replica, partitionDir);
   const name = nameOf(replica);
-  const isListed = logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
+  const isCheckpointed = logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
   // Only a replicated log is listed as soon as it is created.
-  const isListLost = !logs.checkpoints.listsLogs && isReplicated(replica);
+  const isCheckpointLost = !logs.checkpoints.hasValidLogList && isReplicated(replica);
   const isExpected =
-    isElectable(check, replica) && (isListLost || directory.isNew || last.isUnknown);
-  if (!isListed && !isExpected) return undefined;
+    isElectable(check, replica) &&
+    (isCheckpointLost || directory.isNew || lastIncarnation.isUnknown);
+  if (!isCheckpointed && !isExpected) return undefined;
   if (partitionDir === undefined) return `${directory.path}/${name} is missing.`;
   return `${partitionDir.path}/partition.metadata is missing or unreadable.`;
 }
 
 /** Checks a replica whose directory belongs to another topic with the same name. */
-function checkForeign(
+function checkTopicIdMismatch(
   check: DamageCheck,
   replica: AssignedReplica,
   partitionDir: FoundPartition,
 ): string | undefined {
   // A topic recreated just after a crash can have this broker in its ISR without any data loss.
-  const mayBeRecreated = check.directory.cleanShutdown === undefined && !check.last.isUnknown;
+  const mayBeRecreated =
+    check.directory.cleanShutdown === undefined && !check.lastIncarnation.isUnknown;
   if (mayBeRecreated || !isElectable(check, replica)) return undefined;
   return `${partitionDir.path} belongs to topic id ${partitionDir.topicId}, expected ${replica.topicId}.`;
 }
@@ -218,20 +225,20 @@ function isElectable(
 }
 
 async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<string | undefined> {
-  const { logs, last } = check;
+  const { logs, lastIncarnation } = check;
   const config = check.configOf(replica.topic);
   if (isOnlyCopy(check, replica)) return await checkOnlyCopy(check, replica, config);
 
-  const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
+  const earlierDamage = logs.rebuildMarkers.has(replica) ? "the log is still damaged." : undefined;
   // Fetching from the log end would restore neither expired tombstones nor old segments.
-  if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.add(replica);
+  if (config.cleanupCompact && lastIncarnation.isUnknown) await logs.rebuildMarkers.add(replica);
   const { log, corruption } = await openIntactPart(logs, replica, config);
   const missing = checkStart(check, replica, log) ?? checkOrphans(log);
   const damage = corruption ?? missing ?? checkEnd(check, replica, log);
   if (damage !== undefined && (config.cleanupCompact || missing !== undefined)) {
-    await logs.rebuilds.add(replica);
+    await logs.rebuildMarkers.add(replica);
   }
-  return damage ?? wasDamaged;
+  return damage ?? earlierDamage;
 }
 
 async function checkOnlyCopy(
@@ -244,27 +251,32 @@ async function checkOnlyCopy(
 
   const damage = checkEnd(check, replica, log);
   const isEmptied = damage !== undefined && log.sizeBytes === 0;
-  if (isEmptied && isRebuilt(replica.image)) await check.logs.emptied.add(replica);
+  if (isEmptied && isRebuilt(replica.image)) await check.logs.emptiedMarkers.add(replica);
   return damage;
 }
 
 /** Runs the same checks without repairing the log, because the broker has already registered. */
-function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): string | undefined {
+function runPostponedCheck(
+  check: DamageCheck,
+  replica: AssignedReplica,
+  log: Log,
+): string | undefined {
   if (isReplicated(replica)) {
     if (log.layout.findGaps().length > 0) return "a segment is incomplete.";
     return checkStart(check, replica, log) ?? checkEnd(check, replica, log);
   }
   logGaps(check, replica, log);
   const damage = checkEnd(check, replica, log);
-  if (damage !== undefined) check.logger.error(`${nameOf(replica)}: ${damage} ${LOST}`);
+  if (damage !== undefined) check.logger.error(`${nameOf(replica)}: ${damage} ${DATA_LOSS_NOTICE}`);
   return undefined;
 }
 
 /** Returns whether no other replica can repair this one. Those still being added do not count. */
 function isOnlyCopy({ directory }: DamageCheck, { image }: AssignedReplica): boolean {
   const { replicas, adding, isr, elr } = image;
-  const isFilling = (id: number): boolean => adding.includes(id) && ![...isr, ...elr].includes(id);
-  return replicas.every((id) => id === directory.nodeId || isFilling(id));
+  const isCatchingUp = (id: number): boolean =>
+    adding.includes(id) && ![...isr, ...elr].includes(id);
+  return replicas.every((id) => id === directory.nodeId || isCatchingUp(id));
 }
 
 /**
@@ -283,9 +295,10 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
     .findGaps()
     .filter(({ startOffset, endOffset }) => endOffset > Math.max(startOffset, log.logStartOffset))
     .map(({ startOffset, endOffset }) => `offsets ${startOffset} to ${endOffset - 1} are missing.`);
-  const inside = gaps.length > 0 ? gaps : [checkOrphans(log)];
-  for (const damage of [checkStart(check, replica, log), ...inside]) {
-    if (damage !== undefined) check.logger.error(`${nameOf(replica)}: ${damage} ${LOST}`);
+  const gapProblems = gaps.length > 0 ? gaps : [checkOrphans(log)];
+  for (const damage of [checkStart(check, replica, log), ...gapProblems]) {
+    if (damage !== undefined)
+      check.logger.error(`${nameOf(replica)}: ${damage} ${DATA_LOSS_NOTICE}`);
   }
 }
 
@@ -305,7 +318,7 @@ async function openIntactPart(
     if (isErrorNamed(error, "CorruptLogError")) offset = (error as CorruptLogError).segmentOffset;
     if (offset === undefined) throw error;
   }
-  return truncationDamage(await logs.openCut(replica, config, offset));
+  return truncationDamage(await logs.openTruncated(replica, config, offset));
 }
 
 function truncationDamage(log: Log): { log: Log; corruption: string } {
@@ -340,14 +353,14 @@ function checkOrphans({ recovery: { leftovers }, layout, logEndOffset }: Log): s
 }
 
 function checkEnd(
-  { logs, last }: DamageCheck,
+  { logs, lastIncarnation }: DamageCheck,
   replica: AssignedReplica,
   log: Log,
 ): string | undefined {
   const name = nameOf(replica);
   const recoveryPoint = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
   // Trust the checkpointed high watermark only if it could not have passed the synced offset.
-  const isSynced = last.isSynced && isReplicated(replica);
+  const isSynced = lastIncarnation.isSynced && isReplicated(replica);
   const highWatermark = isSynced ? (logs.checkpoints.offsetOf("highWatermark", name) ?? 0) : 0;
   const expected = Math.max(recoveryPoint, highWatermark);
   if (log.logEndOffset >= expected) return undefined;

@@ -13,7 +13,7 @@ import { followLeadership } from "./shard-leadership.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 import { latestOffsets } from "./share/latest-offsets.ts";
-import { uuidText } from "./uuid-text.ts";
+import { randomUuidV4 } from "./random-uuid.ts";
 
 const MS_PER_MINUTE = 60_000;
 
@@ -25,7 +25,7 @@ export interface GroupLeadershipOptions {
   readonly configs: ClusterConfigs;
   readonly controller: Pick<ControllerChannel, "catchUp">;
   readonly nodeId: number;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
   readonly shareState: ShareStatePersister;
 }
 
@@ -37,12 +37,12 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const { clock } = options.runtime;
   const random = options.runtime.random.fork("groups");
   const topics = new GroupTopics();
-  let known = knownConfig(configs.broker);
+  let cached = configCacheEntry(configs.broker);
 
   const coordinator = new GroupCoordinator({
     clock,
     logger,
-    newUuid: () => uuidText(random),
+    newUuid: () => randomUuidV4(random),
     newShortUuid: () => randomUuid(random),
     topics: () => topics.view(publisher.image),
     consumerGroupConfig: (groupId) => configs.consumerGroup(groupId),
@@ -55,8 +55,8 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     },
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
     config: () => {
-      if (known.of !== configs.broker) known = knownConfig(configs.broker);
-      return known.config;
+      if (cached.brokerConfig !== configs.broker) cached = configCacheEntry(configs.broker);
+      return cached.config;
     },
   });
 
@@ -64,19 +64,22 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const loadBytes = (): number => configs.broker.offsetsLoadBufferSize;
   const commitTimeoutMs = (): number => configs.broker.offsetsCommitTimeoutMs;
   publisher.onPublished((delta) => {
-    topics.follow(delta);
+    topics.applyDelta(delta);
     followLeadership(delta, { shards, replicas, clock, loadBytes, commitTimeoutMs });
     const { deleted } = delta.topics;
-    if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted.map(({ name }) => name)));
-    coordinator.topicsChanged(changedTopics(delta));
+    if (deleted.length > 0) coordinator.onTopicsDeleted(new Set(deleted.map(({ name }) => name)));
+    coordinator.onTopicsChanged(changedTopics(delta));
   });
 
   return coordinator;
 }
 
 /** Caches the group config, which every request reads, by the identity of the broker config. */
-function knownConfig(of: BrokerConfig): { of: BrokerConfig; config: GroupConfig } {
-  return { of, config: groupConfigOf(of) };
+function configCacheEntry(brokerConfig: BrokerConfig): {
+  brokerConfig: BrokerConfig;
+  config: GroupConfig;
+} {
+  return { brokerConfig, config: groupConfigOf(brokerConfig) };
 }
 
 function groupConfigOf(config: BrokerConfig): GroupConfig {

@@ -11,7 +11,7 @@ export class GroupTopics {
   /** Invalidates the cache, because broker racks are part of a topic's hash. */
   #brokers: MetadataImage["brokers"] | undefined;
 
-  follow({ image, topics }: MetadataDelta): void {
+  applyDelta({ image, topics }: MetadataDelta): void {
     if (topics.created.length > 0) this.#newestTopicVersion = image.offset;
   }
 

@@ -10,9 +10,9 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { TotalRetention } from "../partition/total-retention.ts";
 
 /** Maximum interval between checks of `flush.ms`. With Kafka's default, it is never checked. */
-const MAINTAIN_MS_MAX = 1_000;
+const FLUSH_CHECK_MS_MAX = 1_000;
 /** Interval of the size limit, and of retention and compaction while disk space is short. */
-const URGENT_MS = 1_000;
+const URGENT_INTERVAL_MS = 1_000;
 const FILE_CHECK_MS = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
 
@@ -25,7 +25,7 @@ export interface HousekeepingOptions {
   totalRetention: TotalRetention | undefined;
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */
-  catchingUp(): string[];
+  outOfSyncLogs(): string[];
   /** Throws if an open segment was removed. */
   checkFilesExist(): void;
   onFailure(error: unknown): void;
@@ -38,7 +38,7 @@ export class Housekeeping {
   readonly #timers = new Set<Timer>();
   readonly cleaner: LogCleaner;
   #isStopped = false;
-  #warnedMs = -Infinity;
+  #lastWarningMs = -Infinity;
 
   constructor(options: HousekeepingOptions) {
     this.#clock = options.clock;
@@ -49,7 +49,7 @@ export class Housekeeping {
       logger,
       config: () => cleanerConfigOf(config()),
       reserve: logs.reserve,
-      logs: () => logs.named(),
+      logs: () => logs.openLogs(),
       checkpointRecoveryPoints: () => logs.checkpoints.write(["recoveryPoint"]),
       checkpointCleanedOffsets: () => logs.checkpoints.write(["cleanedOffset"]),
     });
@@ -60,78 +60,79 @@ export class Housekeeping {
 
   #scheduleTasks(options: HousekeepingOptions): void {
     const { logs, publisher, config, logger } = options;
-    const failed = (error: unknown): "go on" | "stop" => {
+    const handleFailure = (error: unknown): "go on" | "stop" => {
       if (!isDiskError(error) || error.code !== "ENOSPC") {
         options.onFailure(error);
         return "stop";
       }
-      this.#diskFull(error);
+      this.#warnDiskFull(error);
       return "go on";
     };
-    const every = (
+    const scheduleEvery = (
       intervalMs: () => number,
       work: () => void | Promise<unknown>,
-      firstMs?: number,
-    ): void => this.#arm(firstMs ?? intervalMs(), { intervalMs, work, failed });
-    every(
-      () => Math.min(config().logFlushSchedulerIntervalMs, MAINTAIN_MS_MAX),
+      initialDelayMs?: number,
+    ): void =>
+      this.#scheduleTask(initialDelayMs ?? intervalMs(), { intervalMs, work, handleFailure });
+    scheduleEvery(
+      () => Math.min(config().logFlushSchedulerIntervalMs, FLUSH_CHECK_MS_MAX),
       () => {
         logs.maintain();
         publisher.createPostponedLogs();
         return options.directory.writePostponed();
       },
     );
-    every(
+    scheduleEvery(
       () => FILE_CHECK_MS,
       () => options.checkFilesExist(),
     );
-    every(
+    scheduleEvery(
       () => config().producerIdExpirationCheckIntervalMs,
       () => logs.expireProducers(config().producerIdExpirationMs),
     );
-    every(
+    scheduleEvery(
       () => config().logRetentionCheckIntervalMs,
       async () => {
         // At a shorter interval, a backfill with old timestamps would create many small segments.
-        for (const { log } of logs.named()) log.roll({ ifOverdue: true });
+        for (const { log } of logs.openLogs()) log.roll({ ifOverdue: true });
 
-        const removed = await logs.retain();
+        const removed = await logs.applyRetention();
         if (removed > 0) logger.info(`Retention removed ${removed} segments.`);
-        await logs.saved.expire(options.catchingUp());
+        await logs.savedRecords.expire(options.outOfSyncLogs());
       },
       Math.min(config().logInitialTaskDelayMs, config().logRetentionCheckIntervalMs),
     );
-    every(
-      () => URGENT_MS,
-      () => retainUrgently(options),
+    scheduleEvery(
+      () => URGENT_INTERVAL_MS,
+      () => applyUrgentRetention(options),
     );
-    every(
-      () => URGENT_MS,
+    scheduleEvery(
+      () => URGENT_INTERVAL_MS,
       () => this.cleaner.runUrgent(),
     );
-    every(
+    scheduleEvery(
       () => Math.max(1, config().logCleanerBackoffMs),
       () => this.cleaner.run(),
     );
-    every(
+    scheduleEvery(
       () => config().logFlushOffsetCheckpointIntervalMs,
       () => logs.checkpointRecoveryPoints(),
     );
-    every(
+    scheduleEvery(
       () => config().logFlushStartOffsetCheckpointIntervalMs,
       () => logs.checkpoints.write(["logStart"]),
     );
-    every(
+    scheduleEvery(
       () => config().replicaHighWatermarkCheckpointIntervalMs,
       () => logs.checkpoints.write(["highWatermark"]),
     );
   }
 
   /** Logs a rate-limited warning, because every task keeps failing while the disk is full. */
-  #diskFull(error: Error): void {
+  #warnDiskFull(error: Error): void {
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
-    this.#warnedMs = nowMs;
+    if (nowMs - this.#lastWarningMs < WARNING_INTERVAL_MS) return;
+    this.#lastWarningMs = nowMs;
     this.#logger.warn(`${error.message} Checkpoints are postponed. Free disk space.`);
   }
 
@@ -143,7 +144,7 @@ export class Housekeeping {
   }
 
   /** Schedules a task with a fixed delay: each run starts one interval after the previous ends. */
-  #arm(
+  #scheduleTask(
     delayMs: number,
     task: {
       intervalMs: () => number;
@@ -151,18 +152,18 @@ export class Housekeeping {
       /**
        * Decides whether to continue. A full disk is retried, and other failures stop the broker.
        */
-      failed(error: unknown): "go on" | "stop";
+      handleFailure(error: unknown): "go on" | "stop";
     },
   ): void {
     const timer = this.#clock.schedule(delayMs, () => {
       this.#timers.delete(timer);
       const reschedule = (): void => {
-        if (!this.#isStopped) this.#arm(task.intervalMs(), task);
+        if (!this.#isStopped) this.#scheduleTask(task.intervalMs(), task);
       };
       Promise.resolve()
         .then(() => deferIfInUse(this.#logger, task.work()))
         .then(reschedule, (error: unknown) => {
-          if (!this.#isStopped && task.failed(error) === "go on") reschedule();
+          if (!this.#isStopped && task.handleFailure(error) === "go on") reschedule();
         });
     });
 
@@ -170,7 +171,7 @@ export class Housekeeping {
   }
 }
 
-async function retainUrgently({ totalRetention, logs }: HousekeepingOptions): Promise<void> {
+async function applyUrgentRetention({ totalRetention, logs }: HousekeepingOptions): Promise<void> {
   await totalRetention?.enforce();
-  if (logs.reserve?.isNear === true) await logs.retain();
+  if (logs.reserve?.isNearlyReached === true) await logs.applyRetention();
 }

@@ -26,12 +26,12 @@ function conflictOf(broker: BrokerImage, other: BrokerImage): string | undefined
   if (shared !== undefined) {
     return `both advertise ${shared.host}:${shared.port}. Give each broker its own address in advertised.listeners.`;
   }
-  const [brokerEndpoints, others] = [broker, other].map(({ endpoints }) =>
+  const [listenerNames, otherNames] = [broker, other].map(({ endpoints }) =>
     endpoints.map(({ name }) => name),
   );
-  if (brokerEndpoints!.some((name) => others!.includes(name))) return undefined;
+  if (listenerNames!.some((name) => otherNames!.includes(name))) return undefined;
   return (
-    `have no listener name in common (${brokerEndpoints!.join()} and ${others!.join()}), so they cannot replicate. ` +
+    `have no listener name in common (${listenerNames!.join()} and ${otherNames!.join()}), so they cannot replicate. ` +
     "Set the same inter.broker.listener.name on all brokers, and add it to their listeners."
   );
 }

@@ -8,7 +8,7 @@ import { DiskReserve } from "../log/disk-reserve.ts";
 import { HotTail } from "../log/hot-tail.ts";
 import { ProducerLimit } from "../log/producer-limit.ts";
 import { SavedRecords } from "../log/saved-records.ts";
-import { WriteTurn } from "../log/write-turn.ts";
+import { WriteScheduler } from "../log/write-scheduler.ts";
 import { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import { FollowerTruncation } from "../replication/follower-truncation.ts";
@@ -19,7 +19,7 @@ import { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OpenedData } from "./opened-data.ts";
 import { applyBrokerChanges, createReplication, type Replication } from "./replication.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
-import { throttleOf } from "./throttles.ts";
+import { createThrottle } from "./throttles.ts";
 import { TotalRetention } from "../partition/total-retention.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
@@ -54,10 +54,10 @@ export function createLocalState(options: LocalStateOptions): LocalState {
   const { nodeId } = directory;
   const { clock } = runtime;
 
-  const { fixed } = settings.layers;
-  const configs = new ClusterConfigs({ fixed, nodeId, image: controller.image.configs });
+  const { staticConfig } = settings.layers;
+  const configs = new ClusterConfigs({ staticConfig, nodeId, image: controller.image.configs });
   const onUnwritable = (replica: ReplicaId, reason: string): void => {
-    options.metrics?.storage.unwritable();
+    options.metrics?.storage.markUnwritable();
     replication.offline.resign(replica, reason);
   };
   const logs = createLogs(options, configs, onUnwritable);
@@ -73,13 +73,13 @@ export function createLocalState(options: LocalStateOptions): LocalState {
     security: options.security.listeners.toBrokers,
     image: () => controller.image,
     config: () => configs.broker,
-    followerThrottle: throttleOf("follower", { clock, configs }),
+    followerThrottle: createThrottle("follower", { clock, configs }),
     truncation: createTruncation(options, configs, logs),
     offline: {
       directoryId: directory.directoryId,
       image: () => publisher.image,
       topicConfig: (name) => configs.topic(name),
-      isEmptied: (replica) => logs.emptied.has(replica),
+      isEmptied: (replica) => logs.emptiedMarkers.has(replica),
       probeDisk: async () => logs.reserve?.isReached !== true && (await directory.isWritable()),
     },
   });
@@ -102,7 +102,7 @@ export function createLocalState(options: LocalStateOptions): LocalState {
 
   publisher.onPublished((delta) => {
     applyBrokerChanges(replication, delta);
-    replication.offline.published(delta);
+    replication.offline.onMetadataUpdate(delta);
 
     // An embedded controller logs these changes itself.
     if (!hasRemoteController(settings.config)) return;
@@ -143,7 +143,7 @@ function createLogs(
 ): Logs {
   const { config } = settings;
   const { directory } = data;
-  const countsSynced = config.naruAcksAllFlush === "disk";
+  const flushesToDisk = config.naruAcksAllFlush === "disk";
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
 
   const tail = new HotTail(config.naruHotTailBytes);
@@ -163,18 +163,18 @@ function createLogs(
     directory,
     tail,
     reserve,
-    turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
+    writeScheduler: new WriteScheduler(runtime.clock, { backgroundBytesMin }),
     decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
     recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
-    countsSynced,
-    journalBytes: countsSynced && !isInMemory ? config.naruJournalBytes : 0,
+    flushesToDisk,
+    journalBytes: flushesToDisk && !isInMemory ? config.naruJournalBytes : 0,
     producerLimit: new ProducerLimit({
       clock: runtime.clock,
       logger: componentLogger(logger, "log"),
       entriesMax: config.naruProducerEntriesMax,
       heapLimitBytes,
     }),
-    saved: new SavedRecords({
+    savedRecords: new SavedRecords({
       runtime,
       path: directory.path,
       bytesMax: config.naruSavedRecordsMaxBytes,
@@ -194,9 +194,9 @@ function createTruncation(
 ): FollowerTruncation {
   return new FollowerTruncation({
     logger: componentLogger(logger, "replication"),
-    saved: logs.saved,
+    savedRecords: logs.savedRecords,
     shorten: ({ topic, index }, offset, work) =>
-      logs.checkpoints.shorten(nameOf({ topic, partition: index }), offset, work),
+      logs.checkpoints.capWhileTruncating(nameOf({ topic, partition: index }), offset, work),
     isLossAllowed: ({ topic, topicId, index, log }) =>
       configs.topic(topic).uncleanLeaderElectionEnable ||
       data.uncleanElections.epochOf(topicId, index) > log.latestEpoch,

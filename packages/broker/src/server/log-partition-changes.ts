@@ -14,11 +14,11 @@ export function logPartitionChanges(delta: MetadataDelta, logger: Logger, broker
     const { replicas } = change.after;
     // A single node loses and regains leadership of every partition at each restart.
     if (isSingleNode && replicas.length === 1) continue;
-    if (brokerId === undefined || replicas.includes(brokerId)) logOne(change, logger);
+    if (brokerId === undefined || replicas.includes(brokerId)) logPartitionChange(change, logger);
   }
 }
 
-function logOne(change: PartitionDelta, logger: Logger): void {
+function logPartitionChange(change: PartitionDelta, logger: Logger): void {
   const { topic, partition, before, after } = change;
   if (before === undefined) return;
   const parts: string[] = [];

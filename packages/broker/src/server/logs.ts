@@ -1,7 +1,7 @@
 import { advise, isDiskError } from "@naru/runtime";
 import type { Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
-import type { SegmentRest } from "../log/find-intact-batch.ts";
+import type { SegmentTail } from "../log/find-intact-batch.ts";
 import type { HotTail } from "../log/hot-tail.ts";
 import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
 import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
@@ -18,7 +18,7 @@ import type { SavedRecords } from "../log/saved-records.ts";
 import { segmentsIn, wasNeverWritten } from "../log/segment-files.ts";
 import { markDirectoryDeleted } from "../log/segment-removal.ts";
 import type { Segment } from "../log/segment.ts";
-import type { WriteTurn } from "../log/write-turn.ts";
+import type { WriteScheduler } from "../log/write-scheduler.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import { DescriptorBudget } from "../network/descriptor-budget.ts";
@@ -35,17 +35,17 @@ export interface LogsOptions {
   readonly logger: Logger;
   readonly directory: DataDirectory;
   readonly tail: HotTail;
-  readonly turn: WriteTurn;
+  readonly writeScheduler: WriteScheduler;
   readonly decompressedBatchBytesMax: number;
   /** `num.recovery.threads.per.data.dir` */
   readonly recoveryThreads: number;
   /** Whether `naru.acks.all.flush` is `disk`. */
-  readonly countsSynced: boolean;
+  readonly flushesToDisk: boolean;
   /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
   readonly journalBytes: number;
   readonly producerLimit?: ProducerLimit;
   readonly reserve?: DiskReserve | undefined;
-  readonly saved: SavedRecords;
+  readonly savedRecords: SavedRecords;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: unknown): void;
   /** Called when the disk is full or unresponsive. */
@@ -55,12 +55,12 @@ export interface LogsOptions {
 /**
  * Maximum concurrent log opens. Each holds up to three descriptors.
  */
-const OPENS_AT_ONCE = 16;
+const OPEN_CONCURRENCY = 16;
 const LOADS_WITHOUT_YIELDING = 64;
 /** Deletions that share one sync of the data directory. Each blocks the event loop briefly. */
-const DELETIONS_AT_ONCE = 200;
+const DELETE_CONCURRENCY = 200;
 /** Maximum concurrent log closes. Each needs several syncs, which the file system can batch. */
-const CLOSES_AT_ONCE = 16;
+const CLOSES_MAX = 16;
 /** One block each for the directory, `partition.metadata` and the leader epoch checkpoint. */
 const NEW_LOG_BYTES = 3 * 4_096;
 /** An idle log takes part in one of this many checks for removed segments. */
@@ -69,21 +69,21 @@ const IDLE_CHECK_ROUNDS = 60;
 /** The logs of a data directory, and their checkpoints. */
 export class Logs {
   readonly checkpoints: OffsetCheckpoints;
-  readonly rebuilds: LogMarkers;
-  readonly emptied: LogMarkers;
+  readonly rebuildMarkers: LogMarkers;
+  readonly emptiedMarkers: LogMarkers;
   /** Returns the number of connections, which share the descriptor limit. Set once listening. */
   connectionCount = (): number => 0;
   readonly #descriptors: DescriptorBudget;
   readonly #options: LogsOptions;
-  readonly #open = new Map<string, OpenLog>();
+  readonly #byName = new Map<string, OpenLog>();
   readonly #fileLimits: FileLimits;
   readonly #syncDirectory: () => Promise<void>;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
   /** Timers for the delayed removal of deleted logs' files. */
-  readonly #removals = new Set<Timer>();
+  readonly #removalTimers = new Set<Timer>();
   /** Damage checks that were postponed because the disk was full. */
-  readonly #checks = new Map<string, (log: Log) => string | undefined>();
+  readonly #postponedChecks = new Map<string, (log: Log) => string | undefined>();
   /** Set only while logs are being recovered after an unclean shutdown. */
   #recoveryWorkers: Workers | undefined;
   #setAsideCount = 0;
@@ -92,16 +92,16 @@ export class Logs {
   constructor(options: LogsOptions) {
     this.#options = options;
     const { runtime, directory, recoveryThreads } = options;
-    const recovers = !directory.isNew && directory.cleanShutdown === undefined;
-    if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
+    const needsRecovery = !directory.isNew && directory.cleanShutdown === undefined;
+    if (needsRecovery) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
 
     const { disk, clock, network } = runtime;
     const { path } = directory;
     this.#descriptors = new DescriptorBudget(network.descriptorsMax);
     this.#fileLimits = new FileLimits({
       spareDescriptors: () =>
-        this.#descriptors.spare({
-          replicaCount: this.#open.size,
+        this.#descriptors.spareCount({
+          replicaCount: this.#byName.size,
           connectionCount: this.connectionCount(),
         }),
     });
@@ -111,11 +111,11 @@ export class Logs {
       disk,
       clock,
       path,
-      logs: this.#open,
+      logs: this.#byName,
       isDurable: directory.cleanShutdown !== undefined,
     });
-    this.rebuilds = new LogMarkers(disk, path, "naru-rebuild");
-    this.emptied = new LogMarkers(disk, path, "naru-emptied");
+    this.rebuildMarkers = new LogMarkers(disk, path, "naru-rebuild");
+    this.emptiedMarkers = new LogMarkers(disk, path, "naru-emptied");
 
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
@@ -128,15 +128,15 @@ export class Logs {
 
   /** Whether a full disk has prevented the recovery of a log. The next start must repeat it. */
   get hasUnrecovered(): boolean {
-    return this.#checks.size > 0 && this.#options.directory.cleanShutdown === undefined;
+    return this.#postponedChecks.size > 0 && this.#options.directory.cleanShutdown === undefined;
   }
 
   get reserve(): DiskReserve | undefined {
     return this.#options.reserve;
   }
 
-  get saved(): SavedRecords {
-    return this.#options.saved;
+  get savedRecords(): SavedRecords {
+    return this.#options.savedRecords;
   }
 
   /** Restores the records that were durable only in the journal. Call it before opening any log. */
@@ -165,32 +165,32 @@ export class Logs {
    * Cleans up the data directory at startup. Completes interrupted deletions and, like Kafka,
    * renames logs that are not in the metadata to `-stray`.
    */
-  async tidy(topics: TopicsImage): Promise<void> {
+  async cleanUpDirectories(topics: TopicsImage): Promise<void> {
     const { runtime, logger, directory } = this.#options;
     const { disk } = runtime;
     const all = directory
       .partitions()
-      .map((found) => ({ ...found, reason: strayReason(found, topics, directory.nodeId) }));
+      .map((entry) => ({ ...entry, reason: strayReason(entry, topics, directory.nodeId) }));
     const kept = new Set(all.filter(({ reason }) => reason === undefined).map(({ name }) => name));
     // A topic may have been deleted since its log was checked.
-    for (const name of this.#open.keys()) if (!kept.has(name)) await this.#close(name);
-    await this.checkpoints.forget((name) => !kept.has(name));
+    for (const name of this.#byName.keys()) if (!kept.has(name)) await this.#close(name);
+    await this.checkpoints.removeEntries((name) => !kept.has(name));
 
-    for (const { reason, ...found } of all) {
-      if (found.kind === "delete") {
-        await disk.removeFolder(found.path);
-        logger.info(`${found.path}: completed an interrupted deletion.`);
+    for (const { reason, ...entry } of all) {
+      if (entry.kind === "delete") {
+        await disk.removeFolder(entry.path);
+        logger.info(`${entry.path}: completed an interrupted deletion.`);
       }
-      if (found.kind !== "log" || reason === undefined) continue;
-      if (found.topicId === undefined && wasNeverWritten(disk, found.path)) {
+      if (entry.kind !== "log" || reason === undefined) continue;
+      if (entry.topicId === undefined && wasNeverWritten(disk, entry.path)) {
         // Left by a crash during log creation. Keeping these as strays would only accumulate them.
-        await disk.removeFolder(found.path);
-        logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
+        await disk.removeFolder(entry.path);
+        logger.info(`${entry.path}: ${reason} and no records. The directory was removed.`);
       } else {
-        const path = directory.strayPath(found);
-        await moveLogDirectory(disk, found.path, path);
+        const path = directory.strayPath(entry);
+        await moveLogDirectory(disk, entry.path, path);
         logger.warn(
-          `${found.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
+          `${entry.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
         );
       }
     }
@@ -199,8 +199,8 @@ export class Logs {
   }
 
   /** Maximum number of concurrent `open` calls. */
-  get opensAtOnce(): number {
-    return this.#recoveryWorkers === undefined ? OPENS_AT_ONCE : this.#options.recoveryThreads;
+  get openConcurrency(): number {
+    return this.#recoveryWorkers === undefined ? OPEN_CONCURRENCY : this.#options.recoveryThreads;
   }
 
   /** Stops the recovery threads. Call it after all existing logs are open. */
@@ -214,15 +214,15 @@ export class Logs {
   describeRecovery(): string | undefined {
     const { directory } = this.#options;
     if (directory.isUnused || directory.cleanShutdown !== undefined) return undefined;
-    const reports = Array.from(this.#open.values(), ({ log }) => log.recovery);
+    const reports = Array.from(this.#byName.values(), ({ log }) => log.recovery);
     return describeRecoveries(reports, this.#setAsideCount);
   }
 
   /** Warns if opening these logs brings the process near its file descriptor limit. */
   checkDescriptors(replicas: readonly ReplicaId[]): void {
-    const newCount = replicas.filter((replica) => !this.#open.has(nameOf(replica))).length;
+    const newCount = replicas.filter((replica) => !this.#byName.has(nameOf(replica))).length;
     if (newCount === 0) return;
-    const warning = this.#descriptors.warning(this.#open.size + newCount);
+    const warning = this.#descriptors.warning(this.#byName.size + newCount);
     if (warning !== undefined) advise(this.#options, "NARU_FILE_DESCRIPTOR_LIMIT", warning);
   }
 
@@ -234,28 +234,28 @@ export class Logs {
       config,
       recoveryPoint: recoveryPoint ?? 0,
       cleanShutdown: this.#options.directory.cleanShutdown !== undefined,
-      cutsCompactedAtGap: isReplicated && recoveryPoint !== undefined,
+      truncatesCompactedAtGap: isReplicated && recoveryPoint !== undefined,
       acceptsGaps: !isReplicated,
     };
-    return this.#open.get(name)?.log ?? (await this.#load(replica, options));
+    return this.#byName.get(name)?.log ?? (await this.#load(replica, options));
   }
 
   /**
    * Opens a log up to the first damaged batch of the segment with `offset`. That segment and all
    * later ones are saved first.
    */
-  async openCut(replica: ReplicaId, config: LogConfig, offset: number): Promise<Log> {
-    const { runtime, directory, saved } = this.#options;
+  async openTruncated(replica: ReplicaId, config: LogConfig, offset: number): Promise<Log> {
+    const { runtime, directory, savedRecords } = this.#options;
     const name = nameOf(replica);
     await this.#close(name);
     const segments = segmentsIn(runtime.disk, `${directory.path}/${name}`);
     const damaged = segments.findLast(({ baseOffset }) => baseOffset <= offset)!;
     for (const later of segments.slice(segments.indexOf(damaged) + 1).toReversed()) {
-      await saved.moveSegment(name, later);
+      await savedRecords.moveSegment(name, later);
     }
-    await saved.copySegment(name, damaged).catch((error: unknown) => {
+    await savedRecords.copySegment(name, damaged).catch((error: unknown) => {
       if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-      return saved.moveSegment(name, damaged);
+      return savedRecords.moveSegment(name, damaged);
     });
     this.#setAsideCount += segments.length - segments.indexOf(damaged);
     return this.#load(replica, { config, recoveryPoint: damaged.baseOffset, cleanShutdown: false });
@@ -263,14 +263,14 @@ export class Logs {
 
   /** Postpones a damage check. If it then finds damage, `open` fails, which stops the broker. */
   checkWhenOpened(replica: ReplicaId, check: (log: Log) => string | undefined): void {
-    this.#checks.set(keyOf(replica), check);
+    this.#postponedChecks.set(keyOf(replica), check);
   }
 
   /** Saves the segments of an open log and empties it, so that it is fetched again in full. */
   async rebuild(replica: ReplicaId, log: Log): Promise<void> {
-    const { logger, saved } = this.#options;
+    const { logger, savedRecords } = this.#options;
     const name = nameOf(replica);
-    await log.truncateFullyAndStartAt(0, (segment) => saved.moveSegment(name, segment));
+    await log.truncateFullyAndStartAt(0, (segment) => savedRecords.moveSegment(name, segment));
     // After a crash before this write, the log appears damaged and the rebuild is repeated.
     await this.checkpoints.writeIfSpace();
     logger.warn(
@@ -280,12 +280,12 @@ export class Logs {
   }
 
   /** Lists open logs in the checkpoint, so that the next start notices if one is missing. */
-  async list(replicas: readonly ReplicaId[]): Promise<void> {
-    const logs = replicas.flatMap((replica) => this.#open.get(nameOf(replica))?.log ?? []);
+  async addToCheckpoint(replicas: readonly ReplicaId[]): Promise<void> {
+    const logs = replicas.flatMap((replica) => this.#byName.get(nameOf(replica))?.log ?? []);
     const created = logs.filter((log) => !log.isCreationDurable);
-    await forEachConcurrently(created, OPENS_AT_ONCE, (log) => log.syncCreation());
+    await forEachConcurrently(created, OPEN_CONCURRENCY, (log) => log.syncCreation());
 
-    await this.checkpoints.list(replicas.map(nameOf));
+    await this.checkpoints.addEntries(replicas.map(nameOf));
   }
 
   /**
@@ -293,15 +293,15 @@ export class Logs {
    */
   async delete(replicas: readonly ReplicaId[]): Promise<void> {
     const names = new Set(replicas.map(nameOf));
-    const logs = [...names].flatMap((name) => this.#open.get(name)?.log ?? []);
-    const unopened = replicas.filter((replica) => !this.#open.has(nameOf(replica)));
-    for (const name of names) this.#open.delete(name);
+    const logs = [...names].flatMap((name) => this.#byName.get(name)?.log ?? []);
+    const unopened = replicas.filter((replica) => !this.#byName.has(nameOf(replica)));
+    for (const name of names) this.#byName.delete(name);
     try {
-      await this.checkpoints.forget((name) => names.has(name));
+      await this.checkpoints.removeEntries((name) => names.has(name));
       for (const log of logs) await log.close({ clean: false });
       // Flush their journal entries, which the next startup would treat as stale without a log.
       if (logs.some((log) => log.isInJournal)) await this.#journal?.checkpoint();
-      await forEachConcurrently(logs, DELETIONS_AT_ONCE, (log) => log.delete(this.#removals));
+      await forEachConcurrently(logs, DELETE_CONCURRENCY, (log) => log.delete(this.#removalTimers));
       for (const replica of unopened) await this.#deleteUnopened(replica);
     } finally {
       for (const log of logs) await log.close({ clean: false });
@@ -309,24 +309,24 @@ export class Logs {
   }
 
   /** Yields the open logs with their names, for the cleaner. */
-  *named(): Generator<{ name: string; log: Log }> {
-    for (const [name, { log }] of this.#open) yield { name, log };
+  *openLogs(): Generator<{ name: string; log: Log }> {
+    for (const [name, { log }] of this.#byName) yield { name, log };
   }
 
   /** Applies retention to every log, and returns the number of deleted segments. */
-  async retain(): Promise<number> {
+  async applyRetention(): Promise<number> {
     const nowMs = this.#options.runtime.clock.nowMs();
-    const due = [...this.#open.values()].filter(({ log }) => log.prepareRetention(nowMs));
+    const due = [...this.#byName.values()].filter(({ log }) => log.prepareRetention(nowMs));
     // The first log writes the checkpoint before it deletes a segment. That write covers all logs.
     let removed = 0;
-    for (const { log } of due) removed += await log.retain(nowMs);
+    for (const { log } of due) removed += await log.applyRetention(nowMs);
     return removed;
   }
 
   /** Measures the free space, and syncs rolled segments and logs whose `flush.ms` has passed. */
   maintain(): void {
     this.reserve?.refresh();
-    for (const { log } of this.#open.values()) log.maintain();
+    for (const { log } of this.#byName.values()) log.maintain();
   }
 
   /** Throws if an active segment was removed. Checks the written logs, and idle ones in turn. */
@@ -334,7 +334,7 @@ export class Logs {
     this.#checkRound += 1;
 
     let slot = this.#checkRound;
-    for (const { log } of this.#open.values()) {
+    for (const { log } of this.#byName.values()) {
       if (log.layout.hasUncheckedWrites || slot % IDLE_CHECK_ROUNDS === 0)
         log.layout.checkFilesExist();
       slot += 1;
@@ -343,7 +343,7 @@ export class Logs {
 
   expireProducers(expirationMs: number): void {
     const nowMs = this.#options.runtime.clock.nowMs();
-    for (const { log } of this.#open.values()) log.expireProducers(nowMs, expirationMs);
+    for (const { log } of this.#byName.values()) log.expireProducers(nowMs, expirationMs);
   }
 
   /**
@@ -354,18 +354,18 @@ export class Logs {
     if (options.clean) await this.#journal?.drain();
     else this.#journal?.stop();
     await this.endRecovery();
-    await forEachConcurrently(this.#open.values(), CLOSES_AT_ONCE, ({ log }) => log.close(options));
+    await forEachConcurrently(this.#byName.values(), CLOSES_MAX, ({ log }) => log.close(options));
     await this.#journal?.close();
-    for (const timer of this.#removals) timer.cancel();
-    this.#removals.clear();
-    this.checkpoints.cancelPaced();
-    await (options.clean ? this.checkpoints.write() : this.checkpoints.settled());
-    this.#open.clear();
+    for (const timer of this.#removalTimers) timer.cancel();
+    this.#removalTimers.clear();
+    this.checkpoints.cancelThrottled();
+    await (options.clean ? this.checkpoints.write() : this.checkpoints.whenWritten());
+    this.#byName.clear();
   }
 
   /** Checkpoints early, because a lost segment above the recovery point passes for a torn write. */
   #checkpointSoon(): void {
-    this.checkpoints.writePaced((error) => this.#onFailed(error));
+    this.checkpoints.writeThrottled((error) => this.#onFailed(error));
   }
 
   #onFailed(error: unknown): void {
@@ -378,7 +378,7 @@ export class Logs {
   async #deleteUnopened(replica: ReplicaId): Promise<void> {
     const { runtime, directory } = this.#options;
     const path = `${directory.path}/${nameOf(replica)}`;
-    this.#checks.delete(keyOf(replica));
+    this.#postponedChecks.delete(keyOf(replica));
     if (runtime.disk.stat(path) === undefined) return;
     const renamed = await markDirectoryDeleted(runtime, path, replica);
     await this.#syncDirectory();
@@ -386,7 +386,7 @@ export class Logs {
   }
 
   /** Saves the segments that follow a gap. */
-  async #visibility(
+  async #setAsideSegments(
     replica: ReplicaId,
     segments: readonly Pick<Segment, "path" | "baseOffset">[],
     kind: "damaged" | "detached",
@@ -397,13 +397,13 @@ export class Logs {
     }
 
     for (const segment of segments.toReversed()) {
-      await this.saved.moveSegment(nameOf(replica), segment, kind);
+      await this.savedRecords.moveSegment(nameOf(replica), segment, kind);
     }
     this.#setAsideCount += segments.length;
   }
 
-  async #saveRest(name: string, rest: SegmentRest, kind: "damaged" | "detached"): Promise<void> {
-    const path = await this.saved.copySegment(name, rest, kind);
+  async #saveTail(name: string, rest: SegmentTail, kind: "damaged" | "detached"): Promise<void> {
+    const path = await this.savedRecords.copySegment(name, rest, kind);
     this.#setAsideCount += 1;
     this.#options.logger.warn(
       `${rest.path} is truncated at an invalid batch. The later batches, from offset ` +
@@ -412,18 +412,19 @@ export class Logs {
   }
 
   async #close(name: string): Promise<void> {
-    await this.#open.get(name)?.log.close({ clean: false });
-    this.#open.delete(name);
+    await this.#byName.get(name)?.log.close({ clean: false });
+    this.#byName.delete(name);
   }
 
   async #load(
     { topic, partition, topicId }: ReplicaId,
     options: Pick<
       LogOptions,
-      "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap" | "acceptsGaps"
+      "config" | "recoveryPoint" | "cleanShutdown" | "truncatesCompactedAtGap" | "acceptsGaps"
     >,
   ): Promise<Log> {
-    const { runtime, logger, directory, tail, turn, decompressedBatchBytesMax } = this.#options;
+    const { runtime, logger, directory, tail, writeScheduler, decompressedBatchBytesMax } =
+      this.#options;
     const replica = { topic, partition, topicId };
     const name = nameOf(replica);
     const path = `${directory.path}/${name}`;
@@ -436,7 +437,7 @@ export class Logs {
       await this.checkpoints.rewriteIfStale();
     }
     // A new or clean log waits for no I/O, so thousands in a row would block health checks.
-    if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
+    if (this.#byName.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
 
     const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
     const savedKind = options.acceptsGaps === true ? "detached" : "damaged";
@@ -447,10 +448,10 @@ export class Logs {
       logger,
       directory: path,
       highWatermark,
-      setAside: (segments) => this.#visibility(replica, segments, savedKind),
-      // `openCut` does not set `acceptsGaps`, and has already copied the whole segment.
-      saveRest:
-        "acceptsGaps" in options ? (rest) => this.#saveRest(name, rest, savedKind) : undefined,
+      setAside: (segments) => this.#setAsideSegments(replica, segments, savedKind),
+      // `openTruncated` does not set `acceptsGaps`, and has already copied the whole segment.
+      saveTail:
+        "acceptsGaps" in options ? (rest) => this.#saveTail(name, rest, savedKind) : undefined,
       logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
       cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
       // Worker threads cannot access an in-memory disk.
@@ -464,15 +465,15 @@ export class Logs {
       reserve: this.reserve,
       isInternal: isInternalTopic(topic),
       onSync: this.#options.onSync,
-      turn,
+      scheduler: writeScheduler,
       decompressedBatchBytesMax,
       onDiskFailure: (error) => this.#onFailed(error),
       onUnwritable: (reason) => this.#options.onUnwritable(replica, reason),
       checkpointLogStart: () => this.checkpoints.writeLogStartOf(name),
       onSegmentSynced: () => this.#checkpointSoon(),
     });
-    const damage = this.#checks.get(keyOf(replica))?.(log);
-    this.#checks.delete(keyOf(replica));
+    const damage = this.#postponedChecks.get(keyOf(replica))?.(log);
+    this.#postponedChecks.delete(keyOf(replica));
     if (damage !== undefined) {
       await log.close({ clean: false });
       const hint =
@@ -480,7 +481,7 @@ export class Logs {
       throw new CorruptLogError(`${name}: ${damage}`, { path, hint });
     }
     log.updateHighWatermark(Math.min(highWatermark, log.logEndOffset));
-    this.#open.set(name, { ...replica, log });
+    this.#byName.set(name, { ...replica, log });
     return log;
   }
 }

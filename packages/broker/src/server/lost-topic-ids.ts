@@ -16,7 +16,7 @@ import { PARTITION_METADATA, writeTopicId } from "../log/partition-metadata.ts";
 import { readEndOffset, wasNeverWritten } from "../log/segment-files.ts";
 import { lostReplicas } from "../metadata/partition-image.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
-import { DataFolderError } from "./data-directory/data-folder-error.ts";
+import { DataFolderError } from "./data-directory/data-directory-error.ts";
 import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
 import { brokerMetadataPath } from "./data-directory/partition-directories.ts";
 import { readStoredMetadata } from "./metadata-log/stored-metadata.ts";
@@ -38,8 +38,10 @@ export async function restoreTopicIds(
 ): Promise<FoundPartition[]> {
   const { disk, logger, directory, checkpoints, topics, hasEmbeddedController } = evidence;
   const logs = partitionDirs.filter(({ kind }) => kind === "log");
-  const lost = logs.filter(({ topic, topicId }) => topicId === undefined && topics.byName(topic));
-  if (lost.length === 0) return [];
+  const logsWithoutId = logs.filter(
+    ({ topic, topicId }) => topicId === undefined && topics.byName(topic),
+  );
+  if (logsWithoutId.length === 0) return [];
 
   const firstIds = await readFirstTopicIds(disk, directory.path);
   const logsByTopic = groupBy(logs, ({ topic }) => topic);
@@ -57,7 +59,7 @@ export async function restoreTopicIds(
   };
 
   const unidentified: FoundPartition[] = [];
-  for (const log of lost) {
+  for (const log of logsWithoutId) {
     const isEmpty = wasNeverWritten(disk, log.path);
     // The creation of this log was interrupted, and is repeated.
     if (isEmpty && checkpoints.offsetOf("recoveryPoint", log.name) === undefined) continue;

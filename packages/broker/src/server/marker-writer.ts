@@ -22,13 +22,13 @@ export class PartitionMarkers implements MarkerWriter {
     this.#options = options;
   }
 
-  write(marker: EndMarker, of: TopicPartition, done: (error: ErrorName) => void): void {
+  write(marker: EndMarker, target: TopicPartition, done: (error: ErrorName) => void): void {
     const { replicas, groups, clock } = this.#options;
-    const partition = replicas.byName(of.topic, of.partition);
+    const partition = replicas.byName(target.topic, target.partition);
     if (partition === undefined) return done("UNKNOWN_TOPIC_OR_PARTITION");
-    if (of.topic === OFFSETS_TOPIC) {
+    if (target.topic === OFFSETS_TOPIC) {
       // The group coordinator writes this marker, in order with its own records, and applies it.
-      groups.endTransaction(of.partition, marker, (error) => done(withoutCoordinator(error)));
+      groups.endTransaction(target.partition, marker, (error) => done(toLeaderError(error)));
       return;
     }
 
@@ -49,7 +49,7 @@ export class PartitionMarkers implements MarkerWriter {
 /**
  * Maps coordinator errors to the partition leader errors that a transaction coordinator expects.
  */
-function withoutCoordinator(error: ErrorName): ErrorName {
+function toLeaderError(error: ErrorName): ErrorName {
   switch (error) {
     case "COORDINATOR_NOT_AVAILABLE":
     case "COORDINATOR_LOAD_IN_PROGRESS":

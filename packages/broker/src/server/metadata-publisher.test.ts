@@ -9,7 +9,7 @@ import { HotTail } from "../log/hot-tail.ts";
 import { defaultLogConfig } from "../log/log-config.ts";
 import { batch } from "../log/log.fixture.ts";
 import { SavedRecords } from "../log/saved-records.ts";
-import { WriteTurn } from "../log/write-turn.ts";
+import { WriteScheduler } from "../log/write-scheduler.ts";
 import { parseBrokerConfig } from "../config/parse-broker-config.ts";
 import { changedPartitions } from "../metadata/metadata-delta.ts";
 import { Replicas } from "../partition/replicas.ts";
@@ -53,7 +53,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
   const { controller, directory } = data;
   const { nodeId } = directory;
   const configs = new ClusterConfigs({
-    fixed: settings.layers.fixed,
+    staticConfig: settings.layers.staticConfig,
     nodeId,
     image: controller.image.configs,
   });
@@ -62,12 +62,17 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     logger: silentLogger,
     directory,
     tail: new HotTail(1_048_576),
-    turn: new WriteTurn(sim.clock),
+    writeScheduler: new WriteScheduler(sim.clock),
     recoveryThreads: 2,
     decompressedBatchBytesMax: 1_048_576,
-    countsSynced: true,
+    flushesToDisk: true,
     journalBytes: 0,
-    saved: new SavedRecords({ runtime: sim, path: directory.path, bytesMax: 0, retentionMs: 0 }),
+    savedRecords: new SavedRecords({
+      runtime: sim,
+      path: directory.path,
+      bytesMax: 0,
+      retentionMs: 0,
+    }),
     onDiskFailure: onFailure,
     onUnwritable: () => {},
   });
@@ -85,7 +90,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     logger: silentLogger,
     onFailure,
   });
-  controller.subscribe((delta) => publisher.take(delta));
+  controller.subscribe((delta) => publisher.enqueueDelta(delta));
   const { brokerEpoch } = await controller.request(controllerCalls.registerBroker, {
     brokerId: nodeId,
     clusterId: directory.clusterId,

@@ -62,12 +62,12 @@ export interface PublisherOptions {
 export class MetadataPublisher {
   readonly #options: PublisherOptions;
   readonly #tasks = new Fifo<() => Promise<void>>();
-  #waiting: { readonly isDue: () => boolean; readonly resolve: () => void }[] = [];
+  #waiters: { readonly isDue: () => boolean; readonly resolve: () => void }[] = [];
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
   #metadataLoop: Promise<void> | undefined;
   #diskWork: Promise<void> | undefined;
-  #inProgress: LogChanges | undefined;
-  #next: LogChanges | undefined;
+  #activeChanges: LogChanges | undefined;
+  #queuedChanges: LogChanges | undefined;
   /** Replicas without a log, because the disk was full when it was to be created. */
   readonly #postponed = new Map<string, ReplicaId>();
   #advertised: MetadataImage | undefined;
@@ -83,13 +83,13 @@ export class MetadataPublisher {
   get advertisedImage(): MetadataImage {
     if (this.#advertised !== undefined) return this.#advertised;
     let { topics } = this.image;
-    for (const changes of [this.#inProgress, this.#next])
+    for (const changes of [this.#activeChanges, this.#queuedChanges])
       topics = changes?.hideFrom(topics) ?? topics;
     this.#advertised = { ...this.image, topics };
     return this.#advertised;
   }
 
-  take(delta: MetadataDelta): void {
+  enqueueDelta(delta: MetadataDelta): void {
     this.#enqueue(() => this.#apply(delta));
   }
 
@@ -105,7 +105,7 @@ export class MetadataPublisher {
 
   /** Retries the creation of the logs for which the disk was full. */
   createPostponedLogs(): void {
-    if (this.#postponed.size === 0 || this.#inProgress !== undefined) return;
+    if (this.#postponed.size === 0 || this.#activeChanges !== undefined) return;
     this.#enqueue(async () => {
       const delta = this.#deltaOf(this.#postponed.values());
       for (const change of changedPartitions(delta)) this.#create(change);
@@ -125,24 +125,25 @@ export class MetadataPublisher {
     this.#stop();
     await this.#metadataLoop;
     await this.#diskWork;
-    for (const changes of [this.#inProgress, this.#next]) changes?.overdueTimer?.cancel();
-    await Promise.all(this.#next?.releases ?? []);
+    for (const changes of [this.#activeChanges, this.#queuedChanges])
+      changes?.overdueTimer?.cancel();
+    await Promise.all(this.#queuedChanges?.releases ?? []);
   }
 
   get #completedOffset(): number {
-    return (this.#inProgress ?? this.#next)?.previousOffset ?? this.image.offset;
+    return (this.#activeChanges ?? this.#queuedChanges)?.previousOffset ?? this.image.offset;
   }
 
   #until(isDue: () => boolean): Promise<void> {
     if (isDue() || this.#isClosed) return Promise.resolve();
     return new Promise((resolve) => {
-      this.#waiting.push({ isDue, resolve });
+      this.#waiters.push({ isDue, resolve });
     });
   }
 
   #stop(): void {
     this.#isClosed = true;
-    for (const { resolve } of this.#waiting.splice(0)) resolve();
+    for (const { resolve } of this.#waiters.splice(0)) resolve();
   }
 
   #fail(error: unknown): void {
@@ -174,7 +175,7 @@ export class MetadataPublisher {
 
   async #apply(delta: MetadataDelta): Promise<void> {
     const { configs, fetchers, logs, replicas, nodeId } = this.#options;
-    configs.take(delta.image.configs);
+    configs.updateImage(delta.image.configs);
     for (const topic of delta.topics.deleted) {
       for (const partition of topic.partitions.keys()) this.#remove(idOf({ topic, partition }));
     }
@@ -187,7 +188,7 @@ export class MetadataPublisher {
       } else if (replicas.byId(topic.id, partition) !== undefined) existing.push(change);
       else this.#create(change);
     }
-    await logs.list(replicatedIds(existing));
+    await logs.addToCheckpoint(replicatedIds(existing));
     await this.#forEachPartition(existing, (change) => this.#applyPartition(change));
     await fetchers.resize();
 
@@ -196,8 +197,8 @@ export class MetadataPublisher {
   }
 
   #nextChanges(): LogChanges {
-    if (this.#next !== undefined) return this.#next;
-    const next = (this.#next = new LogChanges(this.image.offset));
+    if (this.#queuedChanges !== undefined) return this.#queuedChanges;
+    const next = (this.#queuedChanges = new LogChanges(this.image.offset));
     if (this.image.brokers.size > 1) {
       next.overdueTimer = this.#options.clock.schedule(HIDDEN_IN_CLUSTER_MS_MAX, () => {
         next.isOverdue = true;
@@ -209,7 +210,7 @@ export class MetadataPublisher {
 
   /** Queues the creation of a log, unless it is in progress. */
   #create(change: PartitionDelta): void {
-    if (this.#inProgress?.created.has(nameOf(idOf(change)))) return;
+    if (this.#activeChanges?.created.has(nameOf(idOf(change)))) return;
     this.#nextChanges().create(change, this.image.topics);
   }
 
@@ -217,7 +218,7 @@ export class MetadataPublisher {
   #remove(id: ReplicaId): void {
     const { replicas, fetchers } = this.#options;
     const next = this.#nextChanges();
-    for (const pending of [this.#postponed, this.#inProgress?.created, next.created]) {
+    for (const pending of [this.#postponed, this.#activeChanges?.created, next.created]) {
       pending?.delete(nameOf(id));
     }
     next.deleted.push(id);
@@ -229,10 +230,10 @@ export class MetadataPublisher {
   }
 
   #startDiskWork(): void {
-    const changes = this.#next;
-    if (changes === undefined || this.#inProgress !== undefined || this.#isClosed) return;
-    this.#inProgress = changes;
-    this.#next = undefined;
+    const changes = this.#queuedChanges;
+    if (changes === undefined || this.#activeChanges !== undefined || this.#isClosed) return;
+    this.#activeChanges = changes;
+    this.#queuedChanges = undefined;
     this.#diskWork = this.#changeLogs(changes).then(
       (opened) => this.#enqueue(() => this.#addReplicas(changes, opened)),
       (error: unknown) => this.#fail(error),
@@ -247,7 +248,7 @@ export class MetadataPublisher {
     logs.checkDescriptors(Array.from(created.values(), idOf));
 
     const opened = new Map<string, Log>();
-    await forEachConcurrently(created, logs.opensAtOnce, async ([name, change]) => {
+    await forEachConcurrently(created, logs.openConcurrency, async ([name, change]) => {
       if (this.#isClosed || !created.has(name)) return;
       const config = logConfigOf(configs.topic(change.topic.name));
       const isReplicated = change.after.replicas.length > 1;
@@ -260,7 +261,7 @@ export class MetadataPublisher {
       }
     });
 
-    await logs.list(replicatedIds([...created.values()]));
+    await logs.addToCheckpoint(replicatedIds([...created.values()]));
     return opened;
   }
 
@@ -271,7 +272,7 @@ export class MetadataPublisher {
     const delta = this.#deltaOf(Array.from(created.values(), idOf));
     const changes = [...changedPartitions(delta)];
     // A reassignment may have added replicas while the log was created.
-    await this.#options.logs.list(replicatedIds(changes));
+    await this.#options.logs.addToCheckpoint(replicatedIds(changes));
     await this.#forEachPartition(changes, async (change) => {
       const replica = this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
       await this.#applyPartition(change);
@@ -279,7 +280,7 @@ export class MetadataPublisher {
       this.#configure(replica);
     });
     overdueTimer?.cancel();
-    this.#inProgress = undefined;
+    this.#activeChanges = undefined;
     this.#publish(delta);
   }
 
@@ -291,7 +292,7 @@ export class MetadataPublisher {
     for (let at = 0; at < changes.length; at += PARTITIONS_PER_ITERATION) {
       if (at > 0) await clock.after(1);
       const chunk = changes.slice(at, at + PARTITIONS_PER_ITERATION);
-      await forEachConcurrently(chunk, logs.opensAtOnce, apply);
+      await forEachConcurrently(chunk, logs.openConcurrency, apply);
     }
   }
 
@@ -325,18 +326,18 @@ export class MetadataPublisher {
     const { logs, nodeId } = this.#options;
     const { isr, elr } = change.after;
     const id = idOf(change);
-    if (logs.emptied.has(id)) await logs.emptied.remove(id);
+    if (logs.emptiedMarkers.has(id)) await logs.emptiedMarkers.remove(id);
 
-    if (!logs.rebuilds.has(id)) return;
+    if (!logs.rebuildMarkers.has(id)) return;
     if (![...isr, ...elr].includes(nodeId)) await logs.rebuild(id, log);
-    await logs.rebuilds.remove(id);
+    await logs.rebuildMarkers.remove(id);
   }
 
   /** Returns a delta that lists these partitions as changed, with their current metadata. */
   #deltaOf(ids: Iterable<ReplicaId>): MetadataDelta {
     const changes = new MetadataChanges();
-    for (const { topicId, partition } of ids) changes.partition(topicId, partition);
-    return changes.between(this.image, this.image);
+    for (const { topicId, partition } of ids) changes.markPartition(topicId, partition);
+    return changes.toDelta(this.image, this.image);
   }
 
   #addReplica(change: PartitionDelta, log: Log): Partition {
@@ -364,9 +365,11 @@ export class MetadataPublisher {
   /** Applies config changes to the affected logs. A broker config change can affect all of them. */
   #applyConfigs(delta: MetadataDelta): void {
     const { configs, replicas } = this.#options;
-    const touched = configs.topicsTouchedBy(delta.configs);
+    const affectedTopics = configs.topicsTouchedBy(delta.configs);
     const partitions =
-      touched === "all" ? replicas.all() : touched.flatMap((name) => [...replicas.ofTopic(name)]);
+      affectedTopics === "all"
+        ? replicas.all()
+        : affectedTopics.flatMap((name) => [...replicas.ofTopic(name)]);
     for (const partition of partitions) this.#configure(partition);
   }
 
@@ -381,8 +384,8 @@ export class MetadataPublisher {
     this.#advertised = undefined;
     for (const id of this.#postponed.values()) this.#options.onUnwritable(id, "the disk is full");
     for (const listener of this.#listeners) listener(delta);
-    const due = this.#waiting.filter(({ isDue }) => isDue());
-    this.#waiting = this.#waiting.filter(({ isDue }) => !isDue());
+    const due = this.#waiters.filter(({ isDue }) => isDue());
+    this.#waiters = this.#waiters.filter(({ isDue }) => !isDue());
     for (const { resolve } of due) resolve();
   }
 }

@@ -25,7 +25,7 @@ export async function openMetricsEndpoint(
   const { config, layers } = settings;
   const [host, port] = [config.naruMetricsHost, config.naruMetricsPort];
   if (port === null) {
-    if (layers.fixed.has("naru.metrics.host"))
+    if (layers.staticConfig.has("naru.metrics.host"))
       advise(
         { logger },
         "NARU_CONFIGURATION",
@@ -37,7 +37,7 @@ export async function openMetricsEndpoint(
   const isBroker = config.processRoles.includes("broker");
   const metrics = new NodeMetrics(runtime, { dataDir: dataPathOf(config), isBroker });
   const server = await serveText({
-    host: layers.fixed.has("naru.metrics.host") ? host : "localhost",
+    host: layers.staticConfig.has("naru.metrics.host") ? host : "localhost",
     port,
     respond: metricsRoutes(metrics, host),
     onError: (error) => logger.error(`A metrics request failed: ${messageOf(error)}`),
@@ -53,11 +53,11 @@ export async function openMetricsEndpoint(
   const url = `http://${addressOf(isWildcard ? "localhost" : host, server.port)}/metrics`;
   logger.info(`Serving ${url}, /healthz and /readyz.`);
 
-  const fixed = new Map(layers.fixed).set("naru.metrics.port", String(server.port));
+  const staticConfig = new Map(layers.staticConfig).set("naru.metrics.port", String(server.port));
   return {
     metrics,
     url,
-    settings: { ...settings, layers: { ...layers, fixed } },
+    settings: { ...settings, layers: { ...layers, staticConfig } },
     close: () => {
       metrics.close();
       return server.close();

@@ -36,7 +36,8 @@ export function listenerAddressOf({ listenerName, host, port, bindHost }: Endpoi
 }
 
 function listenerLimitsOf({ listeners, layers }: ListeningNode): NetworkLimits["byListener"] {
-  const spared = listeners.listeners.length > 1 ? listeners.interBrokerListenerName : undefined;
+  const protectedListener =
+    listeners.listeners.length > 1 ? listeners.interBrokerListenerName : undefined;
   return new Map(
     [...listeners.listeners, ...listeners.controllerListeners].map(({ listenerName }) => {
       const overrides = listenerOverrides(layers, listenerName);
@@ -45,7 +46,7 @@ function listenerLimitsOf({ listeners, layers }: ListeningNode): NetworkLimits["
         {
           connectionsMax: overrides.maxConnections,
           creationRateMax: overrides.maxConnectionCreationRate,
-          isProtected: listenerName === spared,
+          isExemptFromNodeLimits: listenerName === protectedListener,
         },
       ];
     }),

@@ -2,7 +2,7 @@ import type { Clock, Disk, Logger, Timer } from "@naru/runtime";
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
 import { deferIfInUse } from "../log/defer-if-in-use.ts";
-import { unlessDiskFull } from "../log/disk-full.ts";
+import { tryWriteUnlessDiskFull } from "../log/disk-full.ts";
 import type { Log } from "../log/log.ts";
 import { removeFiles } from "../log/segment-removal.ts";
 
@@ -39,7 +39,7 @@ export interface OffsetCheckpointsOptions {
   /** The open logs by `<topic>-<partition>`. */
   readonly logs: ReadonlyMap<string, CheckpointedLog>;
   /** Whether the checkpointed high watermark is capped at the synced end offset. */
-  readonly countsSynced: boolean;
+  readonly flushesToDisk: boolean;
   /** Whether the existing files are known to be durable, as they are after a clean shutdown. */
   readonly isDurable: boolean;
 }
@@ -52,7 +52,7 @@ export interface OffsetCheckpointsOptions {
  */
 export class OffsetCheckpoints {
   /** Whether the recovery point checkpoint, which lists the logs, was readable and not stale. */
-  readonly listsLogs: boolean;
+  readonly hasValidLogList: boolean;
   readonly #options: OffsetCheckpointsOptions;
   readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
   /** The durable content of the files, where it is known. */
@@ -76,7 +76,7 @@ export class OffsetCheckpoints {
       options.disk.stat(`${options.path}/${name}`) === undefined;
     this.#isStale = !isMissing(STALE_MARKER);
     if (this.#isStale) this.#remove(isMissing);
-    this.listsLogs = readable.includes("recoveryPoint") && !this.#isStale;
+    this.hasValidLogList = readable.includes("recoveryPoint") && !this.#isStale;
   }
 
   offsetOf(checkpoint: Checkpoint, name: string): number | undefined {
@@ -88,7 +88,7 @@ export class OffsetCheckpoints {
     for (const checkpoint of selected) {
       const writing =
         this.#queued.get(checkpoint) ??
-        this.#inOrder(() => {
+        this.#enqueue(() => {
           this.#queued.delete(checkpoint);
           return this.#writeNow(checkpoint);
         });
@@ -99,7 +99,7 @@ export class OffsetCheckpoints {
 
   /** Like `write`, but ignores a full disk. The next periodic write retries. */
   async writeIfSpace(selected?: readonly Checkpoint[]): Promise<void> {
-    await unlessDiskFull(() => this.write(selected));
+    await tryWriteUnlessDiskFull(() => this.write(selected));
   }
 
   /** Makes the start offset of one log durable, unless an earlier write has done that. */
@@ -113,7 +113,7 @@ export class OffsetCheckpoints {
    * Writes the recovery points and log start offsets, now or at the end of the current pause. The
    * pause grows with the files, so that one call from every log does not cause quadratic work.
    */
-  writePaced(onFailure: (error: unknown) => void): void {
+  writeThrottled(onFailure: (error: unknown) => void): void {
     if (this.#pause !== undefined) {
       this.#pause.isWriteDue = true;
       return;
@@ -127,28 +127,28 @@ export class OffsetCheckpoints {
     const timer = clock.schedule(pauseMs, () => {
       const { isWriteDue } = this.#pause!;
       this.#pause = undefined;
-      if (isWriteDue) this.writePaced(onFailure);
+      if (isWriteDue) this.writeThrottled(onFailure);
     });
     this.#pause = { timer, isWriteDue: false };
   }
 
-  cancelPaced(): void {
+  cancelThrottled(): void {
     this.#pause?.timer.cancel();
   }
 
   /** Adds the entries of open logs. On a full disk, `rewriteIfStale` completes this later. */
-  async list(names: readonly string[]): Promise<void> {
+  async addEntries(names: readonly string[]): Promise<void> {
     const listed = this.#written.get("recoveryPoint") ?? this.#offsets.get("recoveryPoint")!;
     if (names.every((name) => listed.has(name) || !this.#options.logs.has(name))) return;
 
-    const isWritten = await unlessDiskFull(() => this.write(["recoveryPoint"]));
-    if (!isWritten) await this.#inOrder(() => this.#markStale());
+    const isWritten = await tryWriteUnlessDiskFull(() => this.write(["recoveryPoint"]));
+    if (!isWritten) await this.#enqueue(() => this.#markStale());
   }
 
   /** Removes the entries of closed logs. On a full disk, `rewriteIfStale` completes this later. */
-  forget(isGone: (name: string) => boolean): Promise<void> {
-    return this.#inOrder(async () => {
-      const isWritten = await unlessDiskFull(async () => {
+  removeEntries(isGone: (name: string) => boolean): Promise<void> {
+    return this.#enqueue(async () => {
+      const isWritten = await tryWriteUnlessDiskFull(async () => {
         for (const checkpoint of this.#remove(isGone)) await this.#writeNow(checkpoint);
       });
       if (!isWritten) await this.#markStale();
@@ -159,7 +159,7 @@ export class OffsetCheckpoints {
   async rewriteIfStale(): Promise<void> {
     if (!this.#isStale) return;
     const { disk, path } = this.#options;
-    await this.#inOrder(async () => {
+    await this.#enqueue(async () => {
       for (const checkpoint of checkpoints) await this.#writeNow(checkpoint);
       await removeFiles(disk, [`${path}/${STALE_MARKER}`]);
       await disk.syncFolder(path);
@@ -168,7 +168,7 @@ export class OffsetCheckpoints {
   }
 
   /** Resolves when all writes requested so far have finished. */
-  settled(): Promise<void> {
+  whenWritten(): Promise<void> {
     return this.#writing;
   }
 
@@ -184,11 +184,11 @@ export class OffsetCheckpoints {
     }
 
     // The entries of open logs are not updated, because they may be the evidence of damage.
-    await unlessDiskFull(() => this.#inOrder(() => this.#writeFile("recoveryPoint")));
+    await tryWriteUnlessDiskFull(() => this.#enqueue(() => this.#writeFile("recoveryPoint")));
   }
 
   /** Lowers a log's entries to `offset`, and caps them there while `work` truncates the log. */
-  async shorten(name: string, offset: number, work: () => Promise<void>): Promise<void> {
+  async capWhileTruncating(name: string, offset: number, work: () => Promise<void>): Promise<void> {
     this.#ceilings.set(name, offset);
     try {
       await this.write(["highWatermark", "recoveryPoint"]);
@@ -199,7 +199,7 @@ export class OffsetCheckpoints {
     }
   }
 
-  #inOrder(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     const writing = this.#writing.then(work);
     // The next write waits for this one, whether it succeeds or fails.
     this.#writing = writing.catch(() => {});
@@ -210,7 +210,7 @@ export class OffsetCheckpoints {
     const { disk, path } = this.#options;
     this.#isStale = true;
 
-    await unlessDiskFull(async () => {
+    await tryWriteUnlessDiskFull(async () => {
       disk.open(`${path}/${STALE_MARKER}`, { mode: "any" }).close();
       await disk.syncFolder(path);
     });
@@ -278,7 +278,7 @@ export class OffsetCheckpoints {
       case "recoveryPoint":
         return Math.min(log.recoveryPoint, ceiling);
       case "highWatermark": {
-        const synced = this.#options.countsSynced ? log.syncedEndOffset : Infinity;
+        const synced = this.#options.flushesToDisk ? log.syncedEndOffset : Infinity;
         return Math.min(log.highWatermark, synced, ceiling);
       }
       case "cleanedOffset":

@@ -11,7 +11,9 @@ export async function openBrokerOnlyNode(
   const { metrics, settings } = options;
   if (metrics === undefined) return joinCluster(options);
 
-  metrics.waitFor(`the cluster metadata from ${controllerAddresses(settings.config).join(", ")}.`);
+  metrics.setWaitingFor(
+    `the cluster metadata from ${controllerAddresses(settings.config).join(", ")}.`,
+  );
   const data = await joinCluster(options);
 
   const monitor = new QuorumMonitor(options);

@@ -25,7 +25,7 @@ import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
 import { checkClusterId } from "./check-cluster-id.ts";
-import { unservedFinalizedFeatures } from "../metadata/features-image.ts";
+import { unsupportedFinalizedFeatures } from "../metadata/features-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
 /** An open data directory, and the node's channel to the controller. */
@@ -67,7 +67,7 @@ export function dataPathOf({ logDirs }: BrokerConfig): string {
  */
 export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
-  const { config } = settings;
+  const { config, layers } = settings;
   const path = dataPathOf(config);
 
   const voterEndpoint = await voterEndpointOf(options);
@@ -105,7 +105,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
 
     controller = await startEmbeddedController(options, directory, metadataLog);
     await security.start(controller, { disk: runtime.disk, path: directory.path });
-    await recordSettings(runtime.disk, directory, controllerSettingsOf(settings.layers.fixed));
+    await recordSettings(runtime.disk, directory, controllerSettingsOf(layers.staticConfig));
 
     if (voterEndpoint !== undefined) {
       listener = await openControllerListener({
@@ -138,7 +138,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
 
 function trackUncleanElections(controller: EmbeddedController): UncleanElections {
   const elections = new UncleanElections();
-  controller.subscribe((delta) => elections.take(delta));
+  controller.subscribe((delta) => elections.applyDelta(delta));
   return elections;
 }
 
@@ -206,7 +206,7 @@ async function startEmbeddedController(
       defaultPartitions: config.numPartitions,
       defaultReplicationFactor: config.defaultReplicationFactor,
       isCaseInsensitive: runtime.disk.stat(`${directory.path}/META.PROPERTIES`) !== undefined,
-      fixedConfigs: layers.fixed,
+      staticConfigs: layers.staticConfig,
     },
     elections: electionIntervals(config),
     guard: options.security,
@@ -227,14 +227,14 @@ async function startEmbeddedController(
 function electionIntervals(config: BrokerConfig): ElectionIntervals {
   const balanceMs = config.leaderImbalanceCheckIntervalSeconds * 1_000;
   return {
-    balanceMs: config.autoLeaderRebalanceEnable ? balanceMs : undefined,
+    preferredMs: config.autoLeaderRebalanceEnable ? balanceMs : undefined,
     uncleanMs: config.uncleanLeaderElectionIntervalMs,
   };
 }
 
 /** Logs the features in the metadata that Naru does not support, at startup and on a change. */
 function logUnsupportedMetadata({ image, featuresChanged }: MetadataDelta, logger: Logger): void {
-  const unsupported = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
+  const unsupported = featuresChanged ? [...unsupportedFinalizedFeatures(image.features)] : [];
   if (unsupported.length > 0) {
     const names = unsupported.map(([name, level]) => `${name}=${level}`).join(", ");
     advise(

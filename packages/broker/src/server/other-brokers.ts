@@ -35,23 +35,23 @@ export class OtherBrokers {
     call: ApiCall<RequestDraft, Response>,
     draft: RequestDraft,
   ): Promise<Response> {
-    const kept =
+    const sharedConnection =
       this.#connections.get(nodeId) ??
       new SharedConnection((signal) => this.#connect(nodeId, signal));
-    this.#connections.set(nodeId, kept);
-    const connection = await kept.get();
+    this.#connections.set(nodeId, sharedConnection);
+    const connection = await sharedConnection.get();
     return connection.request(call, draft);
   }
 
   /** Closes the connection to a fenced broker, so that its requests fail and can be rerouted. */
-  forget(nodeId: number): void {
+  disconnect(nodeId: number): void {
     this.#connections.get(nodeId)?.close();
     this.#connections.delete(nodeId);
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const nodeId of this.#connections.keys()) this.forget(nodeId);
+    for (const nodeId of this.#connections.keys()) this.disconnect(nodeId);
   }
 
   async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {

@@ -10,7 +10,7 @@ function logOf({ partition, clock }: PartitionRig): PartitionCoordinatorLog {
 }
 
 function listener(more: Partial<LoadListener>): LoadListener {
-  return { batches: () => {}, end: () => {}, failed: () => {}, ...more };
+  return { onBatches: () => {}, onEnd: () => {}, onError: () => {}, ...more };
 }
 
 // Guards against this sequence:
@@ -25,7 +25,7 @@ test("a load syncs the records that it has read", async () => {
   const { log } = rig.partition;
   assert.equal(log.syncedEndOffset, 0);
   let syncedAtEnd: number | undefined;
-  logOf(rig).load(listener({ end: () => (syncedAtEnd = log.syncedEndOffset) }));
+  logOf(rig).load(listener({ onEnd: () => (syncedAtEnd = log.syncedEndOffset) }));
   await rig.syncs();
   assert.equal(syncedAtEnd, 1);
 });
@@ -48,7 +48,7 @@ for (const moment of ["before", "during"]) {
       );
     let endCount = 0;
     if (moment === "before") depose();
-    log.load(listener({ end: () => (endCount += 1) }));
+    log.load(listener({ onEnd: () => (endCount += 1) }));
     await rig.syncs();
     if (moment === "during") depose();
     await rig.syncs();
@@ -61,10 +61,10 @@ test("a coordinator load fails if its end callback throws", async () => {
   rig.send(batch({ records: 1 }));
   await rig.syncs();
   const failures: unknown[] = [];
-  const end = (): void => {
+  const onEnd = (): void => {
     throw new Error("it cannot be served");
   };
-  logOf(rig).load(listener({ end, failed: (error) => failures.push(error) }));
+  logOf(rig).load(listener({ onEnd, onError: (error) => failures.push(error) }));
   await rig.syncs();
   assert.deepEqual(failures.map(String), ["Error: it cannot be served"]);
 });
@@ -81,9 +81,9 @@ test("a load fails instead of completing with partial state if its remaining rec
   await rig.syncs();
   const outcomes: string[] = [];
   new PartitionCoordinatorLog({ partition, clock, loadBytes: () => 1 }).load({
-    batches: () => partition.log.raiseLogStartOffset(2),
-    end: () => outcomes.push("loaded"),
-    failed: (error) => outcomes.push(String(error)),
+    onBatches: () => partition.log.raiseLogStartOffset(2),
+    onEnd: () => outcomes.push("loaded"),
+    onError: (error) => outcomes.push(String(error)),
   });
   await rig.syncs();
   assert.deepEqual(outcomes, ["Error: records were deleted during the load."]);
@@ -96,7 +96,9 @@ test("a coordinator load skips records that are deleted while it waits for its s
   rig.send(batch({ records: 1 }), 0);
   await rig.turn();
   const events: string[] = [];
-  logOf(rig).load(listener({ batches: () => events.push("batch"), end: () => events.push("end") }));
+  logOf(rig).load(
+    listener({ onBatches: () => events.push("batch"), onEnd: () => events.push("end") }),
+  );
   rig.partition.log.raiseLogStartOffset(1);
   await rig.syncs();
   assert.deepEqual(events, ["batch", "end"]);

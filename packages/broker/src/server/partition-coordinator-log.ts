@@ -5,9 +5,9 @@ import type {
   LoadListener,
   TransactionalWrite,
 } from "../coordinator/runtime/coordinator-log.ts";
-import type { AppendClaim } from "../log/log.ts";
+import type { AppendMetadata } from "../log/log.ts";
 import { ACKS_ALL, type AppendRequest } from "../partition/append-request.ts";
-import { highWatermarkAt } from "../partition/high-watermark-at.ts";
+import { waitForHighWatermark } from "../partition/wait-for-high-watermark.ts";
 import type { Partition } from "../partition/partition.ts";
 
 /** Maximum time for which a load blocks the event loop before yielding. */
@@ -18,7 +18,7 @@ const LOAD_SLICE_MS = 5;
 const CONFIRM_STEP_MS = 50;
 const CONFIRM_MS_MAX = 30_000;
 
-const ownRecords = { origin: "coordinator" } as const;
+const coordinatorOrigin = { origin: "coordinator" } as const;
 
 export interface CoordinatorLogSettings {
   /** Maximum bytes per read while a shard is loading. */
@@ -57,26 +57,26 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
   load(listener: LoadListener): () => void {
     const { logStartOffset, logEndOffset } = this.#partition.log;
-    let isEnded = false;
+    let isCancelled = false;
     // The partition sees a leader change before its shard is unloaded. A load must not complete in
     // that window, because it may have read records that the new leader lacks.
-    const isNeeded = (): boolean => !isEnded && this.#isElected;
+    const shouldContinue = (): boolean => !isCancelled && this.#isElected;
 
     if (logStartOffset >= logEndOffset) {
-      if (isNeeded()) listener.end();
+      if (shouldContinue()) listener.onEnd();
     } else {
-      this.#read(logEndOffset, listener, isNeeded)
+      this.#read(logEndOffset, listener, shouldContinue)
         .then(() => {
-          if (isNeeded()) listener.end();
+          if (shouldContinue()) listener.onEnd();
         })
         // Also catches errors thrown by `listener.end`, which would otherwise be unhandled.
         .catch((error: unknown) => {
-          if (isNeeded()) listener.failed(error);
+          if (shouldContinue()) listener.onError(error);
         });
     }
 
     return () => {
-      isEnded = true;
+      isCancelled = true;
     };
   }
 
@@ -86,8 +86,8 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (!partition.isLeader) return "NOT_COORDINATOR";
     const { transactions } = partition.log;
     return write.kind === "marker"
-      ? transactions.markerError(write.marker, claimOf(write))
-      : transactions.recordsError(write.transaction, claimOf(write));
+      ? transactions.markerError(write.marker, appendOptionsOf(write))
+      : transactions.recordsError(write.transaction, appendOptionsOf(write));
   }
 
   append(bytes: Uint8Array, done: (error: ErrorName) => void, write?: TransactionalWrite): void {
@@ -100,7 +100,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       origin: "coordinator",
       done: (outcome) => done(outcome),
     };
-    partition.append(write === undefined ? request : { ...request, ...claimOf(write) });
+    partition.append(write === undefined ? request : { ...request, ...appendOptionsOf(write) });
   }
 
   confirmLeader(done: (isLeader: boolean) => void): void {
@@ -117,7 +117,11 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     return this.#partition.isLeader && this.#partition.leaderEpoch === this.#leaderEpoch;
   }
 
-  async #read(endOffset: number, listener: LoadListener, isNeeded: () => boolean): Promise<void> {
+  async #read(
+    endOffset: number,
+    listener: LoadListener,
+    shouldContinue: () => boolean,
+  ): Promise<void> {
     const clock = this.#clock;
     const { log } = this.#partition;
     // A previous instance of this shard may have left unsynced appends. Make them durable before
@@ -125,9 +129,9 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (log.syncedEndOffset < endOffset) await log.sync();
 
     let offset = log.logStartOffset;
-    let sliceMs = clock.monotonicMs();
+    let lastYieldMs = clock.monotonicMs();
     while (offset < endOffset) {
-      const before = offset;
+      const previousOffset = offset;
       const read = await this.#partition.read({
         startOffset: offset,
         maxOffset: endOffset,
@@ -137,12 +141,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       try {
         for (const chunk of read.chunks) {
           for (const batch of batchesIn(chunk)) {
-            if (!isNeeded()) return;
+            if (!shouldContinue()) return;
             offset = batch.nextOffset;
-            listener.batches(batch.batchBytes);
-            if (clock.monotonicMs() - sliceMs < LOAD_SLICE_MS) continue;
+            listener.onBatches(batch.batchBytes);
+            if (clock.monotonicMs() - lastYieldMs < LOAD_SLICE_MS) continue;
             await clock.after(0);
-            sliceMs = clock.monotonicMs();
+            lastYieldMs = clock.monotonicMs();
           }
         }
       } finally {
@@ -151,17 +155,19 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
       // The load must start again. Skipping ahead could miss the tombstone of a replayed record.
       if (offset < log.logStartOffset) throw new Error("records were deleted during the load.");
-      if (offset === before) break;
+      if (offset === previousOffset) break;
     }
 
     // Wait until the loaded records are committed, because they could still be truncated.
-    await highWatermarkAt(this.#partition, endOffset);
+    await waitForHighWatermark(this.#partition, endOffset);
   }
 }
 
 /** Returns the append options for a transactional write. */
-function claimOf(write: TransactionalWrite): AppendClaim & { readonly origin: "coordinator" } {
+function appendOptionsOf(
+  write: TransactionalWrite,
+): AppendMetadata & { readonly origin: "coordinator" } {
   return write.kind === "marker"
-    ? { ...ownRecords, transactionVersion: write.marker.transactionVersion }
-    : { ...ownRecords, verificationGuard: write.transaction.verificationGuard };
+    ? { ...coordinatorOrigin, transactionVersion: write.marker.transactionVersion }
+    : { ...coordinatorOrigin, verificationGuard: write.transaction.verificationGuard };
 }

@@ -2,7 +2,7 @@ import type { BrokerAddress } from "@naru/connection";
 import { isErrorNamed, type Network, type NetworkError } from "@naru/runtime";
 
 /** Connection timeout of a probe. */
-const PROBE_MS = 1_000;
+const PROBE_TIMEOUT_MS = 1_000;
 
 /**
  * Connects and immediately disconnects. "refused" means that the host is up but the port is closed.
@@ -13,7 +13,7 @@ export async function probePort(
 ): Promise<"accepted" | "refused" | "silent"> {
   const receiver = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
   try {
-    const connection = await network.connect({ host, port, timeoutMs: PROBE_MS }, receiver);
+    const connection = await network.connect({ host, port, timeoutMs: PROBE_TIMEOUT_MS }, receiver);
     connection.destroy();
     return "accepted";
   } catch (error) {

@@ -115,15 +115,15 @@ describe("producer ids", () => {
   test("take() returns undefined without a block of ids, and an id once a block arrives", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
-    assert.equal(ids.take(), undefined);
+    assert.equal(ids.tryNext(), undefined);
     await ids.untilAvailable();
-    assert.equal(ids.take(), 1_000);
+    assert.equal(ids.tryNext(), 1_000);
     await take(ids, 9);
     await ids.untilAvailable();
-    assert.deepEqual([ids.take(), await ids.next()], [1_010, 1_011]);
+    assert.deepEqual([ids.tryNext(), await ids.next()], [1_010, 1_011]);
     blocks.isGone = true;
     await take(ids, 8);
     await ids.untilAvailable();
-    assert.equal(ids.take(), undefined);
+    assert.equal(ids.tryNext(), undefined);
   });
 });

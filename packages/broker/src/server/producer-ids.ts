@@ -3,7 +3,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 
 /** Fraction of a block after which the next one is prefetched. Kafka uses the same value. */
-const PREFETCH_AT = 0.9;
+const PREFETCH_FRACTION = 0.9;
 
 interface Block {
   readonly first: number;
@@ -18,10 +18,10 @@ export class ProducerIds {
   readonly #controller: Pick<ControllerChannel, "request">;
   readonly #identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
   #block: Block = { first: 0, length: 0 };
-  #used = 0;
+  #usedCount = 0;
   /** The request for the next block, pending or completed. */
-  #next: Promise<ErrorName | undefined> | undefined;
-  #ready: Block | undefined;
+  #nextBlockRequest: Promise<ErrorName | undefined> | undefined;
+  #nextBlock: Block | undefined;
 
   constructor(
     controller: Pick<ControllerChannel, "request">,
@@ -33,7 +33,7 @@ export class ProducerIds {
 
   async next(): Promise<number | ErrorName> {
     for (;;) {
-      const producerId = this.take();
+      const producerId = this.tryNext();
       if (producerId !== undefined) return producerId;
       const error = await this.#request();
       if (error !== undefined) return error;
@@ -41,38 +41,38 @@ export class ProducerIds {
   }
 
   /** Returns the next id without waiting, or undefined if none is available. */
-  take(): number | undefined {
-    if (this.#used >= this.#block.length && !this.#switchToNextBlock()) return undefined;
-    const producerId = this.#block.first + this.#used;
-    this.#used += 1;
-    if (this.#used >= this.#block.length * PREFETCH_AT) void this.#request();
+  tryNext(): number | undefined {
+    if (this.#usedCount >= this.#block.length && !this.#switchToNextBlock()) return undefined;
+    const producerId = this.#block.first + this.#usedCount;
+    this.#usedCount += 1;
+    if (this.#usedCount >= this.#block.length * PREFETCH_FRACTION) void this.#request();
     return producerId;
   }
 
-  /** Resolves when `take` can return an id, or when the allocation has failed. */
+  /** Resolves when `tryNext` can return an id, or when the allocation has failed. */
   async untilAvailable(): Promise<void> {
-    if (this.#used >= this.#block.length) await this.#request();
+    if (this.#usedCount >= this.#block.length) await this.#request();
   }
 
   #switchToNextBlock(): boolean {
-    if (this.#ready === undefined) return false;
-    this.#block = this.#ready;
-    this.#used = 0;
-    this.#ready = undefined;
-    this.#next = undefined;
+    if (this.#nextBlock === undefined) return false;
+    this.#block = this.#nextBlock;
+    this.#usedCount = 0;
+    this.#nextBlock = undefined;
+    this.#nextBlockRequest = undefined;
     return true;
   }
 
   #request(): Promise<ErrorName | undefined> {
-    this.#next ??= this.#allocate().then((block) => {
+    this.#nextBlockRequest ??= this.#allocate().then((block) => {
       if (typeof block !== "string") {
-        this.#ready = block;
+        this.#nextBlock = block;
         return undefined;
       }
-      this.#next = undefined;
+      this.#nextBlockRequest = undefined;
       return block;
     });
-    return this.#next;
+    return this.#nextBlockRequest;
   }
 
   async #allocate(): Promise<Block | ErrorName> {

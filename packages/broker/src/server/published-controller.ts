@@ -2,13 +2,13 @@ import { controllerApiOf } from "../controller/controller-apis.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 
-const creations: ReadonlySet<string> = new Set(["CreateTopics", "CreatePartitions"]);
+const creationApis: ReadonlySet<string> = new Set(["CreateTopics", "CreatePartitions"]);
 
 /**
  * Wraps the controller channel for forwarded requests, so that a response waits until this broker
  * has applied the change. A creation also waits for its logs, so a client can produce immediately.
  */
-export function publishedController(
+export function withMetadataWait(
   controller: ControllerChannel,
   publisher: MetadataPublisher,
 ): ControllerChannel {
@@ -16,8 +16,8 @@ export function publishedController(
     request: async (call, draft, origin) => {
       const response = await controller.request(call, draft, origin);
       const { offset } = controller.image;
-      if (creations.has(call.api.name)) await publisher.whenPublished(offset);
-      else if (controllerApiOf(call).isPublished) await publisher.whenInImage(offset);
+      if (creationApis.has(call.api.name)) await publisher.whenPublished(offset);
+      else if (controllerApiOf(call).awaitsMetadata) await publisher.whenInImage(offset);
       return response;
     },
     catchUp: async () => {

@@ -37,7 +37,7 @@ export interface ReplicationOptions {
 export interface Replication {
   readonly fetchers: ReplicaFetchers;
   readonly isrChanges: IsrChanges;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
   /** Separate connections, so that a Produce that waits for replicas delays no other request. */
   readonly deadLetterLeaders: OtherBrokers;
   readonly offline: OfflineReplicas;
@@ -64,7 +64,7 @@ export function createReplication(options: ReplicationOptions): Replication {
 
   const timeoutMs = (): number => config().replicaSocketTimeoutMs;
   const connectionOptions = { runtime, security, nodeId, addressOf, timeoutMs };
-  const others = new OtherBrokers(connectionOptions);
+  const otherBrokers = new OtherBrokers(connectionOptions);
   const deadLetterLeaders = new OtherBrokers({ ...connectionOptions, purpose: "dead-letters" });
 
   const isrChanges = new IsrChanges({
@@ -83,7 +83,7 @@ export function createReplication(options: ReplicationOptions): Replication {
     controller,
     identity,
     replicas,
-    others,
+    otherBrokers,
     directoryId: options.offline.directoryId,
     image: options.offline.image,
     topicConfig: options.offline.topicConfig,
@@ -91,7 +91,7 @@ export function createReplication(options: ReplicationOptions): Replication {
     probeDisk: options.offline.probeDisk,
   });
 
-  return { fetchers, isrChanges, others, deadLetterLeaders, offline };
+  return { fetchers, isrChanges, otherBrokers, deadLetterLeaders, offline };
 }
 
 /** Returns the address at which brokers reach another broker. Throws when there is none. */
@@ -116,25 +116,25 @@ function interBrokerAddress(
 export async function closeReplication({
   fetchers,
   isrChanges,
-  others,
+  otherBrokers,
   deadLetterLeaders,
   offline,
 }: Replication): Promise<void> {
   offline.close();
   isrChanges.close();
-  others.close();
+  otherBrokers.close();
   deadLetterLeaders.close();
   await fetchers.close();
 }
 
 /** Closes the connections to fenced brokers, and rechecks all ISRs. */
 export function applyBrokerChanges(
-  { isrChanges, others, deadLetterLeaders }: Replication,
+  { isrChanges, otherBrokers, deadLetterLeaders }: Replication,
   { brokers, image }: MetadataDelta,
 ): void {
   for (const id of brokers.filter((each) => image.brokers.get(each)?.fenced !== false)) {
-    others.forget(id);
-    deadLetterLeaders.forget(id);
+    otherBrokers.disconnect(id);
+    deadLetterLeaders.disconnect(id);
   }
 
   if (brokers.length > 0) isrChanges.evaluateAll();

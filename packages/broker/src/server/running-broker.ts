@@ -142,7 +142,7 @@ export class RunningBroker implements Broker {
 
     // This also ends the controlled shutdown, if a clean shutdown is in progress.
     this.#components.lifecycle.stop();
-    this.#closing ??= this.#abandon();
+    this.#closing ??= this.#closeUncleanly();
     void this.#rejectOnceClosed(error);
   }
 
@@ -163,7 +163,7 @@ export class RunningBroker implements Broker {
       await this.#closeCleanly();
     } catch (error) {
       this.fail(error);
-      await this.#abandon();
+      await this.#closeUncleanly();
       throw error;
     }
 
@@ -177,14 +177,14 @@ export class RunningBroker implements Broker {
     const { publisher, replicas, replication, logs } = state;
     const { metricsEndpoint } = this.#environment;
 
-    metricsEndpoint?.metrics.enter("in controlled shutdown");
+    metricsEndpoint?.metrics.setState("in controlled shutdown");
     // The only broker has no new leaders to announce, so it stops reading requests first. If
     // librdkafka saw the next leader epoch, it would ignore a broker that restarts without data.
     const isOnlyBroker = data.controller.image.brokers.size === 1;
     const earlyClose = isOnlyBroker ? server.close(CLOSE_GRACE_MS) : undefined;
     await lifecycle.controlledShutdown();
 
-    metricsEndpoint?.metrics.enter("shutting down");
+    metricsEndpoint?.metrics.setState("shutting down");
     // Applying the new leaders completes the waiting fetches, and the appends once they are synced.
     await publisher.whenPublished(data.controller.image.offset);
     // Responds to members that are waiting for a rebalance, and cancels the group timers.
@@ -213,12 +213,12 @@ export class RunningBroker implements Broker {
     await this.#release();
   }
 
-  async #abandon(): Promise<void> {
+  async #closeUncleanly(): Promise<void> {
     const { data, state, lifecycle, server, coordinators, housekeeping } = this.#components;
     const { publisher, replicas, replication, logs } = state;
     const { logger, metricsEndpoint } = this.#environment;
 
-    metricsEndpoint?.metrics.enter("shutting down");
+    metricsEndpoint?.metrics.setState("shutting down");
     lifecycle.stop();
     void housekeeping.stop();
 

@@ -10,7 +10,7 @@ import {
 export interface LeadershipOptions extends CoordinatorLogSettings {
   readonly shards: Pick<
     Shards<never, never, never>,
-    "topic" | "elected" | "resigned" | "resignAll"
+    "topic" | "onElection" | "onResignation" | "resignAll"
   >;
   readonly replicas: Replicas;
   readonly clock: Clock;
@@ -26,9 +26,9 @@ export function followLeadership(delta: MetadataDelta, options: LeadershipOption
     if (partition?.isLeader === true) {
       const { leaderEpoch } = partition;
       const log = new PartitionCoordinatorLog({ ...options, partition });
-      shards.elected({ partition: index, leaderEpoch }, log);
+      shards.onElection({ partition: index, leaderEpoch }, log);
     } else {
-      shards.resigned(index);
+      shards.onResignation(index);
     }
   }
 }

@@ -38,11 +38,11 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
   const hostRuntime = completeRuntime(options.runtime ?? nodeRuntime());
   const ownsRuntime = options.runtime === undefined;
 
-  const secured = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
-  const isInMemory = usesMemory(secured);
-  const parsed = readBrokerOptions(isInMemory ? withMemoryDefaults(secured) : secured);
+  const fullOptions = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
+  const isInMemory = usesMemory(fullOptions);
+  const parsed = readBrokerOptions(isInMemory ? withMemoryDefaults(fullOptions) : fullOptions);
 
-  const logger = new RootLogger(secured.logger ?? silentLogger);
+  const logger = new RootLogger(fullOptions.logger ?? silentLogger);
   const {
     testHooks,
     controllerLauncher,
@@ -71,7 +71,7 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
       logger,
       settings,
       security,
-      users: { security: secured.security, firstUser: secured.firstUser },
+      users: { security: fullOptions.security, firstUser: fullOptions.firstUser },
       metrics,
       metricsEndpoint,
       testHooks,

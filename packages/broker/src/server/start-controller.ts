@@ -49,10 +49,10 @@ const MEMORY_DATA_DIR = "/naru-controller";
  */
 export async function startController(options: ControllerOptions): Promise<Controller> {
   const hostRuntime = options.runtime ?? nodeRuntime();
-  const secured = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
-  const { logger = silentLogger, hasRandomProducerIds }: HookedBrokerOptions = secured;
-  const isInMemory = usesMemory(secured);
-  const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
+  const fullOptions = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
+  const { logger = silentLogger, hasRandomProducerIds }: HookedBrokerOptions = fullOptions;
+  const isInMemory = usesMemory(fullOptions);
+  const withDataDir = isInMemory ? { ...fullOptions, dataDir: MEMORY_DATA_DIR } : fullOptions;
 
   const controllerOptions = readControllerOptions(withDataDir);
   logConfigWarnings(controllerOptions, logger);
@@ -87,7 +87,7 @@ export async function startController(options: ControllerOptions): Promise<Contr
     throw error;
   }
 
-  metrics?.enter("running");
+  metrics?.setState("running");
   logger.info(
     `Controller ${data.directory.nodeId} of cluster ${data.directory.clusterId} is active.`,
   );
@@ -96,19 +96,19 @@ export async function startController(options: ControllerOptions): Promise<Contr
     try {
       await stopped.promise;
     } finally {
-      metrics?.enter("shutting down");
+      metrics?.setState("shutting down");
       await data.close();
       data.directory.release();
       logger.info("The controller has stopped.");
       await endpoint?.close();
-      if (secured.runtime === undefined) await runtime.workers.close();
+      if (fullOptions.runtime === undefined) await runtime.workers.close();
     }
   };
   const closed = run();
-  const ended = closed.catch(() => {});
+  const closedOrFailed = closed.catch(() => {});
   const close = (): Promise<void> => {
     stopped.resolve();
-    return ended;
+    return closedOrFailed;
   };
 
   const { nodeId, clusterId } = data.directory;
@@ -124,7 +124,7 @@ async function prepareDirectory(
 ): Promise<ParsedBrokerConfig> {
   const { logger = silentLogger, restoreFrom: from = [], allowNoAuthorizer = false } = options;
   const path = dataPathOf(settings.config);
-  const controllerSettings = controllerSettingsOf(settings.layers.fixed);
+  const controllerSettings = controllerSettingsOf(settings.layers.staticConfig);
   if (from.length > 0)
     await restoreController({
       disk,

@@ -29,7 +29,10 @@ export interface BrokerControls {
   /** Rebalances a classic group that this broker coordinates. */
   rebalance(groupId: string): Promise<void>;
   /** Returns the in-memory start offset of a loaded share partition. The stored one lags behind. */
-  shareStartOffset(groupId: string, of: { topic: string; partition: number }): number | undefined;
+  shareStartOffset(
+    groupId: string,
+    target: { topic: string; partition: number },
+  ): number | undefined;
 }
 
 /** A decoded request from a client, and the ways to complete it. */
@@ -68,23 +71,27 @@ export class InterceptedRequest {
 
   /** Returns the response in which every item of `body` has failed. */
   fail(error: ErrorName, body = this.body): unknown {
-    return this.#api.failed?.(body, error, null);
+    return this.#api.errorResponse?.(body, error, null);
   }
 
   /** Runs the handler, and closes the connection instead of sending this or a later response. */
   loseResponse(): unknown {
-    const never = new DeferredResponse();
-    this.#run(this.body, () => this.context.closeConnection("a test dropped a response"), never);
-    return never;
+    const unsentResponse = new DeferredResponse();
+    this.#run(
+      this.body,
+      () => this.context.closeConnection("a test dropped a response"),
+      unsentResponse,
+    );
+    return unsentResponse;
   }
 
   #run(body: unknown, done: (response: never) => void, result: DeferredResponse<unknown>): void {
-    const handled: unknown = this.#api.handle(body, this.context);
+    const handlerResult: unknown = this.#api.handle(body, this.context);
     const resolve = done as (response: unknown) => void;
     const reject = (error: unknown): void => result.reject(error);
-    if (handled instanceof DeferredResponse) handled.whenSettled(resolve, reject);
-    else if (handled instanceof Promise) handled.then(resolve, reject);
-    else resolve(handled);
+    if (handlerResult instanceof DeferredResponse) handlerResult.whenSettled(resolve, reject);
+    else if (handlerResult instanceof Promise) handlerResult.then(resolve, reject);
+    else resolve(handlerResult);
   }
 }
 
@@ -96,19 +103,19 @@ export function withTestHooks(
 ): AnyApi[] {
   hooks.starting(broker.nodeId, {
     rebalance: (groupId) => rebalance(broker, groupId),
-    shareStartOffset: (groupId, of) =>
+    shareStartOffset: (groupId, target) =>
       broker.sharePartitions
         .all()
         .find(
           ({ key, partition: { topic, index } }) =>
-            key.groupId === groupId && topic === of.topic && index === of.partition,
+            key.groupId === groupId && topic === target.topic && index === target.partition,
         )?.window?.startOffset,
   });
 
   return apis.map((api) => ({
     ...api,
     handle: (body, context) =>
-      api.isFromNode?.(body) === true
+      api.isFromBroker?.(body) === true
         ? api.handle(body, context)
         : hooks.intercept(new InterceptedRequest(broker, api, body, context)),
   }));
@@ -122,6 +129,6 @@ function rebalance(broker: ApiBroker, groupId: string): Promise<void> {
         rebalanceOrComplete(context, group, "requested by a test");
       context.step.reply(to, undefined);
     },
-    failed: () => {},
+    errorResponse: () => {},
   });
 }

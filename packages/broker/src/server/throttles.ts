@@ -3,11 +3,11 @@ import { ReplicationThrottle } from "../partition/replication-throttle.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 
 /** Creates the replication throttle for the leader side or the follower side. */
-export function throttleOf(
+export function createThrottle(
   side: "leader" | "follower",
   { clock, configs }: { readonly clock: Clock; readonly configs: ClusterConfigs },
 ): ReplicationThrottle {
-  const keys = {
+  const settingsBySide = {
     leader: {
       rate: () => configs.broker.leaderReplicationThrottledRate,
       replicasOf: (topic: string) => configs.topic(topic).leaderReplicationThrottledReplicas,
@@ -19,7 +19,7 @@ export function throttleOf(
   };
 
   return new ReplicationThrottle({
-    ...keys[side],
+    ...settingsBySide[side],
     clock,
     nodeId: configs.broker.nodeId,
     sampleSeconds: configs.broker.replicationQuotaWindowSizeSeconds,

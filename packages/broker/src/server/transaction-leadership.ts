@@ -21,7 +21,7 @@ export interface TransactionLeadershipOptions {
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly markers: MarkerWriter;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
   readonly controller: ControllerChannel;
   readonly config: () => BrokerConfig;
   readonly onFailure: (error: unknown) => void;
@@ -34,8 +34,11 @@ export interface TransactionLeadershipOptions {
 export function transactionCoordinatorOf(
   options: TransactionLeadershipOptions,
 ): TransactionCoordinator {
-  const { clock, logger, replicas, publisher, markers, others, controller, config } = options;
-  const creation = new CoordinatorTopicCreation({ controller, logger, config }, transactionTopic);
+  const { clock, logger, replicas, publisher, markers, otherBrokers, controller, config } = options;
+  const topicCreation = new CoordinatorTopicCreation(
+    { controller, logger, config },
+    transactionTopic,
+  );
 
   const coordinator = new TransactionCoordinator({
     clock,
@@ -44,18 +47,18 @@ export function transactionCoordinatorOf(
     onFailure: options.onFailure,
     newProducerId: () => options.newProducerId(),
     partitionCount: () => publisher.image.topics.byName(TRANSACTION_TOPIC)?.partitions.size,
-    createTopic: () => void creation.create(),
-    exists: ({ topic, partition }) =>
+    createTopic: () => void topicCreation.create(),
+    partitionExists: ({ topic, partition }) =>
       publisher.image.topics.byName(topic)?.partitions.has(partition) === true,
-    forwardToCoordinator: (partition, written) =>
-      addPartitionsRemotely({ others, image: publisher.image }, partition, written),
+    forwardToCoordinator: (partition, request) =>
+      addPartitionsRemotely({ otherBrokers, image: publisher.image }, partition, request),
     config: () => {
-      const now = config();
+      const brokerConfig = config();
       return {
         transactionVersion: transactionVersionOf(publisher.image.features),
-        idExpirationMs: now.transactionalIdExpirationMs,
-        abortTimedOutIntervalMs: now.transactionAbortTimedOutTransactionCleanupIntervalMs,
-        removeExpiredIntervalMs: now.transactionRemoveExpiredTransactionCleanupIntervalMs,
+        idExpirationMs: brokerConfig.transactionalIdExpirationMs,
+        abortTimedOutIntervalMs: brokerConfig.transactionAbortTimedOutTransactionCleanupIntervalMs,
+        removeExpiredIntervalMs: brokerConfig.transactionRemoveExpiredTransactionCleanupIntervalMs,
       };
     },
   });

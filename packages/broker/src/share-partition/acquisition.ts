@@ -69,7 +69,7 @@ export class Acquisition {
       }
 
       const count = Math.min(sizeOf(overlap), this.#allowance(run));
-      if (count > 0) this.#take(run, { firstOffset: overlap.firstOffset, count });
+      if (count > 0) this.#acquire(run, { firstOffset: overlap.firstOffset, count });
       if (count < sizeOf(overlap)) break;
     }
     return this;
@@ -79,26 +79,28 @@ export class Acquisition {
   #allowance(run: RecordRun): number {
     const { endOffset, freeCount } = this.#window;
     const free = run.firstOffset < endOffset ? Infinity : freeCount - this.#newCount;
-    const soft = Math.min(this.#limits.maxRecords - this.#count, free);
-    const hard = Math.min(ACQUIRED_RECORDS_MAX, this.#isolationLimit(run)) - this.#count;
-    return soft > 0 && this.#limits.mode === "batch_optimized" ? hard : Math.min(soft, hard);
+    const softLimit = Math.min(this.#limits.maxRecords - this.#count, free);
+    const hardLimit = Math.min(ACQUIRED_RECORDS_MAX, this.#poisonRecordLimit(run)) - this.#count;
+    return softLimit > 0 && this.#limits.mode === "batch_optimized"
+      ? hardLimit
+      : Math.min(softLimit, hardLimit);
   }
 
   /**
    * A poison record must not use up the delivery attempts of its neighbours. Records that failed
    * repeatedly are delivered apart from others, in halves, then quarters, and finally alone.
    */
-  #isolationLimit({ deliveryCount, firstDeliverySize }: RecordRun): number {
+  #poisonRecordLimit({ deliveryCount, firstDeliverySize }: RecordRun): number {
     const limit = this.#window.deliveryCountLimit;
     const threshold = Math.max(2, Math.ceil(limit / 2));
-    const countOfFirst = (this.acquired[0]?.deliveryCount ?? deliveryCount + 1) - 1;
-    if (Math.max(deliveryCount, countOfFirst) < threshold) return Infinity;
-    if (deliveryCount !== countOfFirst) return 0;
+    const firstDeliveryCount = (this.acquired[0]?.deliveryCount ?? deliveryCount + 1) - 1;
+    if (Math.max(deliveryCount, firstDeliveryCount) < threshold) return Infinity;
+    if (deliveryCount !== firstDeliveryCount) return 0;
     if (deliveryCount >= limit - 1) return 1;
     return Math.max(1, Math.floor(firstDeliverySize / 2 ** (deliveryCount - threshold + 1)));
   }
 
-  #take(run: RecordRun, { firstOffset, count }: { firstOffset: number; count: number }): void {
+  #acquire(run: RecordRun, { firstOffset, count }: { firstOffset: number; count: number }): void {
     this.#count += count;
     if (firstOffset >= this.#window.endOffset) this.#newCount += count;
     const { mode, batchSize } = this.#limits;

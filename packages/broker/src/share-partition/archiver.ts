@@ -3,7 +3,7 @@ import type { Partition } from "../partition/partition.ts";
 import { ArchivedRecordsLog } from "./archived-records-log.ts";
 import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { sizeOf, type ArchivingRange, type OffsetRange } from "./record-window.ts";
-import type { SharePartitionState, UnprocessedRecords } from "./share-partition-state.ts";
+import type { SharePartitionState, UnprocessedRecordHandler } from "./share-partition-state.ts";
 
 interface ArchiverOptions {
   readonly clock: Clock;
@@ -16,19 +16,19 @@ interface ArchiverOptions {
 }
 
 /** Reports the unprocessed records of one share partition, as dead letters or in the log. */
-export class Archiver implements UnprocessedRecords {
+export class Archiver implements UnprocessedRecordHandler {
   readonly #options: ArchiverOptions;
-  readonly #exhausted: ArchivedRecordsLog;
-  readonly #abandoned: ArchivedRecordsLog;
+  readonly #exhaustedLog: ArchivedRecordsLog;
+  readonly #abandonedLog: ArchivedRecordsLog;
   #lastFailure = "";
-  #writing: AbortController | undefined;
+  #writeAbort: AbortController | undefined;
 
   constructor(options: ArchiverOptions) {
     const { clock, logger, groupId, partition } = options;
     const name = `${partition.topic}-${partition.index}`;
     this.#options = options;
 
-    this.#exhausted = new ArchivedRecordsLog({
+    this.#exhaustedLog = new ArchivedRecordsLog({
       clock,
       log: (count, offsets) =>
         logger.warn(
@@ -38,7 +38,7 @@ export class Archiver implements UnprocessedRecords {
         ),
     });
 
-    this.#abandoned = new ArchivedRecordsLog({
+    this.#abandonedLog = new ArchivedRecordsLog({
       clock,
       log: (count, offsets) =>
         logger.error(
@@ -50,7 +50,7 @@ export class Archiver implements UnprocessedRecords {
 
   /** Whether dead letters are being written. */
   get isBusy(): boolean {
-    return this.#writing !== undefined;
+    return this.#writeAbort !== undefined;
   }
 
   usesDeadLetters(): boolean {
@@ -58,7 +58,7 @@ export class Archiver implements UnprocessedRecords {
   }
 
   onExhausted(range: OffsetRange): void {
-    this.#exhausted.add(range);
+    this.#exhaustedLog.add(range);
     this.#options.onExhausted(sizeOf(range));
   }
 
@@ -70,15 +70,15 @@ export class Archiver implements UnprocessedRecords {
 
   /** Cancels the write in progress, whose records stay `archiving`, and flushes the logs. */
   stop(): void {
-    this.#writing?.abort();
-    this.#writing = undefined;
-    this.#exhausted.flush();
-    this.#abandoned.flush();
+    this.#writeAbort?.abort();
+    this.#writeAbort = undefined;
+    this.#exhaustedLog.flush();
+    this.#abandonedLog.flush();
   }
 
   async #write(state: SharePartitionState, ranges: readonly ArchivingRange[]): Promise<void> {
     const { deadLetters, groupId, partition } = this.#options;
-    const { signal } = (this.#writing = new AbortController());
+    const { signal } = (this.#writeAbort = new AbortController());
     const outcome = await deadLetters.write({
       groupId,
       partition,
@@ -91,14 +91,14 @@ export class Archiver implements UnprocessedRecords {
       },
     });
     if (outcome === "cancelled" || signal.aborted) return;
-    this.#writing = undefined;
+    this.#writeAbort = undefined;
     this.#options.stateChanged();
   }
 
   #abandon(ranges: readonly ArchivingRange[], failure: string): void {
     this.#lastFailure = failure;
     for (const range of ranges) {
-      this.#abandoned.add(range);
+      this.#abandonedLog.add(range);
       if (range.cause === "exhausted") this.#options.onExhausted(sizeOf(range));
     }
   }

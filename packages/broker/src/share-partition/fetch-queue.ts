@@ -54,7 +54,7 @@ interface FetchQueueOptions {
 export class FetchQueue {
   readonly #options: FetchQueueOptions;
   readonly #fetches = new Set<QueuedFetch>();
-  #coldRead: Promise<void> | undefined;
+  #pendingDiskRead: Promise<void> | undefined;
   #isScheduled = false;
   #wakeCount = 0;
   #bytesPerRecord = INITIAL_BYTES_PER_RECORD;
@@ -72,7 +72,7 @@ export class FetchQueue {
   add(fetch: QueuedFetch): Promise<void> | undefined {
     this.#fetches.add(fetch);
     this.#serve();
-    return this.#coldRead;
+    return this.#pendingDiskRead;
   }
 
   remove(fetch: QueuedFetch): void {
@@ -97,7 +97,7 @@ export class FetchQueue {
 
   #serve(fetches = this.#fetches.values()): void {
     const state = this.#options.state();
-    if (state === undefined || this.#coldRead !== undefined) return;
+    if (state === undefined || this.#pendingDiskRead !== undefined) return;
 
     try {
       state.advanceTo(this.#options.partition.log.logStartOffset);
@@ -107,16 +107,16 @@ export class FetchQueue {
 
         const read = this.#read(offsets, fetch.budget);
         if (read instanceof Promise) {
-          this.#coldRead = read
+          this.#pendingDiskRead = read
             .then((result) => this.#offer(fetch, result, offsets))
-            .catch((error: unknown) => this.#readFailed(error))
+            .catch((error: unknown) => this.#onReadFailed(error))
             .then(this.#resumeAfterRead(fetches));
           break;
         }
         this.#offer(fetch, read, offsets);
       }
     } catch (error) {
-      this.#readFailed(error);
+      this.#onReadFailed(error);
     }
 
     this.#options.stateChanged();
@@ -125,7 +125,7 @@ export class FetchQueue {
   #resumeAfterRead(rest: SetIterator<QueuedFetch>): () => void {
     const wakeCount = this.#wakeCount;
     return () => {
-      this.#coldRead = undefined;
+      this.#pendingDiskRead = undefined;
       // Restart from the head only after a wake-up. Otherwise a fetch that declined this read would
       // repeat it.
       this.#serve(wakeCount === this.#wakeCount ? rest : undefined);
@@ -189,7 +189,7 @@ export class FetchQueue {
     return this.#options.partition.readableEndOffset(this.#options.config().isolationLevel);
   }
 
-  #readFailed(error: unknown): void {
+  #onReadFailed(error: unknown): void {
     const message = "The log could not be read.";
     this.failAll({ error: this.#options.partition.errorOf(error), message });
   }

@@ -67,7 +67,7 @@ export interface MemberEvent {
 }
 
 /** Callbacks for records that are rejected or reach the delivery limit. */
-export interface UnprocessedRecords {
+export interface UnprocessedRecordHandler {
   usesDeadLetters(): boolean;
   /** Called if dead letters are disabled. It precedes the state write, which may fail or hang. */
   onExhausted(range: OffsetRange): void;
@@ -77,7 +77,7 @@ export interface UnprocessedRecords {
 export class SharePartitionState {
   readonly #window: RecordWindow;
   readonly #settings: () => DeliverySettings;
-  readonly #unprocessed: UnprocessedRecords | undefined;
+  readonly #unprocessed: UnprocessedRecordHandler | undefined;
   /** The batches of the next write. If it is empty, the write stores only the start offset. */
   #unwritten: StateBatch[] | undefined;
   #nextWriteId = 0;
@@ -85,7 +85,7 @@ export class SharePartitionState {
   constructor(
     { startOffset, stateBatches }: StoredState,
     settings: () => DeliverySettings,
-    unprocessed?: UnprocessedRecords,
+    unprocessed?: UnprocessedRecordHandler,
   ) {
     this.#unprocessed = unprocessed;
     this.#window = new RecordWindow(startOffset);
@@ -116,14 +116,17 @@ export class SharePartitionState {
 
   /** Returns the offset range of the next available records, or undefined if there are none. */
   nextRead(maxRecords: number): OffsetRange | undefined {
-    const available = this.#available();
+    const available = this.#availableRuns();
     if (available.length === 0) return undefined;
     let lastOffset = -1;
-    let left = maxRecords;
+    let remainingCount = maxRecords;
     for (const run of available) {
-      const count = Math.min(left, run.lastOffset === Infinity ? this.#freeCount() : sizeOf(run));
+      const count = Math.min(
+        remainingCount,
+        run.lastOffset === Infinity ? this.#freeCount() : sizeOf(run),
+      );
       if (count > 0) lastOffset = run.firstOffset + count - 1;
-      left -= count;
+      remainingCount -= count;
     }
     return { firstOffset: available[0]!.firstOffset, lastOffset };
   }
@@ -135,7 +138,7 @@ export class SharePartitionState {
       endOffset: window.endOffset,
       freeCount: this.#freeCount(),
       deliveryCountLimit: this.#settings().deliveryCountLimit,
-    }).choose(this.#available(), log);
+    }).choose(this.#availableRuns(), log);
     const lock = this.#newLock(event);
     for (const [run, range] of window.select(acquired)) {
       if (run.deliveryCount === 0) run.firstDeliverySize = sizeOf(range);
@@ -157,8 +160,8 @@ export class SharePartitionState {
     const rangeError = this.#checkRanges(ranges);
     if (rangeError !== undefined) return rangeError;
     const selected = window.select(ranges);
-    const foreign = selected.find(([run]) => !isLockedFor(run, event));
-    const error = foreign && notAcquired(foreign[0].firstOffset);
+    const notHeld = selected.find(([run]) => !isLockedFor(run, event));
+    const error = notHeld && notAcquiredError(notHeld[0].firstOffset);
     if (error === undefined) this.#apply(selected, event);
     window.compact();
     if (error !== undefined) return error;
@@ -264,27 +267,27 @@ export class SharePartitionState {
     }
     const lastOffset = ranges.at(-1)?.lastOffset ?? -1;
     if (lastOffset < this.#window.endOffset) return undefined;
-    if (this.#window.runs.length === 0) return notAcquired(lastOffset);
+    if (this.#window.runs.length === 0) return notAcquiredError(lastOffset);
     return { error: "INVALID_REQUEST", message: `Offset ${lastOffset} has not been delivered.` };
   }
 
   #apply(selected: readonly [RecordRun, Acknowledgement][], event: MemberEvent): void {
-    const renewed = this.#newLock(event);
+    const renewedLock = this.#newLock(event);
     for (const [run, { type }] of selected) {
       if (type === "renew") {
-        run.lock = renewed;
+        run.lock = renewedLock;
         continue;
       }
       let state: DeliveryState = type === "accept" ? "acknowledged" : "archived";
       if (type === "release") state = this.#release(run);
       else if (type === "reject") state = this.#archive(run, "rejected");
       run.pending = { state, writeId: this.#nextWriteId };
-      this.#store(run, state);
+      this.#queueWrite(run, state);
     }
   }
 
   /** Returns the available runs, followed by the rest of the log if the window is not full. */
-  #available(): RecordRun[] {
+  #availableRuns(): RecordRun[] {
     const available = this.#window.runs.filter(({ state }) => state === "available");
     if (this.#freeCount() > 0) available.push(undeliveredRun(this.#window.endOffset, Infinity));
     return available;
@@ -316,17 +319,17 @@ export class SharePartitionState {
   #changeNow(run: RecordRun, state: DeliveryState): void {
     unlock(run, state);
     if (state === "archiving") run.pending = { state, writeId: this.#nextWriteId };
-    this.#store(run, state);
+    this.#queueWrite(run, state);
   }
 
-  #store({ firstOffset, lastOffset, deliveryCount }: RecordRun, state: DeliveryState): void {
+  #queueWrite({ firstOffset, lastOffset, deliveryCount }: RecordRun, state: DeliveryState): void {
     const deliveryState = deliveryStates[state];
     (this.#unwritten ??= []).push({ firstOffset, lastOffset, deliveryState, deliveryCount });
   }
 }
 
 /** Returns the error for acknowledging a record that the member does not hold. */
-export function notAcquired(offset: number): ApiError {
+export function notAcquiredError(offset: number): ApiError {
   const message = `The record at offset ${offset} is not acquired by this member. Its lock may have expired.`;
   return { error: "INVALID_RECORD_STATE", message };
 }

@@ -15,7 +15,7 @@ import { Archiver } from "./archiver.ts";
 import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { FetchQueue } from "./fetch-queue.ts";
 import { rewindOffset } from "./rewind-offset.ts";
-import { notAcquired, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
+import { notAcquiredError, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
 
 const RETRY_BACKOFF_MS = 500;
 const notLeader: ApiError = { error: "NOT_LEADER_OR_FOLLOWER", message: null };
@@ -61,7 +61,7 @@ export class SharePartition implements PartitionWaiter {
   readonly #leaderEpoch: number;
   readonly #archiver: Archiver;
   /** The stored summary from before this leader's first read, which overwrites its leader epoch. */
-  #inherited: ShareStateSummary | undefined;
+  #previousSummary: ShareStateSummary | undefined;
   #state: SharePartitionState | undefined;
   #stateEpoch = -1;
   #storedStartOffset = -1;
@@ -69,7 +69,7 @@ export class SharePartition implements PartitionWaiter {
   #isWriting = false;
   #isUnloaded = false;
   /** The requests that wait for the next write. */
-  #waiting: ((result: ApiError) => void)[] = [];
+  #writeWaiters: ((result: ApiError) => void)[] = [];
   #retryTimer: Timer | undefined;
   #lockTimer: { readonly timer: Timer; readonly atMs: number } | undefined;
 
@@ -83,14 +83,14 @@ export class SharePartition implements PartitionWaiter {
     this.#archiver = new Archiver({
       ...options,
       stateChanged: () => {
-        this.#stateChanged();
+        this.#onStateChanged();
         this.fetches.wake();
       },
     });
     this.fetches = new FetchQueue({
       ...options,
       state: () => (this.#isLoading ? undefined : this.#state),
-      stateChanged: () => this.#stateChanged(),
+      stateChanged: () => this.#onStateChanged(),
     });
 
     partition.addWaiter(this);
@@ -123,33 +123,35 @@ export class SharePartition implements PartitionWaiter {
       this.#failWaiting(notLeader);
       this.#archiver.stop();
       this.#state = new SharePartitionState(stored, () => this.#options.config(), this.#archiver);
-      if (this.#inherited?.startOffset === stored.startOffset)
-        this.#state.checkSummary(this.#inherited);
-      this.#inherited = undefined;
+      if (this.#previousSummary?.startOffset === stored.startOffset)
+        this.#state.checkSummary(this.#previousSummary);
+      this.#previousSummary = undefined;
       this.#stateEpoch = stored.stateEpoch;
       this.#storedStartOffset = stored.startOffset;
     }
 
-    this.#stateChanged();
+    this.#onStateChanged();
     this.fetches.wake();
   }
 
   /** Resolves once the acknowledgements are durable. They succeed or fail together. */
   acknowledge(memberId: string, ranges: readonly Acknowledgement[]): ApiError | Promise<ApiError> {
-    if (this.#state === undefined) return notAcquired(ranges[0]!.firstOffset);
+    if (this.#state === undefined) return notAcquiredError(ranges[0]!.firstOffset);
     const nowMs = this.#options.clock.monotonicMs();
     const outcome = this.#state.acknowledge(ranges, { memberId, nowMs });
     if (typeof outcome === "object") return outcome;
     const result =
-      outcome === "done" ? noError : new Promise<ApiError>((done) => void this.#waiting.push(done));
-    this.#stateChanged();
+      outcome === "done"
+        ? noError
+        : new Promise<ApiError>((done) => void this.#writeWaiters.push(done));
+    this.#onStateChanged();
     return result;
   }
 
   /** Releases the records of a member whose session has ended. */
   releaseMember(memberId: string): void {
     this.#state?.releaseMember(memberId);
-    this.#stateChanged();
+    this.#onStateChanged();
     this.fetches.wake();
   }
 
@@ -174,15 +176,15 @@ export class SharePartition implements PartitionWaiter {
 
   async #read(): Promise<LoadedState> {
     const { persister } = this.#options;
-    if (this.#state === undefined && this.#inherited === undefined) {
+    if (this.#state === undefined && this.#previousSummary === undefined) {
       const summary = await persister.readSummary(this.key);
       if (summary.error !== "NONE") return summary;
-      this.#inherited = summary;
+      this.#previousSummary = summary;
     }
     const stored = await persister.read(this.key, this.#leaderEpoch);
     if (stored.error !== "NONE" || this.#isUnloaded) return stored;
     if (stored.startOffset < 0) return this.#reset(stored);
-    const startOffset = rewindOffset(this.partition.log, stored, this.#inherited);
+    const startOffset = rewindOffset(this.partition.log, stored, this.#previousSummary);
     return startOffset === undefined ? stored : this.#rewind({ ...stored, startOffset });
   }
 
@@ -206,33 +208,35 @@ export class SharePartition implements PartitionWaiter {
     if (startOffset === undefined || this.#isUnloaded) return stored;
     // Store it now. With `latest`, the next load would otherwise skip the records produced since.
     const initial = { startOffset, stateBatches: [], deliveryCompleteCount: 0 };
-    const written = await this.#persist(initial, stored.stateEpoch);
-    return written.error === "NONE" ? { ...stored, startOffset, isReset: true } : written;
+    const writeResult = await this.#persist(initial, stored.stateEpoch);
+    return writeResult.error === "NONE" ? { ...stored, startOffset, isReset: true } : writeResult;
   }
 
-  #stateChanged(): void {
+  #onStateChanged(): void {
     this.#scheduleLockTimer();
     if (this.#state !== undefined) this.#archiver.writeDeadLetters(this.#state);
     // During the backoff after a failure, only an acknowledgement triggers a write.
-    if (this.#isWriting || (this.#retryTimer !== undefined && this.#waiting.length === 0)) return;
+    if (this.#isWriting || (this.#retryTimer !== undefined && this.#writeWaiters.length === 0))
+      return;
     const write = this.#state?.takeWrite();
     if (write !== undefined) void this.#write(this.#state!, write);
     else if (!this.#isLoading && !this.#archiver.isBusy && !this.#options.isInUse()) this.unload();
   }
 
   async #write(state: SharePartitionState, write: StateWrite): Promise<void> {
-    const waiting = this.#waiting;
-    this.#waiting = [];
+    const waiters = this.#writeWaiters;
+    this.#writeWaiters = [];
     this.#isWriting = true;
-    const written = await this.#persist(write, this.#stateEpoch);
+    const writeResult = await this.#persist(write, this.#stateEpoch);
     this.#isWriting = false;
-    state.completeWrite(written.error === "NONE" ? "stored" : "failed");
+    state.completeWrite(writeResult.error === "NONE" ? "stored" : "failed");
     if (state === this.#state) {
-      if (written.error === "NONE") this.#storedStartOffset = write.startOffset;
-      else this.#onFailed(written);
+      if (writeResult.error === "NONE") this.#storedStartOffset = write.startOffset;
+      else this.#onFailed(writeResult);
     }
-    for (const done of waiting) done(written.error === "NONE" ? noError : clientError(written));
-    this.#stateChanged();
+    for (const done of waiters)
+      done(writeResult.error === "NONE" ? noError : clientError(writeResult));
+    this.#onStateChanged();
     this.fetches.wake();
   }
 
@@ -254,7 +258,7 @@ export class SharePartition implements PartitionWaiter {
   }
 
   #failWaiting(error: ApiError): void {
-    for (const done of this.#waiting.splice(0)) done(error);
+    for (const done of this.#writeWaiters.splice(0)) done(error);
   }
 
   /** One timer serves all locks. It may fire early, which is cheaper than moving it each time. */
@@ -266,7 +270,7 @@ export class SharePartition implements PartitionWaiter {
     const timer = clock.schedule(Math.max(0, Math.ceil(atMs - clock.monotonicMs())), () => {
       this.#lockTimer = undefined;
       this.lockTimeoutCount += this.#state?.expireLocks(clock.monotonicMs()) ?? 0;
-      this.#stateChanged();
+      this.#onStateChanged();
       this.fetches.wake();
     });
     this.#lockTimer = { timer, atMs };

@@ -6,7 +6,7 @@ import type { Partition } from "../partition/partition.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { sizeOf } from "./record-window.ts";
-import { notAcquired } from "./share-partition-state.ts";
+import { notAcquiredError } from "./share-partition-state.ts";
 import { SharePartition } from "./share-partition.ts";
 import { ShareSessions, type ShareMember } from "./share-sessions.ts";
 
@@ -51,8 +51,8 @@ export class SharePartitions {
   /** Returns the share partition of a partition that this broker leads, which may be loading. */
   open(groupId: string, partition: Partition): SharePartition {
     const groupPartitions = this.#byGroup.get(groupId) ?? new Map<Partition, SharePartition>();
-    const known = groupPartitions.get(partition);
-    if (known !== undefined) return known;
+    const existing = groupPartitions.get(partition);
+    if (existing !== undefined) return existing;
 
     const created = new SharePartition({
       clock: this.#options.clock,
@@ -85,7 +85,7 @@ export class SharePartitions {
     ranges: readonly Acknowledgement[],
   ): Promise<ApiError> {
     const sharePartition = this.#byGroup.get(groupId)?.get(partition);
-    if (sharePartition === undefined) return notAcquired(ranges[0]!.firstOffset);
+    if (sharePartition === undefined) return notAcquiredError(ranges[0]!.firstOffset);
     const startOffset = sharePartition.window?.startOffset ?? 0;
     const result = await sharePartition.acknowledge(memberId, ranges);
     if (result.error !== "NONE") return result;

@@ -6,7 +6,7 @@ import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { startCluster } from "@naru/testing";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
-import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
+import { withSecureBroker, passwords } from "./simulated-secure-broker.ts";
 
 after(removeAllDirectories);
 
@@ -67,32 +67,35 @@ test("the audit file records authentications, denials and changes without secret
 test("the audit file records offset resets, member removals and aborted transactions", async () => {
   const file = newFile();
   const acls = [{ user: "bob", allow: ["READ"], group: "g" }] as const;
-  await inSecuredWorld({ acls, config: { "naru.audit.file": file } }, async ({ admin, talk }) => {
-    const where = { topic: "secret", partition: 0 };
-    const reset = (offset: number): Promise<void> =>
-      admin.alterConsumerGroupOffsets("g", [{ ...where, offset }]);
-    for (const offset of [5, 5, 2]) await reset(offset);
-    await (
-      await talk("bob")
-    ).ask("JoinGroup", {
-      groupId: "g",
-      memberId: "",
-      groupInstanceId: "one",
-      sessionTimeoutMs: 300_000,
-      rebalanceTimeoutMs: 300_000,
-      protocolType: "own",
-      protocols: [{ name: "own", metadata: new Uint8Array(0) }],
-    });
-    await assert.rejects(reset(9));
-    await admin.removeMembersFromConsumerGroup("g", { groupInstanceIds: ["one"] });
-    await admin.deleteConsumerGroupOffsets("g", [where]);
-    await admin.abortTransaction({
-      ...where,
-      producerId: 7,
-      producerEpoch: 0,
-      coordinatorEpoch: 0,
-    });
-  });
+  await withSecureBroker(
+    { acls, config: { "naru.audit.file": file } },
+    async ({ admin, openSession }) => {
+      const where = { topic: "secret", partition: 0 };
+      const reset = (offset: number): Promise<void> =>
+        admin.alterConsumerGroupOffsets("g", [{ ...where, offset }]);
+      for (const offset of [5, 5, 2]) await reset(offset);
+      await (
+        await openSession("bob")
+      ).send("JoinGroup", {
+        groupId: "g",
+        memberId: "",
+        groupInstanceId: "one",
+        sessionTimeoutMs: 300_000,
+        rebalanceTimeoutMs: 300_000,
+        protocolType: "own",
+        protocols: [{ name: "own", metadata: new Uint8Array(0) }],
+      });
+      await assert.rejects(reset(9));
+      await admin.removeMembersFromConsumerGroup("g", { groupInstanceIds: ["one"] });
+      await admin.deleteConsumerGroupOffsets("g", [where]);
+      await admin.abortTransaction({
+        ...where,
+        producerId: 7,
+        producerEpoch: 0,
+        coordinatorEpoch: 0,
+      });
+    },
+  );
   assert.deepEqual(
     eventsIn(file)
       .filter(({ event, what }) => event === "change" && what !== "topic")

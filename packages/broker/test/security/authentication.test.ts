@@ -6,28 +6,32 @@ import { messageOf, type Connection } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { RawSession } from "@naru/harness/security/raw-session";
 import { slow } from "@naru/harness/test-size";
-import { inSecuredWorld, passwords, type SecuredWorld } from "./simulated-secure-broker.ts";
+import {
+  withSecureBroker,
+  passwords,
+  type SecureBrokerFixture,
+} from "./simulated-secure-broker.ts";
 
 const WRONG =
   /^SASL_AUTHENTICATION_FAILED: .* invalid credentials with SASL mechanism SCRAM-SHA-256$/;
 
 test("a request before authentication closes the connection, and the reason is logged", () =>
-  inSecuredWorld({}, async ({ talk, lines }) => {
-    assert.equal(await (await talk()).probe(), "closed");
+  withSecureBroker({}, async ({ openSession, lines }) => {
+    assert.equal(await (await openSession()).probe(), "closed");
     assert.match(lines.join(), /Unexpected Kafka request of type METADATA during SASL handshake/);
-    const begun = await talk();
+    const begun = await openSession();
     await begun.handshake("PLAIN");
     assert.equal(await begun.probe(), "closed");
-    assert.equal(await (await talk("alice")).probe(), "NONE");
+    assert.equal(await (await openSession("alice")).probe(), "NONE");
   }));
 
 test("requests pipelined after a wrong password are not processed", () =>
-  inSecuredWorld({}, async ({ talk }) => {
-    const hasty = await talk();
+  withSecureBroker({}, async ({ openSession }) => {
+    const hasty = await openSession();
     const responses = await Promise.all([
       hasty.handshake("PLAIN"),
-      hasty.say("\0alice\0guess"),
-      hasty.say("\0alice\0wonderland"),
+      hasty.sendSasl("\0alice\0guess"),
+      hasty.sendSasl("\0alice\0wonderland"),
       hasty.probe(),
     ]);
     assert.deepEqual(responses.slice(2), ["closed", "closed"]);
@@ -35,15 +39,15 @@ test("requests pipelined after a wrong password are not processed", () =>
 
 // CVE-2024-56128
 test("SCRAM rejects a replayed exchange and a changed nonce, except the nonce format of old librdkafka", () =>
-  inSecuredWorld({}, async ({ talk }) => {
-    const responses = await (await talk()).scram("alice", passwords.alice);
+  withSecureBroker({}, async ({ openSession }) => {
+    const responses = await (await openSession()).scram("alice", passwords.alice);
     assert.equal(responses.outcome, "in");
-    const thief = await talk();
+    const thief = await openSession();
     await thief.handshake("SCRAM-SHA-256");
-    await thief.say(responses.first);
-    assert.match(await thief.say(responses.last), WRONG);
+    await thief.sendSasl(responses.first);
+    assert.match(await thief.sendSasl(responses.last), WRONG);
     const withNonce = async (nonceOf: (whole: string) => string): Promise<string> =>
-      (await (await talk()).scram("alice", passwords.alice, { nonceOf })).outcome;
+      (await (await openSession()).scram("alice", passwords.alice, { nonceOf })).outcome;
     assert.equal(await withNonce((whole) => `client${whole}`), "in");
     assert.match(await withNonce((whole) => `other${whole}`), WRONG);
     assert.match(await withNonce((whole) => `${whole}0`), WRONG);
@@ -51,12 +55,12 @@ test("SCRAM rejects a replayed exchange and a changed nonce, except the nonce fo
 
 // CVE-2017-12610
 test("an authorization id must be the user's own name", () =>
-  inSecuredWorld({}, async ({ talk }) => {
-    const plain = await talk();
+  withSecureBroker({}, async ({ openSession }) => {
+    const plain = await openSession();
     await plain.handshake("PLAIN");
-    assert.match(await plain.say("bob\0alice\0wonderland"), /authorization id/);
+    assert.match(await plain.sendSasl("bob\0alice\0wonderland"), /authorization id/);
     const as = async (header: string): Promise<string> =>
-      (await (await talk()).scram("alice", passwords.alice, { header })).outcome;
+      (await (await openSession()).scram("alice", passwords.alice, { header })).outcome;
     assert.match(await as("n,a=bob,"), /authorization id/);
     assert.equal(await as("n,a=alice,"), "in");
   }));
@@ -87,8 +91,8 @@ test("an unknown user is indistinguishable from a wrong password, and its fake s
 });
 
 test("deleting a credential closes its connections, but changing a password does not", () =>
-  inSecuredWorld({}, async ({ talk, admin }) => {
-    const [alice, bob] = [await talk(), await talk()];
+  withSecureBroker({}, async ({ openSession, admin }) => {
+    const [alice, bob] = [await openSession(), await openSession()];
     await alice.scram("alice", passwords.alice);
     await bob.scram("bob", passwords.bob);
     const mechanism = "SCRAM-SHA-256";
@@ -97,24 +101,27 @@ test("deleting a credential closes its connections, but changing a password does
       { user: "bob", mechanism, password: "new" },
     ]);
     assert.deepEqual([await alice.probe(), await bob.probe()], ["closed", "NONE"]);
-    assert.match((await (await talk()).scram("bob", passwords.bob)).outcome, WRONG);
+    assert.match((await (await openSession()).scram("bob", passwords.bob)).outcome, WRONG);
   }));
 
 test("a SCRAM exchange with the old password fails if the password changes during the exchange", () =>
-  inSecuredWorld({}, async ({ talk, admin }) => {
-    const meanwhile = async (): Promise<void> => {
+  withSecureBroker({}, async ({ openSession, admin }) => {
+    const beforeFinalMessage = async (): Promise<void> => {
       for (const password of [null, "new"])
         await admin.alterUserScramCredentials([
           { user: "bob", mechanism: "SCRAM-SHA-256", password },
         ]);
     };
-    assert.match((await (await talk()).scram("bob", passwords.bob, { meanwhile })).outcome, WRONG);
+    assert.match(
+      (await (await openSession()).scram("bob", passwords.bob, { beforeFinalMessage })).outcome,
+      WRONG,
+    );
   }));
 
 test("unknown users get the same salt length and iteration count as real users of the mechanism", () =>
-  inSecuredWorld(
+  withSecureBroker(
     { acls: [{ user: "alice", allow: ["ALTER"], cluster: true }] },
-    async ({ talk }) => {
+    async ({ openSession }) => {
       const upsertions = Object.keys(passwords).map((name) => ({
         name,
         mechanism: 1,
@@ -122,30 +129,39 @@ test("unknown users get the same salt length and iteration count as real users o
         salt: new Uint8Array(90),
         saltedPassword: new Uint8Array(32),
       }));
-      await (await talk("alice")).ask("AlterUserScramCredentials", { deletions: [], upsertions });
+      await (
+        await openSession("alice")
+      ).send("AlterUserScramCredentials", { deletions: [], upsertions });
       for (const name of ["bob", ..."abcdefgh".split("")]) {
-        const stranger = await talk();
+        const stranger = await openSession();
         await stranger.handshake("SCRAM-SHA-256");
-        assert.match(await stranger.say(`n,,n=${name},r=a`), /,s=.{120},i=8192$/);
+        assert.match(await stranger.sendSasl(`n,,n=${name},r=a`), /,s=.{120},i=8192$/);
       }
     },
   ));
 
 test("an expired session is closed unless the same user reauthenticates", () =>
-  inSecuredWorld({ config: { "connections.max.reauth.ms": 5_000 } }, async ({ talk, sim }) => {
-    const [renewed, idle, turned] = [await talk("alice"), await talk("alice"), await talk("alice")];
-    await sim.clock.after(6_000);
-    assert.equal(await renewed.plain("alice", passwords.alice), "");
-    assert.match(await turned.plain("bob", passwords.bob), /Cannot change principals/);
-    assert.deepEqual(
-      [await renewed.probe(), await idle.probe(), await turned.probe()],
-      ["NONE", "closed", "closed"],
-    );
-  }));
+  withSecureBroker(
+    { config: { "connections.max.reauth.ms": 5_000 } },
+    async ({ openSession, sim }) => {
+      const [renewed, idle, turned] = [
+        await openSession("alice"),
+        await openSession("alice"),
+        await openSession("alice"),
+      ];
+      await sim.clock.after(6_000);
+      assert.equal(await renewed.plain("alice", passwords.alice), "");
+      assert.match(await turned.plain("bob", passwords.bob), /Cannot change principals/);
+      assert.deepEqual(
+        [await renewed.probe(), await idle.probe(), await turned.probe()],
+        ["NONE", "closed", "closed"],
+      );
+    },
+  ));
 
 /** Opens a connection, and sends a frame's size prefix and only part of its body. */
 async function halfFrame(
-  { sim, broker }: SecuredWorld,
+  { sim, broker }: SecureBrokerFixture,
   sizes: { announced: number; sent: number },
 ): Promise<{ connection: Connection; isOpen: () => boolean }> {
   let isOpen = true;
@@ -166,7 +182,7 @@ async function halfFrame(
 }
 
 test("sending one byte per second does not keep a connection open beyond naru.login.timeout.ms", () =>
-  inSecuredWorld({}, async (world) => {
+  withSecureBroker({}, async (world) => {
     const { connection, isOpen } = await halfFrame(world, { announced: 1_000, sent: 0 });
     let seconds = 0;
     for (; isOpen(); seconds += 1) {
@@ -178,7 +194,7 @@ test("sending one byte per second does not keep a connection open beyond naru.lo
 
 // CVE-2022-34917
 test("unauthenticated frames use at most 16 MiB in total, and the largest are evicted first", () =>
-  inSecuredWorld({}, async (world) => {
+  withSecureBroker({}, async (world) => {
     const small = await halfFrame(world, { announced: 100, sent: 10 });
     const tooLarge = await halfFrame(world, { announced: 524_289, sent: 0 });
     const large = await Promise.all(
@@ -187,17 +203,17 @@ test("unauthenticated frames use at most 16 MiB in total, and the largest are ev
     await world.sim.clock.after(2_000);
     assert.equal(large.filter(({ isOpen }) => isOpen()).length, 31);
     assert.deepEqual([small.isOpen(), tooLarge.isOpen()], [true, false]);
-    assert.equal(await (await world.talk("alice")).probe(), "NONE");
+    assert.equal(await (await world.openSession("alice")).probe(), "NONE");
   }));
 
 test("the oldest unauthenticated connection is closed when there are more than 4,096", slow, () =>
-  inSecuredWorld({}, async (world) => {
-    const alice = await world.talk("alice");
-    const oldest = await world.talk();
-    await Promise.all(Array.from({ length: 4_096 }, () => world.talk()));
+  withSecureBroker({}, async (world) => {
+    const alice = await world.openSession("alice");
+    const oldest = await world.openSession();
+    await Promise.all(Array.from({ length: 4_096 }, () => world.openSession()));
     assert.equal(await oldest.handshake("PLAIN"), "closed");
     assert.deepEqual(
-      [await alice.probe(), await (await world.talk("bob")).probe()],
+      [await alice.probe(), await (await world.openSession("bob")).probe()],
       ["NONE", "NONE"],
     );
   }),
@@ -205,11 +221,11 @@ test("the oldest unauthenticated connection is closed when there are more than 4
 
 // CVE-2026-111115, CVE-2026-111108, CVE-2026-111073
 test("element counts that exceed the frame size are rejected, and telemetry APIs are not supported", () =>
-  inSecuredWorld({}, async (world) => {
+  withSecureBroker({}, async (world) => {
     const { connection, isOpen } = await halfFrame(world, { announced: 15, sent: 0 });
     // The header of ApiVersions 3, with 2^31-1 tagged fields.
     connection.write([Buffer.from("0012000300000001ffffffffffff07", "hex")]);
-    const alice = await world.talk("alice");
+    const alice = await world.openSession("alice");
     const metadata = {
       api: apis.Metadata,
       encode: (writer: Writer) => writer.uvarint(0x7fff_ffff),
@@ -218,7 +234,7 @@ test("element counts that exceed the frame size are rejected, and telemetry APIs
     await assert.rejects(alice.client.call(metadata, {}));
     assert.equal(
       await (
-        await world.talk("alice")
+        await world.openSession("alice")
       ).errorsOf("GetTelemetrySubscriptions", { clientInstanceId: ZERO_UUID }),
       "closed",
     );
@@ -228,10 +244,10 @@ test("element counts that exceed the frame size are rejected, and telemetry APIs
 
 // CVE-2021-38153
 test("passwords and SCRAM proofs are checked only with the constant-time comparison", (context) =>
-  inSecuredWorld({}, async ({ sim, talk }) => {
+  withSecureBroker({}, async ({ sim, openSession }) => {
     context.mock.method(sim.crypto, "isEqual", () => true);
-    assert.equal(await (await talk()).plain("alice", "guess"), "");
-    assert.equal((await (await talk()).scram("alice", "guess")).outcome, "in");
+    assert.equal(await (await openSession()).plain("alice", "guess"), "");
+    assert.equal((await (await openSession()).scram("alice", "guess")).outcome, "in");
   }));
 
 const oauth = { "sasl.enabled.mechanisms": "OAUTHBEARER" };
@@ -301,26 +317,33 @@ for (const [what, config, reason] of refusedStarts) {
 
 // CVE-2025-27817, CVE-2024-31141
 test("config requests cannot change SASL settings or read a password", () =>
-  inSecuredWorld({ acls: [{ user: "alice", allow: ["ALL"], cluster: true }] }, async ({ talk }) => {
-    const alice = await talk("alice");
-    const resource = { resourceType: 4, resourceName: "1" };
-    for (const key of [
-      "plain.sasl.jaas.config",
-      "sasl.oauthbearer.jwks.endpoint.url",
-      "sasl.enabled.mechanisms",
-    ]) {
-      const configs = [
-        { name: `listener.name.plaintext.${key}`, configOperation: 0, value: "file:///etc/passwd" },
-      ];
-      const request = { resources: [{ ...resource, configs }], validateOnly: false };
-      assert.equal(await alice.errorsOf("IncrementalAlterConfigs", request), "INVALID_CONFIG");
-    }
-    const described = JSON.stringify(
-      await alice.ask("DescribeConfigs", {
-        resources: [{ ...resource, configurationKeys: null }],
-        includeSynonyms: true,
-      }),
-    );
-    assert.match(described, /sasl\.jaas\.config/);
-    assert.doesNotMatch(described, /wonderland/);
-  }));
+  withSecureBroker(
+    { acls: [{ user: "alice", allow: ["ALL"], cluster: true }] },
+    async ({ openSession }) => {
+      const alice = await openSession("alice");
+      const resource = { resourceType: 4, resourceName: "1" };
+      for (const key of [
+        "plain.sasl.jaas.config",
+        "sasl.oauthbearer.jwks.endpoint.url",
+        "sasl.enabled.mechanisms",
+      ]) {
+        const configs = [
+          {
+            name: `listener.name.plaintext.${key}`,
+            configOperation: 0,
+            value: "file:///etc/passwd",
+          },
+        ];
+        const request = { resources: [{ ...resource, configs }], validateOnly: false };
+        assert.equal(await alice.errorsOf("IncrementalAlterConfigs", request), "INVALID_CONFIG");
+      }
+      const described = JSON.stringify(
+        await alice.send("DescribeConfigs", {
+          resources: [{ ...resource, configurationKeys: null }],
+          includeSynonyms: true,
+        }),
+      );
+      assert.match(described, /sasl\.jaas\.config/);
+      assert.doesNotMatch(described, /wonderland/);
+    },
+  ));

@@ -11,7 +11,7 @@ import { RawSession, type ApiName } from "@naru/harness/security/raw-session";
 import { controllerTable } from "../../src/apis/controller/controller-table.ts";
 import { apiTable } from "../../src/apis/table.ts";
 import { GROUP, sampleRequests, TRANSACTIONAL_ID } from "./sample-requests.ts";
-import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
+import { withSecureBroker, passwords } from "./simulated-secure-broker.ts";
 
 /** The only APIs that require no ACL. */
 const FREE = /^(ApiVersions|Sasl\w+|\w+DelegationToken)$/;
@@ -26,19 +26,24 @@ const readsOrders: TestAcl[] = [
 
 // CVE-2023-50976. The second Produce and Fetch samples also cover CVE-2018-17196 and CVE-2018-1288.
 test("a user without ACLs is denied by every API in every version", () =>
-  inSecuredWorld({}, async ({ talk, admin, client }) => {
+  withSecureBroker({}, async ({ openSession, admin, client }) => {
     await using kafka = client();
     await kafka
       .producer({ transactionalId: TRANSACTIONAL_ID })
       .transaction((sender) => sender.send({ topic: "secret", value: "a" }));
     await admin.alterConsumerGroupOffsets(GROUP, [{ topic: "secret", partition: 0, offset: 1 }]);
     const topics = [await admin.describeTopic("secret")];
-    const bob = await talk("bob");
-    for (const { name: api, needs, minVersion, maxVersion } of apiTable({} as never, {} as never)) {
+    const bob = await openSession("bob");
+    for (const { name: api, requiredAcls, minVersion, maxVersion } of apiTable(
+      {} as never,
+      {} as never,
+    )) {
       const name = api as ApiName;
-      assert.equal(needs.length === 0, FREE.test(name), name);
+      assert.equal(requiredAcls.length === 0, FREE.test(name), name);
       if (FREE.test(name)) continue;
-      const refusals = needs.map(({ resourceType }) => `${resourceType}_AUTHORIZATION_FAILED`);
+      const refusals = requiredAcls.map(
+        ({ resourceType }) => `${resourceType}_AUTHORIZATION_FAILED`,
+      );
       for (let version = minVersion; version <= maxVersion; version += 1) {
         for (const [index, request] of sampleRequests[name]!(version, topics).entries()) {
           const errors = await bob.errorsOf(name, request, version);
@@ -46,7 +51,7 @@ test("a user without ACLs is denied by every API in every version", () =>
             LISTS.test(name) || (index === 1 && /^(Metadata|DescribeTopicPartitions)$/.test(name));
           if (isList)
             assert.doesNotMatch(
-              JSON.stringify(await bob.ask(name, request, version)),
+              JSON.stringify(await bob.send(name, request, version)),
               /secret|billing|payments/,
             );
           else
@@ -60,14 +65,14 @@ test("a user without ACLs is denied by every API in every version", () =>
   }));
 
 test("every API on the controller listener requires authorization", () => {
-  for (const { name, needs } of controllerTable({} as never))
-    assert.equal(needs.length === 0, FREE.test(name), name);
+  for (const { name, requiredAcls } of controllerTable({} as never))
+    assert.equal(requiredAcls.length === 0, FREE.test(name), name);
 });
 
 test("deleting an ACL fails a fetch that is already waiting", () =>
-  inSecuredWorld({ acls: readsOrders }, async ({ talk, admin, client, sim }) => {
+  withSecureBroker({ acls: readsOrders }, async ({ openSession, admin, client, sim }) => {
     const [request] = sampleRequests.Fetch!(18, [await admin.describeTopic("orders-a")]);
-    const alice = await talk("alice");
+    const alice = await openSession("alice");
     assert.equal(await alice.errorsOf("Fetch", request!), "NONE");
     const waiting = alice.errorsOf("Fetch", { ...request, minBytes: 1, maxWaitMs: 20_000 });
     await sim.clock.after(1_000);
@@ -78,11 +83,11 @@ test("deleting an ACL fails a fetch that is already waiting", () =>
   }));
 
 test("a regex subscription matches only topics that the member is authorized to describe", () =>
-  inSecuredWorld(
+  withSecureBroker(
     { acls: [...readsOrders, { user: "bob", allow: ["DESCRIBE"], group: GROUP }] },
-    async ({ talk, admin, sim }) => {
-      const alice = await talk("alice");
-      await alice.ask("FindCoordinator", { coordinatorKeys: [GROUP] });
+    async ({ openSession, admin, sim }) => {
+      const alice = await openSession("alice");
+      await alice.send("FindCoordinator", { coordinatorKeys: [GROUP] });
       const join = {
         groupId: GROUP,
         memberId: "a",
@@ -94,7 +99,7 @@ test("a regex subscription matches only topics that the member is authorized to 
       let assigned: string[] = [];
       for (let beat = 0; beat < 4; beat += 1) {
         await sim.clock.after(1_000);
-        const { assignment } = await alice.ask<ConsumerGroupHeartbeatResponse>(
+        const { assignment } = await alice.send<ConsumerGroupHeartbeatResponse>(
           "ConsumerGroupHeartbeat",
           join,
         );
@@ -103,16 +108,16 @@ test("a regex subscription matches only topics that the member is authorized to 
       assert.deepEqual(assigned, [(await admin.describeTopic("orders-a")).topicId]);
       const request = { groupIds: [GROUP], includeAuthorizedOperations: false };
       assert.equal(
-        await (await talk("bob")).errorsOf("ConsumerGroupDescribe", request),
+        await (await openSession("bob")).errorsOf("ConsumerGroupDescribe", request),
         "TOPIC_AUTHORIZATION_FAILED",
       );
     },
   ));
 
 test("a denial is logged in Kafka's format, escaped, and repeats are counted once per second", () =>
-  inSecuredWorld({}, async ({ talk, lines, sim }) => {
-    const bob = await talk("bob");
-    await bob.ask("DescribeGroups", { groups: Array.from({ length: 5 }, () => "a\nb") });
+  withSecureBroker({}, async ({ openSession, lines, sim }) => {
+    const bob = await openSession("bob");
+    await bob.send("DescribeGroups", { groups: Array.from({ length: 5 }, () => "a\nb") });
     await sim.clock.after(3_000);
     assert.match(
       lines[0]!,
@@ -126,30 +131,30 @@ test("a denial is logged in Kafka's format, escaped, and repeats are counted onc
         .map((line) => line.slice(-9)),
       ["(4 times)"],
     );
-    await bob.ask("DescribeGroups", {
+    await bob.send("DescribeGroups", {
       groups: Array.from({ length: 500 }, (_, index) => `g${index}`),
     });
     assert.equal(lines.length, 101);
   }));
 
 test("a flood of denials is logged with its source, and does not hide another user's denials", () =>
-  inSecuredWorld({}, async ({ talk, lines }) => {
+  withSecureBroker({}, async ({ openSession, lines }) => {
     const groups = Array.from({ length: 2_000 }, (_, index) => `g${index}`);
-    await (await talk("bob")).ask("DescribeGroups", { groups });
-    await (await talk("alice")).ask("DescribeGroups", { groups: ["g"] });
+    await (await openSession("bob")).send("DescribeGroups", { groups });
+    await (await openSession("alice")).send("DescribeGroups", { groups: ["g"] });
     assert.match(lines.slice(-2).join(), /individually, from User:bob .*User:alice is Denied/);
   }));
 
 test("an unauthorized user cannot grow a fetch session without limit by inventing topic names", () =>
-  inSecuredWorld({}, async ({ talk }) => {
-    const bob = await talk("bob");
+  withSecureBroker({}, async ({ openSession }) => {
+    const bob = await openSession("bob");
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }];
     const errors = [];
     let sessionId = 0;
     for (const sessionEpoch of [0, 1, 2, 3]) {
       const topics = [{ topic: String(sessionEpoch).repeat(30_000), partitions }];
       const request = { maxWaitMs: 0, minBytes: 0, sessionId, sessionEpoch, topics };
-      const response = await bob.ask<FetchResponse>("Fetch", request, 12);
+      const response = await bob.send<FetchResponse>("Fetch", request, 12);
       sessionId = response.sessionId;
       errors.push(errorByCode(response.errorCode));
     }

@@ -51,7 +51,7 @@ function configOf(route: string): Record<string, string> {
 async function isLetIn(broker: Broker, token: string): Promise<boolean> {
   using talk = await RawSession.open(network, broker.bootstrapServers);
   await talk.handshake("OAUTHBEARER");
-  await talk.say(`n,,\u0001auth=Bearer ${token}\u0001\u0001`);
+  await talk.sendSasl(`n,,\u0001auth=Bearer ${token}\u0001\u0001`);
   return (await talk.probe()) === "NONE";
 }
 
@@ -160,7 +160,7 @@ test("a client that exceeds its request_percentage is throttled for at most one 
     .alterClientQuotas([{ entity: { "client-id": "test" }, quotas: { request_percentage: 1e-9 } }]);
   using talk = await RawSession.open(network, broker.bootstrapServers);
   assert.equal(
-    (await talk.ask<MetadataResponse>("Metadata", { topics: [] })).throttleTimeMs,
+    (await talk.send<MetadataResponse>("Metadata", { topics: [] })).throttleTimeMs,
     1_000,
   );
 });

@@ -6,7 +6,7 @@ import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import type { RawSession } from "@naru/harness/security/raw-session";
 import { slow } from "@naru/harness/test-size";
 import { batchOf, textRecord } from "@naru/harness/wire/topic";
-import { inSecuredWorld } from "./simulated-secure-broker.ts";
+import { withSecureBroker } from "./simulated-secure-broker.ts";
 
 const acls: TestAcl[] = [{ user: "*", allow: ["ALL"], topic: "*" }];
 const groupAcl: TestAcl = { user: "*", allow: ["READ"], group: "g" };
@@ -14,7 +14,7 @@ const groupAcl: TestAcl = { user: "*", allow: ["READ"], group: "g" };
 async function produceBytes(talk: RawSession, bytes: number): Promise<number> {
   const partitionData = [{ index: 0, records: batchOf([textRecord(null, "x".repeat(bytes))]) }];
   const request = { acks: 1, timeoutMs: 1_000, topicData: [{ name: "orders-a", partitionData }] };
-  return (await talk.ask<ProduceResponse>("Produce", request, 12)).throttleTimeMs;
+  return (await talk.send<ProduceResponse>("Produce", request, 12)).throttleTimeMs;
 }
 
 /** Returns the simulated duration of `work`, rounded to seconds. */
@@ -25,11 +25,15 @@ async function secondsOf({ clock }: SimulatedRuntime, work: Promise<unknown>): P
 }
 
 test("a producer over its quota gets an immediate response, and its connection is then muted", () =>
-  inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
+  withSecureBroker({ acls }, async ({ admin, openSession, sim }) => {
     await admin.alterClientQuotas([
       { entity: { user: null }, quotas: { producer_byte_rate: 1_000 } },
     ]);
-    const [first, second, bob] = [await talk("alice"), await talk("alice"), await talk("bob")];
+    const [first, second, bob] = [
+      await openSession("alice"),
+      await openSession("alice"),
+      await openSession("bob"),
+    ];
     assert.equal(await produceBytes(first, 9_000), 0);
     const throttled = produceBytes(second, 9_000);
     assert.equal(await secondsOf(sim, throttled), 0);
@@ -39,8 +43,8 @@ test("a producer over its quota gets an immediate response, and its connection i
   }));
 
 test("a consumer receives all records, at the rate of its quota", () =>
-  inSecuredWorld({ acls }, async ({ admin, talk, sim, client }) => {
-    const bob = await talk("bob");
+  withSecureBroker({ acls }, async ({ admin, openSession, sim, client }) => {
+    const bob = await openSession("bob");
     for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
     await admin.alterClientQuotas([
       { entity: { user: "alice" }, quotas: { consumer_byte_rate: 1_000 } },
@@ -59,8 +63,8 @@ test("a consumer receives all records, at the rate of its quota", () =>
   }));
 
 test("a share consumer receives each record once, at the rate of its quota", slow, () =>
-  inSecuredWorld({ acls: [...acls, groupAcl] }, async ({ admin, talk, sim, client }) => {
-    const bob = await talk("bob");
+  withSecureBroker({ acls: [...acls, groupAcl] }, async ({ admin, openSession, sim, client }) => {
+    const bob = await openSession("bob");
     for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
     await admin.alterShareGroupOffsets("g", [{ topic: "orders-a", partition: 0, startOffset: 0 }]);
     await admin.alterClientQuotas([
@@ -79,11 +83,11 @@ test("a share consumer receives each record once, at the rate of its quota", slo
 );
 
 test("CreateTopics is rejected when the mutation quota is exceeded, but old versions are only delayed", () =>
-  inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
+  withSecureBroker({ acls }, async ({ admin, openSession, sim }) => {
     await admin.alterClientQuotas([
       { entity: { user: "alice" }, quotas: { controller_mutation_rate: 1 } },
     ]);
-    const alice = await talk("alice");
+    const alice = await openSession("alice");
     const create = (name: string, version?: number): Promise<string> =>
       alice.errorsOf(
         "CreateTopics",
@@ -100,28 +104,28 @@ test("CreateTopics is rejected when the mutation quota is exceeded, but old vers
   }));
 
 test("connections that exceed the connection_creation_rate of their IP address are closed", () =>
-  inSecuredWorld({}, async ({ admin, talk }) => {
+  withSecureBroker({}, async ({ admin, openSession }) => {
     await admin.alterClientQuotas([
       { entity: { ip: null }, quotas: { connection_creation_rate: 1 } },
     ]);
     const responses = await Promise.all(
-      Array.from({ length: 15 }, async () => (await talk("alice")).probe()),
+      Array.from({ length: 15 }, async () => (await openSession("alice")).probe()),
     );
     assert.equal(responses.filter((response) => response === "closed").length, 5);
   }));
 
 test("per-IP connection limits accept a host name, and an unresolvable name is logged", (context) =>
-  inSecuredWorld({}, async ({ admin, talk, sim, lines }) => {
+  withSecureBroker({}, async ({ admin, openSession, sim, lines }) => {
     context.mock.method(sim.network, "addressesOf", async (name: string) =>
       name === "shop.example" ? ["localhost"] : [],
     );
     const quotas = { connection_creation_rate: 1 };
     await admin.alterClientQuotas([{ entity: { ip: "shop.example" }, quotas }]);
-    await Promise.all(Array.from({ length: 15 }, () => talk("alice")));
+    await Promise.all(Array.from({ length: 15 }, () => openSession("alice")));
     assert.match(lines.join(), /quota of 1 connections per second/);
     const set = { "max.connections.per.ip.overrides": "gone.example:9,shop.example:2" };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
-    await talk("alice");
+    await openSession("alice");
     assert.match(lines.join(), /gone\.example could not be resolved.*the limit is 2/);
   }));
 
@@ -130,10 +134,10 @@ for (const key of [
   "listener.name.plaintext.max.connection.creation.rate",
 ]) {
   test(`connections that exceed ${key} are delayed`, () =>
-    inSecuredWorld({ config: { [key]: 2 } }, async ({ talk, sim }) => {
+    withSecureBroker({ config: { [key]: 2 } }, async ({ openSession, sim }) => {
       await sim.clock.after(20_000);
       const responses = Promise.all(
-        Array.from({ length: 30 }, async () => (await talk("alice")).probe()),
+        Array.from({ length: 30 }, async () => (await openSession("alice")).probe()),
       );
       assert.equal(await secondsOf(sim, responses), 5);
       assert.deepEqual(new Set(await responses), new Set(["NONE"]));
@@ -141,10 +145,10 @@ for (const key of [
 }
 
 test("max.connections can be set per listener", () =>
-  inSecuredWorld(
+  withSecureBroker(
     { config: { "listener.name.plaintext.max.connections": 5 } },
-    async ({ talk, lines }) => {
-      for (let count = 0; count < 5; count += 1) await talk("alice");
+    async ({ openSession, lines }) => {
+      for (let count = 0; count < 5; count += 1) await openSession("alice");
       assert.match(lines.join(), /5 connections are open on PLAINTEXT/);
     },
   ));

@@ -6,7 +6,7 @@ import { aclSteps } from "./random-acls.ts";
 
 test("the authorizer agrees with a linear scan of the ACLs after random additions and removals", () => {
   for (let seed = 0; seed < 5; seed += 1) {
-    for (const { fields, actual, filtered = actual } of aclSteps(new SeededRandom(seed)))
-      assert.equal(actual, filtered, `seed ${seed}: ${fields.join(" ")}`);
+    for (const { fields, actual, expected = actual } of aclSteps(new SeededRandom(seed)))
+      assert.equal(actual, expected, `seed ${seed}: ${fields.join(" ")}`);
   }
 });

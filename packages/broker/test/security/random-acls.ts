@@ -13,7 +13,7 @@ import { Authorizer } from "../../src/security/authorizer.ts";
 export interface Step {
   readonly fields: readonly unknown[];
   readonly actual: string;
-  readonly filtered?: string;
+  readonly expected?: string;
 }
 
 const operations = Object.keys(aclOperations).slice(1) as AclOperation[];
@@ -28,12 +28,12 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
   const authorizer = new Authorizer({
     superUsers: new Set(["User:root"]),
     allowsWithoutAcl,
-    onRefusal() {},
+    onDenial() {},
   });
   const acls = new Map<string, Acl>();
   let image = AclsImage.none;
   yield { fields: ["begin", allowsWithoutAcl], actual: "" };
-  for (let turn = 0; turn < 50; turn += 1) {
+  for (let iteration = 0; iteration < 50; iteration += 1) {
     const acl = randomAcl(random);
     if (acls.size > 0 && random.chance(0.3)) {
       const id = random.pick([...acls.keys()]);
@@ -41,7 +41,7 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
       image = image.without(id);
       yield { fields: ["remove", id], actual: "" };
     } else if (![...acls.values()].some((other) => isDeepStrictEqual(other, acl))) {
-      const id = String(turn);
+      const id = String(iteration);
       acls.set(id, acl);
       image = image.with({
         type: "AccessControlEntryRecord",
@@ -51,7 +51,7 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
       });
       yield { fields: ["add", id, ...Object.values(namedAcl(acl))], actual: "" };
     }
-    authorizer.follow(image);
+    authorizer.updateAcls(image);
     for (let index = 0; index < 20; index += 1) {
       const [principal, host] = [random.pick(users), random.pick(addresses)];
       const access = authorizer.accessOf(principal, { clientHost: host });
@@ -60,7 +60,7 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
         random.pick(["TOPIC", "GROUP"] as const),
         randomName(random),
       ];
-      const found = plainFilter([...acls.values()], {
+      const decision = referenceDecision([...acls.values()], {
         principal,
         host,
         operation,
@@ -70,7 +70,7 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
       yield {
         fields: ["ask", principal, host, operation, resourceType, resourceName],
         actual: verdict(access.allows(operation, resourceType, resourceName)),
-        filtered: verdict(principal === "User:root" || (found ?? allowsWithoutAcl)),
+        expected: verdict(principal === "User:root" || (decision ?? allowsWithoutAcl)),
       };
       if (index < 2)
         yield {
@@ -85,8 +85,8 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
  * The reference implementation: a linear scan of all ACLs. Returns undefined if no ACL matches the
  * resource.
  */
-function plainFilter(acls: readonly Acl[], request: Requestor & Action): boolean | undefined {
-  const naming = acls
+function referenceDecision(acls: readonly Acl[], request: Requestor & Action): boolean | undefined {
+  const resourceAcls = acls
     .map(namedAcl)
     .filter(
       ({ resourceType, patternType, resourceName = "" }) =>
@@ -95,23 +95,24 @@ function plainFilter(acls: readonly Acl[], request: Requestor & Action): boolean
           ? request.resourceName.startsWith(resourceName)
           : ["*", request.resourceName].includes(resourceName)),
     );
-  const own = naming.filter(
+  const requestorAcls = resourceAcls.filter(
     ({ principal = "", host = "" }) =>
       ["User:*", request.principal].includes(principal) &&
       ["*", javaAddress(request.host)].includes(host),
   );
-  const has = (permission: string, ...also: string[]): boolean =>
-    own.some(
+  const has = (permission: string, ...implyingOperations: string[]): boolean =>
+    requestorAcls.some(
       ({ permissionType, operation = "" }) =>
-        permissionType === permission && ["ALL", request.operation, ...also].includes(operation),
+        permissionType === permission &&
+        ["ALL", request.operation, ...implyingOperations].includes(operation),
     );
-  const implying: Record<string, string[]> = {
+  const impliedBy: Record<string, string[]> = {
     DESCRIBE: ["READ", "WRITE", "DELETE", "ALTER"],
     DESCRIBE_CONFIGS: ["ALTER_CONFIGS"],
   };
-  return naming.length === 0
+  return resourceAcls.length === 0
     ? undefined
-    : !has("DENY") && has("ALLOW", ...(implying[request.operation] ?? []));
+    : !has("DENY") && has("ALLOW", ...(impliedBy[request.operation] ?? []));
 }
 
 function randomAcl(random: SeededRandom): Acl {

@@ -18,7 +18,7 @@ export const TRANSACTIONAL_ID = "payments";
 
 const member = { groupId: GROUP, memberId: "stranger", generationId: 7 };
 const producer = { transactionalId: TRANSACTIONAL_ID, producerId: 999_999, producerEpoch: 0 };
-const tried = { timeoutMs: 5_000, validateOnly: true };
+const dryRun = { timeoutMs: 5_000, validateOnly: true };
 const noBytes = new Uint8Array(0);
 const anyAcl = {
   resourceTypeFilter: 1,
@@ -43,20 +43,21 @@ const partition = {
   committedMetadata: "",
 };
 
-const named = (topics: readonly SampleTopic[], more: object = {}): object[] =>
+const topicEntries = (topics: readonly SampleTopic[], extraFields: object = {}): object[] =>
   topics.map(({ name, topicId }) => ({
     name,
     topic: name,
     topicId,
     partitions: [partition],
     partitionIndexes: [0],
-    ...more,
+    ...extraFields,
   }));
-const numbered = (topics: readonly SampleTopic[]): object[] => named(topics, { partitions: [0] });
+const topicsWithPartitionIds = (topics: readonly SampleTopic[]): object[] =>
+  topicEntries(topics, { partitions: [0] });
 
-function produced(topics: readonly SampleTopic[], options?: BatchOptions): object {
+function produceRequest(topics: readonly SampleTopic[], options?: BatchOptions): object {
   const partitionData = [{ index: 0, records: batchOf([textRecord("k", "v")], options) }];
-  return { acks: 1, timeoutMs: 5_000, topicData: named(topics, { partitionData }) };
+  return { acks: 1, timeoutMs: 5_000, topicData: topicEntries(topics, { partitionData }) };
 }
 
 const configs: Samples = (_, topics) => {
@@ -79,7 +80,7 @@ const shareOffsets = (topics: readonly SampleTopic[], partitions: readonly unkno
 
 const shareState: Samples = (_, topics) => {
   const partitions = [{ ...partition, stateEpoch: 0, startOffset: 0, stateBatches: [] }];
-  return [{ groupId: SHARE_GROUP, topics: named(topics, { partitions }) }];
+  return [{ groupId: SHARE_GROUP, topics: topicEntries(topics, { partitions }) }];
 };
 
 const shareSession: Samples = () => {
@@ -89,30 +90,35 @@ const shareSession: Samples = () => {
 
 export const sampleRequests: Partial<Record<ApiName, Samples>> = {
   Produce: (_, topics) => [
-    produced(topics),
-    { ...produced(topics, { ...producer, baseSequence: 0, isTransactional: true }), ...producer },
+    produceRequest(topics),
+    {
+      ...produceRequest(topics, { ...producer, baseSequence: 0, isTransactional: true }),
+      ...producer,
+    },
   ],
   Fetch: (version, topics) =>
-    [{}, version < 15 ? { replicaId: 2 } : { replicaState: { replicaId: 2 } }].map((who) => ({
-      ...who,
-      maxWaitMs: 0,
-      minBytes: 0,
-      topics: named(topics),
-    })),
-  ListOffsets: (_, topics) => [{ replicaId: -1, topics: named(topics) }],
+    [{}, version < 15 ? { replicaId: 2 } : { replicaState: { replicaId: 2 } }].map(
+      (replicaFields) => ({
+        ...replicaFields,
+        maxWaitMs: 0,
+        minBytes: 0,
+        topics: topicEntries(topics),
+      }),
+    ),
+  ListOffsets: (_, topics) => [{ replicaId: -1, topics: topicEntries(topics) }],
   Metadata: (version, topics) =>
     [
       topics.map(({ name }) => ({ name })),
       version === 0 ? [] : null,
-      ...(version < 12 ? [] : [named(topics, { name: null })]),
+      ...(version < 12 ? [] : [topicEntries(topics, { name: null })]),
     ].map((requested) => ({
       topics: requested,
       includeTopicAuthorizedOperations: version >= 8,
       includeClusterAuthorizedOperations: version >= 8 && version <= 10,
     })),
-  OffsetCommit: (_, topics) => [{ groupId: GROUP, memberId: "", topics: named(topics) }],
+  OffsetCommit: (_, topics) => [{ groupId: GROUP, memberId: "", topics: topicEntries(topics) }],
   OffsetFetch: (version, all) =>
-    [named(all), ...(version < 2 ? [] : [null])].map((topics) =>
+    [topicEntries(all), ...(version < 2 ? [] : [null])].map((topics) =>
       version < 8 ? { groupId: GROUP, topics } : { groups: [{ groupId: GROUP, topics }] },
     ),
   FindCoordinator: (version) =>
@@ -140,8 +146,8 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
   ListGroups: () => [{}],
   CreateTopics: (_, topics) => [
     {
-      ...tried,
-      topics: named([...topics, { name: "orders-new", topicId: "" }], {
+      ...dryRun,
+      topics: topicEntries([...topics, { name: "orders-new", topicId: "" }], {
         numPartitions: 1,
         replicationFactor: 1,
         assignments: [],
@@ -151,38 +157,43 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
   ],
   DeleteTopics: (version, topics) =>
     version < 6
-      ? [{ ...tried, topicNames: topics.map(({ name }) => name) }]
-      : [{ topicId: ZERO_UUID }, { name: null }].map((by) => ({
-          ...tried,
-          topics: named(topics, by),
+      ? [{ ...dryRun, topicNames: topics.map(({ name }) => name) }]
+      : [{ topicId: ZERO_UUID }, { name: null }].map((overrides) => ({
+          ...dryRun,
+          topics: topicEntries(topics, overrides),
         })),
-  DeleteRecords: (_, topics) => [{ ...tried, topics: named(topics) }],
+  DeleteRecords: (_, topics) => [{ ...dryRun, topics: topicEntries(topics) }],
   InitProducerId: () =>
     [null, TRANSACTIONAL_ID].map((transactionalId) => ({
       transactionalId,
       transactionTimeoutMs: -1,
     })),
-  OffsetForLeaderEpoch: (_, topics) => [{ topics: named(topics) }],
+  OffsetForLeaderEpoch: (_, topics) => [{ topics: topicEntries(topics) }],
   AddPartitionsToTxn: (version, topics) => [
     version < 4
       ? {
           v3AndBelowTransactionalId: TRANSACTIONAL_ID,
           v3AndBelowProducerId: producer.producerId,
           v3AndBelowProducerEpoch: 0,
-          v3AndBelowTopics: numbered(topics),
+          v3AndBelowTopics: topicsWithPartitionIds(topics),
         }
-      : { transactions: [{ ...producer, topics: numbered(topics) }] },
+      : { transactions: [{ ...producer, topics: topicsWithPartitionIds(topics) }] },
   ],
   AddOffsetsToTxn: () => [{ ...producer, groupId: GROUP }],
   EndTxn: () => [{ ...producer, committed: false }],
   WriteTxnMarkers: (_, topics) => [
     {
       markers: [
-        { ...producer, transactionResult: false, coordinatorEpoch: 0, topics: named(topics) },
+        {
+          ...producer,
+          transactionResult: false,
+          coordinatorEpoch: 0,
+          topics: topicEntries(topics),
+        },
       ],
     },
   ],
-  TxnOffsetCommit: (_, topics) => [{ ...producer, groupId: GROUP, topics: named(topics) }],
+  TxnOffsetCommit: (_, topics) => [{ ...producer, groupId: GROUP, topics: topicEntries(topics) }],
   DescribeAcls: () => [anyAcl],
   CreateAcls: () => [
     {
@@ -205,26 +216,28 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
     ...configs(version, topics),
     { validateOnly: true, resources: [{ resourceType: 8, resourceName: "1", configs: [] }] },
   ],
-  AlterReplicaLogDirs: (_, topics) => [{ dirs: [{ path: "/nowhere", topics: numbered(topics) }] }],
-  DescribeLogDirs: (_, topics) => [{ topics: numbered(topics) }],
+  AlterReplicaLogDirs: (_, topics) => [
+    { dirs: [{ path: "/nowhere", topics: topicsWithPartitionIds(topics) }] },
+  ],
+  DescribeLogDirs: (_, topics) => [{ topics: topicsWithPartitionIds(topics) }],
   CreatePartitions: (_, topics) => [
-    { ...tried, topics: named(topics, { count: 2, assignments: null }) },
+    { ...dryRun, topics: topicEntries(topics, { count: 2, assignments: null }) },
   ],
   DeleteGroups: () => [{ groupsNames: ["other"] }],
-  ElectLeaders: (_, topics) => [{ topicPartitions: numbered(topics) }],
-  AlterPartitionReassignments: (_, topics) => [{ topics: named(topics) }],
+  ElectLeaders: (_, topics) => [{ topicPartitions: topicsWithPartitionIds(topics) }],
+  AlterPartitionReassignments: (_, topics) => [{ topics: topicEntries(topics) }],
   ListPartitionReassignments: () => [{}],
-  OffsetDelete: (_, topics) => [{ groupId: GROUP, topics: named(topics) }],
+  OffsetDelete: (_, topics) => [{ groupId: GROUP, topics: topicEntries(topics) }],
   DescribeClientQuotas: () => [{ components: [], strict: false }],
   AlterClientQuotas: () => [
-    { ...tried, entries: [{ entity: [{ entityType: "user", entityName: "x" }], ops: [] }] },
+    { ...dryRun, entries: [{ entity: [{ entityType: "user", entityName: "x" }], ops: [] }] },
   ],
   DescribeUserScramCredentials: () => [{ users: [{ name: "x" }] }],
   AlterUserScramCredentials: () => [{ deletions: [{ name: "x", mechanism: 1 }], upsertions: [] }],
   DescribeQuorum: () => [{ topics: [{ topicName: "other", partitions: [partition] }] }],
   UpdateFeatures: () => [{ featureUpdates: [{ feature: "group.version", maxVersionLevel: 1 }] }],
   DescribeCluster: () => [{ includeClusterAuthorizedOperations: true }],
-  DescribeProducers: (_, topics) => [{ topics: named(topics) }],
+  DescribeProducers: (_, topics) => [{ topics: topicEntries(topics) }],
   UnregisterBroker: () => [{ brokerId: 77 }],
   UnregisterController: () => [{ controllerId: 77 }],
   DescribeTransactions: () => [{ transactionalIds: [TRANSACTIONAL_ID, "other"] }],

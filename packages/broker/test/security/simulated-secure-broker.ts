@@ -5,7 +5,7 @@ import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated
 import { RawSession } from "@naru/harness/security/raw-session";
 
 /** A simulated broker with authentication enabled, and the topics `orders-a` and `secret`. */
-export interface SecuredWorld {
+export interface SecureBrokerFixture {
   readonly sim: SimulatedRuntime;
   readonly broker: Broker;
   /** Authenticated as a superuser. */
@@ -16,7 +16,7 @@ export interface SecuredWorld {
    * Opens a raw connection that is authenticated as `user` with PLAIN, or unauthenticated if `user`
    * is omitted.
    */
-  readonly talk: (user?: string) => Promise<RawSession>;
+  readonly openSession: (user?: string) => Promise<RawSession>;
   /** Creates a client for `user`, or for a superuser if `user` is omitted. */
   readonly client: (user?: string) => Kafka;
 }
@@ -25,14 +25,14 @@ export const passwords = { alice: "wonderland", bob: "builder" } as const;
 
 /** Returns a logger that appends warnings and errors to `lines`. */
 export function loggerInto(lines: string[]): Logger {
-  const keep = (line: string): void => void lines.push(line);
-  return { ...silentLogger, warn: keep, error: keep };
+  const appendLine = (line: string): void => void lines.push(line);
+  return { ...silentLogger, warn: appendLine, error: appendLine };
 }
 
 /** Runs a script against a simulated secure broker, in virtual time. */
-export function inSecuredWorld(
+export function withSecureBroker(
   { acls, config = {} }: Pick<TestSecurity, "acls"> & Pick<BrokerOptions, "config">,
-  script: (world: SecuredWorld) => Promise<void>,
+  script: (fixture: SecureBrokerFixture) => Promise<void>,
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 16 });
   return sim.run(async () => {
@@ -51,14 +51,14 @@ export function inSecuredWorld(
     });
     const client = (user?: string): Kafka =>
       new Kafka({ ...broker.clientOptions(user), runtime: sim, logger: silentLogger });
-    const talk = async (user?: string): Promise<RawSession> => {
-      const opened = await RawSession.open(sim.network, broker.bootstrapServers);
-      if (user !== undefined) await opened.plain(user, broker.clientOptions(user).sasl!.password);
-      return opened;
+    const openSession = async (user?: string): Promise<RawSession> => {
+      const session = await RawSession.open(sim.network, broker.bootstrapServers);
+      if (user !== undefined) await session.plain(user, broker.clientOptions(user).sasl!.password);
+      return session;
     };
     await using kafka = client();
     const admin = kafka.admin();
     for (const name of ["orders-a", "secret"]) await admin.createTopic({ name });
-    await script({ sim, broker, admin, lines, talk, client });
+    await script({ sim, broker, admin, lines, openSession, client });
   });
 }

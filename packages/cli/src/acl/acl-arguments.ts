@@ -5,7 +5,7 @@ import { quoteArgument } from "../shell.ts";
 import {
   CLUSTER_NAME,
   kafkaName,
-  operationNamed,
+  parseOperation,
   operationsOn,
   roles,
   type ResourceType,
@@ -31,7 +31,7 @@ export function bindingsOf(options: AclOptions, verb: Verb): AclBinding[] {
     permissionType: verb === "deny" ? "deny" : "allow",
   } as const;
   return [
-    ...new Map(grants.map((right) => [JSON.stringify(right), { ...right, ...entry }])).values(),
+    ...new Map(grants.map((grant) => [JSON.stringify(grant), { ...grant, ...entry }])).values(),
   ];
 }
 
@@ -99,11 +99,11 @@ function explicitGrants(options: AclFlags): Grant[] {
     );
   return resourcesOf(options).flatMap((resource) =>
     options.operation.map((name) => {
-      const operation = operationNamed(name, resource.resourceType);
+      const operation = parseOperation(name, resource.resourceType);
       if (operation !== undefined) return { ...resource, operation };
-      const known = operationsOn[resource.resourceType].map(kafkaName).join(", ");
+      const validNames = operationsOn[resource.resourceType].map(kafkaName).join(", ");
       throw new Error(
-        `--operation on ${kafkaName(resource.resourceType)}: found ${name}, expected ${known} or ALL.`,
+        `--operation on ${kafkaName(resource.resourceType)}: found ${name}, expected ${validNames} or ALL.`,
       );
     }),
   );
@@ -111,12 +111,13 @@ function explicitGrants(options: AclFlags): Grant[] {
 
 function roleGrants(options: AclFlags, verb: Verb): Grant[] {
   const { produce, consume, group, transactionalId } = options;
-  const isLoose =
+  const hasResourceWithoutRole =
     options.topic.length > 0 ||
     options.cluster ||
     (group.length > 0 && consume.length === 0) ||
     (transactionalId.length > 0 && produce.length === 0);
-  if (isLoose) throw new Error("A resource was specified without an operation. Add --operation.");
+  if (hasResourceWithoutRole)
+    throw new Error("A resource was specified without an operation. Add --operation.");
 
   const grantsOf = (role: keyof typeof roles, resources: Resource[]): Grant[] =>
     resources

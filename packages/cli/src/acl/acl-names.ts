@@ -52,7 +52,7 @@ export function kafkaName(name: string): string {
  * Parses an operation name, ignoring case, hyphens and underscores. Returns undefined if the
  * resource type has no such operation.
  */
-export function operationNamed(text: string, type: ResourceType): Operation | undefined {
-  const letters = text.trim().replaceAll(/[_-]/g, "").toLowerCase();
-  return [...operationsOn[type], "all" as const].find((name) => name.toLowerCase() === letters);
+export function parseOperation(text: string, type: ResourceType): Operation | undefined {
+  const normalized = text.trim().replaceAll(/[_-]/g, "").toLowerCase();
+  return [...operationsOn[type], "all" as const].find((name) => name.toLowerCase() === normalized);
 }

@@ -3,7 +3,7 @@ import type { AclBinding } from "@naru/client";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { kafkaName, operationNamed } from "./acl-names.ts";
+import { kafkaName, parseOperation } from "./acl-names.ts";
 import type { ListOptions } from "./acl-options.ts";
 import { hostOf, patternText, principalOf, resourcesOf } from "./acl-arguments.ts";
 
@@ -49,7 +49,7 @@ function matchesFilters(acl: AclBinding, options: ListOptions): boolean {
     (host === undefined || hostMatches(acl.host, hostOf(options))) &&
     (operations.length === 0 ||
       [...operations, "all"].some(
-        (name) => operationNamed(name, acl.resourceType) === acl.operation,
+        (name) => parseOperation(name, acl.resourceType) === acl.operation,
       ))
   );
 }

@@ -15,7 +15,7 @@ import type { Io } from "../io.ts";
 import { balanceLeaders } from "../reassignment/leaders.ts";
 import {
   beginMoves,
-  followMoves,
+  waitForMoves,
   leaderlessText,
   printUnregistered,
   type ReassignmentContext,
@@ -23,7 +23,7 @@ import {
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
-import { noBroker } from "./remove-broker.ts";
+import { unknownBrokerText } from "./remove-broker.ts";
 
 /** Runs `broker drain`. Returns 0 once the broker has no replicas. */
 export function drainBroker(options: DrainOptions, services: Services, io: Io): Promise<number> {
@@ -40,7 +40,7 @@ async function drain(context: ReassignmentContext, id: number): Promise<number> 
   const isRegistered = layout.brokers.some(({ nodeId }) => nodeId === id);
   const isKnown = isRegistered || layout.partitions.some(({ replicas }) => replicas.includes(id));
   if (!isKnown) {
-    io.err(noBroker(id));
+    io.err(unknownBrokerText(id));
     return 1;
   }
   let moves = planDrain(layout, id);
@@ -52,15 +52,15 @@ async function drain(context: ReassignmentContext, id: number): Promise<number> 
     printUnregistered(io, layout, moves);
     await beginMoves(context, moves);
     await transferLeadership(context, moves, id);
-    const exitCode = await followMoves(context, moves);
+    const exitCode = await waitForMoves(context, moves);
     if (exitCode !== 0) return exitCode;
     layout = await readLayout(admin);
     moves = planDrain(layout, id);
   }
   if (context.throttle !== undefined) await clearUnusedThrottles(admin, layout.partitions);
-  const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
-  for (const partition of stuck) io.err(leaderlessText(partition));
-  if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
+  const leaderless = layout.partitions.filter(({ replicas }) => replicas.includes(id));
+  for (const partition of leaderless) io.err(leaderlessText(partition));
+  if ((await balanceLeaders(context, topics)) !== 0 || leaderless.length > 0) return 1;
 
   if (!isRegistered) {
     io.out(`Broker ${id} has no replicas, and is not registered.`);
@@ -89,20 +89,20 @@ function planDrain(layout: ClusterLayout, id: number): Move[] {
 
 function tooFewBrokersText(layout: ClusterLayout, partition: PlacedPartition, id: number): string {
   const { topic, target } = partition;
-  const leaving = [...new Set([id, ...unregisteredReplicas(layout, partition)])];
+  const leavingIds = [...new Set([id, ...unregisteredReplicas(layout, partition)])];
   const usable = new Set(
-    [...target, ...openBrokers(layout)].filter((each) => !leaving.includes(each)),
+    [...target, ...openBrokers(layout)].filter((each) => !leavingIds.includes(each)),
   );
   const missingCount = target.length - usable.size;
 
   const problem =
-    leaving.length === 1
+    leavingIds.length === 1
       ? `no other running broker can take its replica from broker ${id}`
-      : `too few running brokers can take its replicas from brokers ${leaving.join(", ")}. ` +
+      : `too few running brokers can take its replicas from brokers ${leavingIds.join(", ")}. ` +
         "A reassignment cannot keep a replica on an unregistered broker";
   const missingBrokers = missingCount === 1 ? "another broker" : `${missingCount} more brokers`;
-  const fewer = `, or reduce the replication factor: naru topic alter ${topic} --replication-factor ${usable.size}`;
-  return `${nameOf(partition)}: ${problem}. Start ${missingBrokers}${usable.size > 0 ? fewer : "."}`;
+  const reduceHint = `, or reduce the replication factor: naru topic alter ${topic} --replication-factor ${usable.size}`;
+  return `${nameOf(partition)}: ${problem}. Start ${missingBrokers}${usable.size > 0 ? reduceHint : "."}`;
 }
 
 /**
@@ -133,11 +133,11 @@ async function transferLeadership(
   moves: readonly Move[],
   id: number,
 ): Promise<void> {
-  const led = moves.filter(
+  const movesFromLeader = moves.filter(
     ({ leader, isr, targetReplicas }) => leader === id && isr.includes(targetReplicas[0]!),
   );
-  if (led.length === 0) return;
-  await admin.electLeaders("preferred", led).catch((error: unknown) => {
+  if (movesFromLeader.length === 0) return;
+  await admin.electLeaders("preferred", movesFromLeader).catch((error: unknown) => {
     io.err(`Some leaders will change only when their reassignment completes. ${messageOf(error)}`);
   });
 }

@@ -7,7 +7,7 @@ import {
 import type { Clock } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
-import { inUnits } from "../progress.ts";
+import { formatBinaryBytes } from "../progress.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { ListOptions } from "./broker-options.ts";
@@ -36,7 +36,11 @@ const columns: readonly Column<Row>[] = [
   { title: "LEADERS", isNumber: true, cell: ({ leaders }) => leaders },
   { title: "REPLICAS", isNumber: true, cell: ({ replicas }) => replicas },
   { title: "IN-SYNC", isNumber: true, cell: ({ inSync }) => inSync },
-  { title: "BYTES", isNumber: true, cell: ({ bytes }) => (bytes === null ? "-" : inUnits(bytes)) },
+  {
+    title: "BYTES",
+    isNumber: true,
+    cell: ({ bytes }) => (bytes === null ? "-" : formatBinaryBytes(bytes)),
+  },
   { title: "STATE", cell: ({ state }) => state },
 ];
 const voterColumn: Column<Row> = { title: "VOTER", cell: ({ voter }) => voter ?? "-" };
@@ -80,13 +84,15 @@ async function readCluster(
   clock: Clock,
   io: Io,
 ): Promise<ClusterLayout & { readonly voters: readonly VoterHealth[] }> {
-  const late = new AbortController();
-  const voters = admin.describeMetadataQuorum({ signal: late.signal }).then(voterHealth, () => []);
+  const quorumTimeout = new AbortController();
+  const voters = admin
+    .describeMetadataQuorum({ signal: quorumTimeout.signal })
+    .then(voterHealth, () => []);
   const layout = await readLayout(admin);
 
   const timer = clock.schedule(QUORUM_GRACE_MS, () => {
     io.err("The metadata quorum did not respond in time, so the state of its voters is unknown.");
-    late.abort();
+    quorumTimeout.abort();
   });
   return { ...layout, voters: await voters.finally(() => timer.cancel()) };
 }

@@ -8,17 +8,17 @@ import {
 } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
-import { inUnits } from "../progress.ts";
+import { formatBinaryBytes } from "../progress.ts";
 import { balanceLeaders } from "../reassignment/leaders.ts";
 import {
   beginMoves,
-  followMoves,
+  waitForMoves,
   partitionsText,
   type ReassignmentContext,
 } from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 import type { RebalanceOptions } from "./broker-options.ts";
 
 const columns: readonly Column<Move>[] = [
@@ -45,7 +45,7 @@ async function rebalance(context: ReassignmentContext, options: RebalanceOptions
   const existing = new Set(layout.partitions.map(({ topic }) => topic));
   const topics = options.topics.length > 0 ? new Set(options.topics) : existing;
   const missing = [...topics].filter((topic) => !existing.has(topic));
-  for (const topic of missing) io.err(noTopic(topic));
+  for (const topic of missing) io.err(unknownTopicText(topic));
   if (missing.length > 0) return 1;
 
   const plan = planRebalance(layout, { topics, isLeadersOnly: options.leadersOnly });
@@ -71,7 +71,7 @@ async function execute(
   topics: ReadonlySet<string>,
 ): Promise<number> {
   await beginMoves(context, moves);
-  const exitCode = await followMoves(context, moves);
+  const exitCode = await waitForMoves(context, moves);
   if (exitCode !== 0) return exitCode;
   if (context.throttle !== undefined) {
     await clearUnusedThrottles(
@@ -85,13 +85,13 @@ async function execute(
 function printPlan(io: Io, { brokers }: ClusterLayout, moves: readonly Move[]): void {
   if (moves.length > 0) for (const line of table(columns, moves)) io.out(line);
   const sizes = new Map(brokers.map((broker) => [broker.nodeId, broker.sizes]));
-  const copies = moves.flatMap((move) =>
+  const newReplicaSizes = moves.flatMap((move) =>
     move.targetReplicas
       .filter((id) => !move.isr.includes(id))
       .map(() => sizes.get(move.leader ?? -1)?.get(nameOf(move)) ?? 0),
   );
-  const bytes = copies.reduce((sum, each) => sum + each, 0);
+  const bytes = newReplicaSizes.reduce((sum, each) => sum + each, 0);
   io.out(
-    `Would reassign ${partitionsText(moves.length)} and copy ${copies.length} replica(s), ${inUnits(bytes)}.`,
+    `Would reassign ${partitionsText(moves.length)} and copy ${newReplicaSizes.length} replica(s), ${formatBinaryBytes(bytes)}.`,
   );
 }

@@ -10,9 +10,12 @@ import type { RemoveOptions } from "./broker-options.ts";
 import { confirmedVoterHealth, isInSync, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Errors of clusters that never describe their quorum to this user. */
-const UNDESCRIBED: readonly string[] = ["UNSUPPORTED_VERSION", "CLUSTER_AUTHORIZATION_FAILED"];
+const QUORUM_UNAVAILABLE_ERRORS: readonly string[] = [
+  "UNSUPPORTED_VERSION",
+  "CLUSTER_AUTHORIZATION_FAILED",
+];
 
-interface Removal {
+interface RemovalContext {
   readonly admin: PublicAdmin;
   readonly services: Services;
   readonly io: Io;
@@ -33,20 +36,21 @@ export function removeBroker(options: RemoveOptions, services: Services, io: Io)
 }
 
 /** Returns the reason if it fails. The broker goes last, so that the command can be repeated. */
-async function removeNode(removal: Removal): Promise<string | undefined> {
-  const { admin, io, id } = removal;
+async function removeNode(context: RemovalContext): Promise<string | undefined> {
+  const { admin, io, id } = context;
   const layout = await readLayout(admin);
-  const quorum = await combinedQuorum(removal, layout);
+  const quorum = await combinedQuorum(context, layout);
   const voter = quorum?.voters.find(({ replicaId }) => replicaId === id);
   const isRegistered = layout.brokers.some(({ nodeId }) => nodeId === id);
 
-  let problem = isRegistered || voter !== undefined ? brokerProblem(layout, id) : noBroker(id);
+  let problem =
+    isRegistered || voter !== undefined ? brokerProblem(layout, id) : unknownBrokerText(id);
   if (problem !== undefined) return problem;
 
   if (voter?.replicaDirectoryId === ZERO_UUID) {
     if (!isRegistered) return staticVoterText(id);
     io.err(staticVoterText(id));
-  } else if (quorum !== undefined) problem = await removeController(removal, quorum);
+  } else if (quorum !== undefined) problem = await removeController(context, quorum);
   if (problem !== undefined || !isRegistered) return problem;
 
   await admin.unregisterBroker(id);
@@ -56,7 +60,7 @@ async function removeNode(removal: Removal): Promise<string | undefined> {
 
 /** Describes a quorum of combined nodes. Dedicated controllers are left to `quorum remove`. */
 async function combinedQuorum(
-  { admin, io, id }: Removal,
+  { admin, io, id }: RemovalContext,
   { brokers }: ClusterLayout,
 ): Promise<QuorumInfo | undefined> {
   try {
@@ -64,7 +68,7 @@ async function combinedQuorum(
     const voterIds = quorum.voters.map(({ replicaId }) => replicaId);
     return brokers.some(({ nodeId }) => voterIds.includes(nodeId)) ? quorum : undefined;
   } catch (error) {
-    if (!isProtocolError(error) || !UNDESCRIBED.includes(error.code)) throw error;
+    if (!isProtocolError(error) || !QUORUM_UNAVAILABLE_ERRORS.includes(error.code)) throw error;
 
     io.err(
       `Cannot describe the metadata quorum (${error.code}). If node ${id} is a voter, also run 'naru quorum remove ${id}'.`,
@@ -73,8 +77,11 @@ async function combinedQuorum(
   }
 }
 
-async function removeController(removal: Removal, quorum: QuorumInfo): Promise<string | undefined> {
-  const { admin, services, io, id } = removal;
+async function removeController(
+  context: RemovalContext,
+  quorum: QuorumInfo,
+): Promise<string | undefined> {
+  const { admin, services, io, id } = context;
   const isVoter = quorum.voters.some(({ replicaId }) => replicaId === id);
   const voters = isVoter ? await confirmedVoterHealth(admin, services.runtime.clock, quorum) : [];
   const voter = voters.find(({ nodeId }) => nodeId === id);
@@ -94,9 +101,9 @@ async function removeController(removal: Removal, quorum: QuorumInfo): Promise<s
 }
 
 function brokerProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
-  const hosted = partitions.filter(({ replicas }) => replicas.includes(id)).length;
-  if (hosted > 0) {
-    return `Broker ${id} has replicas of ${partitionsText(hosted)}. Move them with 'naru broker drain ${id}'.`;
+  const hostedCount = partitions.filter(({ replicas }) => replicas.includes(id)).length;
+  if (hostedCount > 0) {
+    return `Broker ${id} has replicas of ${partitionsText(hostedCount)}. Move them with 'naru broker drain ${id}'.`;
   }
 
   const isRunning = brokers.some(({ nodeId, isFenced }) => nodeId === id && !isFenced);
@@ -123,6 +130,6 @@ function staticVoterText(id: number): string {
   );
 }
 
-export function noBroker(id: number): string {
+export function unknownBrokerText(id: number): string {
   return `Broker ${id} does not exist. Run 'naru broker list' to list brokers.`;
 }

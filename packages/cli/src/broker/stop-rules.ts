@@ -26,7 +26,7 @@ export function stopProblems(cluster: ClusterHealth, id: number): string[] {
 
   return [
     ...quorumProblems(cluster, id),
-    ...unknownReplicas(cluster, id),
+    ...unknownReplicaProblems(cluster, id),
     ...partitionProblems(cluster, id),
   ];
 }
@@ -43,7 +43,7 @@ function quorumProblems({ voters }: ClusterHealth, id: number): string[] {
 }
 
 /** Metadata omits the topics that the user may not describe, but DescribeLogDirs does not. */
-function unknownReplicas({ brokers, partitions }: ClusterHealth, id: number): string[] {
+function unknownReplicaProblems({ brokers, partitions }: ClusterHealth, id: number): string[] {
   const broker = brokers.find(({ nodeId }) => nodeId === id);
   if (broker === undefined || broker.isFenced) return [];
   if (broker.sizes === undefined) return [`Broker ${id} did not list its replicas.`];

@@ -3,7 +3,7 @@ import type { PublicAdmin } from "@naru/client/tools";
 import type { Clock } from "@naru/runtime";
 
 /** A running voter fetches every 500 ms. */
-const SILENT_MS_MAX = 5_000;
+const FETCH_AGE_MS_MAX = 5_000;
 const CONFIRM_INTERVAL_MS = 250;
 const CONFIRM_ATTEMPTS = 12;
 
@@ -17,7 +17,7 @@ export interface VoterHealth {
 /** Returns the voters by node ID. Only fetches after `sinceMs`, by the leader's clock, count. */
 export function voterHealth(
   quorum: QuorumInfo,
-  sinceMs: number = leaderTimeMs(quorum) - SILENT_MS_MAX,
+  sinceMs: number = leaderTimeMs(quorum) - FETCH_AGE_MS_MAX,
 ): VoterHealth[] {
   const stateOf = (voter: QuorumInfo["voters"][number]): VoterHealth["state"] => {
     if (voter.replicaId === quorum.leaderId) return "leader";

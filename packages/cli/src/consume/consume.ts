@@ -9,7 +9,7 @@ import { readRecords } from "./read-records.ts";
 import { recordFormat } from "./record-format.ts";
 
 /** Extra time to join a group. The initial rebalance delay is three seconds by default. */
-const JOIN_MS = 10_000;
+const JOIN_GRACE_MS = 10_000;
 
 /** Runs `consume`. Returns 0 when any stop condition is reached, and 1 if reading fails. */
 export async function consume(
@@ -34,11 +34,11 @@ export async function consume(
   };
 
   const idleMs = options.timeout ?? Number.POSITIVE_INFINITY;
-  const ends = {
+  const stopConditions = {
     clock,
     countMax: options.maxMessages ?? Number.POSITIVE_INFINITY,
     idleMs,
-    firstIdleMs: options.group === undefined ? idleMs : idleMs + JOIN_MS,
+    firstIdleMs: options.group === undefined ? idleMs : idleMs + JOIN_GRACE_MS,
     until: options.exitAtEnd ? "end" : undefined,
     signals: [services.stop, io.outputEnded],
   } as const;
@@ -50,11 +50,15 @@ export async function consume(
             await import("./decode-records.ts")
           ).recordDecoder(options.schemaRegistry, settings, io)
         : undefined;
-    const consumer = await consumerFor(cluster, { options, inFile: settings.consumer, io });
+    const consumer = await consumerFor(cluster, { options, fileSettings: settings.consumer, io });
     if (typeof consumer === "string") return consumer;
 
     try {
-      await readRecords(consumer, ends, decode ? (records) => decode(records).then(write) : write);
+      await readRecords(
+        consumer,
+        stopConditions,
+        decode ? (records) => decode(records).then(write) : write,
+      );
     } finally {
       await consumer.close();
     }

@@ -1,42 +1,42 @@
 import { ToolAdmin, Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
-import { planOf } from "./starting-points.ts";
+import { resolveStartOffsets } from "./starting-points.ts";
 
 /** Default maximum number of records per poll, and therefore per write to standard output. */
 const BATCH_RECORDS_MAX = 5_000;
 
 type ConsumerSettings = NonNullable<KafkaOptions["consumer"]>;
 
-interface Call {
+interface ConsumeContext {
   readonly options: ConsumeOptions;
   /** The consumer settings from the --command-config file. */
-  readonly inFile: ConsumerSettings | undefined;
+  readonly fileSettings: ConsumerSettings | undefined;
   readonly io: Io;
 }
 
 /** Creates the consumer that the options describe, or returns an error message. */
-export function consumerFor(cluster: Cluster, call: Call): Promise<Consumer | string> {
-  const { options, inFile } = call;
+export function consumerFor(cluster: Cluster, context: ConsumeContext): Promise<Consumer | string> {
+  const { options, fileSettings } = context;
   const settings: ConsumerSettings = {
-    ...inFile,
+    ...fileSettings,
     groupId: options.group,
-    isolationLevel: options.isolation ?? inFile?.isolationLevel,
-    maxPollRecords: inFile?.maxPollRecords ?? BATCH_RECORDS_MAX,
+    isolationLevel: options.isolation ?? fileSettings?.isolationLevel,
+    maxPollRecords: fileSettings?.maxPollRecords ?? BATCH_RECORDS_MAX,
   };
   return options.group === undefined
-    ? standaloneConsumer(cluster, settings, call)
-    : memberOfGroup(cluster, settings, options);
+    ? standaloneConsumer(cluster, settings, context)
+    : groupConsumer(cluster, settings, options);
 }
 
 /** Creates a consumer with manually assigned partitions, positioned at the requested offsets. */
 async function standaloneConsumer(
   cluster: Cluster,
   settings: ConsumerSettings,
-  { options, io }: Call,
+  { options, io }: ConsumeContext,
 ): Promise<Consumer | string> {
-  const plan = await planOf(cluster, options, settings.isolationLevel);
+  const plan = await resolveStartOffsets(cluster, options, settings.isolationLevel);
   if (typeof plan === "string") return plan;
   for (const note of plan.notes) io.err(note);
   const consumer = new Consumer(cluster, settings);
@@ -46,19 +46,20 @@ async function standaloneConsumer(
 }
 
 /** Creates a consumer that joins the group and resumes from its committed offsets. */
-async function memberOfGroup(
+async function groupConsumer(
   cluster: Cluster,
   settings: ConsumerSettings,
   { topic, partition, fromBeginning, offset }: ConsumeOptions,
 ): Promise<Consumer | string> {
   if (partition.length > 0)
     return "--partition cannot be used with --group, because the group assigns partitions.";
-  const begin = fromBeginning ? "earliest" : offset;
-  if (begin !== undefined && begin !== "earliest" && begin !== "latest") {
-    return `--offset: found '${begin}', expected earliest or latest with --group.`;
+  const startPosition = fromBeginning ? "earliest" : offset;
+  if (startPosition !== undefined && startPosition !== "earliest" && startPosition !== "latest") {
+    return `--offset: found '${startPosition}', expected earliest or latest with --group.`;
   }
   const [view] = await new ToolAdmin(cluster).describeTopics([topic]);
-  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
-  const autoOffsetReset = begin ?? settings.autoOffsetReset;
+  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION")
+    return unknownTopicText(topic);
+  const autoOffsetReset = startPosition ?? settings.autoOffsetReset;
   return new Consumer(cluster, { ...settings, autoOffsetReset, topics: [topic] });
 }

@@ -17,37 +17,37 @@ export interface StopConditions {
 }
 
 /** Handles a batch of records, and returns the number that it processed. */
-type Use = (records: readonly ConsumerRecord[]) => Promise<number>;
+type RecordHandler = (records: readonly ConsumerRecord[]) => Promise<number>;
 
 /**
- * Passes records to `use` until a stop condition is reached. Returns true after an idle timeout. A
- * group's offsets are committed only up to the last processed record.
+ * Passes records to `handleRecords` until a stop condition is reached. Returns true after an idle
+ * timeout. A group's offsets are committed only up to the last processed record.
  */
 export async function readRecords(
   consumer: Consumer,
   { clock, countMax, idleMs, firstIdleMs = idleMs, until, signals }: StopConditions,
-  use: Use,
+  handleRecords: RecordHandler,
 ): Promise<boolean> {
-  let left = countMax;
-  if (left <= 0) return false;
+  let remainingCount = countMax;
+  if (remainingCount <= 0) return false;
 
   const idle = new AbortController();
   const stop = new LinkedAbortController(idle.signal, ...signals);
-  const timerOf = (ms: number): Timer | undefined =>
+  const startIdleTimer = (ms: number): Timer | undefined =>
     Number.isFinite(ms) ? clock.schedule(ms, () => idle.abort()) : undefined;
-  let timer = timerOf(firstIdleMs);
+  let timer = startIdleTimer(firstIdleMs);
 
   try {
     for await (const batch of consumer.batches({ until, signal: stop.signal })) {
       timer?.cancel();
-      const done = await use(batch.records.slice(0, left));
-      left -= done;
-      const next = batch.records[done];
+      const processedCount = await handleRecords(batch.records.slice(0, remainingCount));
+      remainingCount -= processedCount;
+      const next = batch.records[processedCount];
       // Rewind so that unprocessed records are redelivered, here or to the partition's next owner.
       if (next !== undefined && batch.origin.isOwned()) consumer.seek(next);
 
-      if (left === 0) consumer.stop();
-      timer = timerOf(idleMs);
+      if (remainingCount === 0) consumer.stop();
+      timer = startIdleTimer(idleMs);
     }
   } finally {
     stop.unlink();

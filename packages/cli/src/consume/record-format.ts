@@ -15,7 +15,7 @@ const escapes: Readonly<Record<string, string>> = {
   "0": "\0",
   "\\": "\\",
 };
-const NOTHING = new Uint8Array(0);
+const EMPTY_BYTES = new Uint8Array(0);
 
 /** Compiles a --format template, or returns an error message. Keys and values are not decoded. */
 export function recordFormat(template: string, encoding: Encoding): RecordFormat | string {
@@ -29,9 +29,9 @@ export function recordFormat(template: string, encoding: Encoding): RecordFormat
     }
     pieces.push(piece);
   }
-  const [only, second] = pieces;
-  if (pieces.length === 2 && typeof only === "function" && second instanceof Uint8Array) {
-    return (record) => join([only(record), second]);
+  const [first, second] = pieces;
+  if (pieces.length === 2 && typeof first === "function" && second instanceof Uint8Array) {
+    return (record) => join([first(record), second]);
   }
   return (record) =>
     join(pieces.map((piece) => (typeof piece === "function" ? piece(record) : piece)));
@@ -50,16 +50,16 @@ function pieceOf(
   }
   if (escaped === undefined) return /^[%\\]$/.test(text) ? undefined : Buffer.from(text);
   if (escaped.length === 3) return Buffer.from(escaped.slice(1), "hex");
-  const sign = escapes[escaped];
-  return sign === undefined ? undefined : Buffer.from(sign);
+  const character = escapes[escaped];
+  return character === undefined ? undefined : Buffer.from(character);
 }
 
 function fieldOf(letter: string, encoding: Encoding): TemplatePart | undefined {
-  const text = (of: (record: ConsumerRecord) => string | number): TemplatePart => {
-    return (record) => Buffer.from(String(of(record)));
+  const text = (getField: (record: ConsumerRecord) => string | number): TemplatePart => {
+    return (record) => Buffer.from(String(getField(record)));
   };
-  const bytes = (of: (record: ConsumerRecord) => Uint8Array | null): TemplatePart => {
-    return (record) => encodeBytes(of(record), encoding);
+  const bytes = (getField: (record: ConsumerRecord) => Uint8Array | null): TemplatePart => {
+    return (record) => encodeBytes(getField(record), encoding);
   };
 
   switch (letter) {
@@ -95,7 +95,7 @@ function headersOf({ headers }: ConsumerRecord, encoding: Encoding): Uint8Array 
 }
 
 function encodeBytes(bytes: Uint8Array | null, encoding: Encoding): Uint8Array {
-  if (bytes === null) return NOTHING;
+  if (bytes === null) return EMPTY_BYTES;
   if (encoding === "raw") return bytes;
   return Buffer.from(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString(encoding));
 }

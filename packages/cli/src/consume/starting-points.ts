@@ -1,8 +1,8 @@
 import { ToolAdmin, type Cluster, type TopicPartition, type TopicView } from "@naru/client/tools";
-import { timeMs } from "../group/times.ts";
+import { parseTimeMs } from "../group/times.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { tailOffset } from "./tail-offset.ts";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 
 type IsolationLevel = "read_uncommitted" | "read_committed";
 
@@ -11,29 +11,29 @@ interface StartingPoint extends TopicPartition {
 }
 
 /** The start offset of each partition. */
-export interface Plan {
+export interface StartPlan {
   readonly start: readonly StartingPoint[];
   /** Warnings about start offsets that were adjusted. */
   readonly notes: readonly string[];
 }
 
 /** Resolves the options to partitions and start offsets, or returns an error message. */
-export async function planOf(
+export async function resolveStartOffsets(
   cluster: Cluster,
   options: ConsumeOptions,
   isolationLevel: IsolationLevel = "read_uncommitted",
-): Promise<Plan | string> {
+): Promise<StartPlan | string> {
   const admin = new ToolAdmin(cluster);
   const [view] = await admin.describeTopics([options.topic]);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") {
-    return noTopic(options.topic);
+    return unknownTopicText(options.topic);
   }
 
   const partitions = partitionsOf(options.partition, view);
   if (typeof partitions === "string") return partitions;
 
-  const offsets = await startOffsets(cluster, options, isolationLevel);
-  if (typeof offsets === "string") return offsets;
+  const offsetOf = await parseOffsetOption(cluster, options, isolationLevel);
+  if (typeof offsetOf === "string") return offsetOf;
 
   const [earliest, latest] = await Promise.all([
     admin.listOffsets(options.topic, "earliest"),
@@ -43,7 +43,7 @@ export async function planOf(
   const plan = { start: [] as StartingPoint[], notes: [] as string[] };
   const resolving = partitions.map(async (partition) => {
     const bounds = { start: earliest.get(partition) ?? 0, end: latest.get(partition) ?? 0 };
-    return { partition, bounds, offset: await offsets(partition, bounds) };
+    return { partition, bounds, offset: await offsetOf(partition, bounds) };
   });
 
   for (const { partition, bounds, offset } of await Promise.all(resolving)) {
@@ -85,7 +85,7 @@ interface Bounds {
 type OffsetOf = (partition: number, bounds: Bounds) => number | Promise<number>;
 
 /** Parses --offset into a function that returns a partition's start offset, or an error message. */
-async function startOffsets(
+async function parseOffsetOption(
   cluster: Cluster,
   { offset = "latest", fromBeginning, topic }: ConsumeOptions,
   isolationLevel: IsolationLevel,
@@ -99,7 +99,7 @@ async function startOffsets(
       tailOffset(cluster, { topic, partition, ...bounds, isCommitted }, -Number(offset));
   }
 
-  const timestampMs = timeMs(offset);
+  const timestampMs = parseTimeMs(offset);
   if (timestampMs === undefined) {
     return (
       `--offset: found '${offset}', expected earliest, latest, an offset such as 42, -10 for the last ten, ` +
@@ -107,9 +107,9 @@ async function startOffsets(
     );
   }
 
-  const found = await new ToolAdmin(cluster).listOffsets(topic, { timestampMs });
+  const offsetsAtTime = await new ToolAdmin(cluster).listOffsets(topic, { timestampMs });
   return (partition, { end }) => {
-    const at = found.get(partition) ?? -1;
+    const at = offsetsAtTime.get(partition) ?? -1;
     // No record has a timestamp that late, so start at the end offset.
     return at < 0 ? end : at;
   };

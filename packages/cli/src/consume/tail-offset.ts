@@ -19,13 +19,13 @@ interface LogRange extends TopicPartition {
 export async function tailOffset(cluster: Cluster, log: LogRange, count: number): Promise<number> {
   if (count === 0) return log.end;
 
-  let [end, missing] = [log.end, count];
-  for (let window = count; end - log.start > missing; window *= 2) {
+  let [end, remainingCount] = [log.end, count];
+  for (let window = count; end - log.start > remainingCount; window *= 2) {
     const start = Math.max(log.start, end - Math.min(window, WINDOW_MAX));
     const offsets = await recordOffsets(cluster, { ...log, start, end });
     if (offsets === undefined) return end;
-    if (offsets.length >= missing) return offsets.at(-missing)!;
-    [end, missing] = [start, missing - offsets.length];
+    if (offsets.length >= remainingCount) return offsets.at(-remainingCount)!;
+    [end, remainingCount] = [start, remainingCount - offsets.length];
   }
   return log.start;
 }

@@ -1,7 +1,7 @@
 import type { Monitor } from "@naru/monitor";
 import type { Runtime } from "@naru/runtime";
 import { printText, type Io } from "../io.ts";
-import { groupHead } from "../lag/lag-tables.ts";
+import { groupSummaryLines } from "../lag/lag-tables.ts";
 import { table, type Column } from "../table.ts";
 import { readLedger } from "./ledger.ts";
 import { ORDER_COUNT, runLoad, type LoadResult } from "./load.ts";
@@ -15,7 +15,7 @@ const POLL_MS = 500;
 /** Waits are limited by count rather than time, so they last longer on a slow machine. */
 const POLL_COUNT_MAX = 240;
 /** Limits the memory of a demo that is left running. */
-const LIGHT_ORDER_COUNT = 3_600;
+const BACKGROUND_ORDERS_MAX = 3_600;
 
 interface Tour {
   readonly runtime: Runtime;
@@ -134,21 +134,21 @@ async function showRetries(tour: Tour, shop: Shop): Promise<void> {
     print(tour, `${seconds.toFixed(1).padStart(4)} s  ${topic.padEnd(18)} ${event}`);
   };
 
-  let isDead = false;
+  let isDeadLettered = false;
   mailer.on("failed", ({ record, attempt, error }) => {
-    if (!isDead) log(record.topic, `attempt ${attempt} failed: ${error.message}`);
+    if (!isDeadLettered) log(record.topic, `attempt ${attempt} failed: ${error.message}`);
   });
   mailer.on("dead", ({ record, topic }) => {
-    if (!isDead) log(topic!, `stored the email of ${String(record.key)}`);
-    isDead = true;
+    if (!isDeadLettered) log(topic!, `stored the email of ${String(record.key)}`);
+    isDeadLettered = true;
   });
 
   await shop.placeOrder(FAILING_ADDRESS);
   await pollUntil(tour, async () => {
     await shop.placeOrder();
-    return isDead;
+    return isDeadLettered;
   });
-  if (!isDead) throw new Error("The failing email did not reach the dead-letter topic.");
+  if (!isDeadLettered) throw new Error("The failing email did not reach the dead-letter topic.");
 
   print(tour, "", `Other emails sent in that time: ${shop.emailedOrderIds.size - sentBefore}.`);
 }
@@ -191,12 +191,12 @@ async function keepRunning({ runtime, io, stop }: Tour, shop: Shop): Promise<voi
   printText(
     io,
     `
-The shop now takes about one order per second, up to ${LIGHT_ORDER_COUNT} more orders.
+The shop now takes about one order per second, up to ${BACKGROUND_ORDERS_MAX} more orders.
 The console stays open. Press Ctrl-C to stop.`,
   );
 
   for (let second = 0; !stop.aborted; second += 1) {
-    if (second < LIGHT_ORDER_COUNT) await shop.placeOrder();
+    if (second < BACKGROUND_ORDERS_MAX) await shop.placeOrder();
     await runtime.clock.after(1_000, stop);
   }
 }
@@ -209,7 +209,7 @@ async function printLoadRow(tour: Tour, shop: Shop, settings: MailerSettings): P
 async function printDiagnosis(tour: Tour): Promise<void> {
   await tour.monitor.refresh();
   const group = tour.monitor.group("mailer");
-  const lines = group === undefined ? ["No result yet."] : groupHead(group).filter(Boolean);
+  const lines = group === undefined ? ["No result yet."] : groupSummaryLines(group).filter(Boolean);
 
   const lateSeconds = monitorOptions.lateAfterMs / 1_000;
   print(tour, "", `The monitor's diagnosis (from committed offsets, late after ${lateSeconds} s):`);

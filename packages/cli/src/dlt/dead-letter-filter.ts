@@ -25,7 +25,7 @@ export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilt
 }
 
 /** Returns the message for a topic without matching dead letters. */
-export function noDeadLetters(topic: string, { key, error, at }: FilterFlags): string {
-  const isChosen = (key ?? error ?? at[0]) !== undefined;
-  return `${topic} has no ${isChosen ? "matching" : "pending"} dead letters.`;
+export function noDeadLettersText(topic: string, { key, error, at }: FilterFlags): string {
+  const hasFilter = (key ?? error ?? at[0]) !== undefined;
+  return `${topic} has no ${hasFilter ? "matching" : "pending"} dead letters.`;
 }

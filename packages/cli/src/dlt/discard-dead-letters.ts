@@ -3,8 +3,8 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
-import { countOf } from "./count-text.ts";
+import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import { deadLetterCountText } from "./count-text.ts";
 
 /** Runs `dlt discard`. Returns 0 if no matching dead letters remain, or after a dry run. */
 export async function discardDeadLetters(
@@ -30,7 +30,8 @@ export async function discardDeadLetters(
   let isApproved = true;
   const confirm = async (count: number): Promise<boolean> => {
     isApproved =
-      !needsConfirmation || (await isConfirmed(`Discard ${countOf(count)} of ${topic}?`, io));
+      !needsConfirmation ||
+      (await isConfirmed(`Discard ${deadLetterCountText(count)} of ${topic}?`, io));
     return isApproved;
   };
   const count = await withKafka(services, options, (kafka) =>
@@ -42,7 +43,10 @@ export async function discardDeadLetters(
   }
 
   if (options.json) io.out(JSON.stringify({ topic, count, dryRun }));
-  else if (count === 0) io.err(noDeadLetters(topic, options));
-  else io.out(`${dryRun ? "Would discard" : "Discarded"} ${countOf(count)} from ${topic}.`);
+  else if (count === 0) io.err(noDeadLettersText(topic, options));
+  else
+    io.out(
+      `${dryRun ? "Would discard" : "Discarded"} ${deadLetterCountText(count)} from ${topic}.`,
+    );
   return 0;
 }

@@ -2,8 +2,8 @@ import { deadLetters } from "@naru/listener";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RedriveOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
-import { countOf } from "./count-text.ts";
+import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import { deadLetterCountText } from "./count-text.ts";
 
 /** Runs `dlt redrive`. Returns 0 if all matching records were sent, or if none matched. */
 export async function redriveDeadLetters(
@@ -24,15 +24,17 @@ export async function redriveDeadLetters(
       to,
       dryRun,
       signal: services.stop,
-      onProgress: (sent, chosen) => io.progress(`Sent ${sent} of ${chosen}`),
+      onProgress: (sent, total) => io.progress(`Sent ${sent} of ${total}`),
     }),
   );
 
   if (options.json) io.out(JSON.stringify({ topic, count, topics, dryRun }));
-  else if (count === 0) io.err(noDeadLetters(topic, options));
+  else if (count === 0) io.err(noDeadLettersText(topic, options));
   else {
-    for (const [target, targetLetters] of Object.entries(topics)) {
-      io.out(`${countOf(targetLetters)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`);
+    for (const [target, targetCount] of Object.entries(topics)) {
+      io.out(
+        `${deadLetterCountText(targetCount)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`,
+      );
     }
   }
   return 0;

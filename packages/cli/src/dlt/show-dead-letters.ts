@@ -2,11 +2,11 @@ import { deadLetters, type DeadLetter } from "@naru/listener";
 import { LinkedAbortController } from "@naru/runtime";
 import { jsonOfRecord } from "../consume/json-record.ts";
 import { isoTime } from "../group/times.ts";
-import { plainLine, type Io } from "../io.ts";
+import { escapeLine, type Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { ShowOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
+import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
 
 /** Runs `dlt show`. Returns 0 even if no dead letters are pending. */
 export async function showDeadLetters(
@@ -26,12 +26,12 @@ export async function showDeadLetters(
   await withKafka(services, options, async (kafka) => {
     for await (const letter of deadLetters(kafka, topic).letters({ ...filter, signal })) {
       count += 1;
-      const text = json ? plainLine(JSON.stringify(jsonOf(letter))) : textOf(letter);
+      const text = json ? escapeLine(JSON.stringify(jsonOf(letter))) : textOf(letter);
       await io.write(Buffer.from(`${text}\n`));
     }
   });
 
-  if (count === 0 && !signal.aborted) io.err(noDeadLetters(topic, options));
+  if (count === 0 && !signal.aborted) io.err(noDeadLettersText(topic, options));
   return 0;
 }
 
@@ -46,14 +46,14 @@ function jsonOf({ record, origin, tries, failure }: DeadLetter): object {
 
 function textOf({ record, origin, tries, failure }: DeadLetter): string {
   const key = record.key === null ? "" : `, key ${record.key.toString()}`;
-  const after = tries === undefined ? "" : `, attempts: ${tries}`;
+  const attemptsText = tries === undefined ? "" : `, attempts: ${tries}`;
   const lines = [
     `${nameOf(record)} at offset ${record.offset}${key}, ${isoTime(record.timestamp)}`,
-    ...(origin === undefined ? [] : [`from ${originText(origin)}${after}`]),
+    ...(origin === undefined ? [] : [`from ${originText(origin)}${attemptsText}`]),
     ...(failure === undefined ? [] : [`${failure.name}: ${failure.message}`]),
     record.value === null ? "(a tombstone)" : record.value.toString(),
   ];
-  return lines.map(plainLine).join("\n  ");
+  return lines.map(escapeLine).join("\n  ");
 }
 
 function originText({
@@ -63,6 +63,6 @@ function originText({
   groupId,
 }: NonNullable<DeadLetter["origin"]>): string {
   const label = partition === undefined ? topic : nameOf({ topic, partition });
-  const at = offset === undefined ? "" : ` at offset ${offset}`;
-  return `${label}${at}${groupId === undefined ? "" : `, group ${groupId}`}`;
+  const offsetText = offset === undefined ? "" : ` at offset ${offset}`;
+  return `${label}${offsetText}${groupId === undefined ? "" : `, group ${groupId}`}`;
 }

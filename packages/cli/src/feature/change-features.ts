@@ -10,9 +10,9 @@ type RequestedLevel = Pick<FeatureUpdate, "name" | "level">;
 interface Change {
   readonly command: string;
   readonly type: FeatureUpdate["type"];
-  readonly done: string;
+  readonly pastTense: string;
   /** The opposite command. */
-  readonly other: string;
+  readonly oppositeCommand: string;
 }
 
 /** Runs `feature upgrade`. Returns 0 if all features were upgraded. */
@@ -24,8 +24,8 @@ export function upgradeFeatures(
   const change = {
     command: "feature upgrade",
     type: "upgrade",
-    done: "upgraded",
-    other: "feature downgrade",
+    pastTense: "upgraded",
+    oppositeCommand: "feature downgrade",
   } as const;
   return changeLevels(change, options, { services, io });
 }
@@ -40,14 +40,14 @@ export function downgradeFeatures(
   const change = {
     command: "feature downgrade",
     type,
-    done: "downgraded",
-    other: "feature upgrade",
+    pastTense: "downgraded",
+    oppositeCommand: "feature upgrade",
   } as const;
   return changeLevels(change, options, { services, io });
 }
 
 async function changeLevels(
-  { command, type, done, other }: Change,
+  { command, type, pastTense, oppositeCommand }: Change,
   options: UpgradeOptions,
   { services, io }: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
@@ -63,21 +63,21 @@ async function changeLevels(
       new ToolAdmin(cluster).updateFeatures(updates, { validateOnly: options.dryRun }),
     );
   } catch (error) {
-    const isRefused =
+    const isRejected =
       error instanceof Error && "code" in error && error.code === "INVALID_UPDATE_VERSION";
-    if (!isRefused) throw error;
+    if (!isRejected) throw error;
 
-    io.err(`${command}: ${sentence(error.message)} No changes were made.`);
+    io.err(`${command}: ${withFullStop(error.message)} No changes were made.`);
     const isWrongDirection = error.message.includes("Can't downgrade");
-    const next = isWrongDirection
-      ? `Use 'naru ${other}' to change the level in that direction. `
+    const hint = isWrongDirection
+      ? `Use 'naru ${oppositeCommand}' to change the level in that direction. `
       : "";
-    io.err(`${next}Run 'naru feature describe' to list the supported levels.`);
+    io.err(`${hint}Run 'naru feature describe' to list the supported levels.`);
     return 1;
   }
 
   for (const { name, level } of requested) {
-    io.out(`${name} ${options.dryRun ? "can be" : "was"} ${done} to ${level}.`);
+    io.out(`${name} ${options.dryRun ? "can be" : "was"} ${pastTense} to ${level}.`);
   }
   return 0;
 }
@@ -116,6 +116,6 @@ function levelOfRelease(release: string): number | undefined {
 }
 
 /** Adds a full stop, which some controller error messages lack. */
-function sentence(text: string): string {
+function withFullStop(text: string): string {
   return text.endsWith(".") ? text : `${text}.`;
 }

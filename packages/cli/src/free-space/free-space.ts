@@ -4,8 +4,8 @@ import { parseBytes } from "@naru/config";
 import { bytesText } from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
-import { keepingOwner } from "../keeping-owner.ts";
-import { refuse } from "../lab/flag-values.ts";
+import { preserveFileOwner } from "../preserve-file-owner.ts";
+import { rejectFlag } from "../lab/flag-values.ts";
 import type { Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { FreeSpaceOptions } from "./free-space-options.ts";
@@ -39,10 +39,10 @@ export async function freeSpace(
   const { topic, bytes = "100MB" } = options;
   if (topic === undefined && options.bytes !== undefined)
     throw new Error("--bytes requires --topic.");
-  const bytesMin = parseBytes(bytes) || refuse("bytes", bytes, "a size such as 500MB or 10GB");
+  const bytesMin = parseBytes(bytes) || rejectFlag("bytes", bytes, "a size such as 500MB or 10GB");
 
   const path = resolve(options.dataDir);
-  const logs = new StoppedLogs(keepingOwner(services.runtime, path), path);
+  const logs = new StoppedLogs(preserveFileOwner(services.runtime, path), path);
   try {
     const removedBytes = await logs.removeDeleted();
     if (removedBytes > 0) io.err(`Removed ${bytesText(removedBytes)} that were already deleted.`);

@@ -1,7 +1,7 @@
 import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
-import { noGroup } from "./find-group.ts";
+import { unknownGroupText } from "./find-group.ts";
 import type { DeleteOptions } from "./group-options.ts";
 
 /** Runs `group delete`. Returns 0 if every group was deleted. */
@@ -22,7 +22,7 @@ export async function deleteGroups(
     }
 
     exitCode = 1;
-    if (error === "GROUP_ID_NOT_FOUND") io.err(noGroup(name));
+    if (error === "GROUP_ID_NOT_FOUND") io.err(unknownGroupText(name));
     else if (error === "NON_EMPTY_GROUP") {
       io.err(
         `Cannot delete group ${name}: it has active members. Run 'naru group members ` +

@@ -2,7 +2,7 @@ import { ToolAdmin, type GroupDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { findGroup, noGroup } from "./find-group.ts";
+import { findGroup, unknownGroupText } from "./find-group.ts";
 import { lagRows, shareLagRows, type LagRow } from "./group-lag.ts";
 import type { DescribeOptions } from "./group-options.ts";
 
@@ -30,20 +30,20 @@ export async function describeGroups(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const found = await withCluster(services, options, async (cluster) => {
+  const results = await withCluster(services, options, async (cluster) => {
     const admin = new ToolAdmin(cluster);
     return Promise.all(options.names.map((name) => describe(admin, name)));
   });
-  for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
-  const descriptions = found.filter((each) => typeof each !== "string");
+  for (const problem of results.filter((each) => typeof each === "string")) io.err(problem);
+  const descriptions = results.filter((each) => typeof each !== "string");
   if (options.json) io.out(JSON.stringify(descriptions.map(jsonOf)));
   else for (const [index, each] of descriptions.entries()) print(each, index > 0, io);
-  return descriptions.length === found.length ? 0 : 1;
+  return descriptions.length === results.length ? 0 : 1;
 }
 
 async function describe(admin: ToolAdmin, name: string): Promise<Description | string> {
   const group = await findGroup(admin, name);
-  if (group === undefined) return noGroup(name);
+  if (group === undefined) return unknownGroupText(name);
   const rows = group.protocolType === "share" ? shareLagRows(admin, name) : lagRows(admin, group);
   return { group, rows: await rows };
 }

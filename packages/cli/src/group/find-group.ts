@@ -1,5 +1,5 @@
 import type { ToolAdmin, GroupDescription } from "@naru/client/tools";
-import { noGroupError } from "./known-errors.ts";
+import { isGroupNotFoundError } from "./known-errors.ts";
 
 /** Returns the consumer group or share group of that name, or undefined if there is none. */
 export async function findGroup(
@@ -10,7 +10,7 @@ export async function findGroup(
     const [group] = await admin.describeGroups([name]);
     return group;
   } catch (error) {
-    if (noGroupError(error)) return findShareGroup(admin, name);
+    if (isGroupNotFoundError(error)) return findShareGroup(admin, name);
     throw error;
   }
 }
@@ -38,6 +38,6 @@ async function findShareGroup(
 }
 
 /** Returns the error message for a group that does not exist. */
-export function noGroup(name: string): string {
+export function unknownGroupText(name: string): string {
   return `Group '${name}' does not exist. Run 'naru group list' to list groups.`;
 }

@@ -6,7 +6,7 @@ import {
   type GroupOffset,
 } from "@naru/client/tools";
 import { nameOf } from "../name-of.ts";
-import { noTopicError } from "./known-errors.ts";
+import { isUnknownTopicError } from "./known-errors.ts";
 
 /** A group's committed offset, lag and assigned member for one partition. */
 export interface LagRow {
@@ -45,13 +45,13 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
         )
         .toSorted(comparePartitions),
     );
-  const isRead = new Set(assigned.map(nameOf));
-  const unread = [...offsets.values()]
-    .filter((offset) => !isRead.has(nameOf(offset)))
+  const assignedNames = new Set(assigned.map(nameOf));
+  const unassigned = [...offsets.values()]
+    .filter((offset) => !assignedNames.has(nameOf(offset)))
     .toSorted(comparePartitions);
-  const all = [...assigned, ...unread.map((offset) => ({ ...offset, member: null }))];
+  const all = [...assigned, ...unassigned.map((offset) => ({ ...offset, member: null }))];
 
-  const ends = await endOffsets(
+  const endOffsetsByTopic = await endOffsets(
     admin,
     all.map(({ topic }) => topic),
   );
@@ -60,7 +60,7 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
     const { topic, partition, member } = topicPartition;
     const committed = offsets.get(nameOf(topicPartition));
     const offset = committed?.offset ?? null;
-    const endOffset = ends.get(topic)?.get(partition) ?? null;
+    const endOffset = endOffsetsByTopic.get(topic)?.get(partition) ?? null;
     const lag = offset === null || endOffset === null ? null : endOffset - offset;
     const leaderEpoch = committed?.leaderEpoch ?? -1;
     return { group: group.groupId, topic, partition, offset, leaderEpoch, endOffset, lag, member };
@@ -70,7 +70,7 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
 /** Returns a share group's start offsets and lag. No single member owns a partition. */
 export async function shareLagRows(admin: ToolAdmin, group: string): Promise<LagRow[]> {
   const offsets = await admin.listShareGroupOffsets(group);
-  const ends = await endOffsets(
+  const endOffsetsByTopic = await endOffsets(
     admin,
     offsets.map(({ topic }) => topic),
   );
@@ -80,7 +80,7 @@ export async function shareLagRows(admin: ToolAdmin, group: string): Promise<Lag
     partition,
     offset: startOffset < 0 ? null : startOffset,
     leaderEpoch,
-    endOffset: ends.get(topic)?.get(partition) ?? null,
+    endOffset: endOffsetsByTopic.get(topic)?.get(partition) ?? null,
     lag: lag < 0 ? null : lag,
     member: null,
   }));
@@ -95,13 +95,13 @@ async function endOffsets(
   admin: ToolAdmin,
   topics: readonly string[],
 ): Promise<Map<string, Map<number, number>>> {
-  const ends = new Map<string, Map<number, number>>();
+  const endOffsetsByTopic = new Map<string, Map<number, number>>();
   for (const topic of new Set(topics)) {
     try {
-      ends.set(topic, await admin.listOffsets(topic, "latest"));
+      endOffsetsByTopic.set(topic, await admin.listOffsets(topic, "latest"));
     } catch (error) {
-      if (!noTopicError(error)) throw error;
+      if (!isUnknownTopicError(error)) throw error;
     }
   }
-  return ends;
+  return endOffsetsByTopic;
 }

@@ -2,7 +2,7 @@ import { ToolAdmin, type GroupMember } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { findGroup, noGroup } from "./find-group.ts";
+import { findGroup, unknownGroupText } from "./find-group.ts";
 import type { MembersOptions } from "./group-options.ts";
 
 const columns: readonly Column<GroupMember>[] = [
@@ -27,7 +27,7 @@ export async function groupMembers(
     findGroup(new ToolAdmin(cluster), options.name),
   );
   if (group === undefined) {
-    io.err(noGroup(options.name));
+    io.err(unknownGroupText(options.name));
     return 1;
   }
 

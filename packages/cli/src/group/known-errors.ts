@@ -1,9 +1,9 @@
 /** Returns whether the error is UNKNOWN_TOPIC_OR_PARTITION. */
-export function noTopicError(error: unknown): boolean {
+export function isUnknownTopicError(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "UNKNOWN_TOPIC_OR_PARTITION";
 }
 
 /** Returns whether the error is GROUP_ID_NOT_FOUND. */
-export function noGroupError(error: unknown): boolean {
+export function isGroupNotFoundError(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "GROUP_ID_NOT_FOUND";
 }

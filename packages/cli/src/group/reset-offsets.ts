@@ -9,15 +9,15 @@ import {
 } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import {
-  namedPartitions,
-  topicArgument,
+  resolveTopicArguments,
+  parseTopicArgument,
 } from "../kafka-tools/kafka-consumer-groups/topic-argument.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 import { findGroup } from "./find-group.ts";
 import type { ResetOptions } from "./group-options.ts";
-import { durationMs, timeMs } from "./times.ts";
+import { parseDurationMs, parseTimeMs } from "./times.ts";
 
 const columns: readonly Column<NewOffset>[] = [
   { title: "TOPIC", cell: ({ topic }) => topic },
@@ -51,7 +51,7 @@ export async function resetOffsets(
   return 0;
 }
 
-interface Call {
+interface ResetContext {
   readonly options: ResetOptions;
   readonly target: ResetTarget;
 }
@@ -59,7 +59,7 @@ interface Call {
 /** Resets the offsets, unless this is a dry run. Returns the new offsets or an error message. */
 async function reset(
   cluster: Cluster,
-  { options, target }: Call,
+  { options, target }: ResetContext,
   io: Io,
 ): Promise<readonly NewOffset[] | string> {
   const admin = new ToolAdmin(cluster);
@@ -117,15 +117,15 @@ async function partitionsOf(
 
   const views = await admin.describeTopics(args.map((arg) => arg.replace(/:.*/, "")));
   const missing = views.find(({ error }) => error !== "NONE");
-  if (missing !== undefined) return noTopic(missing.name);
+  if (missing !== undefined) return unknownTopicText(missing.name);
 
-  for (const { topic, partitions } of args.map(topicArgument)) {
+  for (const { topic, partitions } of args.map(parseTopicArgument)) {
     const existing = views.find(({ name: topicName }) => topicName === topic)?.partitions ?? [];
     const absent = partitions?.find((each) => !existing.some(({ index }) => index === each));
     if (absent === undefined) continue;
     return `--topic: partition ${topic}:${absent} does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
-  return namedPartitions(admin, args);
+  return resolveTopicArguments(admin, args);
 }
 
 function targetOf(target: string | undefined, nowMs: number): ResetTarget | string {
@@ -133,8 +133,8 @@ function targetOf(target: string | undefined, nowMs: number): ResetTarget | stri
   if (target === undefined) return "group reset-offsets: --to is required.";
   if (/^\d+$/.test(target)) return { to: "offset", offset: Number(target) };
   if (/^[+-]\d+$/.test(target)) return { to: "shift", by: Number(target) };
-  const agoMs = durationMs(target);
-  const timestampMs = agoMs === undefined ? timeMs(target) : nowMs - agoMs;
+  const agoMs = parseDurationMs(target);
+  const timestampMs = agoMs === undefined ? parseTimeMs(target) : nowMs - agoMs;
   if (timestampMs !== undefined) return { to: "time", timestampMs };
   return (
     `--to: found '${target}', expected earliest, latest, current, an offset, +N, -N, a time such as ` +

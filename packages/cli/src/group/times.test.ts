@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isoTime, timeMs } from "./times.ts";
+import { isoTime, parseTimeMs } from "./times.ts";
 
 test("unambiguous spellings of one time give the same result", () => {
   for (const text of [
@@ -15,7 +15,7 @@ test("unambiguous spellings of one time give the same result", () => {
     "Wed, 04 Mar 2020 00:00:00 GMT",
     "March 4, 2020 00:00 UTC",
   ]) {
-    assert.equal(isoTime(timeMs(text) ?? 0), "2020-03-04T00:00:00.000Z", text);
+    assert.equal(isoTime(parseTimeMs(text) ?? 0), "2020-03-04T00:00:00.000Z", text);
   }
 });
 
@@ -37,6 +37,6 @@ test("a date whose day and month could be swapped, or that does not exist, is re
     "2020-03-04T25:00:00",
     "30 Feb 2020",
   ]) {
-    assert.equal(timeMs(text), undefined, text);
+    assert.equal(parseTimeMs(text), undefined, text);
   }
 });

@@ -13,11 +13,11 @@ const NAMED_MONTH = new RegExp(
  * month must be named, so that day and month are never guessed. Without a zone, `2026-11-22` is UTC
  * and everything else is local time, as in JavaScript. Returns undefined for any other text.
  */
-export function timeMs(text: string): number | undefined {
+export function parseTimeMs(text: string): number | undefined {
   const [, year, separator, month = "", day = "", time] = DATE.exec(text.trim()) ?? [];
   if (year === undefined) return namedMonthMs(text);
   const date = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
-  const midnightMs = parsedMs(date);
+  const midnightMs = tryParseDate(date);
   // JavaScript moves February 30 to March.
   if (midnightMs === undefined || !isoTime(midnightMs).startsWith(date)) return undefined;
   if (time === undefined && separator === "-") return midnightMs;
@@ -29,26 +29,30 @@ function dateAndTimeMs(date: string, time: string): number | undefined {
   if (hour === undefined) return undefined;
   const milliseconds = fraction.padEnd(3, "0").slice(0, 3);
   const offset = zone.replace(/^[a-z]+$/i, "Z").replace(/^[+-]\d\d$/, "$&:00");
-  return parsedMs(`${date}T${hour.padStart(2, "0")}:${minute}:${second}.${milliseconds}${offset}`);
+  return tryParseDate(
+    `${date}T${hour.padStart(2, "0")}:${minute}:${second}.${milliseconds}${offset}`,
+  );
 }
 
 /** Parses forms such as `Wed, 04 Mar 2020 00:00:00 GMT`. */
 function namedMonthMs(text: string): number | undefined {
   const [, dayFirst, monthLast, monthFirst, dayLast] = NAMED_MONTH.exec(text) ?? [];
   const day = Number(dayFirst ?? dayLast);
-  const midnightMs = parsedMs(`${day} ${monthLast ?? monthFirst} ${/\d{4}/.exec(text)?.[0]} UTC`);
+  const midnightMs = tryParseDate(
+    `${day} ${monthLast ?? monthFirst} ${/\d{4}/.exec(text)?.[0]} UTC`,
+  );
   const exists = midnightMs !== undefined && Number(isoTime(midnightMs).slice(8, 10)) === day;
-  return exists ? parsedMs(text) : undefined;
+  return exists ? tryParseDate(text) : undefined;
 }
 
-function parsedMs(text: string): number | undefined {
+function tryParseDate(text: string): number | undefined {
   // oxlint-disable-next-line no-restricted-globals -- parses text, and does not read the clock
   const ms = Date.parse(text);
   return Number.isNaN(ms) ? undefined : ms;
 }
 
 /** Parses a signed ISO 8601 duration such as `P1DT2H30M` into ms. Returns undefined if invalid. */
-export function durationMs(text: string): number | undefined {
+export function parseDurationMs(text: string): number | undefined {
   const ms = /T$/i.test(text) ? undefined : parseIsoDuration(text.replace(/^[+-]/, ""));
   return ms !== undefined && text.startsWith("-") ? -ms : ms;
 }

@@ -2,7 +2,7 @@ import type { Cluster } from "@naru/client/tools";
 import { apiVersionsCall, SOFTWARE } from "@naru/connection";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { readCommandConfig, type Services } from "../services.ts";
 import type { HealthTarget } from "./configured-target.ts";
 import type { HealthOptions } from "./health-options.ts";
 
@@ -32,7 +32,7 @@ export async function health(options: HealthOptions, services: Services, io: Io)
 }
 
 async function targetsOf(options: HealthOptions, services: Services): Promise<HealthTarget[]> {
-  const { settings } = await settingsIn(options.commandConfig, services);
+  const { settings } = await readCommandConfig(options.commandConfig, services);
   if (options.configFromEnv || options.config !== undefined) {
     if (options.bootstrapServer !== undefined || options.nodeId !== undefined)
       throw new Error(

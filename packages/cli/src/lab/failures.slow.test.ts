@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import * as lab from "@naru/lab/tools";
-import { naruRules } from "../local-cluster/broker-programs.ts";
+import { naruBrokerSettings } from "../local-cluster/broker-programs.ts";
 import { settingsInArgument } from "./user-settings.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
@@ -26,7 +26,7 @@ async function fail(
     `partitions=3 ${argLine}`.trim().split(" ").flatMap(settingsInArgument),
   );
   const plan = { settings, signal, chance: (seed * 0.618) % 1, onLeftover() {} };
-  const { gapSeconds, audit } = await simulatedStage(naruRules({ naruDefaults })).run(
+  const { gapSeconds, audit } = await simulatedStage(naruBrokerSettings({ naruDefaults })).run(
     { seed, brokerSettings: {} },
     (cluster) => lab.runTrial(lab.failures[name], { ...plan, cluster: { ...cluster, ...change } }),
   );

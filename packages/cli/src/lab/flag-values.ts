@@ -9,29 +9,33 @@ import type { Services } from "../services.ts";
 const SAMPLE_BYTES_MAX = 32 * MB;
 const SAMPLE_LINES_MAX = 100_000;
 
-export function refuse(flag: string, found: string | number, expected: string): never {
+export function rejectFlag(flag: string, found: string | number, expected: string): never {
   throw new Error(`--${flag}: found '${found}', expected ${expected}.`);
 }
 
 export function durationOf(flag: string, text: string): number {
-  return parseDuration(text) || refuse(flag, text, "a duration such as 90s or 10m");
+  return parseDuration(text) || rejectFlag(flag, text, "a duration such as 90s or 10m");
 }
 
 export function bytesMaxOf({ maxBytes }: { readonly maxBytes: string }): number {
-  return parseBytes(maxBytes) ?? refuse("max-bytes", maxBytes, "a size such as 500MB or 10GB");
+  return parseBytes(maxBytes) ?? rejectFlag("max-bytes", maxBytes, "a size such as 500MB or 10GB");
 }
 
 export function rateOf(flag: string, text: string | undefined): Rate | undefined {
   if (text === undefined) return undefined;
-  return parseRate(text) ?? refuse(flag, text, "a rate such as 100/s or 20MB/s");
+  return parseRate(text) ?? rejectFlag(flag, text, "a rate such as 100/s or 20MB/s");
 }
 
-export function countOf(flag: string, count: number | undefined, min: number): number | undefined {
-  return count !== undefined && count < min ? refuse(flag, count, `at least ${min}`) : count;
+export function checkMinimum(
+  flag: string,
+  count: number | undefined,
+  min: number,
+): number | undefined {
+  return count !== undefined && count < min ? rejectFlag(flag, count, `at least ${min}`) : count;
 }
 
 /** Throws when more than one of these flags was given. */
-export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
+export function checkExclusiveFlags(flags: Readonly<Record<string, unknown>>): void {
   const presentFlags = Object.keys(flags).filter(
     (name) => flags[name] !== undefined && flags[name] !== false,
   );
@@ -41,12 +45,12 @@ export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
 
 /** Throws if the output file is not writable, so that a long run fails before it starts. */
 export function checkWritable(flag: string, file: string): void {
-  const found = fs.statSync(file, { throwIfNoEntry: false });
-  if (found?.isDirectory() === true) refuse(flag, file, "a file, not a directory");
+  const stats = fs.statSync(file, { throwIfNoEntry: false });
+  if (stats?.isDirectory() === true) rejectFlag(flag, file, "a file, not a directory");
   try {
-    fs.accessSync(found === undefined ? path.dirname(file) : file, fs.constants.W_OK);
+    fs.accessSync(stats === undefined ? path.dirname(file) : file, fs.constants.W_OK);
   } catch {
-    refuse(flag, file, "a writable file in an existing directory");
+    rejectFlag(flag, file, "a writable file in an existing directory");
   }
 }
 
@@ -65,5 +69,7 @@ export async function payloadsOf(
     }
     if (bytes >= SAMPLE_BYTES_MAX || payloads.length >= SAMPLE_LINES_MAX) break;
   }
-  return payloads.length > 0 ? payloads : refuse("sample", file, "a file with at least one line");
+  return payloads.length > 0
+    ? payloads
+    : rejectFlag("sample", file, "a file with at least one line");
 }

@@ -20,13 +20,13 @@ export const heap = interruptible<HeapOptions>(async (options, services, io) => 
     options.heap.length === 0
       ? defaultHeaps
       : options.heap.map((heapOptions) => ({ ...defaultHeaps[0]!, options: heapOptions }));
-  const [key, defaultTimeout, tryHeaps] =
+  const [key, defaultTimeout, measureHeaps] =
     options.program.length === 0
       ? ["broker.session.timeout.ms", "9s", measureBroker]
       : ["session.timeout.ms", "45s", measureProgram];
   const timeoutMs = durationOf("session-timeout", options.sessionTimeout ?? defaultTimeout);
   const timeMs = durationOf("time", options.time);
-  const results = await tryHeaps({ heaps, timeMs, options, services, io });
+  const results = await measureHeaps({ heaps, timeMs, options, services, io });
   for (const line of lab.heapLines(results, { key, timeoutMs })) io.out(line);
   return results.some(({ failure }) => failure === undefined) ? 0 : 1;
 });

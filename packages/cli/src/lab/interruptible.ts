@@ -1,6 +1,6 @@
 import { messageOf } from "@naru/runtime";
 import type { Run } from "../command.ts";
-import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
+import { signalExitCode } from "../kafka-tools/framework/tool.ts";
 
 /** Wraps a long-running command so that after Ctrl-C it cleans up and returns the signal's code. */
 export function interruptible<Options>(run: Run<Options>): Run<Options> {
@@ -15,7 +15,7 @@ export function interruptible<Options>(run: Run<Options>): Run<Options> {
       if (!stop.aborted) throw error;
       // Print cleanup errors, because they name the resources that were left behind.
       if (!messageOf(error).endsWith(messageOf(stop.reason))) io.err(messageOf(error));
-      return exitCodeOfStop(services);
+      return signalExitCode(services);
     } finally {
       stop.removeEventListener("abort", onStop);
     }

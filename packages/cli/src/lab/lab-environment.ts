@@ -11,12 +11,16 @@ import {
 } from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { readCommandConfig, type Services } from "../services.ts";
 import { quoteArgument } from "../shell.ts";
-import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
-import { atMostOne, bytesMaxOf } from "./flag-values.ts";
+import {
+  brokerProgram,
+  naruBrokerSettings,
+  type ProgramFlags,
+} from "../local-cluster/broker-programs.ts";
+import { checkExclusiveFlags, bytesMaxOf } from "./flag-values.ts";
 import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
-import { commandedStage, realStage, type FailureFlags } from "./real-stage.ts";
+import { shellCommandStage, realStage, type FailureFlags } from "./shell-command-stage.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
 export interface EnvironmentFlags extends ProgramFlags, FailureFlags {
@@ -35,15 +39,15 @@ export interface LabEnvironment extends AsyncDisposable {
   /** A description of the environment, printed in the plan and the report. */
   readonly facts: readonly [subject: string, text: string][];
   /** Caveats that apply to measurements in this environment. */
-  readonly limits: readonly string[];
+  readonly caveats: readonly string[];
   /** Returns why a broker setting cannot take effect here, or undefined if it can. */
   readonly brokerObstacle: (key: string) => string | undefined;
 }
 
-const KILL_FOR_POWER =
+const POWER_LOSS_CAVEAT =
   "kill -9 is used instead of a power failure, so the page cache survives. A real power " +
   "failure loses more records.";
-const KILL_FOR_STOP =
+const NO_STOP_CAVEAT =
   'Without --stop, the "one broker left" test kills two brokers instead of stopping them gracefully.';
 
 /** Prepares the cluster under test without starting it, and reports leftovers of killed runs. */
@@ -52,8 +56,8 @@ export function openEnvironment(
   services: Services,
   io: Io,
 ): Promise<LabEnvironment> {
-  const usesOwnBrokers = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
-  return usesOwnBrokers
+  const usesLocalBrokers = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
+  return usesLocalBrokers
     ? localEnvironment(flags, services, io)
     : externalEnvironment(flags, services, io);
 }
@@ -79,13 +83,13 @@ async function localEnvironment(
   const isSimulated = flags.kafkaHome === undefined;
   return {
     cluster,
-    stage: isSimulated ? simulatedStage(naruRules(flags)) : realStage(cluster),
+    stage: isSimulated ? simulatedStage(naruBrokerSettings(flags)) : realStage(cluster),
     freeSpace,
     facts: [
       ["cluster", `${program.name}: 3 local brokers and a controller, with data in ${os.tmpdir()}`],
       ["disk", diskLimit],
     ],
-    limits: [
+    caveats: [
       "The brokers and the load generator share one machine's CPUs and disk, and " +
         "communicate over loopback. On a real network, compression and large batches help " +
         "more, and acks=all costs more.",
@@ -94,7 +98,7 @@ async function localEnvironment(
           "latency is up to 2 ms, and unsynced writes reach the disk after 30 s. A broker " +
           "that loses power resets its connections. If a real broker stops responding " +
           "instead, clients also wait for request.timeout.ms."
-        : KILL_FOR_POWER,
+        : POWER_LOSS_CAVEAT,
     ],
     brokerObstacle: (key) =>
       program.hasEffect(key) ? undefined : `it has no effect in ${program.name}`,
@@ -108,12 +112,12 @@ async function externalEnvironment(
   io: Io,
 ): Promise<LabEnvironment> {
   const { commandConfig } = flags;
-  atMostOne({
+  checkExclusiveFlags({
     "bootstrap-server": true,
     "kafka-home": flags.kafkaHome,
     "naru-defaults": flags.naruDefaults,
   });
-  const { settings } = await settingsIn(commandConfig, services);
+  const { settings } = await readCommandConfig(commandConfig, services);
   const bootstrapServers = String(
     flags.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
   );
@@ -123,7 +127,7 @@ async function externalEnvironment(
   ].join("\n");
 
   const cluster = { access: { bootstrapServers, properties }, runtime: services.runtime };
-  const stage = commandedStage(cluster, flags);
+  const stage = shellCommandStage(cluster, flags);
 
   const { brokerCount, topicCount, recordsPerSecond, leftTopics, freeSpace } = await survey(
     cluster,
@@ -153,10 +157,10 @@ async function externalEnvironment(
       ],
       ["disk", diskLimitText(bytesMaxOf(flags), freeSpace)],
     ],
-    limits: [
+    caveats: [
       "All load is generated on one machine and competes with the cluster's existing traffic.",
-      ...(flags.kill === undefined ? [] : [KILL_FOR_POWER]),
-      ...(flags.kill !== undefined && flags.stop === undefined ? [KILL_FOR_STOP] : []),
+      ...(flags.kill === undefined ? [] : [POWER_LOSS_CAVEAT]),
+      ...(flags.kill !== undefined && flags.stop === undefined ? [NO_STOP_CAVEAT] : []),
     ],
     brokerObstacle: () => "the lab does not change broker settings on your cluster",
     [Symbol.asyncDispose]: async () => {},
@@ -164,7 +168,7 @@ async function externalEnvironment(
 }
 
 /** Prints the warning, and throws unless the user confirms or passed --yes. */
-export async function askConsent(
+export async function requireConfirmation(
   warning: string,
   { yes }: { readonly yes: boolean },
   { stop }: Services,
@@ -174,6 +178,6 @@ export async function askConsent(
   if (yes) return;
   if (!io.isInteractive)
     throw new Error("--yes is required when there is no terminal to confirm in. Nothing was done.");
-  const answer = await Promise.race([isConfirmed("Continue?", io), once(stop, "abort")]);
-  if (answer !== true) throw new Error("Nothing was done.");
+  const result = await Promise.race([isConfirmed("Continue?", io), once(stop, "abort")]);
+  if (result !== true) throw new Error("Nothing was done.");
 }

@@ -34,7 +34,7 @@ const set = {
   doc: "Override a Kafka default. Add a prefix to set the scope, as in topic/compression.type=lz4.",
 } as const;
 
-const ownBrokers = [
+const localBrokerOptions = [
   {
     name: "kafka-home",
     kind: "text",
@@ -56,7 +56,7 @@ const environment = [
     doc: "Cluster to benchmark. Default: three temporary brokers with data in TMPDIR.",
   },
   clusterOptions[1],
-  ...ownBrokers,
+  ...localBrokerOptions,
   {
     name: "processes",
     kind: "integer",
@@ -351,7 +351,7 @@ export const heapDeclaration = {
       value: "DURATION",
       doc: "Warn about GC pauses that approach this timeout. Default: 45s for your program, 9s for a broker.",
     },
-    ...ownBrokers,
+    ...localBrokerOptions,
     sample,
     maxBytes,
   ],

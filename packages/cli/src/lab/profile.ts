@@ -12,7 +12,7 @@ import {
 import { shellLine } from "../shell.ts";
 import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
-import { atMostOne } from "./flag-values.ts";
+import { checkExclusiveFlags } from "./flag-values.ts";
 import { settingKeys } from "./user-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";
@@ -23,7 +23,7 @@ export async function profile(
   services: Services,
   io: Io,
 ): Promise<number> {
-  atMostOne({ format: options.format, topic: options.topic });
+  checkExclusiveFlags({ format: options.format, topic: options.topic });
   if (/[./\\]/.test(options.goal)) await reviewFile(options, services, io);
   else for (const text of await profileForGoals(options, services, io)) printText(io, text);
   return 0;

@@ -1,6 +1,6 @@
 import type { Admin } from "@naru/client";
 import { reachBrokers } from "@naru/lab/tools";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 
 /** Throws an actionable error unless the cluster is reachable and the topic exists. */
 export async function requireTopic(
@@ -11,6 +11,6 @@ export async function requireTopic(
   await reachBrokers(admin, signal);
   await admin.describeTopic(topic, { signal }).catch((error: unknown) => {
     const isUnknown = (error as { code?: string }).code === "UNKNOWN_TOPIC_OR_PARTITION";
-    throw isUnknown ? new Error(noTopic(topic), { cause: error }) : error;
+    throw isUnknown ? new Error(unknownTopicText(topic), { cause: error }) : error;
   });
 }

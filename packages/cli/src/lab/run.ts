@@ -5,11 +5,17 @@ import * as lab from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { javaDateFormat } from "../kafka-tools/framework/java-date-format.ts";
 import type { Services } from "../services.ts";
-import { atMostOne, bytesMaxOf, checkWritable, countOf, durationOf } from "./flag-values.ts";
+import {
+  checkExclusiveFlags,
+  bytesMaxOf,
+  checkWritable,
+  checkMinimum,
+  durationOf,
+} from "./flag-values.ts";
 import { settingKeys, settingsInArgument, warnUnused } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { RunOptions } from "./lab-options.ts";
-import { askConsent, openEnvironment } from "./lab-environment.ts";
+import { requireConfirmation, openEnvironment } from "./lab-environment.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -21,7 +27,7 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   } = services;
   const workload = await workloadOf(options, services, io);
   const driver = await driverOf(options, services, io);
-  const processCount = countOf("processes", options.processes, 1) ?? defaultProcessCount();
+  const processCount = checkMinimum("processes", options.processes, 1) ?? defaultProcessCount();
   const changes = [...driver.changes, ...options.set.flatMap(settingsInArgument)];
   const payloads = payloadsOf(workload, options.workload, services);
 
@@ -48,7 +54,7 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   for (const line of lab.alignColumns([...environment.facts, ...workloadFacts(workload)]))
     io.err(line);
   if (cluster.own === undefined)
-    await askConsent("The lab will put this load on the cluster.", options, services, io);
+    await requireConfirmation("The lab will put this load on the cluster.", options, services, io);
 
   using agents = agentProcesses(clock, processCount);
   const { periods, trouble } = await lab.runWorkload(workload, {
@@ -86,7 +92,7 @@ async function workloadOf(
 
 async function driverOf(options: RunOptions, services: Services, io: Io): Promise<lab.Driver> {
   const { driver: name, ownCluster, kafkaHome, naruDefaults } = options;
-  atMostOne({
+  checkExclusiveFlags({
     "own-cluster": ownCluster,
     "bootstrap-server": options.bootstrapServer ?? options.commandConfig,
   });
@@ -119,11 +125,11 @@ function payloadsOf(
   if (workload.useRandomizedPayloads) return lab.randomizedPayloads(workload, runtime.random);
 
   const { payloadFile, messageSize } = workload;
-  const above = path
+  const ancestorDirs = path
     .resolve(workloadFile)
     .split(path.sep)
     .map((_, up) => path.resolve(workloadFile, "../".repeat(up + 1)));
-  const file = [".", ...above]
+  const file = [".", ...ancestorDirs]
     .map((directory) => path.resolve(directory, payloadFile))
     .find(fs.existsSync);
   if (file === undefined)
@@ -169,12 +175,12 @@ function periodText({
   const [published, failed, consumed] = [publishRate, publishErrorRate, consumeRate].map(
     lab.figureText,
   );
-  const [acknowledged, late, received] = [publish, delay, endToEnd].map((each) =>
+  const [publishP99, delayP99, endToEndP99] = [publish, delay, endToEnd].map((each) =>
     lab.figureText(each.quantile(0.99)),
   );
 
   return (
     `published ${published}/s, failed ${failed}/s, consumed ${consumed}/s, backlog ${backlog}; ` +
-    `p99 in ms: publish ${acknowledged}, sent late ${late}, end to end ${received}`
+    `p99 in ms: publish ${publishP99}, sent late ${delayP99}, end to end ${endToEndP99}`
   );
 }

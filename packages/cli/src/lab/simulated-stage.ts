@@ -10,12 +10,12 @@ const RESET_MS = 10;
  * Creates a stage that runs each failure on three new brokers in virtual time, with Kafka's
  * timeouts and a model of Linux write-back.
  */
-export function simulatedStage(rules: BrokerSettings): FailureStage {
+export function simulatedStage(baseSettings: BrokerSettings): FailureStage {
   return {
     isSimulated: true,
     impossible: {},
     async run({ seed, brokerSettings }, program) {
-      const config = { ...rules, ...brokerSettings };
+      const config = { ...baseSettings, ...brokerSettings };
       // The cluster holds only memory, so it does not need to be closed.
       const cluster = await startCluster({
         time: "virtual",

@@ -5,12 +5,19 @@ import { messageOf } from "@naru/runtime";
 import { importUserModule } from "../import-user-module.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
-import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./flag-values.ts";
+import {
+  checkExclusiveFlags,
+  bytesMaxOf,
+  checkMinimum,
+  durationOf,
+  rateOf,
+  rejectFlag,
+} from "./flag-values.ts";
 import { settingsInArgument } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { SizeOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";
-import { askConsent, openEnvironment, type LabEnvironment } from "./lab-environment.ts";
+import { requireConfirmation, openEnvironment, type LabEnvironment } from "./lab-environment.ts";
 
 const HANDLER_THREADS_MAX = 4_096;
 /** The fractions of --time for each handler concurrency step and for the partition benchmark. */
@@ -19,16 +26,17 @@ const [HANDLER_STEP_SHARE, PARTITION_SHARE] = [1 / 20, 1 / 6];
 /** Runs `lab size`: measures the inputs that were not given as flags, and prints the sizing. */
 export const size = interruptible<SizeOptions>(async (options, services, io) => {
   const { group, handler, perServer, headroom } = options;
-  atMostOne({ group, "per-server": perServer });
-  atMostOne({ handler, "per-server": perServer });
+  checkExclusiveFlags({ group, "per-server": perServer });
+  checkExclusiveFlags({ handler, "per-server": perServer });
   if ((group ?? handler ?? perServer) === undefined) {
     throw new Error(
       "the processing rate of one server is unknown. Specify --group, --handler or --per-server.",
     );
   }
-  if (!/^\d+(\.\d+)? ?%?$/.test(headroom)) refuse("headroom", headroom, "a percentage such as 20");
-  countOf("threads", options.threads, 1);
-  if (countOf("concurrency", options.concurrency, 1) !== undefined && group === undefined)
+  if (!/^\d+(\.\d+)? ?%?$/.test(headroom))
+    rejectFlag("headroom", headroom, "a percentage such as 20");
+  checkMinimum("threads", options.threads, 1);
+  if (checkMinimum("concurrency", options.concurrency, 1) !== undefined && group === undefined)
     throw new Error("--concurrency describes the members of a group, and requires --group.");
 
   const { singleThreaded, ...terms } = await withKafka(services, options, (kafka) =>
@@ -44,9 +52,9 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
     return 0;
   }
 
-  const linesOf = (reading: lab.SizeTerms): string[] => [
-    ...lab.sizeLines(reading),
-    ...lab.busiestPartitionLines(reading, terms.busiestPartition),
+  const linesOf = (scenario: lab.SizeTerms): string[] => [
+    ...lab.sizeLines(scenario),
+    ...lab.busiestPartitionLines(scenario, terms.busiestPartition),
   ];
   const lines =
     singleThreaded === undefined
@@ -68,7 +76,7 @@ interface Inputs extends lab.SizeTerms {
   readonly singleThreaded: lab.SizeTerms | undefined;
 }
 
-interface Parts {
+interface SizingContext {
   readonly options: SizeOptions;
   /** The client, which connects only if an input must be measured. */
   readonly kafka: Kafka;
@@ -76,7 +84,7 @@ interface Parts {
   readonly io: Io;
 }
 
-interface Server {
+interface ServerCapacity {
   readonly rate: lab.Rate;
   readonly threads: number;
   /** The rate if each measured member is one thread. Set only if that is unknown. */
@@ -84,36 +92,36 @@ interface Server {
 }
 
 class SizingInputs {
-  readonly #parts: Parts;
+  readonly #context: SizingContext;
   readonly #timeMs: number;
   #sample: ConsumerRecord[] | undefined;
   #hour: Promise<lab.BusiestHour | undefined> | undefined;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
-    this.#timeMs = durationOf("time", parts.options.time);
+  constructor(context: SizingContext) {
+    this.#context = context;
+    this.#timeMs = durationOf("time", context.options.time);
   }
 
   async gather(): Promise<Inputs> {
-    const { options } = this.#parts;
-    const typedIn = rateOf("per-partition", options.perPartition);
+    const { options } = this.#context;
+    const perPartitionFlag = rateOf("per-partition", options.perPartition);
     const { perSecond: arrivalRate, unit } =
       rateOf("rate", options.rate) ?? (await this.#arrivalRate());
     await using environment =
-      unit === "bytes" && typedIn === undefined ? await this.#environment() : undefined;
+      unit === "bytes" && perPartitionFlag === undefined ? await this.#environment() : undefined;
     if (environment === undefined && options.set.length > 0) {
-      refuse(
+      rejectFlag(
         "set",
         options.set[0]!,
         "--set only when a partition is measured, which requires a --rate in bytes and no --per-partition",
       );
     }
     await this.#confirm(environment);
-    const server = await this.#server();
+    const server = await this.#serverCapacity();
     const perServer = await this.#convert(server.rate, unit);
     const perPartition =
       environment === undefined
-        ? typedIn && (await this.#convert(typedIn, unit))
+        ? perPartitionFlag && (await this.#convert(perPartitionFlag, unit))
         : await this.#partitionWriteRate(environment);
 
     const terms: lab.SizeTerms = {
@@ -132,7 +140,7 @@ class SizingInputs {
   }
 
   #busiestHour(): Promise<lab.BusiestHour | undefined> {
-    const { kafka, services } = this.#parts;
+    const { kafka, services } = this.#context;
     const query = { nowMs: services.runtime.clock.nowMs(), signal: services.stop };
     this.#hour ??= this.#partitions("the incoming rate. Alternatively, specify --rate").then(
       (partitions) => lab.busiestHour(kafka.admin(), partitions, query),
@@ -141,7 +149,7 @@ class SizingInputs {
   }
 
   async #busiestPartition(): Promise<lab.BusiestPartition | undefined> {
-    const { options, services, io } = this.#parts;
+    const { options, services, io } = this.#context;
     if (options.topic === undefined) return undefined;
     try {
       return (await this.#busiestHour())?.busiestPartition;
@@ -153,7 +161,7 @@ class SizingInputs {
   }
 
   async #arrivalRate(): Promise<lab.Rate> {
-    const { options, services, io } = this.#parts;
+    const { options, services, io } = this.#context;
     const nowMs = services.runtime.clock.nowMs();
     const hour = await this.#busiestHour();
     if (hour === undefined)
@@ -168,16 +176,17 @@ class SizingInputs {
 
   /** Opens the cluster under test. --topic implies an existing cluster, by default on localhost. */
   async #environment(): Promise<LabEnvironment> {
-    const { options, services, io } = this.#parts;
-    const isAtDefault = options.topic !== undefined && options.commandConfig === undefined;
-    const bootstrapServer = options.bootstrapServer ?? (isAtDefault ? "localhost:9092" : undefined);
+    const { options, services, io } = this.#context;
+    const usesLocalhost = options.topic !== undefined && options.commandConfig === undefined;
+    const bootstrapServer =
+      options.bootstrapServer ?? (usesLocalhost ? "localhost:9092" : undefined);
     const environment = await openEnvironment({ ...options, bootstrapServer }, services, io);
     for (const line of lab.alignColumns(environment.facts)) io.err(line);
     return environment;
   }
 
   async #confirm(environment: LabEnvironment | undefined): Promise<void> {
-    const { options, services, io } = this.#parts;
+    const { options, services, io } = this.#context;
     const warnings = [];
     if (options.handler !== undefined) {
       warnings.push(
@@ -190,26 +199,26 @@ class SizingInputs {
           `${lab.durationText(this.#timeMs * PARTITION_SHARE)}.`,
       );
     }
-    if (warnings.length > 0) await askConsent(warnings.join("\n"), options, services, io);
+    if (warnings.length > 0) await requireConfirmation(warnings.join("\n"), options, services, io);
   }
 
-  async #server(): Promise<Server> {
-    const { group, handler, perServer, threads = 1 } = this.#parts.options;
-    const watched = group === undefined ? undefined : await this.#watch(group);
+  async #serverCapacity(): Promise<ServerCapacity> {
+    const { group, handler, perServer, threads = 1 } = this.#context.options;
+    const groupCapacity = group === undefined ? undefined : await this.#measureGroup(group);
     if (handler === undefined)
-      return watched ?? { rate: rateOf("per-server", perServer)!, threads };
-    const called = await this.#call(handler);
-    if (watched === undefined) return called;
+      return groupCapacity ?? { rate: rateOf("per-server", perServer)!, threads };
+    const handlerCapacity = await this.#measureHandler(handler);
+    if (groupCapacity === undefined) return handlerCapacity;
     // The group gives the rate per thread, and the handler gives the useful threads per server.
     const perSecond = Math.min(
-      called.rate.perSecond,
-      (watched.rate.perSecond / watched.threads) * called.threads,
+      handlerCapacity.rate.perSecond,
+      (groupCapacity.rate.perSecond / groupCapacity.threads) * handlerCapacity.threads,
     );
-    return { ...called, rate: { perSecond, unit: "records" } };
+    return { ...handlerCapacity, rate: { perSecond, unit: "records" } };
   }
 
-  async #watch(groupId: string): Promise<Server> {
-    const { options, kafka, services, io } = this.#parts;
+  async #measureGroup(groupId: string): Promise<ServerCapacity> {
+    const { options, kafka, services, io } = this.#context;
     const partitions = await this.#partitions("a group");
     io.err(`Watching ${groupId} for ${lab.durationText(this.#timeMs)}.`);
     const { perMember, laggingCount, membersPerServer } = await lab.watchGroup(kafka.admin(), {
@@ -241,15 +250,15 @@ class SizingInputs {
     };
   }
 
-  async #call(file: string): Promise<Server> {
-    const { options, services, io } = this.#parts;
+  async #measureHandler(file: string): Promise<ServerCapacity> {
+    const { options, services, io } = this.#context;
     const { stop: signal } = services;
-    const records = await this.#records("a handler");
+    const records = await this.#sampleRecords("a handler");
     const { default: exported } = await importUserModule<{ default?: { default?: unknown } }>(file);
     // A CommonJS module compiled from TypeScript nests its default export.
     const handler: unknown = exported?.default ?? exported;
     if (typeof handler !== "function")
-      refuse("handler", file, "a module whose default export is a function");
+      rejectFlag("handler", file, "a module whose default export is a function");
 
     let count = 0;
     // Call the handler with the same arguments as a listener would.
@@ -278,10 +287,11 @@ class SizingInputs {
    * records of --topic, if given.
    */
   async #partitionWriteRate({ cluster }: LabEnvironment): Promise<number> {
-    const { options, kafka, services } = this.#parts;
+    const { options, kafka, services } = this.#context;
     const topic =
       options.topic === undefined ? undefined : await kafka.admin().describeTopic(options.topic);
-    const sample = topic === undefined ? [] : await this.#records("a partition").catch(() => []);
+    const sample =
+      topic === undefined ? [] : await this.#sampleRecords("a partition").catch(() => []);
     const values = sample.flatMap(({ value }) => (value === null ? [] : [value]));
 
     const settingArgs = [
@@ -305,7 +315,7 @@ class SizingInputs {
 
   async #convert({ perSecond, unit }: lab.Rate, targetUnit: lab.Rate["unit"]): Promise<number> {
     if (unit === targetUnit) return perSecond;
-    const records = await this.#records(
+    const records = await this.#sampleRecords(
       "the record size. Alternatively, specify all rates in the same unit",
     );
     const bytes =
@@ -314,14 +324,14 @@ class SizingInputs {
     return targetUnit === "bytes" ? perSecond * bytes : perSecond / bytes;
   }
 
-  async #records(subject: string): Promise<ConsumerRecord[]> {
-    const { kafka, services } = this.#parts;
+  async #sampleRecords(subject: string): Promise<ConsumerRecord[]> {
+    const { kafka, services } = this.#context;
     this.#sample ??= await lab.newestRecords(kafka, await this.#partitions(subject), services.stop);
     return this.#sample;
   }
 
   async #partitions(subject: string): Promise<TopicPartition[]> {
-    const { options, kafka, services } = this.#parts;
+    const { options, kafka, services } = this.#context;
     if (options.topic === undefined) throw new Error(`--topic is required to measure ${subject}.`);
     await requireTopic(kafka.admin(), options.topic, services.stop);
     return lab.ledPartitions(kafka.admin(), [options.topic]);

@@ -9,11 +9,11 @@ import {
   type MonitorStatus,
 } from "@naru/monitor/words";
 import { escapeControls } from "@naru/runtime";
-import { groupHead, groupsTable, partitionsTable } from "./lag-tables.ts";
+import { groupSummaryLines, groupsTable, partitionsTable } from "./lag-tables.ts";
 
 export const ESCAPE = "\u001b";
 const BACKSPACES = new Set(["\u007f", "\b"]);
-const steps: Readonly<Record<string, number>> = {
+const cursorMoves: Readonly<Record<string, number>> = {
   [`${ESCAPE}[A`]: -1,
   k: -1,
   [`${ESCAPE}[B`]: 1,
@@ -23,7 +23,7 @@ const steps: Readonly<Record<string, number>> = {
 };
 
 /** The sort orders. Rows are pre-sorted by name, which therefore breaks ties. */
-const orders: readonly (readonly [string, (a: LagFigures, b: LagFigures) => number])[] = [
+const sortOrders: readonly (readonly [string, (a: LagFigures, b: LagFigures) => number])[] = [
   ["least healthy first", worstFirst],
   ["by lag", (a, b) => (b.lag ?? -1) - (a.lag ?? -1)],
   ["by waiting time", (a, b) => (b.waitingMs ?? -1) - (a.waitingMs ?? -1)],
@@ -35,7 +35,7 @@ export interface ScreenLine {
   readonly style?: Health | "title" | "chosen";
 }
 
-export interface ScreenFacts {
+export interface ScreenState {
   readonly view: Pick<LagView, "summaries" | "group">;
   readonly status: MonitorStatus;
   readonly nowMs: number;
@@ -52,9 +52,9 @@ interface Page {
 /** The state of the interactive `naru lag` view. It handles key presses and renders lines. */
 export class LagScreen {
   #openGroupId: string | undefined;
-  #order = 0;
+  #sortIndex = 0;
   #filter = "";
-  #isTyping = false;
+  #isEditingFilter = false;
   #selected = 0;
   /** The groups in the order in which they were last rendered. */
   #groups: readonly GroupSummary[] = [];
@@ -64,38 +64,38 @@ export class LagScreen {
   }
 
   /** Handles a key press. Returns false if the key quits the view. */
-  press(key: string): boolean {
-    if (key === "\u0003" || (key === "q" && !this.#isTyping)) return false;
-    if (this.#isTyping) this.#type(key);
-    else if (key === "/") this.#isTyping = true;
-    else if (key === "s") this.#order = (this.#order + 1) % orders.length;
+  handleKey(key: string): boolean {
+    if (key === "\u0003" || (key === "q" && !this.#isEditingFilter)) return false;
+    if (this.#isEditingFilter) this.#editFilter(key);
+    else if (key === "/") this.#isEditingFilter = true;
+    else if (key === "s") this.#sortIndex = (this.#sortIndex + 1) % sortOrders.length;
     else if (key === "\r") this.#open(this.#openGroupId ?? this.#groups[this.#selected]?.groupId);
     else if (key === ESCAPE) this.#open(undefined);
-    else this.#selected += steps[key] ?? 0;
+    else this.#selected += cursorMoves[key] ?? 0;
     return true;
   }
 
   /** Renders at most `rows` lines, scrolled so that the selected row is visible. */
-  lines(facts: ScreenFacts): ScreenLine[] {
+  lines(state: ScreenState): ScreenLine[] {
     const page =
       this.#openGroupId === undefined
-        ? this.#groupsPage(facts)
-        : this.#groupPage(facts, this.#openGroupId);
+        ? this.#groupsPage(state)
+        : this.#groupPage(state, this.#openGroupId);
     this.#selected = Math.max(0, Math.min(this.#selected, page.rows.length - 1));
     const [titles = "", ...texts] = page.table;
 
     const head = [
-      ...this.#statusLines(facts),
+      ...this.#statusLines(state),
       ...page.head.map((text) => ({ text })),
       { text: titles, style: "title" as const },
     ];
     // Repeat the selected group's reason below the table, as a narrow terminal truncates it.
     const reason = escapeControls(this.#groups[this.#selected]?.reason ?? "");
-    const keys = this.#isTyping
+    const footer = this.#isEditingFilter
       ? `Filter: ${this.#filter}_`
       : "↑↓ select   Enter open   Esc back   s sort   / filter   q quit";
 
-    const bodyHeight = Math.max(1, facts.rows - head.length - 3);
+    const bodyHeight = Math.max(1, state.rows - head.length - 3);
     const first = Math.max(0, this.#selected - bodyHeight + 1);
     const body = texts.map((text, index): ScreenLine => ({
       text,
@@ -107,16 +107,16 @@ export class LagScreen {
       ...body.slice(first, first + bodyHeight),
       { text: "" },
       { text: reason },
-      { text: keys },
-    ].slice(0, facts.rows);
+      { text: footer },
+    ].slice(0, state.rows);
   }
 
-  #statusLines({ status, nowMs }: ScreenFacts): ScreenLine[] {
+  #statusLines({ status, nowMs }: ScreenState): ScreenLine[] {
     const age = durationText(nowMs - (status.updatedMs ?? nowMs));
     const filter = this.#filter === "" ? "" : `, filter '${this.#filter}'`;
     return [
       status.isUp
-        ? { text: `Lag ${age} ago, ${orders[this.#order]![0]}${filter}` }
+        ? { text: `Lag ${age} ago, ${sortOrders[this.#sortIndex]![0]}${filter}` }
         : {
             text: escapeControls(
               `No broker is responding, so this data is ${age} old: ${status.failure}`,
@@ -130,13 +130,13 @@ export class LagScreen {
     ];
   }
 
-  #groupsPage({ view }: ScreenFacts): Page {
-    const chosenId = this.#selected > 0 ? this.#groups[this.#selected]?.groupId : undefined;
+  #groupsPage({ view }: ScreenState): Page {
+    const selectedId = this.#selected > 0 ? this.#groups[this.#selected]?.groupId : undefined;
     const all = view.summaries().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
     this.#groups = this.#filterAndSort(all, ({ groupId }) => groupId);
     // Keep the same group selected when the order changes.
-    if (chosenId !== undefined)
-      this.#selected = this.#groups.findIndex(({ groupId }) => groupId === chosenId);
+    if (selectedId !== undefined)
+      this.#selected = this.#groups.findIndex(({ groupId }) => groupId === selectedId);
     return {
       head: all.length === 0 ? ["There are no consumer groups yet.", ""] : [],
       table: groupsTable(this.#groups),
@@ -144,7 +144,7 @@ export class LagScreen {
     };
   }
 
-  #groupPage({ view }: ScreenFacts, groupId: string): Page {
+  #groupPage({ view }: ScreenState, groupId: string): Page {
     const group = view.group(groupId);
     const rows = this.#filterAndSort(
       group?.partitions ?? [],
@@ -152,7 +152,9 @@ export class LagScreen {
     );
     return {
       head:
-        group === undefined ? [escapeControls(`${groupId} no longer exists.`)] : groupHead(group),
+        group === undefined
+          ? [escapeControls(`${groupId} no longer exists.`)]
+          : groupSummaryLines(group),
       table: partitionsTable(rows),
       rows,
     };
@@ -165,7 +167,7 @@ export class LagScreen {
     const filter = this.#filter.toLowerCase();
     return rows
       .filter((row) => nameOf(row).toLowerCase().includes(filter))
-      .sort(orders[this.#order]![1]);
+      .sort(sortOrders[this.#sortIndex]![1]);
   }
 
   #open(groupId: string | undefined): void {
@@ -175,8 +177,8 @@ export class LagScreen {
     this.#selected = 0;
   }
 
-  #type(key: string): void {
-    this.#isTyping = key !== "\r" && key !== ESCAPE;
+  #editFilter(key: string): void {
+    this.#isEditingFilter = key !== "\r" && key !== ESCAPE;
     if (key === ESCAPE) this.#filter = "";
     else if (BACKSPACES.has(key)) this.#filter = this.#filter.slice(0, -1);
     else if (escapeControls(key) === key) this.#filter += key;

@@ -14,7 +14,7 @@ import { table, type Column } from "../table.ts";
 const BARS = "▁▂▃▄▅▆▇█";
 const SPARKLINE_SAMPLES = 12;
 
-function count(value: number | null | undefined): string {
+function formatCount(value: number | null | undefined): string {
   return value === null || value === undefined ? "-" : countText(value);
 }
 
@@ -27,16 +27,24 @@ function sparkline(group: GroupSummary): string {
   return bars.length < 2 ? "-" : bars.slice(-SPARKLINE_SAMPLES).join("");
 }
 
-const figures: readonly Column<LagFigures>[] = [
-  { title: "LAG", isNumber: true, cell: ({ lag }) => count(lag) },
-  { title: "WAITING", isNumber: true, cell: (found) => waitingText(found) },
-  { title: "IN/S", isNumber: true, cell: ({ recordsPerSecond }) => count(recordsPerSecond?.in) },
-  { title: "OUT/S", isNumber: true, cell: ({ recordsPerSecond }) => count(recordsPerSecond?.out) },
+const lagColumns: readonly Column<LagFigures>[] = [
+  { title: "LAG", isNumber: true, cell: ({ lag }) => formatCount(lag) },
+  { title: "WAITING", isNumber: true, cell: (row) => waitingText(row) },
+  {
+    title: "IN/S",
+    isNumber: true,
+    cell: ({ recordsPerSecond }) => formatCount(recordsPerSecond?.in),
+  },
+  {
+    title: "OUT/S",
+    isNumber: true,
+    cell: ({ recordsPerSecond }) => formatCount(recordsPerSecond?.out),
+  },
 ];
 
 const groupColumns: readonly Column<GroupSummary>[] = [
   { title: "GROUP", cell: labelOf },
-  ...figures,
+  ...lagColumns,
   { title: "TREND", cell: sparkline },
   { title: "HEALTH", cell: ({ health }) => health },
   { title: "REASON", cell: ({ reason }) => reason },
@@ -47,7 +55,7 @@ const partitionColumns: readonly Column<PartitionLag>[] = [
   { title: "PARTITION", isNumber: true, cell: ({ partition }) => partition },
   { title: "COMMITTED", isNumber: true, cell: ({ committedOffset }) => committedOffset ?? "-" },
   { title: "END", isNumber: true, cell: ({ endOffset }) => endOffset ?? "-" },
-  ...figures,
+  ...lagColumns,
   { title: "HEALTH", cell: ({ health }) => health },
   {
     title: "MEMBER",
@@ -64,10 +72,10 @@ export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
 }
 
 /** Returns the summary lines that are printed above a group's partition table. */
-export function groupHead(group: GroupLag): string[] {
+export function groupSummaryLines(group: GroupLag): string[] {
   const { health, lag, memberCount, reason } = group;
   const firstStep = health === "ok" ? undefined : nextStepText(group);
-  const head = `${labelOf(group)}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
+  const head = `${labelOf(group)}: ${health}. Lag: ${formatCount(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
   return [head, reason, ...(firstStep === undefined ? [] : [`Next step: ${firstStep}`]), ""].map(
     escapeControls,
   );

@@ -123,7 +123,7 @@ test("key presses sort, filter and open groups in the lag screen, which escapes 
   };
   const screen = new LagScreen(undefined);
   const rowsAfter = (...keys: string[]): string[] => {
-    for (const key of keys) assert.ok(screen.press(key));
+    for (const key of keys) assert.ok(screen.handleKey(key));
     return screen
       .lines(facts)
       .filter(({ style }) => style === "ok" || style === "chosen")
@@ -134,7 +134,7 @@ test("key presses sort, filter and open groups in the lag screen, which escapes 
   assert.deepEqual(rowsAfter("/", "b", "q", "\u007f", "\r"), ["billing"]);
   assert.deepEqual(rowsAfter("\r"), ["orders"]);
   assert.equal(rowsAfter(ESCAPE).length, 3);
-  assert.equal(screen.press("q"), false);
+  assert.equal(screen.handleKey("q"), false);
 });
 
 test("unknown flags are reported together with invalid values, with spelling suggestions", async () => {

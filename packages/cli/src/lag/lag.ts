@@ -3,10 +3,10 @@ import { nearestKey } from "@naru/config";
 import { startMonitor, type GroupSummary, type Monitor, type PartitionLag } from "@naru/monitor";
 import { english, isTrouble, warningTexts } from "@naru/monitor/words";
 import { escapeControls, silentLogger, waitAtMost } from "@naru/runtime";
-import { plainLines, printText, type Io } from "../io.ts";
+import { escapeLines, printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { lagDeclaration, type LagOptions } from "./lag-options.ts";
-import { groupHead, groupsTable, partitionsTable } from "./lag-tables.ts";
+import { groupSummaryLines, groupsTable, partitionsTable } from "./lag-tables.ts";
 import { liveLag } from "./live-lag.ts";
 import { MonitorFlags } from "./monitor-flags.ts";
 
@@ -15,8 +15,8 @@ const RECONNECT_BACKOFF_MS = 500;
 
 interface Limit {
   readonly text: string;
-  readonly figure: "unread" | "waitingMs";
-  readonly most: number;
+  readonly metric: "unread" | "waitingMs";
+  readonly max: number;
 }
 
 /**
@@ -26,10 +26,10 @@ interface Limit {
 export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
   const flags = new MonitorFlags(lagDeclaration, options.unknownArguments);
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
-  const settings = flags.checked({
-    ...flags.polling(options),
+  const settings = flags.validate({
+    ...flags.pollingOptions(options),
     history: false,
-    certainAboveMs: limit?.figure === "waitingMs" ? limit.most : undefined,
+    certainAboveMs: limit?.metric === "waitingMs" ? limit.max : undefined,
   });
 
   return withKafka(services, options, async (kafka) => {
@@ -49,7 +49,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     }
 
     if (options.group !== undefined && monitor.group(options.group) === undefined)
-      return noSuchGroup(options.group, monitor, io);
+      return reportUnknownGroup(options.group, monitor, io);
     if (io.isInteractive && !options.once && !options.json && limit === undefined) {
       await liveLag(monitor, options.group, services.stop);
       return 0;
@@ -64,11 +64,11 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
 }
 
 function limitOf(text: string, flags: MonitorFlags): Limit {
-  if (/^\d+$/.test(text)) return { text: `${text} records`, figure: "unread", most: Number(text) };
+  if (/^\d+$/.test(text)) return { text: `${text} records`, metric: "unread", max: Number(text) };
   return {
     text,
-    figure: "waitingMs",
-    most:
+    metric: "waitingMs",
+    max:
       flags.duration("--fail-above", text, "a duration such as 30s, or a number of records") ?? 0,
   };
 }
@@ -93,7 +93,7 @@ async function waitForBroker(
   }
 }
 
-function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
+function reportUnknownGroup(groupId: string, monitor: Monitor, io: Io): number {
   const nearest = nearestKey(
     groupId,
     monitor
@@ -101,13 +101,13 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
       .summaries()
       .map((group) => group.groupId),
   );
-  const next =
+  const hint =
     nearest === undefined
       ? "Run 'naru lag' to list the groups that you are authorized to describe."
       : `Did you mean '${nearest}'?`;
   io.err(
     escapeControls(
-      `Consumer group '${groupId}' was not found. ${incompleteReason(monitor) ?? next}`,
+      `Consumer group '${groupId}' was not found. ${incompleteReason(monitor) ?? hint}`,
     ),
   );
   return 1;
@@ -122,7 +122,9 @@ async function print(monitor: Monitor, { group, json }: LagOptions, io: Io): Pro
   else if (selectedGroup !== undefined)
     printText(
       io,
-      [...groupHead(selectedGroup), ...partitionsTable(selectedGroup.partitions)].join("\n"),
+      [...groupSummaryLines(selectedGroup), ...partitionsTable(selectedGroup.partitions)].join(
+        "\n",
+      ),
     );
   else if (groups.length > 0) printText(io, groupsTable(groups).join("\n"));
   else io.err("No consumer groups found. Create one with 'naru consume TOPIC --group NAME'.");
@@ -136,7 +138,7 @@ async function printJsonArray(
 ): Promise<void> {
   for (const [index, { groupId }] of groups.entries()) {
     const item = JSON.stringify([monitor.group(groupId)], undefined, 2).slice(1, -"\n]".length);
-    await io.write(Buffer.from((index === 0 ? "[" : ",") + plainLines(item)));
+    await io.write(Buffer.from((index === 0 ? "[" : ",") + escapeLines(item)));
   }
   await io.write(Buffer.from("\n]\n"));
 }
@@ -149,18 +151,18 @@ function isLagUnknown({ committedOffset, lag, health }: PartitionLag): boolean {
 /** Returns 2 if a group exceeds the limit, 1 if any group's lag is unknown, and otherwise 0. */
 function checkLimit(
   monitor: Monitor,
-  { text, figure, most, groupId }: Limit & { groupId: string | undefined },
+  { text, metric, max, groupId }: Limit & { groupId: string | undefined },
   io: Io,
 ): number {
   const groups = groupId === undefined ? monitor.view().summaries() : [monitor.group(groupId)!];
-  const areAll = groupId !== undefined || incompleteReason(monitor) === undefined;
+  const hasAllGroups = groupId !== undefined || incompleteReason(monitor) === undefined;
   const names = (subset: readonly GroupSummary[]): string =>
     escapeControls(subset.map(({ groupId }) => groupId).join(", "));
-  const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
+  const overLimit = groups.filter((group) => group.unread !== 0 && (group[metric] ?? 0) > max);
   const unknown = groups.filter(
     ({ lag, groupId }) => lag === null || monitor.group(groupId)!.partitions.some(isLagUnknown),
   );
-  if (above.length > 0) io.err(`Above ${text}: ${names(above)}.`);
+  if (overLimit.length > 0) io.err(`Above ${text}: ${names(overLimit)}.`);
   if (unknown.length > 0) io.err(`The lag is unknown for: ${names(unknown)}.`);
-  return above.length > 0 ? 2 : unknown.length > 0 || !areAll ? 1 : 0;
+  return overLimit.length > 0 ? 2 : unknown.length > 0 || !hasAllGroups ? 1 : 0;
 }

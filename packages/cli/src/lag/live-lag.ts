@@ -5,8 +5,8 @@ import { ESCAPE, LagScreen, type ScreenLine } from "./lag-screen.ts";
 
 const CSI = `${ESCAPE}[`;
 /** Switches to the alternate screen, hides the cursor and disables wrapping. LEAVE reverts this. */
-const ENTER = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
-const LEAVE = `${CSI}?7h${CSI}?25h${CSI}?1049l`;
+const ENTER_ALT_SCREEN = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
+const LEAVE_ALT_SCREEN = `${CSI}?7h${CSI}?25h${CSI}?1049l`;
 const KEY = new RegExp(`${ESCAPE}\\[[\\d;]*[A-Z~]|.`, "gsu");
 const REDRAW_MS = 1_000;
 
@@ -31,7 +31,7 @@ export async function liveLag(
   const { stdin, stdout } = process;
   const screen = new LagScreen(groupId);
   const quit = new LinkedAbortController(stop);
-  const ended = quit.signal;
+  const quitSignal = quit.signal;
 
   const draw = (): void => {
     const lines = screen.lines({
@@ -40,29 +40,29 @@ export async function liveLag(
       nowMs: monitor.clock.nowMs(),
       rows: stdout.rows || 24,
     });
-    stdout.write(`${CSI}H${lines.map((line) => `${styled(line)}${CSI}K`).join("\r\n")}${CSI}J`);
+    stdout.write(`${CSI}H${lines.map((line) => `${applyStyle(line)}${CSI}K`).join("\r\n")}${CSI}J`);
   };
   const onKeys = (keys: string): void => {
     for (const [key] of keys.matchAll(KEY)) {
-      if (!screen.press(key)) quit.abort();
+      if (!screen.handleKey(key)) quit.abort();
       draw();
     }
   };
 
   stdin.setRawMode(true).setEncoding("utf8").on("data", onKeys);
-  stdout.on("resize", draw).write(ENTER);
+  stdout.on("resize", draw).write(ENTER_ALT_SCREEN);
   try {
-    while (!ended.aborted) {
+    while (!quitSignal.aborted) {
       draw();
-      await monitor.clock.after(REDRAW_MS, ended).catch(() => {});
+      await monitor.clock.after(REDRAW_MS, quitSignal).catch(() => {});
     }
   } finally {
-    stdout.off("resize", draw).write(LEAVE);
+    stdout.off("resize", draw).write(LEAVE_ALT_SCREEN);
     stdin.off("data", onKeys).setRawMode(false).pause();
   }
 }
 
-function styled({ text, style }: ScreenLine): string {
+function applyStyle({ text, style }: ScreenLine): string {
   // Use raw escape codes so that the selection stays visible with NO_COLOR, unlike `styleText`.
   if (style === "chosen") return `${CSI}7m${text}${CSI}27m`;
   const format = style && styles[style];

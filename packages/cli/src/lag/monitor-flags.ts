@@ -20,14 +20,14 @@ export class MonitorFlags {
     { name: commandName, options }: CommandDeclaration,
     unknownArguments: readonly string[],
   ) {
-    const known = options.map(({ name }) => `--${name}`);
+    const knownFlags = options.map(({ name }) => `--${name}`);
     const help = `Run 'naru ${commandName} --help' for usage.`;
 
     let surplusCount = 0;
     for (const [index, arg] of unknownArguments.entries()) {
       const flag = /^-[^=]*/.exec(arg)?.[0];
       if (flag !== undefined) {
-        const nearest = nearestKey(flag, known);
+        const nearest = nearestKey(flag, knownFlags);
         this.addProblem(
           flag,
           `is an unknown flag. ${nearest === undefined ? help : `Did you mean ${nearest}?`}`,
@@ -47,7 +47,7 @@ export class MonitorFlags {
   }
 
   /** Reads the file that a flag names. Records an error and returns undefined if it cannot. */
-  textIn(flag: string, file: string, services: Services): Promise<string | undefined> {
+  readFlagFile(flag: string, file: string, services: Services): Promise<string | undefined> {
     return services
       .readText(file)
       .catch((error: unknown) => this.addProblem(flag, `cannot be read: ${messageOf(error)}.`));
@@ -65,7 +65,7 @@ export class MonitorFlags {
   }
 
   /** Returns the options that `lag`, `monitor` and `console` share. */
-  polling(
+  pollingOptions(
     flags: Pick<
       LagOptions,
       "interval" | "lateAfter" | "includeGroups" | "excludeGroups" | "maxGroups"
@@ -82,7 +82,7 @@ export class MonitorFlags {
   }
 
   /** Returns the options. Throws a ConfigError if they, or any flag read so far, are invalid. */
-  checked(options: MonitorOptions): MonitorOptions {
+  validate(options: MonitorOptions): MonitorOptions {
     const flagOf = (key: string): string =>
       `--${key.replace(/Ms$/, "").replace(/[A-Z]/g, "-$&").toLowerCase()}`;
     const problems = [...this.problems, ...problemsOf(options, flagOf)];

@@ -6,7 +6,7 @@ import type { BrokerSettings } from "@naru/lab/tools";
 import type { JavaProcess } from "./java-process.ts";
 import { KafkaHome, propertiesText } from "./kafka-home.ts";
 import { version } from "../version.ts";
-import { atMostOne } from "../lab/flag-values.ts";
+import { checkExclusiveFlags } from "../lab/flag-values.ts";
 import { NaruProcess } from "./naru-process.ts";
 
 /** A broker or the controller of a local cluster. */
@@ -40,19 +40,19 @@ export interface ProgramFlags {
 
 export async function brokerProgram(flags: ProgramFlags): Promise<BrokerProgram> {
   const { kafkaHome, naruDefaults } = flags;
-  atMostOne({ "kafka-home": kafkaHome, "naru-defaults": naruDefaults });
+  checkExclusiveFlags({ "kafka-home": kafkaHome, "naru-defaults": naruDefaults });
   if (kafkaHome !== undefined) return apacheKafka(await KafkaHome.find(kafkaHome));
   const table: ConfigTable = brokerConfigs;
   return {
     name: `Naru ${version} with ${naruDefaults === true ? "its own defaults" : "Apache Kafka's defaults"}`,
     hasEffect: (key) => table[key]?.state === "has-effect",
     start: async (node) =>
-      startNaru({ ...node, settings: { ...naruRules(flags), ...node.settings } }),
+      startNaru({ ...node, settings: { ...naruBrokerSettings(flags), ...node.settings } }),
   };
 }
 
 /** Disables Naru's two extensions by default, since the lab's advice is for Apache Kafka. */
-export function naruRules({ naruDefaults }: ProgramFlags): BrokerSettings {
+export function naruBrokerSettings({ naruDefaults }: ProgramFlags): BrokerSettings {
   return naruDefaults === true
     ? {}
     : { "naru.acks.all.flush": "page-cache", "naru.fence.on.lost.connection": "false" };

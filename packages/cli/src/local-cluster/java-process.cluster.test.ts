@@ -16,13 +16,13 @@ test("a process that does not react to SIGTERM is killed", { skip }, async () =>
   while (java.isRunning && java.outputTail === "") await setImmediate();
 
   await java.stop(50);
-  assert.equal(await java.ended, "SIGKILL");
+  assert.equal(await java.exited, "SIGKILL");
 });
 
 test("a tool is killed at its time limit", async () => {
-  assert.equal(await runFor(0).endedWithin(60_000, "java"), 0);
+  assert.equal(await runFor(0).waitForExit(60_000, "java"), 0);
 
   const java = runFor(60_000);
-  await assert.rejects(java.endedWithin(50, "java"), /java did not finish within 0.05 s/);
-  assert.equal(await java.ended, "SIGKILL");
+  await assert.rejects(java.waitForExit(50, "java"), /java did not finish within 0.05 s/);
+  assert.equal(await java.exited, "SIGKILL");
 });

@@ -16,7 +16,7 @@ const KILL_WITH_PARENT_SCRIPT = '(read _ <&3 || kill -9 $$) >/dev/null 2>&1 & ex
 /** A Java child process that exits with this process. It does not receive Ctrl-C directly. */
 export class JavaProcess {
   /** Resolves to the exit code, or to the signal or error that ended it. */
-  readonly ended: Promise<number | string>;
+  readonly exited: Promise<number | string>;
   isRunning = true;
   readonly #child: ChildProcess;
   #output = "";
@@ -41,7 +41,7 @@ export class JavaProcess {
     const watcher = (child.stdio[3] as Writable | undefined)?.on("error", () => {});
     child.once("exit", () => watcher?.end("\n"));
 
-    this.ended = new Promise<number | string>((resolve) => {
+    this.exited = new Promise<number | string>((resolve) => {
       child.once("error", (error) => resolve(error.message));
       child.once("close", (code, signal) => resolve(code ?? String(signal)));
     }).finally(() => {
@@ -61,18 +61,18 @@ export class JavaProcess {
 
   /** Resolves to a message about the exit, once the process has exited. */
   async describeExit(name: string, logFile: string): Promise<string> {
-    const end = await this.ended;
-    const exitStatus = typeof end === "number" ? `exit code ${end}` : end;
+    const status = await this.exited;
+    const exitStatus = typeof status === "number" ? `exit code ${status}` : status;
     return `${name} exited (${exitStatus}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
   }
 
-  /** Like `ended`, but kills the process and rejects if it runs for longer than `limitMs`. */
-  async endedWithin(limitMs: number, name: string): Promise<number | string> {
-    if (await this.#exitsWithin(limitMs)) return this.ended;
+  /** Like `exited`, but kills the process and rejects if it runs for longer than `timeoutMs`. */
+  async waitForExit(timeoutMs: number, name: string): Promise<number | string> {
+    if (await this.#exitsWithin(timeoutMs)) return this.exited;
 
     await this.kill();
     throw new Error(
-      `${name} did not finish within ${limitMs / 1_000} s.\n${this.outputTail}`.trimEnd(),
+      `${name} did not finish within ${timeoutMs / 1_000} s.\n${this.outputTail}`.trimEnd(),
     );
   }
 
@@ -82,7 +82,7 @@ export class JavaProcess {
     if (!(await this.#exitsWithin(graceMs))) await this.kill();
   }
 
-  /** Sends SIGKILL. A process that is blocked on a disk may outlive the call, but not `ended`. */
+  /** Sends SIGKILL. A process that is blocked on a disk may outlive the call, but not `exited`. */
   async kill(): Promise<void> {
     this.#child.kill("SIGKILL");
     if (await this.#exitsWithin(KILL_WAIT_MS)) return;
@@ -92,7 +92,10 @@ export class JavaProcess {
     this.#child.unref();
   }
 
-  #exitsWithin(limitMs: number): Promise<boolean> {
-    return Promise.race([this.ended.then(() => true), setTimeout(limitMs, false, { ref: false })]);
+  #exitsWithin(timeoutMs: number): Promise<boolean> {
+    return Promise.race([
+      this.exited.then(() => true),
+      setTimeout(timeoutMs, false, { ref: false }),
+    ]);
   }
 }

@@ -6,9 +6,9 @@ import { JavaProcess } from "./java-process.ts";
 import { log4jConfig } from "./log4j-config.ts";
 
 const JAVA_MIN = 17;
-const VERSION_LIMIT_MS = 30_000;
-const FORMAT_LIMIT_MS = 300_000;
-const GET_KAFKA =
+const VERSION_TIMEOUT_MS = 30_000;
+const FORMAT_TIMEOUT_MS = 300_000;
+const INSTALL_KAFKA_ADVICE =
   "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and set " +
   "--kafka-home or KAFKA_HOME to its directory.";
 
@@ -39,8 +39,8 @@ export class KafkaHome {
     const javaHome = process.env["JAVA_HOME"] ?? "";
     const java = javaHome === "" ? "java" : path.join(javaHome, "bin", "java");
     const libs = libsIn(home);
-    const missing = [await javaProblem(java), libs].filter((each) => typeof each === "string");
-    if (typeof libs === "string" || missing.length > 0) throw new Error(missing.join("\n"));
+    const problems = [await javaProblem(java), libs].filter((each) => typeof each === "string");
+    if (typeof libs === "string" || problems.length > 0) throw new Error(problems.join("\n"));
     return new KafkaHome(java, libs);
   }
 
@@ -53,7 +53,7 @@ export class KafkaHome {
       "kafka.tools.StorageTool",
       ...format,
     ]);
-    if ((await tool.endedWithin(FORMAT_LIMIT_MS, "kafka-storage format")) === 0) return;
+    if ((await tool.waitForExit(FORMAT_TIMEOUT_MS, "kafka-storage format")) === 0) return;
     throw new Error(
       `Apache Kafka failed to format the log directory configured in ${propertiesFile}:\n${tool.outputTail}`,
     );
@@ -78,12 +78,15 @@ export class KafkaHome {
 
   #run(propertiesFile: string, args: readonly string[], env = process.env): JavaProcess {
     const stem = propertiesFile.replace(/\.properties$/, "");
-    const logging = `${stem}.log4j2.properties`;
+    const log4jFile = `${stem}.log4j2.properties`;
     const volume = diskSpace(nodeRuntime().disk, path.dirname(stem));
-    writeIfChanged(logging, propertiesText(log4jConfig(`${stem}.log`, volume?.totalBytes)));
+    writeIfChanged(log4jFile, propertiesText(log4jConfig(`${stem}.log`, volume?.totalBytes)));
 
-    const system = ["-Djava.awt.headless=true", `-Dlog4j2.configurationFile=${logging}`];
-    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...args], env);
+    const systemProperties = [
+      "-Djava.awt.headless=true",
+      `-Dlog4j2.configurationFile=${log4jFile}`,
+    ];
+    return new JavaProcess(this.#java, [...systemProperties, "-cp", this.#classPath, ...args], env);
   }
 }
 
@@ -105,18 +108,19 @@ export function propertiesText(
 
 /** Returns the directory and version of Kafka's jars, or an error message. */
 function libsIn(home: string): { readonly directory: string; readonly version: string } | string {
-  if (home === "") return `No Apache Kafka directory was specified. ${GET_KAFKA}`;
+  if (home === "") return `No Apache Kafka directory was specified. ${INSTALL_KAFKA_ADVICE}`;
   const directory = path.resolve(home, "libs");
   const names = fs.existsSync(directory) ? fs.readdirSync(directory) : [];
   const [version] = names.flatMap((name) => /^kafka_2\.\d+-([\d.]+)\.jar$/.exec(name)?.[1] ?? []);
-  if (version === undefined) return `${directory}: found no kafka_2.13-*.jar. ${GET_KAFKA}`;
+  if (version === undefined)
+    return `${directory}: found no kafka_2.13-*.jar. ${INSTALL_KAFKA_ADVICE}`;
   if (Number.parseInt(version) >= 4) return { directory, version };
-  return `${directory}: found Apache Kafka ${version}, expected 4.0 or newer. ${GET_KAFKA}`;
+  return `${directory}: found Apache Kafka ${version}, expected 4.0 or newer. ${INSTALL_KAFKA_ADVICE}`;
 }
 
 async function javaProblem(java: string): Promise<string | undefined> {
   const versionCheck = new JavaProcess(java, ["-version"]);
-  await versionCheck.endedWithin(VERSION_LIMIT_MS, `${java} -version`);
+  await versionCheck.waitForExit(VERSION_TIMEOUT_MS, `${java} -version`);
   const version = /version "(?:1\.)?(\d+)/.exec(versionCheck.outputTail)?.[1];
   if (Number(version) >= JAVA_MIN) return undefined;
   return (

@@ -19,7 +19,7 @@ import { clientMachine, freePorts, type ClientMachine, type FreePorts } from "@n
 import type { BrokerProgram, NodeProcess } from "./broker-programs.ts";
 
 const CONTROLLER_ID = 100;
-const START_LIMIT_MS = 180_000;
+const START_TIMEOUT_MS = 180_000;
 
 /** Broker settings for short-lived topics, whose disk space must be freed quickly. */
 const labSettings: BrokerSettings = {
@@ -50,7 +50,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
   readonly #processes = new Map<number, NodeProcess>();
   #clusterId = "";
-  #startedWith: BrokerSettings = {};
+  #startupSettings: BrokerSettings = {};
   #settings: BrokerSettings | undefined;
 
   private constructor(options: LocalClusterOptions, ports: FreePorts) {
@@ -91,7 +91,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   async configure(settings: BrokerSettings): Promise<"running" | "started"> {
     this.checkAlive();
     const keepsRunning =
-      isDeepStrictEqual(settings, this.#settings) || (await this.#alter(settings));
+      isDeepStrictEqual(settings, this.#settings) || (await this.#tryDynamicUpdate(settings));
     if (!keepsRunning) await this.#startAll(settings);
     this.#settings = settings;
     return keepsRunning ? "running" : "started";
@@ -106,7 +106,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
       id === CONTROLLER_ID
         ? ({ role: "controller", port: ports[0]!, heap: undefined } as const)
         : ({ role: "broker", port: ports[id]!, heap } as const);
-    const started = await program.start({
+    const nodeProcess = await program.start({
       ...roleOptions,
       id,
       controllerPort: ports[0]!,
@@ -115,10 +115,10 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
       settings: {
         ...labSettings,
         "offsets.topic.replication.factor": String(brokerCount),
-        ...this.#startedWith,
+        ...this.#startupSettings,
       },
     });
-    this.#processes.set(id, started);
+    this.#processes.set(id, nodeProcess);
   }
 
   async kill(id: number): Promise<void> {
@@ -140,20 +140,23 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     await this.#ports.release();
   }
 
-  async #alter(settings: BrokerSettings): Promise<boolean> {
+  async #tryDynamicUpdate(settings: BrokerSettings): Promise<boolean> {
     const before = this.#settings;
     // Removing a setting given at startup needs a restart, as its static value would still apply.
-    if (before === undefined || Object.keys(this.#startedWith).some((key) => !(key in settings)))
+    if (
+      before === undefined ||
+      Object.keys(this.#startupSettings).some((key) => !(key in settings))
+    )
       return false;
     const set = Object.fromEntries(
       Object.entries(settings).filter(([key, value]) => before[key] !== value),
     );
     const removed = Object.keys(before).filter((key) => !(key in settings));
     await using kafka = connect(this);
-    const altered = kafka
+    const request = kafka
       .admin()
       .incrementalAlterConfigs([{ type: "broker", name: "", set, delete: removed }]);
-    return await altered.then(
+    return await request.then(
       () => true,
       () => false,
     );
@@ -164,7 +167,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     await this.#wipe();
     fs.mkdirSync(this.#directory, { mode: 0o700 });
 
-    this.#startedWith = settings;
+    this.#startupSettings = settings;
     this.#clusterId = randomUuid(this.runtime.random);
     for (const id of [CONTROLLER_ID, ...indexes(brokerCount).map((index) => index + 1)])
       await this.start(id);
@@ -174,24 +177,24 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
       const isUp = async (): Promise<boolean> => {
         this.checkAlive();
         await using kafka = connect({ access: { bootstrapServers }, runtime: this.runtime });
-        const described = await kafka
+        const description = await kafka
           .admin()
           .describeCluster({ timeoutMs: 1_000 })
           .catch(() => undefined);
-        return described?.nodes.length === brokerCount;
+        return description?.nodes.length === brokerCount;
       };
       if (
         await waitUntil(isUp, {
           clock: this.runtime.clock,
           signal,
-          limitMs: START_LIMIT_MS,
+          limitMs: START_TIMEOUT_MS,
           everyMs: 100,
         })
       )
         continue;
 
       throw new Error(
-        `the lab's broker at ${bootstrapServers} did not start within ${START_LIMIT_MS} ms.`,
+        `the lab's broker at ${bootstrapServers} did not start within ${START_TIMEOUT_MS} ms.`,
       );
     }
   }

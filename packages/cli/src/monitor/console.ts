@@ -2,9 +2,9 @@ import { registryProblemsOf, startConsole } from "@naru/console";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { readCommandConfig, type Services } from "../services.ts";
 import { consoleDeclaration, type ConsoleFlagValues } from "./monitor-options.ts";
-import { watch } from "./monitor.ts";
+import { runMonitorCommand } from "./monitor.ts";
 
 /** Runs `console` until a stop signal arrives. */
 export async function runConsole(
@@ -16,26 +16,26 @@ export async function runConsole(
   const flagValue = values.schemaRegistry;
   const schemaRegistry =
     flagValue?.startsWith("@") === true
-      ? (await flags.textIn("--schema-registry", flagValue.slice(1), services))?.trim()
+      ? (await flags.readFlagFile("--schema-registry", flagValue.slice(1), services))?.trim()
       : flagValue;
   flags.problems.push(...registryProblemsOf(schemaRegistry));
 
-  return watch(
+  return runMonitorCommand(
     values,
     { services, io, flags },
-    async (kafka, { watching, serving }, untilStopped) => {
+    async (kafka, { monitorOptions, serverOptions }, untilStopped) => {
       // Without --public-url, use the listen address so that alert links work on this machine.
-      const publicUrl = watching.publicUrl ?? `http://${values.listen}`;
-      const { settings } = await settingsIn(values.commandConfig, services);
-      await using running = await startConsole(kafka, {
-        ...watching,
-        ...serving,
+      const publicUrl = monitorOptions.publicUrl ?? `http://${values.listen}`;
+      const { settings } = await readCommandConfig(values.commandConfig, services);
+      await using webConsole = await startConsole(kafka, {
+        ...monitorOptions,
+        ...serverOptions,
         publicUrl,
         schemaRegistry: schemaRegistry && registryConnection(schemaRegistry, settings),
       });
 
       io.out(
-        `The console is at ${running.url}. It also serves /metrics and the Burrow API (/v3/kafka).`,
+        `The console is at ${webConsole.url}. It also serves /metrics and the Burrow API (/v3/kafka).`,
       );
       await untilStopped();
     },

@@ -9,20 +9,20 @@ import { withKafka, type Services } from "../services.ts";
 import { alertTargets } from "./alert-file.ts";
 import { monitorDeclaration, type MonitorFlagValues } from "./monitor-options.ts";
 
-interface Read {
-  readonly watching: MonitorOptions;
-  readonly serving: ServerOptions;
+interface ParsedOptions {
+  readonly monitorOptions: MonitorOptions;
+  readonly serverOptions: ServerOptions;
 }
 
 /** Runs `monitor` until a stop signal arrives. */
 export function monitor(values: MonitorFlagValues, services: Services, io: Io): Promise<number> {
   const flags = new MonitorFlags(monitorDeclaration, values.unknownArguments);
-  return watch(
+  return runMonitorCommand(
     values,
     { services, io, flags },
-    async (kafka, { watching, serving }, untilStopped) => {
-      await using monitor = await startMonitor(kafka, watching);
-      await using server = await serveMonitor(monitor, serving);
+    async (kafka, { monitorOptions, serverOptions }, untilStopped) => {
+      await using monitor = await startMonitor(kafka, monitorOptions);
+      await using server = await serveMonitor(monitor, serverOptions);
       io.out(
         `Metrics are at ${server.url}/metrics, and the Burrow API is at ${server.url}/v3/kafka.`,
       );
@@ -32,14 +32,14 @@ export function monitor(values: MonitorFlagValues, services: Services, io: Io): 
 }
 
 /** Shared by `monitor` and `console`: parses flags, handles --test-alert and runs `serve`. */
-export async function watch(
+export async function runMonitorCommand(
   values: MonitorFlagValues,
   { services, io, flags }: { services: Services; io: Io; flags: MonitorFlags },
-  serve: (kafka: Kafka, read: Read, untilStopped: () => Promise<void>) => Promise<void>,
+  serve: (kafka: Kafka, parsed: ParsedOptions, untilStopped: () => Promise<void>) => Promise<void>,
 ): Promise<number> {
-  const read = await readFlags(values, flags, services);
+  const parsed = await readFlags(values, flags, services);
   if (values.testAlert) {
-    const outcomes = await sendTestAlert(read.watching, services.runtime.clock);
+    const outcomes = await sendTestAlert(parsed.monitorOptions, services.runtime.clock);
     for (const { name, failure } of outcomes)
       io[failure === null ? "out" : "err"](
         `${name}: ${failure ?? "the test alert was delivered."}`,
@@ -54,7 +54,7 @@ export async function watch(
 
   // Limit heap growth. On a machine with much memory, V8 allows four times the live size.
   setFlagsFromString("--heap-growing-percent=15");
-  await withKafka(services, values, (kafka) => serve(kafka, read, untilStopped));
+  await withKafka(services, values, (kafka) => serve(kafka, parsed, untilStopped));
   return 0;
 }
 
@@ -62,13 +62,13 @@ async function readFlags(
   values: MonitorFlagValues,
   flags: MonitorFlags,
   services: Services,
-): Promise<Read> {
+): Promise<ParsedOptions> {
   const { listen, insecureListen, readOnly, clusterName, datadog, otlp, mute, publicUrl } = values;
 
   const alert: string[] = [];
   for (const flagValue of values.alert) {
     const lines = flagValue.startsWith("@")
-      ? alertTargets((await flags.textIn("--alert", flagValue.slice(1), services)) ?? "")
+      ? alertTargets((await flags.readFlagFile("--alert", flagValue.slice(1), services)) ?? "")
       : [flagValue];
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
@@ -80,16 +80,16 @@ async function readFlags(
   const token =
     values.tokenFile === undefined
       ? undefined
-      : (await flags.textIn("--token-file", values.tokenFile, services))?.trim();
-  const serving = { listen, token, insecureListen, readOnly };
-  flags.problems.push(...serverProblemsOf(serving));
+      : (await flags.readFlagFile("--token-file", values.tokenFile, services))?.trim();
+  const serverOptions = { listen, token, insecureListen, readOnly };
+  flags.problems.push(...serverProblemsOf(serverOptions));
 
   const detail = values.detail as MonitorOptions["detail"];
   const history = values.history ?? !values.noHistory;
   return {
-    serving,
-    watching: flags.checked({
-      ...flags.polling(values),
+    serverOptions,
+    monitorOptions: flags.validate({
+      ...flags.pollingOptions(values),
       history,
       clusterName,
       detail,

@@ -24,7 +24,7 @@ export function batchReport(report: TopicReport): string[] {
 }
 
 function summary({ records, batches, partitions }: TopicReport): string {
-  const each = Math.round((records / Math.max(1, batches)) * 10) / 10;
+  const recordsPerBatch = Math.round((records / Math.max(1, batches)) * 10) / 10;
   const reasons = new Map<string, number>();
   for (const { closedBy } of partitions) {
     for (const [reason, count] of Object.entries(closedBy)) {
@@ -32,7 +32,7 @@ function summary({ records, batches, partitions }: TopicReport): string {
     }
   }
   const sorted = [...reasons].toSorted(([, a], [, b]) => b - a);
-  const closed =
+  const closeReasonText =
     sorted.length === 1
       ? `closed by ${sorted[0]![0]}`
       : `closed by ${sorted.map(([reason, count]) => `${reason} (${count})`).join(", ")}`;
@@ -40,7 +40,7 @@ function summary({ records, batches, partitions }: TopicReport): string {
   const fill =
     maxFill < 0.01 ? "each under 1 %" : `on average up to ${Math.round(maxFill * 100)} %`;
   const countsText = `${count(records, "record")} in ${count(batches, "batch", "batches")}`;
-  return `${countsText}, ${each} per batch, ${closed}, ${fill} of batch.size`;
+  return `${countsText}, ${recordsPerBatch} per batch, ${closeReasonText}, ${fill} of batch.size`;
 }
 
 function batchLine({ partition, records, firstRecords }: BatchReport, number: number): string {

@@ -15,22 +15,22 @@ export async function recordEncoder(
     throw new Error("--key-schema requires --key-separator.");
 
   let currentLine = 0;
-  const owner = { logger: { warn: (line: string) => io.err(line) } };
+  const adviceContext = { logger: { warn: (line: string) => io.err(line) } };
   const onUnknownField = (name: string, part: string): void => {
     const problem = `the ${part} schema has no field ${name}`;
     if (strict) throw new TypeError(`${problem} (--strict)`);
 
     advise(
-      owner,
+      adviceContext,
       "NARU_UNKNOWN_FIELD",
       `Warning: line ${currentLine}: ${problem}. The field is dropped from every line. Use --strict to reject it.`,
       { subject: problem },
     );
   };
 
-  const rest = new RestClient(registryConnection(schemaRegistry, settings));
+  const registryClient = new RestClient(registryConnection(schemaRegistry, settings));
   const value = valueSchema ?? (keySchema === undefined ? "latest" : undefined);
-  const encode = (await loadJsonText()).jsonRecordEncoder(rest, {
+  const encode = (await loadJsonText()).jsonRecordEncoder(registryClient, {
     schemas: { key: keySchema, value },
     isStrict: strict,
     onUnknownField,

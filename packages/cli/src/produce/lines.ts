@@ -11,13 +11,13 @@ const LINE_BYTES_MAX = 67_108_864;
  */
 export async function* lines(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array[]> {
   let hasLineFeed = false;
-  async function* watched(): AsyncGenerator<Uint8Array> {
+  async function* trackLineFeeds(): AsyncGenerator<Uint8Array> {
     for await (const chunk of toUtf8(input)) {
       hasLineFeed ||= chunk.includes(LINE_FEED);
       yield chunk;
     }
   }
-  for await (const chunk of rawLines(watched())) {
+  for await (const chunk of rawLines(trackLineFeeds())) {
     if (hasLineFeed) yield chunk.map(withoutCarriageReturn);
     else
       yield* rawLines(
@@ -38,10 +38,10 @@ export async function* rawLines(
   for await (const chunk of input) {
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
 
-    const found: Uint8Array[] = [];
+    const completeLines: Uint8Array[] = [];
     let start = 0;
     for (let end = bytes.indexOf(LINE_FEED); end >= 0; end = bytes.indexOf(LINE_FEED, start)) {
-      found.push(bytes.subarray(start, end));
+      completeLines.push(bytes.subarray(start, end));
       start = end + 1;
     }
 
@@ -51,7 +51,7 @@ export async function* rawLines(
         `input: found ${rest.length} bytes without a line feed, expected lines of at most ${LINE_BYTES_MAX}.`,
       );
     }
-    if (found.length > 0) yield found;
+    if (completeLines.length > 0) yield completeLines;
   }
 
   if (rest.length > 0) yield [rest];

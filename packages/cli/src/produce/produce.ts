@@ -15,7 +15,7 @@ import { recordOfLine } from "./record-of-line.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 /** Maximum number of records in flight. More would only be buffered in memory. */
-const OUTSTANDING_COUNT_MAX = 50_000;
+const IN_FLIGHT_MAX = 50_000;
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
 const BATCH_BYTES = 65_536;
 const LINGER_MS = 5;
@@ -35,19 +35,19 @@ export async function produce(
     const encode = await encoderFor(options, settings, io);
     let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
-    const delivery = new Delivery(producer, progress);
+    const sender = new RecordSender(producer, progress);
 
     try {
       for await (const chunk of split(untilStopped(input, services.stop))) {
         for (const line of chunk) {
-          if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.waitForCapacity();
-          if (delivery.failure !== undefined) break;
+          if (sender.inFlightCount >= IN_FLIGHT_MAX) await sender.waitForCapacity();
+          if (sender.failure !== undefined) break;
           lineNumber += 1;
           const rawRecord = toRecord(line);
           const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
-          if (record !== undefined) delivery.send(record);
+          if (record !== undefined) sender.send(record);
         }
-        if (delivery.failure !== undefined) break;
+        if (sender.failure !== undefined) break;
       }
     } finally {
       // Closing flushes the records that preceded an invalid line.
@@ -56,7 +56,7 @@ export async function produce(
 
     const report = options.report ? producer.report(options.topic) : undefined;
     if (report !== undefined) for (const line of batchReport(report)) io.out(line);
-    return delivery.failure;
+    return sender.failure;
   });
 
   progress.finish(options.topic);
@@ -76,23 +76,26 @@ async function encoderFor(options: ProduceOptions, settings: KafkaOptions, io: I
 }
 
 /** Returns the producer options. Flags override the --command-config file. */
-function producerOptions(options: ProduceOptions, inFile: ProducerOptions = {}): ProducerOptions {
+function producerOptions(
+  options: ProduceOptions,
+  fileOptions: ProducerOptions = {},
+): ProducerOptions {
   return {
-    ...inFile,
-    acks: options.acks ?? inFile.acks,
-    compressionType: options.compression ?? inFile.compressionType,
-    batchSize: options.batchSize ?? inFile.batchSize ?? BATCH_BYTES,
-    lingerMs: options.lingerMs ?? inFile.lingerMs ?? LINGER_MS,
-    partitionerClass: options.partitioner ?? inFile.partitionerClass,
+    ...fileOptions,
+    acks: options.acks ?? fileOptions.acks,
+    compressionType: options.compression ?? fileOptions.compressionType,
+    batchSize: options.batchSize ?? fileOptions.batchSize ?? BATCH_BYTES,
+    lingerMs: options.lingerMs ?? fileOptions.lingerMs ?? LINGER_MS,
+    partitionerClass: options.partitioner ?? fileOptions.partitionerClass,
   };
 }
 
 /** Tracks the records in flight and the first send failure. */
-class Delivery {
+class RecordSender {
   readonly #producer: Producer;
   readonly #progress: Progress;
   #capacity: Deferred<void> | undefined;
-  outstanding = 0;
+  inFlightCount = 0;
   failure: Error | undefined;
 
   constructor(producer: Producer, progress: Progress) {
@@ -101,7 +104,7 @@ class Delivery {
   }
 
   send(record: ProducerRecord): void {
-    this.outstanding += 1;
+    this.inFlightCount += 1;
     const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
     this.#producer.send(record).then(
       ({ partition }) => {
@@ -122,8 +125,8 @@ class Delivery {
   }
 
   #onSettled(): void {
-    this.outstanding -= 1;
-    if (this.#capacity === undefined || this.outstanding > OUTSTANDING_COUNT_MAX / 2) return;
+    this.inFlightCount -= 1;
+    if (this.#capacity === undefined || this.inFlightCount > IN_FLIGHT_MAX / 2) return;
     this.#capacity.resolve();
     this.#capacity = undefined;
   }

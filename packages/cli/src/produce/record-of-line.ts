@@ -16,7 +16,7 @@ export function recordOfLine(
     if (separator === undefined) return { topic, partition, value: valueOf(line), headers };
     const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
     if (at < 0 && Buffer.from(line).toString().trim() === "") return undefined;
-    if (at < 0) throw new Error(noSeparator(line, options));
+    if (at < 0) throw new Error(missingSeparatorText(line, options));
     const key = line.subarray(0, at);
     return { topic, partition, key, value: valueOf(line.subarray(at + separator.length)), headers };
   };
@@ -31,7 +31,7 @@ function headersOf(args: readonly string[]): [string, string][] | undefined {
   });
 }
 
-function noSeparator(line: Uint8Array, { keySeparator }: ProduceOptions): string {
+function missingSeparatorText(line: Uint8Array, { keySeparator }: ProduceOptions): string {
   const excerpt = Buffer.from(line).toString("utf8").slice(0, 60);
   return (
     `input: found the line '${excerpt}', expected '${keySeparator}' between key and value ` +

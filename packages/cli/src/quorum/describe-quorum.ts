@@ -20,11 +20,11 @@ const columns: readonly Column<QuorumMember>[] = [
 
 /** Runs `quorum describe`. Returns 0 if the quorum has a leader. */
 export async function describeQuorum(
-  { controllers, json, ...login }: DescribeOptions,
+  { controllers, json, ...authOptions }: DescribeOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
-  const settings = await controllerSettings(login, services);
+  const settings = await controllerSettings(authOptions, services);
   return withLeader(services, { controllers, settings }, ({ clusterId, quorum }) => {
     const { leaderId, leaderEpoch, highWatermark } = quorum;
     const members = quorumMembers(quorum);

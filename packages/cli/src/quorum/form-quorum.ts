@@ -9,13 +9,13 @@ import { propertiesOf } from "./quorum-settings.ts";
  */
 export async function formQuorum(
   context: QuorumContext,
-  running: KafkaControllers,
+  controllers: KafkaControllers,
 ): Promise<boolean> {
   const { directory, io } = context;
   for (const controller of directory.plan.controllers) {
     const { nodeId, state } = controller;
-    if (!running.running.has(nodeId)) continue;
-    if (await becomesVoter(context, running, controller)) {
+    if (!controllers.processes.has(nodeId)) continue;
+    if (await ensureVoter(context, controllers, controller)) {
       if (state === "joining") await directory.saveState(nodeId, "voter");
       continue;
     }
@@ -23,13 +23,13 @@ export async function formQuorum(
 
     await directory.saveState(nodeId, "removed");
     io.err(`Controller ${nodeId} was removed from the quorum and has been stopped.`);
-    await running.running.get(nodeId)?.stop();
-    running.running.delete(nodeId);
+    await controllers.processes.get(nodeId)?.stop();
+    controllers.processes.delete(nodeId);
   }
 
   if (directory.plan.stage === "configured") return true;
 
-  await running.atLeader("the cluster configuration", async ({ admin }) => {
+  await controllers.retryOnLeader("the cluster configuration", async ({ admin }) => {
     const set = { "min.insync.replicas": propertiesOf(context)["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
@@ -38,18 +38,20 @@ export async function formQuorum(
   return true;
 }
 
-function becomesVoter(
+function ensureVoter(
   context: QuorumContext,
-  running: KafkaControllers,
+  controllers: KafkaControllers,
   controller: LocalController,
 ): Promise<boolean> {
   const voter = voterOf(context, controller);
   const { clusterId } = context.directory.plan;
-  const awaited = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
+  const waitLabel =
+    controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
 
-  return running.atLeader(awaited, async ({ admin, quorum }) => {
-    const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
-    if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
+  return controllers.retryOnLeader(waitLabel, async ({ admin, quorum }) => {
+    const existingVoter = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
+    if (existingVoter !== undefined)
+      return existingVoter.replicaDirectoryId === voter.voterDirectoryId;
     if (controller.state === "voter") return false;
     // A new voter counts towards the majority immediately, so it must already be fetching.
     if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {

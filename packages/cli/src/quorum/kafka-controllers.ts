@@ -26,7 +26,7 @@ export interface QuorumContext extends SettingsContext {
 
 /** Runs Apache Kafka processes for a set of controllers in a quorum directory. */
 export class KafkaControllers {
-  readonly running = new Map<number, JavaProcess>();
+  readonly processes = new Map<number, JavaProcess>();
   /** The controller addresses, in the format of `controller.quorum.bootstrap.servers`. */
   readonly addresses: string;
   readonly #context: QuorumContext;
@@ -67,7 +67,7 @@ export class KafkaControllers {
   start(): void {
     for (const controller of this.#controllers) {
       const file = this.writeProperties(controller);
-      this.running.set(
+      this.processes.set(
         controller.nodeId,
         this.#context.kafka.start(file, { heap: CONTROLLER_HEAP }),
       );
@@ -78,7 +78,10 @@ export class KafkaControllers {
    * Runs a step against the quorum leader and retries it indefinitely, since other machines may
    * start much later. Rejects on Ctrl-C, or if a local controller exits.
    */
-  async atLeader<T>(awaited: string, step: (leader: QuorumLeader) => T | Promise<T>): Promise<T> {
+  async retryOnLeader<T>(
+    waitLabel: string,
+    step: (leader: QuorumLeader) => T | Promise<T>,
+  ): Promise<T> {
     const { services, io, settings } = this.#context;
     const { clock } = services.runtime;
     const addresses = this.addresses.split(",");
@@ -86,7 +89,7 @@ export class KafkaControllers {
     let reportedMs = clock.monotonicMs();
     for (let attempt = 0; ; attempt += 1) {
       services.stop.throwIfAborted();
-      for (const [nodeId, { isRunning }] of this.running) {
+      for (const [nodeId, { isRunning }] of this.processes) {
         if (!isRunning) throw new Error(await this.describeExit(nodeId));
       }
 
@@ -95,7 +98,7 @@ export class KafkaControllers {
         return await withLeader(services, { controllers, settings }, step);
       } catch (error) {
         if (clock.monotonicMs() - reportedMs >= PROGRESS_INTERVAL_MS) {
-          io.err(`Still waiting for ${awaited}. ${messageOf(error)}`);
+          io.err(`Still waiting for ${waitLabel}. ${messageOf(error)}`);
           reportedMs = clock.monotonicMs();
         }
       }
@@ -107,11 +110,11 @@ export class KafkaControllers {
   /** Resolves to a message about a controller's exit, once its process has exited. */
   describeExit(nodeId: number): Promise<string> {
     const log = `${this.#context.directory.dataDirOf({ nodeId })}.log`;
-    return this.running.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
+    return this.processes.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
   }
 
   async stop(): Promise<void> {
-    await Promise.all(Array.from(this.running.values(), (java) => java.stop()));
+    await Promise.all(Array.from(this.processes.values(), (java) => java.stop()));
   }
 }
 

@@ -38,13 +38,13 @@ export interface QuorumPlan {
   readonly inherited?: ControllerSettings;
 }
 
-const PLAN = "quorum.json";
+const PLAN_FILE = "quorum.json";
 const PLAN_BYTES_MAX = 65_536;
-const NOTHING: QuorumPlan = { stage: "preparing", clusterId: "", host: "", controllers: [] };
+const EMPTY_PLAN: QuorumPlan = { stage: "preparing", clusterId: "", host: "", controllers: [] };
 
 export class QuorumDirectory {
   readonly path: string;
-  plan = NOTHING;
+  plan = EMPTY_PLAN;
   readonly #disk: Disk;
   readonly #lock: DiskLock;
 
@@ -54,16 +54,18 @@ export class QuorumDirectory {
     this.path = path.resolve(directory);
     disk.makeFolder(this.path);
     const names = disk.list(this.path).map(({ name }) => name);
-    const unexpected = names.find((name) => ![".lock", "lost+found", `${PLAN}.tmp`].includes(name));
-    if (unexpected !== undefined && !names.includes(PLAN)) {
+    const unexpected = names.find(
+      (name) => ![".lock", "lost+found", `${PLAN_FILE}.tmp`].includes(name),
+    );
+    if (unexpected !== undefined && !names.includes(PLAN_FILE)) {
       throw new Error(
-        `${this.path} is not a quorum directory: it contains ${unexpected} but no ${PLAN}. ` +
+        `${this.path} is not a quorum directory: it contains ${unexpected} but no ${PLAN_FILE}. ` +
           "Choose another --data-dir. To migrate a node's data directory, pass it with " +
           "--from.",
       );
     }
     this.#lock = disk.lock(`${this.path}/.lock`);
-    if (unexpected !== undefined) this.plan = readPlan(disk, `${this.path}/${PLAN}`);
+    if (unexpected !== undefined) this.plan = readPlan(disk, `${this.path}/${PLAN_FILE}`);
   }
 
   dataDirOf({ nodeId }: Pick<LocalController, "nodeId">): string {
@@ -73,7 +75,7 @@ export class QuorumDirectory {
   async save(change: Partial<QuorumPlan>): Promise<void> {
     this.plan = { ...this.plan, ...change };
     const text = `${JSON.stringify(this.plan, undefined, 2)}\n`;
-    await replaceFile(this.#disk, `${this.path}/${PLAN}`, Buffer.from(text));
+    await replaceFile(this.#disk, `${this.path}/${PLAN_FILE}`, Buffer.from(text));
   }
 
   saveState(nodeId: number, state: LocalController["state"]): Promise<void> {
@@ -85,7 +87,7 @@ export class QuorumDirectory {
 
   /** Deletes the files of an earlier, incomplete preparation. */
   async clear(): Promise<void> {
-    this.plan = NOTHING;
+    this.plan = EMPTY_PLAN;
     await this.save({});
     await this.#disk.syncFolder(path.dirname(this.path));
     for (const { name, kind } of this.#disk.list(this.path)) {

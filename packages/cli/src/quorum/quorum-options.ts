@@ -3,7 +3,7 @@ import { kafkaHomeOption } from "../local-cluster/kafka-home-option.ts";
 import { secureOptions } from "../secure/secure-options.ts";
 
 const [, commandConfig] = clusterOptions;
-const byCertificate = [
+const certificateAuthOptions = [
   {
     ...secureOptions[0],
     doc: "Authenticate with the certificate of a node that was started with --secure.",
@@ -95,7 +95,7 @@ export const describeDeclaration = {
   name: "quorum describe",
   summary: "Show the quorum leader, the voters and their replication lag.",
   arguments: [],
-  options: [controllers, json, commandConfig, ...byCertificate],
+  options: [controllers, json, commandConfig, ...certificateAuthOptions],
   examples: [
     {
       line: "naru quorum describe --controllers a:9093",
@@ -109,7 +109,7 @@ export const removeDeclaration = {
   summary: "Permanently remove a controller from the voters.",
   details: "Fails unless a majority of the remaining voters is running.",
   arguments: [{ name: "id", doc: "Node ID of the controller." }],
-  options: [controllers, commandConfig, ...byCertificate],
+  options: [controllers, commandConfig, ...certificateAuthOptions],
   examples: [
     {
       line: "naru quorum remove 102 --controllers a:9093",

@@ -40,16 +40,19 @@ export async function inheritSettings(
   { allowNoAuthorizer, host }: Pick<StartOptions, "allowNoAuthorizer" | "host">,
 ): Promise<void> {
   const { services, io, directory, properties: userProperties } = context;
-  const recorded = readControllerSettings(services.runtime, oldPath);
+  const storedSettings = readControllerSettings(services.runtime, oldPath);
   const { acls, configs } = await readImage(services.runtime, oldPath);
   const minIsr = configs.of(configResourceTypes.BROKER, "").get(MIN_ISR);
-  const old = Object.entries({ ...recorded, ...(minIsr !== undefined && { [MIN_ISR]: minIsr }) });
+  const oldEntries = Object.entries({
+    ...storedSettings,
+    ...(minIsr !== undefined && { [MIN_ISR]: minIsr }),
+  });
   // A single node needed these to be 1, and the purpose of the migration is to replicate.
-  const entries = old.filter(([key, value]) => !(key in defaults && value === "1"));
+  const entries = oldEntries.filter(([key, value]) => !(key in defaults && value === "1"));
   const inherited = Object.fromEntries(entries);
 
   const replacement = { own: userProperties, allowNoAuthorizer, hasAcls: acls.size > 0 };
-  const message = checkReplacement({ ...replacement, inherited: recorded && inherited });
+  const message = checkReplacement({ ...replacement, inherited: storedSettings && inherited });
   const principals = Array.from(acls.records(), ({ record }) => record.principal);
   checkNodesAuthorized({ ...inherited, ...userProperties }, principals);
 
@@ -76,7 +79,7 @@ function checkNodesAuthorized(settings: ControllerSettings, principals: readonly
 }
 
 /** Resolves to whether the active controller has an authorizer. */
-export async function isAuthorizing(admin: PublicAdmin): Promise<boolean> {
+export async function leaderHasAuthorizer(admin: PublicAdmin): Promise<boolean> {
   try {
     await admin.describeAcls();
     return true;

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { planRebuild, rebuildQuorum, type RebuildPlan } from "@naru/broker/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
-import { keepingOwner } from "../keeping-owner.ts";
+import { preserveFileOwner } from "../preserve-file-owner.ts";
 import type { Services } from "../services.ts";
 import { quoteArgument } from "../shell.ts";
 import { votersOfFlag } from "../start/voters.ts";
@@ -34,7 +34,7 @@ export async function rebuild(
   }
 
   const rebuilt = await rebuildQuorum(
-    keepingOwner(runtime, request.path),
+    preserveFileOwner(runtime, request.path),
     request,
     async (plan) => {
       print(plan);

@@ -10,16 +10,16 @@ import { unregisterController } from "./unregister-controller.ts";
 import { withLeader } from "./with-leader.ts";
 
 /** Kafka's default controller.quorum.fetch.timeout.ms. A live voter fetches every 500 ms. */
-const SILENT_MS_MAX = 2_000;
+const FETCH_AGE_MS_MAX = 2_000;
 
 /** Runs `quorum remove`. Returns 0 if the controller was removed as a voter or unregistered. */
 export async function removeVoter(
-  { id, controllers, ...login }: RemoveOptions,
+  { id, controllers, ...authOptions }: RemoveOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
   const voterId = nodeIdOf(id);
-  const settings = await controllerSettings(login, services);
+  const settings = await controllerSettings(authOptions, services);
 
   return withLeader(services, { controllers, settings }, async ({ admin, clusterId, quorum }) => {
     const voters = quorumMembers(quorum).filter(({ role }) => role !== "observer");
@@ -58,5 +58,5 @@ export async function removeVoter(
 }
 
 function isRunning({ silentMs }: { readonly silentMs: number | null }): boolean {
-  return silentMs !== null && silentMs <= SILENT_MS_MAX;
+  return silentMs !== null && silentMs <= FETCH_AGE_MS_MAX;
 }

@@ -8,17 +8,17 @@ import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
 import { quoteArgument } from "../shell.ts";
 import { brokerCommand } from "../start/broker-command.ts";
-import { keyValues } from "../topic/key-values.ts";
+import { parseKeyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
 import { KafkaControllers, type QuorumContext } from "./kafka-controllers.ts";
-import { checkPorts } from "./place-controllers.ts";
+import { checkPorts } from "./allocate-controllers.ts";
 import { prepareQuorum } from "./prepare-quorum.ts";
 import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 import { warnOfUnenforcedAcls } from "./quorum-settings.ts";
 
 /** Keys that this command derives from the quorum plan. --set cannot override them. */
-const ownKeys = new Set([
+const reservedKeys = new Set([
   "process.roles",
   "node.id",
   "log.dir",
@@ -36,10 +36,10 @@ export async function startQuorum(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const set = checkedFlags(options);
+  const set = validateFlags(options);
   const kafka = await KafkaHome.find(options.kafkaHome);
-  const { settings, properties: secured } = await secureQuorum(options, services);
-  const properties = { ...secured, ...set };
+  const { settings, properties: securityProperties } = await secureQuorum(options, services);
+  const properties = { ...securityProperties, ...set };
 
   const directory = new QuorumDirectory(services.runtime.disk, options.dataDir);
   const context = { services, io, kafka, directory, properties, settings, join: options.join };
@@ -62,7 +62,7 @@ export async function startQuorum(
 }
 
 /** Validates the flags, and returns the properties from --set. */
-function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
+function validateFlags(options: StartOptions): Readonly<Record<string, string>> {
   const { from, join, host = "localhost", port = 1 } = options;
   if (from !== undefined && join !== undefined) {
     throw new Error(
@@ -71,11 +71,11 @@ function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   }
   if (port < 1) throw new Error(`--port: found ${port}, expected a fixed port number.`);
   checkHost(host, options);
-  const set = keyValues(options.set);
+  const set = parseKeyValues(options.set);
   if ("wrong" in set) {
     throw new Error(`--set: found '${set.wrong}', expected KEY=VALUE, such as num.partitions=3.`);
   }
-  const reservedKey = Object.keys(set.pairs).find((key) => ownKeys.has(key));
+  const reservedKey = Object.keys(set.pairs).find((key) => reservedKeys.has(key));
   if (reservedKey === undefined) return set.pairs;
   throw new Error(
     `--set cannot change ${reservedKey}, which this command manages. Use --host, --port or --data-dir.`,
@@ -93,27 +93,27 @@ function checkHost(host: string, { secure, insecureListen }: StartOptions): void
 /** Runs the controllers. Returns the exit code, or undefined if the node ID was already taken. */
 async function run(context: QuorumContext, options: StartOptions): Promise<number | undefined> {
   const { services, io, directory } = context;
-  const present = directory.plan.controllers.filter((each) => mayStart(context, each));
-  await checkPorts(context, present);
+  const startableControllers = directory.plan.controllers.filter((each) => mayStart(context, each));
+  await checkPorts(context, startableControllers);
 
-  const controllers = new KafkaControllers(context, present);
+  const controllers = new KafkaControllers(context, startableControllers);
   try {
-    if (present.length === 0) return 1;
-    await warnOfUnenforcedAcls(context, directory.dataDirOf(present[0]!));
-    for (const each of present) await untilSpaceFor(context, each);
+    if (startableControllers.length === 0) return 1;
+    await warnOfUnenforcedAcls(context, directory.dataDirOf(startableControllers[0]!));
+    for (const each of startableControllers) await untilSpaceFor(context, each);
 
     io.err(`Starting Apache Kafka ${context.kafka.version}.`);
     controllers.start();
     if (!(await formQuorum(context, controllers))) return undefined;
-    if (controllers.running.size === 0) return 1;
+    if (controllers.processes.size === 0) return 1;
 
     printBanner(context, controllers, options);
-    const ends = Array.from(controllers.running.keys(), async (nodeId) => {
-      const end = await controllers.describeExit(nodeId);
-      if (!services.stop.aborted) io.err(`${end}\nRun this command again to restart it.`);
+    const exits = Array.from(controllers.processes.keys(), async (nodeId) => {
+      const exitMessage = await controllers.describeExit(nodeId);
+      if (!services.stop.aborted) io.err(`${exitMessage}\nRun this command again to restart it.`);
     });
     if (!services.stop.aborted)
-      await Promise.race([Promise.all(ends), once(services.stop, "abort")]);
+      await Promise.race([Promise.all(exits), once(services.stop, "abort")]);
     return services.stop.aborted ? 0 : 1;
   } finally {
     if (services.stop.aborted) io.err("Stopping. Send a second signal to exit immediately.");
@@ -159,14 +159,14 @@ function mayStart(
 
 function printBanner(
   { services, directory, io }: QuorumContext,
-  { running }: KafkaControllers,
+  { processes }: KafkaControllers,
   { from, secure }: StartOptions,
 ): void {
   const { host, controllers, clusterId } = directory.plan;
-  const voters = controllers.filter(({ nodeId }) => running.has(nodeId));
+  const voters = controllers.filter(({ nodeId }) => processes.has(nodeId));
   for (const { nodeId, port } of voters) {
     io.out(
-      `controller-${nodeId}  ${addressText({ host, port })}  process ${running.get(nodeId)?.pid}`,
+      `controller-${nodeId}  ${addressText({ host, port })}  process ${processes.get(nodeId)?.pid}`,
     );
   }
   io.out(
@@ -177,10 +177,10 @@ function printBanner(
   const controller = { host, port: voters[0]!.port };
   const context = { commandName: services.commandName, secure, controller };
 
-  const old = from === undefined ? undefined : readIdentity(services.runtime, from);
-  if (old !== undefined && !running.has(old.nodeId)) {
+  const sourceNode = from === undefined ? undefined : readIdentity(services.runtime, from);
+  if (sourceNode !== undefined && !processes.has(sourceNode.nodeId)) {
     io.out(
-      `  ${brokerCommand(context, host)} --node-id ${old.nodeId} --data-dir ${quoteArgument(from!)}`,
+      `  ${brokerCommand(context, host)} --node-id ${sourceNode.nodeId} --data-dir ${quoteArgument(from!)}`,
     );
   }
   const port = isLoopbackHost(host) ? " --port PORT" : "";

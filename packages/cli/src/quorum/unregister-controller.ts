@@ -2,7 +2,7 @@ import type { PublicAdmin } from "@naru/client/tools";
 import { isProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
 
-const NOTHING_TO_DO: readonly string[] = ["CONTROLLER_ID_NOT_REGISTERED", "UNSUPPORTED_VERSION"];
+const IGNORED_ERRORS: readonly string[] = ["CONTROLLER_ID_NOT_REGISTERED", "UNSUPPORTED_VERSION"];
 
 /**
  * Removes a controller's registration, which could block feature upgrades. Returns false if there
@@ -16,7 +16,7 @@ export async function unregisterController(
   try {
     await admin.unregisterController(controllerId);
   } catch (error) {
-    if (isProtocolError(error) && NOTHING_TO_DO.includes(error.code)) return false;
+    if (isProtocolError(error) && IGNORED_ERRORS.includes(error.code)) return false;
     throw error;
   }
 

@@ -12,7 +12,7 @@ export interface QuorumLeader {
   readonly clusterId: string;
   readonly quorum: QuorumInfo;
   /** Whether voters can be added. False for Naru's controller and for a static quorum. */
-  readonly takesVoters: boolean;
+  readonly canAddVoters: boolean;
 }
 
 /** Finds the leader through any of the controllers, and runs `use`. Rejects if there is none. */
@@ -47,7 +47,7 @@ export async function withLeader<T>(
       admin,
       clusterId: clusterId ?? "",
       quorum,
-      takesVoters: supportsVoterChanges,
+      canAddVoters: supportsVoterChanges,
     });
   } finally {
     cluster.close();

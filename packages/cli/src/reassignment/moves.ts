@@ -11,16 +11,16 @@ import {
 } from "@naru/client/tools";
 import { groupBy } from "@naru/runtime";
 import type { Io } from "../io.ts";
-import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
+import { signalExitCode } from "../kafka-tools/framework/tool.ts";
 import { nameOf } from "../name-of.ts";
-import { inUnits } from "../progress.ts";
+import { formatBinaryBytes } from "../progress.ts";
 import type { Services } from "../services.ts";
 
 const POLL_INTERVAL_MS = 500;
 /** Without a terminal, progress is logged once per this many polls, or every ten seconds. */
 const POLLS_PER_LINE = 20;
 /** Extra polls to allow for broker metadata that lags behind the controller. */
-const LATE_POLLS_MAX = 20;
+const STALE_POLLS_MAX = 20;
 
 /** The context of a command that reassigns partitions. */
 export interface ReassignmentContext {
@@ -60,29 +60,31 @@ export async function beginMoves(
 }
 
 /** Prints progress until the reassignment ends. Returns 0 if all targets were reached. */
-export async function followMoves(
+export async function waitForMoves(
   context: ReassignmentContext,
   moves: readonly Move[],
 ): Promise<number> {
   const { admin, services, io } = context;
   const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas.join()]));
 
-  for (let polls = 1, latePolls = 0; !services.stop.aborted; polls += 1) {
+  for (let polls = 1, stalePolls = 0; !services.stop.aborted; polls += 1) {
     const layout = await readLayout(admin);
     const targeted = layout.partitions.filter((each) => targets.has(nameOf(each)));
     const moving = targeted.filter(({ isMoving }) => isMoving);
-    const elsewhere = targeted.filter((each) => each.replicas.join() !== targets.get(nameOf(each)));
+    const offTargetPartitions = targeted.filter(
+      (each) => each.replicas.join() !== targets.get(nameOf(each)),
+    );
 
     if (moving.length > 0) {
-      const text = `${targeted.length - moving.length} of ${partitionsText(targeted.length)} moved${restText(layout, moving)}`;
+      const text = `${targeted.length - moving.length} of ${partitionsText(targeted.length)} moved${formatRemainingWork(layout, moving)}`;
       io.progress(text);
       if (!io.isStderrTty && polls % POLLS_PER_LINE === 0) io.err(text);
-    } else if (elsewhere.length === 0) {
+    } else if (offTargetPartitions.length === 0) {
       if (targeted.length > 0) io.err(`Moved ${partitionsText(targeted.length)}.`);
       return 0;
-    } else if (latePolls++ === LATE_POLLS_MAX) {
+    } else if (stalePolls++ === STALE_POLLS_MAX) {
       io.err(
-        `Another client cancelled or changed the reassignment of ${elsewhere.map(nameOf).join(", ")}.`,
+        `Another client cancelled or changed the reassignment of ${offTargetPartitions.map(nameOf).join(", ")}.`,
       );
       return 1;
     }
@@ -92,23 +94,26 @@ export async function followMoves(
   io.err(
     "The reassignment continues in the background. Run the same command to follow its progress.",
   );
-  return exitCodeOfStop(services);
+  return signalExitCode(services);
 }
 
 /** Formats the bytes left to copy, and the required brokers that are down. */
-function restText({ brokers }: ClusterLayout, moving: readonly PlacedPartition[]): string {
+function formatRemainingWork(
+  { brokers }: ClusterLayout,
+  moving: readonly PlacedPartition[],
+): string {
   const sizes = new Map(brokers.map((broker) => [broker.nodeId, broker.sizes]));
-  const down = new Set<number>();
+  const downBrokerIds = new Set<number>();
   let bytes = 0;
   for (const partition of moving) {
     const { leader = -1, target, replicas, isr } = partition;
     const bytesOn = (id: number): number => sizes.get(id)?.get(nameOf(partition)) ?? 0;
     for (const id of leader < 0 ? replicas : target.filter((each) => !isr.includes(each))) {
       bytes += Math.max(0, bytesOn(leader) - bytesOn(id));
-      if (sizes.get(id) === undefined) down.add(id);
+      if (sizes.get(id) === undefined) downBrokerIds.add(id);
     }
   }
-  return `, ${inUnits(bytes)} to copy.${[...down].map((id) => ` Broker ${id} is down.`).join("")}`;
+  return `, ${formatBinaryBytes(bytes)} to copy.${[...downBrokerIds].map((id) => ` Broker ${id} is down.`).join("")}`;
 }
 
 /** Returns the error message for a partition that cannot be copied because it has no leader. */

@@ -4,7 +4,7 @@ import type { LogLevel } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { addressText } from "../name-of.ts";
-import { kafkaUsers } from "./kafka-users.ts";
+import { kafkaAuthenticator } from "./kafka-authenticator.ts";
 import type { RegistryThreadData } from "./registry-thread.ts";
 import { REGISTRY_PORT, SCHEMAS_TOPIC } from "./schema-options.ts";
 
@@ -20,7 +20,7 @@ async function serve({
   const runtime = nodeRuntime();
   const accessOf =
     users &&
-    kafkaUsers({
+    kafkaAuthenticator({
       client: users,
       mechanism: "SCRAM-SHA-512",
       topic: SCHEMAS_TOPIC,
@@ -31,11 +31,16 @@ async function serve({
   const consolePassword = randomUUID();
   const isConsole = (password: string): boolean =>
     runtime.crypto.isEqual(Buffer.from(password), Buffer.from(consolePassword));
-  const at = (level: LogLevel) => (message: string) => logPort.postMessage([level, message], []);
+  const logAt = (level: LogLevel) => (message: string) => logPort.postMessage([level, message], []);
 
   const registry = await startSchemaRegistry({
     ...client,
-    logger: { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") },
+    logger: {
+      error: logAt("error"),
+      warn: logAt("warn"),
+      info: logAt("info"),
+      debug: logAt("debug"),
+    },
     runtime,
     tls,
     port,
@@ -44,8 +49,8 @@ async function serve({
       accessOf && ((user, password) => (isConsole(password) ? "read" : accessOf(user, password))),
   });
 
-  const url = registry.url.replace(/localhost:(\d+)/, (_, bound) =>
-    addressText({ host: publicHost ?? "localhost", port: Number(bound) }),
+  const url = registry.url.replace(/localhost:(\d+)/, (_, boundPort) =>
+    addressText({ host: publicHost ?? "localhost", port: Number(boundPort) }),
   );
   parentPort!.postMessage(
     { url, ...(users && { ssl: users.ssl, basicAuthUserInfo: `console:${consolePassword}` }) },

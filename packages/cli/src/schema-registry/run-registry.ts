@@ -2,8 +2,8 @@ import { once } from "node:events";
 import type { KafkaOptions } from "@naru/client";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import type { Io } from "../io.ts";
-import { settingsIn, type Services } from "../services.ts";
-import { kafkaUsers } from "./kafka-users.ts";
+import { readCommandConfig, type Services } from "../services.ts";
+import { kafkaAuthenticator } from "./kafka-authenticator.ts";
 import type { ServerOptions } from "./schema-options.ts";
 
 const SLOW_START_MS = 3_000;
@@ -21,7 +21,7 @@ export async function runRegistry(
   if (subjectAcls && !options.authenticate)
     throw new Error("--subject-acls requires --authenticate.");
 
-  const { settings, notes } = await settingsIn(options.commandConfig, services);
+  const { settings, notes } = await readCommandConfig(options.commandConfig, services);
   for (const note of notes) io.err(note);
   const client = {
     ...settings,
@@ -47,7 +47,13 @@ export async function runRegistry(
         ? undefined
         : { cert: await readText(tlsCert), key: await readText(tlsKey ?? tlsCert) },
     authenticate: options.authenticate
-      ? kafkaUsers({ client, mechanism: mechanismOf(settings), topic, subjectAcls, runtime })
+      ? kafkaAuthenticator({
+          client,
+          mechanism: mechanismOf(settings),
+          topic,
+          subjectAcls,
+          runtime,
+        })
       : undefined,
   });
   notice.cancel();
@@ -58,7 +64,9 @@ export async function runRegistry(
   return 0;
 }
 
-function mechanismOf({ sasl }: KafkaOptions): Parameters<typeof kafkaUsers>[0]["mechanism"] {
+function mechanismOf({
+  sasl,
+}: KafkaOptions): Parameters<typeof kafkaAuthenticator>[0]["mechanism"] {
   if (sasl !== undefined && "password" in sasl) return sasl.mechanism;
   throw new Error(
     "--authenticate requires a --command-config file with SASL PLAIN or SCRAM. Users authenticate with the same mechanism.",

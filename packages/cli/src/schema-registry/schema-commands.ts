@@ -7,7 +7,7 @@ import {
   type SchemaVersion,
 } from "@naru/schema-registry/tools";
 import { printText, type Io } from "../io.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { readCommandConfig, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { registryConnection } from "./registry-connection.ts";
 import type {
@@ -110,11 +110,11 @@ export async function checkSchema(
 
   if (options.json) io.out(JSON.stringify({ subject, subjectExists, isCompatible, messages }));
   else {
-    const is = isCompatible ? "is" : "is not";
+    const verb = isCompatible ? "is" : "is not";
     io.out(
       subjectExists
-        ? `${file} ${is} compatible with ${subject}.`
-        : `Subject ${subject} does not exist. ${file} ${is} valid as its first version.`,
+        ? `${file} ${verb} compatible with ${subject}.`
+        : `Subject ${subject} does not exist. ${file} ${verb} valid as its first version.`,
     );
     for (const message of messages) io.out(`  ${message}`);
   }
@@ -145,7 +145,7 @@ export async function connect(
   options: Pick<ListOptions, "commandConfig" | "schemaRegistry">,
   services: Services,
 ): Promise<SchemaRegistryClient> {
-  const { settings } = await settingsIn(options.commandConfig, services);
+  const { settings } = await readCommandConfig(options.commandConfig, services);
   return new SchemaRegistryClient({
     ...registryConnection(options.schemaRegistry, settings),
     maxRetries: 0,

@@ -74,8 +74,8 @@ function referenceNames(
   from: string,
 ): string[] {
   if (type !== "PROTOBUF") return [relative(dirname(from), path).replaceAll(sep, "/")];
-  const steps = resolve(path).split(sep);
-  return steps.map((_, index) => steps.slice(index).join("/"));
+  const segments = resolve(path).split(sep);
+  return segments.map((_, index) => segments.slice(index).join("/"));
 }
 
 async function fetchSubjects(

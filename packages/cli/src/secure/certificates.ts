@@ -51,7 +51,7 @@ export async function makeCertificate({
     signingKey: issuer === undefined ? privateKey : await signingKeyOf(issuer),
     signingAlgorithm: algorithm,
     extensions: [
-      ...usesOf(names),
+      ...usageExtensions(names),
       // Python 3.13 rejects certificates without these two extensions.
       await x509.SubjectKeyIdentifierExtension.create(publicKey),
       await x509.AuthorityKeyIdentifierExtension.create(authority?.publicKey ?? publicKey),
@@ -67,7 +67,7 @@ function signingKeyOf({ key }: CertifiedKey): Promise<webcrypto.CryptoKey> {
   return webcrypto.subtle.importKey("pkcs8", pkcs8, algorithm, false, ["sign"]);
 }
 
-function usesOf(names: readonly string[] | undefined): x509.Extension[] {
+function usageExtensions(names: readonly string[] | undefined): x509.Extension[] {
   const { keyCertSign, digitalSignature } = x509.KeyUsageFlags;
   if (names === undefined) {
     return [

@@ -5,7 +5,7 @@ import os from "node:os";
 import path from "node:path";
 import { after, test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
-import { listOf, movedListeners, type ListenerFlags } from "./secure-entries.ts";
+import { listOf, applyListenerFlags, type ListenerFlags } from "./secure-entries.ts";
 import { SecureDirectory } from "./secure-directory.ts";
 
 const runtime = nodeRuntime();
@@ -49,7 +49,7 @@ test("the directory is not created inside the data directory or in a non-empty d
 
 test("--port and --host change listener addresses but not security protocols", () => {
   const moved = (role: ListenerFlags["role"]): string =>
-    movedListeners(directory.entries(), { role, port: 7, hosts: ["x", "y"] })
+    applyListenerFlags(directory.entries(), { role, port: 7, hosts: ["x", "y"] })
       .map(({ value }) => value)
       .join(" ");
   assert.match(
@@ -61,11 +61,15 @@ test("--port and --host change listener addresses but not security protocols", (
 });
 
 test("a combined node takes its controller's port from the voters, and keeps the other ports", () => {
-  const own = { id: 1, host: "x", port: 8 };
+  const local = { id: 1, host: "x", port: 8 };
   const moved = (other: string): string => {
-    const voters = { own, others: [{ id: 2, host: other, port: 9 }] };
-    return movedListeners(directory.entries(), { role: "both", port: 7, hosts: ["x"], voters })[1]!
-      .value;
+    const voters = { local, others: [{ id: 2, host: other, port: 9 }] };
+    return applyListenerFlags(directory.entries(), {
+      role: "both",
+      port: 7,
+      hosts: ["x"],
+      voters,
+    })[1]!.value;
   };
   assert.match(moved("y"), /^SASL_SSL:\/\/x:7,INTERNAL:\/\/x:9\d+,CONTROLLER:\/\/x:8$/);
   assert.match(moved("x"), /INTERNAL:\/\/x:0,/);

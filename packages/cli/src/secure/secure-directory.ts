@@ -17,7 +17,7 @@ import { addressText } from "../name-of.ts";
 import { clientSnippets } from "../user/client-snippets.ts";
 import { newPassword } from "../user/passwords.ts";
 import type { CertifiedKey } from "./certificates.ts";
-import { ORIGIN, serverProperties } from "./server-properties.ts";
+import { ORIGINAL_PATH_PREFIX, serverProperties } from "./server-properties.ts";
 
 /** The startup options that a new directory stores. */
 export interface SecureRequest {
@@ -59,9 +59,9 @@ export class SecureDirectory {
         `--host: found '${invalid}', expected a host name or IP address that other machines can connect to.`,
       );
 
-    this.checkApartFrom(dataDir);
+    this.checkOutsideDataDir(dataDir);
     this.#makePrivate();
-    await this.#certify(hosts);
+    await this.#ensureCertificate(hosts);
     if (!this.isNew) return;
 
     const [host] = hosts;
@@ -86,7 +86,7 @@ export class SecureDirectory {
   /**
    * Throws if this is inside the data directory, where Apache Kafka rejects unknown directories.
    */
-  checkApartFrom(dataDir: string): void {
+  checkOutsideDataDir(dataDir: string): void {
     if (!isInside(this.path, path.resolve(dataDir))) return;
     throw new Error(
       `${this.path} is inside the data directory, so backups of the data would include the ` +
@@ -103,21 +103,21 @@ export class SecureDirectory {
    */
   entries(): ConfigEntry[] {
     const text = this.#read("server.properties");
-    const origin =
+    const originalPath =
       text
         .split(/\r?\n/)
-        .find((line) => line.startsWith(ORIGIN))
-        ?.slice(ORIGIN.length) ?? this.path;
+        .find((line) => line.startsWith(ORIGINAL_PATH_PREFIX))
+        ?.slice(ORIGINAL_PATH_PREFIX.length) ?? this.path;
 
     return parseProperties(text).map(({ key, value, line }) => {
       const hasMoved =
         key === "log.dirs"
-          ? isInside(value, path.dirname(origin)) && !fs.existsSync(value)
-          : isInside(value, origin);
+          ? isInside(value, path.dirname(originalPath)) && !fs.existsSync(value)
+          : isInside(value, originalPath);
       const source = `${this.fileOf("server.properties")} line ${line}`;
       return {
         key,
-        value: hasMoved ? path.resolve(this.path, path.relative(origin, value)) : value,
+        value: hasMoved ? path.resolve(this.path, path.relative(originalPath, value)) : value,
         source,
       };
     });
@@ -192,12 +192,12 @@ export class SecureDirectory {
     }
   }
 
-  async #certify(hosts: readonly string[]): Promise<void> {
+  async #ensureCertificate(hosts: readonly string[]): Promise<void> {
     if (!this.isNew && hosts.length === 0) return;
-    const present = this.#has("server.pem")
+    const currentCert = this.#has("server.pem")
       ? new X509Certificate(this.#read("server.pem"))
       : undefined;
-    if (present !== undefined && hosts.every((host) => hasName(present, host))) return;
+    if (currentCert !== undefined && hosts.every((host) => hasName(currentCert, host))) return;
 
     const { makeCertificate } = await import("./certificates.ts");
     const nowMs = this.#runtime.clock.nowMs();
@@ -207,8 +207,8 @@ export class SecureDirectory {
       this.#write("ca.crt", generated.certificate);
     }
 
-    const issuer = this.#issuerOf(present, hosts);
-    const names = [...new Set([...namesOf(present), ...hosts])];
+    const issuer = this.#issuerOf(currentCert, hosts);
+    const names = [...new Set([...namesOf(currentCert), ...hosts])];
     const { key, certificate } = await makeCertificate({
       subject: "CN=naru",
       issuer,
@@ -219,9 +219,9 @@ export class SecureDirectory {
   }
 
   /** Returns the CA to sign with. Throws rather than replace a certificate from another CA. */
-  #issuerOf(present: X509Certificate | undefined, hosts: readonly string[]): CertifiedKey {
+  #issuerOf(currentCert: X509Certificate | undefined, hosts: readonly string[]): CertifiedKey {
     const certificate = this.#read("ca.crt");
-    const isIssuedByAuthority = present?.checkIssued(new X509Certificate(certificate)) ?? true;
+    const isIssuedByAuthority = currentCert?.checkIssued(new X509Certificate(certificate)) ?? true;
     if (isIssuedByAuthority && this.#has("ca.key"))
       return { certificate, key: this.#read("ca.key") };
     throw new Error(
@@ -247,9 +247,9 @@ export class SecureDirectory {
 
   /** Writes a file atomically, because a running broker may read it at any time. */
   #write(name: string, text: string): void {
-    const part = this.fileOf(`${name}.${process.pid}.part`);
-    fs.writeFileSync(part, text, { mode: 0o600, flush: true });
-    fs.renameSync(part, this.fileOf(name));
+    const tempFile = this.fileOf(`${name}.${process.pid}.part`);
+    fs.writeFileSync(tempFile, text, { mode: 0o600, flush: true });
+    fs.renameSync(tempFile, this.fileOf(name));
   }
 }
 

@@ -39,15 +39,15 @@ export function listenerNames(entries: readonly ConfigEntry[]): {
 }
 
 /** Returns `listeners` and `advertised.listeners` with the flags applied. Protocols are kept. */
-export function movedListeners(
+export function applyListenerFlags(
   entries: readonly ConfigEntry[],
   { role, port, hosts, voters }: ListenerFlags,
 ): ConfigEntry[] {
   const { clients, internal, controller } = listenerNames(entries);
   const sharesMachine =
-    voters?.others.some(({ host }) => host === voters.own.host) ?? role === "broker";
+    voters?.others.some(({ host }) => host === voters.local.host) ?? role === "broker";
   const portOf = (listener: Listener): number => {
-    if (voters !== undefined && listener.name === controller) return voters.own.port;
+    if (voters !== undefined && listener.name === controller) return voters.local.port;
     if (port === undefined) return listener.port;
     if (listener.name === (role === "controller" ? controller : clients)) return port;
     // Brokers on one machine share this file, so use an ephemeral port. The controller publishes
@@ -55,7 +55,7 @@ export function movedListeners(
     return sharesMachine && listener.name === internal ? 0 : listener.port;
   };
 
-  const moved = (key: string, host: string | undefined): ConfigEntry => {
+  const rewriteEntry = (key: string, host: string | undefined): ConfigEntry => {
     const configured = listenersOf(entries, key);
     const value = (configured.length > 0 ? configured : listenersOf(entries, "listeners"))
       .filter(({ name }) => role === "both" || (name === controller) === (role === "controller"))
@@ -67,10 +67,10 @@ export function movedListeners(
     return { key, value, source: "--secure" };
   };
 
-  const bound = voters === undefined ? "" : bindHostOf(hosts[0]!);
+  const bindHost = voters === undefined ? "" : bindHostOf(hosts[0]!);
   return [
-    moved("listeners", hosts.length === 0 ? undefined : bound),
-    moved("advertised.listeners", hosts[0]),
+    rewriteEntry("listeners", hosts.length === 0 ? undefined : bindHost),
+    rewriteEntry("advertised.listeners", hosts[0]),
   ];
 }
 

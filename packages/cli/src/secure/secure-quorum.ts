@@ -2,7 +2,7 @@ import type { KafkaOptions } from "@naru/client";
 import type { Runtime } from "@naru/runtime";
 import { settingsOfEntries } from "../command-config.ts";
 import type { DescribeOptions, StartOptions } from "../quorum/quorum-options.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { readCommandConfig, type Services } from "../services.ts";
 import { certificateEntries } from "./secure-entries.ts";
 import { SecureDirectory } from "./secure-directory.ts";
 
@@ -17,12 +17,12 @@ export async function secureQuorum(
   const directory = directoryOf(options, runtime);
   if (directory === undefined) return { properties: {}, settings: {} };
   if (options.join !== undefined) directory.checkExists();
-  directory.checkApartFrom(options.dataDir);
+  directory.checkOutsideDataDir(options.dataDir);
   await directory.prepare({ hosts: options.host === undefined ? [] : [options.host] });
   const entries = directory.entries().filter(({ key }) => SECURITY_KEY.test(key));
   return {
     properties: Object.fromEntries(entries.map(({ key, value }) => [key, value])),
-    settings: byCertificate(directory),
+    settings: certificateClientOptions(directory),
   };
 }
 
@@ -32,9 +32,10 @@ export async function controllerSettings(
   services: Services,
 ): Promise<KafkaOptions> {
   const directory = directoryOf(options, services.runtime);
-  if (directory === undefined) return (await settingsIn(options.commandConfig, services)).settings;
+  if (directory === undefined)
+    return (await readCommandConfig(options.commandConfig, services)).settings;
   directory.checkExists();
-  return byCertificate(directory);
+  return certificateClientOptions(directory);
 }
 
 function directoryOf(
@@ -45,6 +46,6 @@ function directoryOf(
   return secure ? new SecureDirectory(runtime, secureDir) : undefined;
 }
 
-function byCertificate(directory: SecureDirectory): KafkaOptions {
+function certificateClientOptions(directory: SecureDirectory): KafkaOptions {
   return settingsOfEntries(certificateEntries(directory.entries(), "CONTROLLER")).settings;
 }

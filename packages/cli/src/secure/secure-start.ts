@@ -7,7 +7,7 @@ import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
 import { quoteArgument, userShell } from "../shell.ts";
-import { externalEntries, setEntries } from "../start/config-entries.ts";
+import { externalEntries, parseSetFlags } from "../start/config-entries.ts";
 import { clusterEntries } from "../start/controller.ts";
 import type { ConsoleClients } from "../start/start-console.ts";
 import type { StartOptions } from "../start/start-options.ts";
@@ -20,7 +20,7 @@ import {
   listenerNames,
   listenersOf,
   listOf,
-  movedListeners,
+  applyListenerFlags,
   type ListenerFlags,
 } from "./secure-entries.ts";
 import { ADMIN, SecureDirectory } from "./secure-directory.ts";
@@ -42,19 +42,22 @@ export class SecureStart {
     { runtime, readText }: Services,
   ): Promise<SecureStart> {
     const directory = new SecureDirectory(runtime, options.secureDir);
-    if (options.dataDir !== undefined) directory.checkApartFrom(options.dataDir);
+    if (options.dataDir !== undefined) directory.checkOutsideDataDir(options.dataDir);
     if (options.controllers !== undefined) directory.checkExists();
 
     const isBroker = options.role === undefined;
-    const set = [...(await externalEntries(options, readText)), ...setEntries(options.set)];
-    const flags = [...set, ...clusterEntries(options)];
+    const explicitEntries = [
+      ...(await externalEntries(options, readText)),
+      ...parseSetFlags(options.set),
+    ];
+    const flags = [...explicitEntries, ...clusterEntries(options)];
     const overrides = [...flags, ...voterEntries(options, flags)];
     const voters = votersIn([...(directory.isNew ? [] : directory.entries()), ...overrides]);
-    const hosts = [...new Set([...options.host, ...(voters ? [voters.own.host] : [])])];
+    const hosts = [...new Set([...options.host, ...(voters ? [voters.local.host] : [])])];
 
     await directory.prepare({
       hosts,
-      controllerPort: voters?.own.port,
+      controllerPort: voters?.local.port,
       port: isBroker ? options.port : undefined,
       dataDir: isBroker && options.brokers === undefined ? options.dataDir : undefined,
     });
@@ -67,16 +70,16 @@ export class SecureStart {
     { overrides, voters }: { overrides: readonly ConfigEntry[]; voters: Voters | undefined },
   ) {
     const isController = options.role !== undefined;
-    const replaced = [
+    const replacedKeys = [
       ...(options.memory || isController ? ["log.dirs"] : []),
       ...(isController ? ["node.id"] : []),
     ];
     const userEntries = [
-      ...directory.entries().filter(({ key }) => !replaced.includes(key)),
+      ...directory.entries().filter(({ key }) => !replacedKeys.includes(key)),
       ...overrides,
     ];
     const role = options.role ?? roleOf(userEntries);
-    for (const dataDir of listOf(userEntries, "log.dirs")) directory.checkApartFrom(dataDir);
+    for (const dataDir of listOf(userEntries, "log.dirs")) directory.checkOutsideDataDir(dataDir);
     this.directory = directory;
     this.listeners = listenerNames(userEntries);
     this.entries = [
@@ -85,11 +88,11 @@ export class SecureStart {
         ({ key, value }) =>
           role === "broker" || key !== "controller.quorum.bootstrap.servers" || value.includes(","),
       ),
-      ...movedListeners(userEntries, { role, port: options.port, hosts: options.host, voters }),
+      ...applyListenerFlags(userEntries, { role, port: options.port, hosts: options.host, voters }),
       ...overrides.filter(({ key }) => key === "advertised.listeners"),
     ];
     this.#voters = voters;
-    this.#listAllHosts();
+    this.#saveBootstrapServers();
 
     // In a new cluster, any node may create the user first, from its copy of the secure directory.
     const dataDirs =
@@ -104,7 +107,7 @@ export class SecureStart {
   }
 
   /** Explains how the other machines of a new cluster get their certificates. */
-  mentionCopy(io: Pick<StartOutput, "status">): void {
+  printCopyInstructions(io: Pick<StartOutput, "status">): void {
     const hosts = this.#otherHosts();
     if (!this.directory.isNew || hosts.length === 0) return;
     io.status(
@@ -115,7 +118,7 @@ export class SecureStart {
   }
 
   /** Lists every host in admin.properties, so that clients can bootstrap while one is down. */
-  #listAllHosts(): void {
+  #saveBootstrapServers(): void {
     const hosts = this.#otherHosts();
     if (hosts.length === 0) return;
     const advertised = listenersOf(this.entries, "advertised.listeners").find(
@@ -129,7 +132,7 @@ export class SecureStart {
 
   #otherHosts(): string[] {
     const hosts = this.#voters?.others.map(({ host }) => host) ?? [];
-    return hosts.filter((host) => host !== this.#voters?.own.host);
+    return hosts.filter((host) => host !== this.#voters?.local.host);
   }
 
   printBanner(broker: Broker, services: Services, io: Pick<Io, "out">): void {
@@ -156,17 +159,20 @@ export class SecureStart {
    */
   async consoleClients(advertised: Broker["advertisedListeners"]): Promise<ConsoleClients> {
     const { settingsOfEntries } = await import("../command-config.ts");
-    const at = (listener: string, entries: readonly ConfigEntry[]): ConsoleClients["client"] => ({
+    const clientOptionsFor = (
+      listener: string,
+      entries: readonly ConfigEntry[],
+    ): ConsoleClients["client"] => ({
       ...settingsOfEntries(entries).settings,
       bootstrapServers: advertised.filter(({ name }) => name === listener).map(addressText),
     });
     const { internal, clients } = this.listeners;
-    const trust = certificateEntries(this.entries, clients).filter(
+    const trustEntries = certificateEntries(this.entries, clients).filter(
       ({ key }) => !key.startsWith("ssl.key"),
     );
     return {
-      client: at(internal, certificateEntries(this.entries, internal)),
-      users: at(clients, trust),
+      client: clientOptionsFor(internal, certificateEntries(this.entries, internal)),
+      users: clientOptionsFor(clients, trustEntries),
     };
   }
 
@@ -179,7 +185,7 @@ export class SecureStart {
   printExamples(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
     const file = displayPath(this.directory.fileOf("admin.properties"));
-    const storedServers =
+    const serverFlag =
       this.directory.adminSetting("bootstrap.servers")?.split(",").includes(address) === true
         ? ""
         : ` --bootstrap-server ${address}`;
@@ -190,7 +196,7 @@ export class SecureStart {
     const config = quoteArgument(file.replace(/^\.\//, ""));
     const print = (argLine: string, comment = ""): void => {
       const suffix = userShell === "posix" ? comment : ` --command-config ${config}`;
-      io.out(`  ${naru} ${argLine}${storedServers}${suffix}`);
+      io.out(`  ${naru} ${argLine}${serverFlag}${suffix}`);
     };
     if (userShell === "posix") io.out(`  export NARU_COMMAND_CONFIG=${config}`);
     print("topic create greetings");

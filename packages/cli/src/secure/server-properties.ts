@@ -1,5 +1,5 @@
 import { addressText } from "../name-of.ts";
-import { propertyValue } from "../user/client-snippets.ts";
+import { escapePropertyValue } from "../user/client-snippets.ts";
 
 /** The paths, host and ports chosen at the first start. */
 export interface NodeLocations {
@@ -15,11 +15,11 @@ export interface NodeLocations {
 }
 
 /** Prefix of the comment that records the original path, so that a copy can relocate its paths. */
-export const ORIGIN = "# Made in ";
+export const ORIGINAL_PATH_PREFIX = "# Made in ";
 
 /** Generates the `server.properties` of a new secure directory. Apache Kafka also accepts it. */
 export function serverProperties({ directory, dataDir, host, ports }: NodeLocations): string {
-  const at = (name: string): string =>
+  const listenersAt = (name: string): string =>
     Object.entries({
       SASL_SSL: ports.clients,
       INTERNAL: ports.internal,
@@ -29,23 +29,23 @@ export function serverProperties({ directory, dataDir, host, ports }: NodeLocati
       .join();
   return `# 'naru start --secure' reads this file. You can edit its Kafka properties.
 # Keep the next line. Naru uses it to adjust the paths below in a copy of this directory.
-${ORIGIN}${directory}
+${ORIGINAL_PATH_PREFIX}${directory}
 process.roles=broker,controller
 node.id=1
-log.dirs=${propertyValue(dataDir)}
+log.dirs=${escapePropertyValue(dataDir)}
 
 # Clients connect to SASL_SSL. Brokers and controllers authenticate each other with mutual TLS.
-listeners=${at(host === undefined ? "localhost" : "")}
-advertised.listeners=${at(host ?? "localhost")}
+listeners=${listenersAt(host === undefined ? "localhost" : "")}
+advertised.listeners=${listenersAt(host ?? "localhost")}
 listener.security.protocol.map=SASL_SSL:SASL_SSL,INTERNAL:SSL,CONTROLLER:SSL
 inter.broker.listener.name=INTERNAL
 controller.listener.names=CONTROLLER
 controller.quorum.bootstrap.servers=localhost:${ports.controller}
 
 ssl.keystore.type=PEM
-ssl.keystore.location=${propertyValue(`${directory}/server.pem`)}
+ssl.keystore.location=${escapePropertyValue(`${directory}/server.pem`)}
 ssl.truststore.type=PEM
-ssl.truststore.location=${propertyValue(`${directory}/ca.crt`)}
+ssl.truststore.location=${escapePropertyValue(`${directory}/ca.crt`)}
 listener.name.internal.ssl.client.auth=required
 listener.name.controller.ssl.client.auth=required
 

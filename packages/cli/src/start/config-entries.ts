@@ -16,16 +16,16 @@ export async function configEntries(
 ): Promise<ConfigEntry[]> {
   const external = await externalEntries(options, readText, environment);
   // A flag overrides the configuration keys that it corresponds to.
-  const replaced = [
+  const replacedKeys = [
     ...(options.dataDir !== undefined || options.memory ? directoryKeys : []),
     ...(options.port === undefined ? [] : ["listeners"]),
   ];
   // --port invalidates the file's advertised listeners, but not those given with --set.
-  const replacedOfFile = options.port === undefined ? [] : ["advertised.listeners"];
+  const replacedFileKeys = options.port === undefined ? [] : ["advertised.listeners"];
   const userEntries = [
-    ...external.filter(({ key }) => !replacedOfFile.includes(key)),
-    ...setEntries(options.set),
-  ].filter(({ key }) => !replaced.includes(key));
+    ...external.filter(({ key }) => !replacedFileKeys.includes(key)),
+    ...parseSetFlags(options.set),
+  ].filter(({ key }) => !replacedKeys.includes(key));
 
   const context = { environment, readText, warn };
   const derived = options.configFromEnv ? await derivedEntries(userEntries, context) : [];
@@ -80,7 +80,7 @@ async function fileEntries(
 }
 
 /** Parses the --set arguments. Throws a ConfigError that lists all malformed ones. */
-export function setEntries(args: readonly string[]): ConfigEntry[] {
+export function parseSetFlags(args: readonly string[]): ConfigEntry[] {
   const invalid = args.filter((arg) => arg.indexOf("=") < 1);
   if (invalid.length > 0) {
     throw new ConfigError(

@@ -17,13 +17,13 @@ const logIn: ConsoleOptions["logIn"] =
   }));
 
 async function serve(): Promise<void> {
-  const running = await startConsole(
+  const webConsole = await startConsole(
     { ...client, logger: { ...silentLogger, warn: logWarning, error: logWarning } },
     { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn, schemaRegistry },
   );
-  post({ to: "out", text: `The console is at ${running.url}.` });
+  post({ to: "out", text: `The console is at ${webConsole.url}.` });
   await once(parentPort!, "message");
-  await running.close();
+  await webConsole.close();
   process.exit();
 }
 

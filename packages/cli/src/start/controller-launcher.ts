@@ -8,7 +8,7 @@ import {
 } from "../local-cluster/kafka-home.ts";
 
 /** Base name of the controller's config and log files. Kafka ignores plain files in `log.dirs`. */
-const STEM = "naru-controller";
+const FILE_BASENAME = "naru-controller";
 const HEADER =
   "# Overwritten by every 'naru start'. Change the node's own configuration instead.\n";
 
@@ -45,8 +45,8 @@ export class KafkaControllerLauncher implements ControllerLauncher {
     dataDir: string,
     properties: ControllerProperties,
   ): ReturnType<ControllerLauncher["launch"]> {
-    const file = `${dataDir}/${STEM}.properties`;
-    const logFile = `${dataDir}/${STEM}.log`;
+    const file = `${dataDir}/${FILE_BASENAME}.properties`;
+    const logFile = `${dataDir}/${FILE_BASENAME}.log`;
     const { values, variables } = withSecretsInVariables(properties);
     writeIfChanged(file, HEADER + propertiesText(values));
     const env = { ...process.env, ...variables };

@@ -16,7 +16,7 @@ const DEFAULT_DATA_DIR = "naru-controller";
 const DEFAULT_NODE_ID = "100";
 
 /** A note printed at startup by every controller that brokers can join. */
-export const WITHOUT_CONTROLLER =
+export const CONTROLLER_DOWN_NOTE =
   "While the controller is down, clients can still produce and consume, but leader " +
   "elections, topic creation, broker registration and ISR changes are unavailable.";
 
@@ -65,7 +65,7 @@ function retentionBytesOf(value: string): number {
   throw new ConfigError([wrongValue({ key: "--retention-total", value, rule })]);
 }
 
-/** Runs `start --role controller`: a dedicated controller, until a stop signal arrives. */
+/** Runs `startCommand --role controller`: a dedicated controller, until a stop signal arrives. */
 export async function runController(
   options: StartOptions,
   entries: readonly ConfigEntry[],
@@ -93,18 +93,18 @@ export async function runController(
   const controller = await startController(controllerOptions);
 
   const { nodeId, host, port } = controller;
-  const listening = host === "127.0.0.1" ? "localhost" : host;
-  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${listening}:${port}.`);
+  const displayHost = host === "127.0.0.1" ? "localhost" : host;
+  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${displayHost}:${port}.`);
   printMetricsUrl(controller, io);
-  io.out(WITHOUT_CONTROLLER);
+  io.out(CONTROLLER_DOWN_NOTE);
 
   io.out("Start brokers in other terminals, each with its own node ID, port and data directory:");
-  const start = brokerCommand({
+  const startCommand = brokerCommand({
     ...services,
     secure: options.secure,
-    controller: { host: listening, port },
+    controller: { host: displayHost, port },
   });
-  io.out(`  ${start} --node-id 1 --port 9092 --data-dir ./broker-1`);
+  io.out(`  ${startCommand} --node-id 1 --port 9092 --data-dir ./broker-1`);
 
   return untilStopped(controller, services, io);
 }

@@ -35,12 +35,12 @@ export async function dev(options: DevOptions, services: Services, io: Io): Prom
     apply: (userEntries: readonly ConfigEntry[]) => withDevEntries(options, userEntries),
     describe: describeDifferences,
   };
-  const parts = { memory: options.dataDir === undefined, console: true, schemaRegistry: true };
-  return start({ ...withoutFlags(), ...options, ...parts, preset }, services, io);
+  const devFlags = { memory: options.dataDir === undefined, console: true, schemaRegistry: true };
+  return start({ ...defaultStartOptions(), ...options, ...devFlags, preset }, services, io);
 }
 
 /** Returns the options that `start` has without any flag. */
-function withoutFlags(): StartOptions {
+function defaultStartOptions(): StartOptions {
   const empty = { switch: false, list: [], text: undefined, integer: undefined };
   const entries = startDeclaration.options.map(({ name, kind }) => [
     name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),

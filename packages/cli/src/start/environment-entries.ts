@@ -12,7 +12,7 @@ const SECRETS_DIRECTORY = "/etc/kafka/secrets";
 const CLUSTER_ID = /^(KAFKA_(KRAFT_)?)?CLUSTER_ID$/;
 const JVM_VARIABLE = /^KAFKA_(VERSION|HOME|(\w+_)?OPTS|JMX_\w+|(TOOLS_)?LOG4J_\w+)$/;
 /** Variables with commands that the image's entry point runs, and the variable that each sets. */
-const commandResults: Readonly<Record<string, string>> = {
+const commandVariables: Readonly<Record<string, string>> = {
   KAFKA_NODE_ID_COMMAND: "KAFKA_CFG_NODE_ID",
   KAFKA_BROKER_ID_COMMAND: "KAFKA_CFG_BROKER_ID",
   BROKER_ID_COMMAND: "KAFKA_CFG_BROKER_ID",
@@ -48,17 +48,17 @@ export function environmentWarnings(
   if (ignored.length > 0)
     warnings.push(`These variables do not apply to Naru's broker: ${ignored.sort().join(", ")}.`);
 
-  const replaced = Object.keys(environment).filter(
+  const overriddenBySecure = Object.keys(environment).filter(
     (name) =>
       isBitnamiVariable(name) ||
       (name === "KAFKA_OPTS" && !ignored.includes(name) && environment[name]),
   );
-  if (secure && replaced.length > 0)
+  if (secure && overriddenBySecure.length > 0)
     warnings.push(
-      `--secure has its own users and certificates, so these variables are not applied: ${replaced.join(", ")}.`,
+      `--secure has its own users and certificates, so these variables are not applied: ${overriddenBySecure.join(", ")}.`,
     );
 
-  for (const [name, result] of Object.entries(commandResults)) {
+  for (const [name, result] of Object.entries(commandVariables)) {
     if (environment[name] && environment[result] === undefined)
       warnings.push(
         `${name} is not applied, because only the image's entry point runs it. Set ${result}.`,
@@ -100,8 +100,8 @@ function mappedEntries(environment: Environment): ConfigEntry[] {
       if (/^KAFKA_CREATE_TOPICS(_SEPARATOR)?$/.test(source))
         return topicEntries(source, environment);
       if (JVM_VARIABLE.test(source) || SERVICE_VARIABLE.test(`${source}=${value}`)) return [];
-      if (isBitnamiVariable(source) || Object.hasOwn(commandResults, source)) return [];
-      return { key: keyOf(source), value: unescaped(value), source };
+      if (isBitnamiVariable(source) || Object.hasOwn(commandVariables, source)) return [];
+      return { key: keyOf(source), value: unescapeValue(value), source };
     });
 }
 
@@ -122,7 +122,7 @@ function keyOf(name: string): string {
 }
 
 /** The images write values into a properties file, which interprets backslashes. */
-function unescaped(value: string): string {
+function unescapeValue(value: string): string {
   const isWindowsPath = process.platform === "win32" && /^([a-z]:|\.\.?|\\)\\/i.test(value);
   if (isWindowsPath) return value;
 

@@ -16,7 +16,7 @@ export function withHostListeners(
   options: StartOptions,
   entries: readonly ConfigEntry[],
 ): readonly ConfigEntry[] {
-  const [host = votersIn(entries)?.own.host] = options.host;
+  const [host = votersIn(entries)?.local.host] = options.host;
   if (hasListeners(entries) && options.host.length > 0)
     throw new Error("--host cannot be used with listeners. Set advertised.listeners instead.");
   if (host === undefined || hasListeners(entries)) return withControllerListener(entries);
@@ -26,9 +26,9 @@ export function withHostListeners(
     : ["PLAINTEXT", 9092];
   const port = options.port ?? defaultPort;
 
-  const entry = (key: string, at: string): ConfigEntry => ({
+  const entry = (key: string, listenerHost: string): ConfigEntry => ({
     key,
-    value: `${name}://${addressText({ host: at, port })}`,
+    value: `${name}://${addressText({ host: listenerHost, port })}`,
     source: "--host",
   });
   const listeners = [entry("listeners", bindHostOf(host)), entry("advertised.listeners", host)];
@@ -37,7 +37,7 @@ export function withHostListeners(
 
 /** Adds the controller listener of a combined node, if only the voter list has its port. */
 export function withControllerListener(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
-  const localVoter = votersIn(entries)?.own;
+  const localVoter = votersIn(entries)?.local;
   const listeners = entries.findLast(({ key }) => key === "listeners");
   if (localVoter === undefined || listeners === undefined) return entries;
   const [name] = (settingOf(entries, "controller.listener.names") ?? "CONTROLLER").split(",");
@@ -47,6 +47,6 @@ export function withControllerListener(entries: readonly ConfigEntry[]): readonl
   // Kafka's controller binds only one of the addresses of a name.
   const host =
     localVoter.host.toLowerCase() === "localhost" ? "127.0.0.1" : bindHostOf(localVoter.host);
-  const added = prefix + addressText({ host, port: localVoter.port });
-  return [...entries, { ...listeners, value: `${listeners.value},${added}` }];
+  const controllerListener = prefix + addressText({ host, port: localVoter.port });
+  return [...entries, { ...listeners, value: `${listeners.value},${controllerListener}` }];
 }

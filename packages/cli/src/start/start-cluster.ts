@@ -7,7 +7,7 @@ import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { echoInto, shellLine, quoteArgument, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
-import { WITHOUT_CONTROLLER } from "./controller.ts";
+import { CONTROLLER_DOWN_NOTE } from "./controller.ts";
 import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 import type { StartOutput } from "./start-output.ts";
@@ -34,8 +34,8 @@ export async function startCluster(
   io: StartOutput,
   secure?: SecureStart,
 ): Promise<number> {
-  const { brokers = 1, port: first = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
-  if (brokers < 1 || first === 0) {
+  const { brokers = 1, port: firstPort = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
+  if (brokers < 1 || firstPort === 0) {
     io.err(
       "--brokers must be at least 1 and cannot be used with --port 0, because brokers need fixed ports.",
     );
@@ -43,7 +43,7 @@ export async function startCluster(
   }
   const { shared, firstMetricsPort } = await readSettings(options, services, secure);
 
-  const begin = (name: string, port: number, role: readonly string[], index = brokers): Member => {
+  const launch = (name: string, port: number, role: readonly string[], index = brokers): Member => {
     const storage = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const metricsPort = firstMetricsPort && firstMetricsPort + index;
     const metrics = metricsPort === undefined ? [] : ["--metrics-port", String(metricsPort)];
@@ -61,20 +61,22 @@ export async function startCluster(
 
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
-    controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
+    controllers.push(
+      launch("controller", firstPort + 1, ["--role", "controller", "--node-id", "100"]),
+    );
     if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
 
-  const flags = brokerArgs(options, first + 1);
+  const flags = brokerArgs(options, firstPort + 1);
   const members = Array.from({ length: brokers }, (_, index) =>
-    begin(
+    launch(
       `broker-${index + 1}`,
-      first + 2 * index,
+      firstPort + 2 * index,
       [...flags, "--node-id", String(index + 1)],
       index,
     ),
   );
-  const started = await startedOf(members, services, io);
+  const started = await waitForStartup(members, services, io);
   const isUp = started.length > 0;
   if (isUp) {
     const all = [...controllers, ...started];
@@ -84,7 +86,7 @@ export async function startCluster(
     const clients = (): Promise<ConsoleClients> => consoleClients(started, secure);
     const allClients = await withRegistry(options, clients, services, io, secure);
     await startConsole(options, allClients, services, io);
-    await serve(all, services, io);
+    await watchUntilStopped(all, services, io);
   }
 
   io.status("Stopping, brokers first. Send a second signal to exit immediately.");
@@ -167,7 +169,7 @@ async function consoleClients(
 }
 
 /** Resolves to the brokers that started. If any did, prints how to recover the others. */
-async function startedOf(
+async function waitForStartup(
   brokers: readonly Member[],
   services: Services,
   io: StartOutput,
@@ -187,7 +189,7 @@ async function startedOf(
 }
 
 /** Waits for a stop signal. When a node exits, prints the command that restarts it. */
-async function serve(
+async function watchUntilStopped(
   members: readonly Member[],
   services: Services,
   io: StartOutput,
@@ -240,7 +242,7 @@ function printBanner(members: readonly Member[], io: StartOutput): void {
     const metrics = metricsPort === undefined ? "" : `  metrics port ${metricsPort}`;
     io.out(`${name.padEnd(10)}  localhost:${port}  process ${node.pid}${metrics}`);
   }
-  if (members.some(({ name }) => name === "controller")) io.out(WITHOUT_CONTROLLER);
+  if (members.some(({ name }) => name === "controller")) io.out(CONTROLLER_DOWN_NOTE);
 }
 
 function printExamples(
@@ -254,8 +256,8 @@ function printExamples(
   const kill = userShell === "posix" ? "kill -9" : "taskkill /f /pid";
   io.out(`Try in another terminal (to test failover, ${kill} any broker):`);
   const addresses = brokers.map(({ port }) => `localhost:${port}`);
-  const at = `--bootstrap-server ${quoteArgument(addresses.join())}`;
-  io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);
-  io.out(`  ${echoInto("hello")} ${commandName} produce greetings ${at}`);
-  io.out(`  ${commandName} topic describe greetings ${at}`);
+  const serverFlag = `--bootstrap-server ${quoteArgument(addresses.join())}`;
+  io.out(`  ${commandName} topic create greetings --partitions 3 ${serverFlag}`);
+  io.out(`  ${echoInto("hello")} ${commandName} produce greetings ${serverFlag}`);
+  io.out(`  ${commandName} topic describe greetings ${serverFlag}`);
 }

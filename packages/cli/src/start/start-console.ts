@@ -66,8 +66,8 @@ export async function startConsole(
     if (!stop.aborted) io[to](text);
   });
   thread.on("error", (error: NodeJS.ErrnoException) => {
-    const next = error.code === "EADDRINUSE" ? " Choose another port with --console-port." : "";
-    io.err(`The console failed, but the broker is still running: ${error.message}${next}`);
+    const hint = error.code === "EADDRINUSE" ? " Choose another port with --console-port." : "";
+    io.err(`The console failed, but the broker is still running: ${error.message}${hint}`);
   });
   stop.addEventListener("abort", () => thread.postMessage("stop", []));
 

@@ -17,7 +17,7 @@ import {
   nodeIdIn,
   printMetricsUrl,
   runController,
-  WITHOUT_CONTROLLER,
+  CONTROLLER_DOWN_NOTE,
 } from "./controller.ts";
 import { KafkaControllerLauncher } from "./controller-launcher.ts";
 import { withHostListeners } from "./host-listeners.ts";
@@ -34,7 +34,7 @@ import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
 import { startOutput, type StartOutput } from "./start-output.ts";
 import { environmentWarnings } from "./environment-entries.ts";
-import { ownerWarning } from "../keeping-owner.ts";
+import { ownerWarning } from "../preserve-file-owner.ts";
 import { handleHangup } from "./handle-hangup.ts";
 
 const DEFAULT_DATA_DIR = "naru-data";
@@ -98,7 +98,7 @@ async function startNodes(
     : undefined;
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
 
-  const entries = secure?.entries ?? (await plainEntries(options, services, io));
+  const entries = secure?.entries ?? (await nonSecureEntries(options, services, io));
   if (!options.memory) warnAboutOwner(options, entries, io);
 
   // Listeners from --secure and --host already include the port. The option would replace them.
@@ -119,7 +119,7 @@ function warnAboutOwner(
   if (warning !== undefined) advise({ logger }, "NARU_DATA_DIRECTORY_OWNER", warning);
 }
 
-async function plainEntries(
+async function nonSecureEntries(
   options: PresetOptions,
   { readText }: Services,
   { logger }: StartOutput,
@@ -159,7 +159,7 @@ async function runBroker(
   io: StartOutput,
   secure: SecureStart | undefined,
 ): Promise<number> {
-  secure?.mentionCopy(io);
+  secure?.printCopyInstructions(io);
   const controllerLauncher = await findControllerLauncher(options, entries, services);
   if (services.stop.aborted) return 0;
 
@@ -302,7 +302,7 @@ function printBanner(
         `${addressText(broker.controllerEndpoint)}. Existing topics, including ` +
         "__consumer_offsets, stay on this node until you reassign them.",
     );
-    io.out(`Stopping this node also stops the controller. ${WITHOUT_CONTROLLER}`);
+    io.out(`Stopping this node also stops the controller. ${CONTROLLER_DOWN_NOTE}`);
   }
 
   printMetricsUrl(broker, io);

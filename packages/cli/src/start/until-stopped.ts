@@ -9,7 +9,7 @@ interface RunningNode {
 
 /** Waits for a stop signal or a disk failure, and then closes the node. */
 export async function untilStopped(
-  running: RunningNode,
+  node: RunningNode,
   { stop }: Pick<Services, "stop">,
   io: StartOutput,
 ): Promise<number> {
@@ -17,8 +17,8 @@ export async function untilStopped(
     if (stop.aborted) resolve("stopped");
     stop.addEventListener("abort", () => resolve("stopped"));
   });
-  await Promise.race([stopped, running.closed]);
+  await Promise.race([stopped, node.closed]);
   io.status("Stopping. Send a second signal to exit immediately.");
-  await running.close();
+  await node.close();
   return 0;
 }

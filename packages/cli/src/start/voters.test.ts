@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setEntries, settingOf } from "./config-entries.ts";
+import { parseSetFlags, settingOf } from "./config-entries.ts";
 import { withHostListeners } from "./host-listeners.ts";
 import type { StartOptions } from "./start-options.ts";
 import { voterEntries } from "./voters.ts";
@@ -8,7 +8,7 @@ import { voterEntries } from "./voters.ts";
 /** Returns these settings of a node on the machine b.example.com. */
 function settings(flags: Partial<StartOptions>, ...keys: string[]) {
   const options = { host: [], set: [], ...flags } as StartOptions;
-  const userEntries = setEntries(options.set);
+  const userEntries = parseSetFlags(options.set);
   const entries = [...userEntries, ...voterEntries(options, userEntries, "b.example.com")];
   return keys.map((key) => settingOf(withHostListeners(options, entries), key));
 }

@@ -18,7 +18,7 @@ export interface Voter {
 
 /** The voters of a combined node's cluster. */
 export interface Voters {
-  readonly own: Voter;
+  readonly local: Voter;
   readonly others: readonly Voter[];
 }
 
@@ -33,7 +33,7 @@ export function votersIn(entries: readonly ConfigEntry[]): Voters | undefined {
   const key = "controller.quorum.voters";
   const all = parseVoters(key, settingOf(entries, key) ?? "");
   const localVoter = all.find(({ id }) => id === nodeIdIn(entries));
-  return localVoter && { own: localVoter, others: all.filter((each) => each !== localVoter) };
+  return localVoter && { local: localVoter, others: all.filter((each) => each !== localVoter) };
 }
 
 /** Returns the settings of --voters. `userEntries` are the user's other settings. */
@@ -67,10 +67,10 @@ export function votersOfFlag(text: string): Voter[] {
 
 function idOfMachine(voters: readonly Voter[], names: readonly string[]): number {
   // Either side may be a short name, and the other one fully qualified.
-  const extendsName = (long: string, short: string): boolean =>
+  const isQualifiedFormOf = (long: string, short: string): boolean =>
     `${long}.`.toLowerCase().startsWith(`${short}.`.toLowerCase());
   const matches = voters.filter(({ host }) =>
-    names.some((name) => extendsName(host, name) || extendsName(name, host)),
+    names.some((name) => isQualifiedFormOf(host, name) || isQualifiedFormOf(name, host)),
   );
   if (matches.length === 1) return matches[0]!.id;
   throw new Error(

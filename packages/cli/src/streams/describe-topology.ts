@@ -41,11 +41,11 @@ export async function describeTopology(
 
   const costs: Cost[] = [];
   for (const optimization of ["none", "all", "naru"]) {
-    const built = builder.build({ topologyOptimization: optimization });
+    const candidate = builder.build({ topologyOptimization: optimization });
     costs.push({
       optimization,
-      topics: topicsRead(built).repartitions.length,
-      bytes: await repartitionBytes(built, sample),
+      topics: topicsRead(candidate).repartitions.length,
+      bytes: await repartitionBytes(candidate, sample),
     });
   }
   const isCurrent = (cost: Cost): number => Number(cost.optimization === topology.optimization);

@@ -7,7 +7,7 @@ import type { DescribeOptions } from "./streams-options.ts";
 
 type Exports = Record<string, Partial<StreamsBuilder> | null | undefined>;
 
-const SOURCE = "@naru/source";
+const SOURCE_CONDITION = "@naru/source";
 
 /** Imports a user's module and returns the StreamsBuilder that it exports. */
 export async function importBuilder({
@@ -30,12 +30,12 @@ export async function importBuilder({
 }
 
 async function importModule(file: string): Promise<Exports> {
-  const sourceConditions = usesCheckout(file) ? [SOURCE] : [];
+  const sourceConditions = usesCheckout(file) ? [SOURCE_CONDITION] : [];
   // The hook matters only in a checkout. Node 20 has no `registerHooks`.
   const hooks = nodeModule.registerHooks?.({
     resolve(specifier, context, next) {
       if (!/^@?naru\//.test(specifier)) return next(specifier, context);
-      const others = [...context.conditions].filter((each) => each !== SOURCE);
+      const others = [...context.conditions].filter((each) => each !== SOURCE_CONDITION);
       return next(specifier, { ...context, conditions: [...sourceConditions, ...others] });
     },
   });
@@ -52,8 +52,8 @@ async function importModule(file: string): Promise<Exports> {
  */
 function usesCheckout(file: string): boolean {
   const directories = createRequire(pathToFileURL(file)).resolve.paths("@naru/streams") ?? [];
-  const found = directories
+  const packageDir = directories
     .map((directory) => `${directory}/@naru/streams`)
     .find((each) => existsSync(each));
-  return found !== undefined && !realpathSync(found).includes("node_modules");
+  return packageDir !== undefined && !realpathSync(packageDir).includes("node_modules");
 }

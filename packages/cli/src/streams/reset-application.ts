@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { connect } from "../schema-registry/schema-commands.ts";
 import { withKafka, type Services } from "../services.ts";
 import { selectTopics, topologyTopics } from "./select-topics.ts";
-import { stoppedApplication } from "./stopped-application.ts";
+import { describeStoppedApplication } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
 
 /** Runs `streams reset`. Fails if the application is still running or does not exist. */
@@ -26,25 +26,25 @@ export async function resetApplication(
 
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
-    const stopped = await stoppedApplication(admin, application, {
+    const appState = await describeStoppedApplication(admin, application, {
       force: options.force,
       inputs: topology?.sources,
     });
-    const { hasGroup, read, topics } = stopped;
+    const { hasGroup, committedPartitions, topics } = appState;
 
     // A subject outlives its topic.
     const names = [...topics, ...allSubjects.flatMap((subject) => topicOf(subject) ?? [])];
-    const { own, kept } = selectTopics(names, { stopped, topology }, options);
-    const internalTopics = own.filter((topic) => topics.includes(topic));
-    const subjects = allSubjects.filter((subject) => own.includes(topicOf(subject) ?? ""));
+    const { toDelete, toKeep } = selectTopics(names, { appState, topology }, options);
+    const internalTopics = toDelete.filter((topic) => topics.includes(topic));
+    const subjects = allSubjects.filter((subject) => toDelete.includes(topicOf(subject) ?? ""));
     if (!hasGroup && internalTopics.length === 0 && subjects.length === 0) {
       io.err(`Application '${application}' does not exist. Run 'naru group list' to list groups.`);
       return 1;
     }
 
-    const inputs = read.filter(({ topic }) => !internalTopics.includes(topic));
+    const inputs = committedPartitions.filter(({ topic }) => !internalTopics.includes(topic));
     if (!dryRun) {
-      await stopped.removeMembers();
+      await appState.removeMembers();
       const { offsets } = await planOffsetReset(clusterBehind(kafka), {
         groupId: application,
         partitions: inputs,
@@ -57,7 +57,7 @@ export async function resetApplication(
       io.out(`${topic} ${dryRun ? "would" : "will"} be read from the beginning.`);
     const verb = dryRun ? "would be" : "was";
     for (const topic of internalTopics) io.out(`${topic} ${verb} deleted.`);
-    for (const topic of kept) io.out(`${topic} ${verb} kept.`);
+    for (const topic of toKeep) io.out(`${topic} ${verb} kept.`);
 
     if (registry !== undefined) await softDelete(registry, subjects, options, io);
     return 0;

@@ -26,17 +26,17 @@ export async function topologyTopics(options: ResetOptions): Promise<TopologyTop
 /** Decides which of `names` a reset deletes. Throws if the owner of one is unknown. */
 export function selectTopics(
   names: readonly string[],
-  { stopped, topology }: { stopped: StoppedApplication; topology: TopologyTopics | undefined },
+  { appState, topology }: { appState: StoppedApplication; topology: TopologyTopics | undefined },
   { application, deleteTopic, keepTopic }: ResetOptions,
-): { own: string[]; kept: string[] } {
-  const { ownersOf } = stopped;
-  const foreign = deleteTopic.find((topic) => ownersOf(topic).length === 0);
-  if (foreign !== undefined)
-    throw new Error(`--delete-topic: ${foreign} is not an internal topic of '${application}'.`);
+): { toDelete: string[]; toKeep: string[] } {
+  const { ownersOf } = appState;
+  const notInternal = deleteTopic.find((topic) => ownersOf(topic).length === 0);
+  if (notInternal !== undefined)
+    throw new Error(`--delete-topic: ${notInternal} is not an internal topic of '${application}'.`);
   const missing = keepTopic.find((topic) => !names.includes(topic));
   if (missing !== undefined) throw new Error(`--keep-topic: ${missing} does not exist.`);
 
-  const isOwn = (topic: string): boolean | undefined => {
+  const shouldDelete = (topic: string): boolean | undefined => {
     if (keepTopic.includes(topic)) return false;
     if (deleteTopic.includes(topic)) return true;
 
@@ -47,14 +47,17 @@ export function selectTopics(
   };
 
   const candidates = [...new Set(names)].filter((topic) => ownersOf(topic).length > 0);
-  const undecided = candidates.filter((topic) => isOwn(topic) === undefined);
+  const undecided = candidates.filter((topic) => shouldDelete(topic) === undefined);
   if (undecided.length > 0) {
     throw new Error(
       "Nothing was changed, because these topic names fit more than one application ID:\n" +
-        `${ownersText(undecided, stopped)}\n` +
+        `${ownersText(undecided, appState)}\n` +
         "Pass --topology with the module that exports the application's StreamsBuilder, or " +
         "name each topic with --delete-topic or --keep-topic.",
     );
   }
-  return { own: candidates.filter(isOwn), kept: candidates.filter((topic) => !isOwn(topic)) };
+  return {
+    toDelete: candidates.filter(shouldDelete),
+    toKeep: candidates.filter((topic) => !shouldDelete(topic)),
+  };
 }

@@ -9,7 +9,7 @@ export interface StoppedApplication {
   /** All topics in the cluster. */
   readonly topics: readonly string[];
   /** The partitions for which the application has committed offsets. */
-  readonly read: readonly TopicPartition[];
+  readonly committedPartitions: readonly TopicPartition[];
   /** Returns the applications that can own a topic, or none unless this one is among them. */
   readonly ownersOf: (topic: string) => readonly string[];
   /** Removes the members that `force` has allowed. */
@@ -17,7 +17,7 @@ export interface StoppedApplication {
 }
 
 /** Describes an application for a reset. Throws if it has members, unless `force` is set. */
-export async function stoppedApplication(
+export async function describeStoppedApplication(
   admin: Admin,
   applicationId: string,
   {
@@ -41,17 +41,17 @@ export async function stoppedApplication(
   };
 
   const topics = (await admin.listTopics()).map(({ name }) => name).sort();
-  const read = (await admin.listConsumerGroupOffsets(applicationId)).filter(({ topic }) =>
-    topics.includes(topic),
+  const committedPartitions = (await admin.listConsumerGroupOffsets(applicationId)).filter(
+    ({ topic }) => topics.includes(topic),
   );
   // A "-changelog" topic with committed offsets is an input, as real changelogs have none.
   const isInput = (name: string): boolean =>
     inputs.includes(name) ||
-    (name.endsWith("-changelog") && read.some(({ topic }) => topic === name));
+    (name.endsWith("-changelog") && committedPartitions.some(({ topic }) => topic === name));
 
   const ownerLists = topics.map((topic) => possibleOwners(topic, topics));
   const owners = new Set(ownerLists.filter((ids) => ids.includes(applicationId)).flat());
-  const offsets = new Map([[applicationId, read]]);
+  const offsets = new Map([[applicationId, committedPartitions]]);
   // Offsets that cannot be read are no evidence, so the owner stays undecided.
   for (const id of groupIds.filter((each) => owners.has(each) && each !== applicationId))
     offsets.set(id, await admin.listConsumerGroupOffsets(id).catch(() => []));
@@ -68,7 +68,7 @@ export async function stoppedApplication(
     const longerIds = possibleOwners(topic, []).filter((id) => id.length > applicationId.length);
     return [...new Set([...ids, ...longerIds.filter((id) => groupIds.includes(id))])];
   };
-  return { hasGroup, groupIds, topics, read, ownersOf, removeMembers };
+  return { hasGroup, groupIds, topics, committedPartitions, ownersOf, removeMembers };
 }
 
 /** An application consumes its repartition topics, and names them after their stores. */
@@ -77,8 +77,10 @@ function narrowByOffsets(
   owners: readonly string[],
   offsets: ReadonlyMap<string, readonly TopicPartition[]>,
 ): readonly string[] {
-  const consumed = internalTopic.replace(/-changelog$/, "-repartition");
-  const readers = owners.filter((id) => offsets.get(id)?.some(({ topic }) => topic === consumed));
+  const repartitionTopic = internalTopic.replace(/-changelog$/, "-repartition");
+  const readers = owners.filter((id) =>
+    offsets.get(id)?.some(({ topic }) => topic === repartitionTopic),
+  );
   return readers.length > 0 ? readers : owners;
 }
 

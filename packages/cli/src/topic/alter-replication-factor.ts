@@ -7,12 +7,12 @@ import {
 import { balanceLeaders } from "../reassignment/leaders.ts";
 import {
   beginMoves,
-  followMoves,
+  waitForMoves,
   leaderlessText,
   printUnregistered,
   type ReassignmentContext,
 } from "../reassignment/moves.ts";
-import { noTopic } from "./no-topic.ts";
+import { unknownTopicText } from "./unknown-topic.ts";
 
 /** Changes the replication factor of one topic, or of all topics. Returns the exit code. */
 export async function alterReplicationFactor(
@@ -23,33 +23,33 @@ export async function alterReplicationFactor(
   const layout = await readLayout(admin);
   const partitions = layout.partitions.filter(({ topic }) => topic === (name ?? topic));
   if (name !== undefined && partitions.length === 0) {
-    io.err(noTopic(name));
+    io.err(unknownTopicText(name));
     return 1;
   }
 
-  const unfinished = partitions.filter(
+  const partitionsToChange = partitions.filter(
     ({ target, isMoving }) => target.length !== count || isMoving,
   );
-  const stuck = unfinished.filter(({ leader }) => leader === undefined);
-  const { moves, unplaced } = planReassignment(layout, unfinished, { count });
+  const leaderless = partitionsToChange.filter(({ leader }) => leader === undefined);
+  const { moves, unplaced } = planReassignment(layout, partitionsToChange, { count });
   if (unplaced.length > 0) {
-    const open = openBrokers(layout);
+    const eligibleBrokers = openBrokers(layout);
     throw new Error(
-      `--replication-factor: found ${count}, expected at most ${open.length}, the number ` +
+      `--replication-factor: found ${count}, expected at most ${eligibleBrokers.length}, the number ` +
         "of running brokers that accept replicas. No replicas were moved. Run 'naru broker " +
         "list' to list brokers.",
     );
   }
 
-  for (const partition of stuck) io.err(leaderlessText(partition));
+  for (const partition of leaderless) io.err(leaderlessText(partition));
   printUnregistered(io, layout, moves);
   await beginMoves(context, moves);
-  const exitCode = await followMoves(context, moves);
+  const exitCode = await waitForMoves(context, moves);
   if (exitCode !== 0) return exitCode;
 
   if (context.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
   const topics = new Set(partitions.map(({ topic }) => topic));
-  if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
+  if ((await balanceLeaders(context, topics)) !== 0 || leaderless.length > 0) return 1;
 
   io.out(
     `${name === undefined ? "Every topic" : `Topic ${name}`} has a replication factor of ${count}.`,

@@ -3,8 +3,8 @@ import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { withCluster, withKafka, type Services } from "../services.ts";
 import { alterReplicationFactor } from "./alter-replication-factor.ts";
-import { keyValues } from "./key-values.ts";
-import { noTopic } from "./no-topic.ts";
+import { parseKeyValues } from "./key-values.ts";
+import { unknownTopicText } from "./unknown-topic.ts";
 import type { AlterOptions } from "./topic-options.ts";
 
 const COMPACTION_NOTE =
@@ -49,7 +49,7 @@ function flagProblem(options: AlterOptions): string | undefined {
 /** Applies the changes that need no reassignment: configuration and partition count. */
 async function alterInPlace(options: AlterOptions, services: Services, io: Io): Promise<number> {
   const { name, partitions, deleteConfig } = options;
-  const configs = keyValues(options.config);
+  const configs = parseKeyValues(options.config);
   if ("wrong" in configs) {
     io.err(`--config: found '${configs.wrong}', expected KEY=VALUE, such as retention.ms=60000.`);
     return 1;
@@ -77,7 +77,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
     const isUnknown =
       error instanceof Error && "code" in error && error.code === "UNKNOWN_TOPIC_OR_PARTITION";
     if (!isUnknown) throw error;
-    io.err(noTopic(name));
+    io.err(unknownTopicText(name));
     return 1;
   }
 }

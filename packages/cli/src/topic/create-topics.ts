@@ -1,7 +1,7 @@
 import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
-import { keyValues } from "./key-values.ts";
+import { parseKeyValues } from "./key-values.ts";
 import type { CreateOptions } from "./topic-options.ts";
 
 /** Runs `topic create`. Returns 0 if every topic was created, or exists with --if-not-exists. */
@@ -10,7 +10,7 @@ export async function createTopics(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const configs = keyValues(options.config);
+  const configs = parseKeyValues(options.config);
   if ("wrong" in configs) {
     io.err(`--config: found '${configs.wrong}', expected KEY=VALUE, such as retention.ms=60000.`);
     return 1;

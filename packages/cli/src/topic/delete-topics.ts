@@ -2,7 +2,7 @@ import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import type { DeleteOptions } from "./topic-options.ts";
-import { noTopic } from "./no-topic.ts";
+import { unknownTopicText } from "./unknown-topic.ts";
 
 const OFFSETS_DELETED =
   "Warning: all consumer groups have lost their committed offsets. A consumer that starts with " +
@@ -25,7 +25,7 @@ export async function deleteTopics(
       if (name === "__consumer_offsets") io.err(OFFSETS_DELETED);
     } else if (error === "UNKNOWN_TOPIC_OR_PARTITION") {
       if (options.ifExists) continue;
-      io.err(noTopic(name));
+      io.err(unknownTopicText(name));
       exitCode = 1;
     } else {
       io.err(`topic ${name}: ${message ?? `the broker returned ${error}.`}`);

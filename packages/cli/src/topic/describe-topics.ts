@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { DescribeOptions } from "./topic-options.ts";
-import { noTopic } from "./no-topic.ts";
+import { unknownTopicText } from "./unknown-topic.ts";
 
 interface PartitionRow {
   readonly partition: number;
@@ -39,22 +39,22 @@ export async function describeTopics(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const found = await withCluster(services, options, async (cluster) => {
+  const results = await withCluster(services, options, async (cluster) => {
     const admin = new ToolAdmin(cluster);
     const topics = await admin.describeTopics(options.names);
     return Promise.all(topics.map((topic) => describe(admin, topic)));
   });
-  const descriptions = found.filter((each) => typeof each !== "string");
-  for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
+  const descriptions = results.filter((each) => typeof each !== "string");
+  for (const problem of results.filter((each) => typeof each === "string")) io.err(problem);
   if (options.json) io.out(JSON.stringify(descriptions));
   else for (const [index, each] of descriptions.entries()) print(each, index > 0, io);
-  return descriptions.length === found.length ? 0 : 1;
+  return descriptions.length === results.length ? 0 : 1;
 }
 
 async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description | string> {
   const { name, topicId, error } = topic;
   if (error === "UNKNOWN_TOPIC_OR_PARTITION") {
-    return noTopic(name);
+    return unknownTopicText(name);
   }
   if (error !== "NONE") return `topic ${name}: the broker returned ${error}.`;
 
@@ -64,7 +64,9 @@ async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description
     admin.listOffsets(name, "latest"),
   ]);
 
-  const overrides = (resource?.configs ?? []).filter((config) => config.configSource === ON_TOPIC);
+  const overrides = (resource?.configs ?? []).filter(
+    (config) => config.configSource === DYNAMIC_TOPIC_CONFIG,
+  );
   return {
     name,
     topicId,
@@ -81,7 +83,7 @@ async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description
 }
 
 /** The DescribeConfigs source of a topic-level override (DYNAMIC_TOPIC_CONFIG). */
-const ON_TOPIC = 1;
+const DYNAMIC_TOPIC_CONFIG = 1;
 
 function print(description: Description, needsSeparator: boolean, io: Io): void {
   if (needsSeparator) io.out("");

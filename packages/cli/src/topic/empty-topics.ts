@@ -3,7 +3,7 @@ import { failureText } from "../failure.ts";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
-import { noTopic } from "./no-topic.ts";
+import { unknownTopicText } from "./unknown-topic.ts";
 import type { EmptyOptions } from "./topic-options.ts";
 
 /** Runs `topic empty`. Returns 0 if every topic was emptied. */
@@ -30,7 +30,7 @@ export async function emptyTopics(
         io.out(`Emptied topic ${name}.`);
       } catch (error) {
         const isMissing = (error as { code?: string }).code === "UNKNOWN_TOPIC_OR_PARTITION";
-        io.err(isMissing ? noTopic(name) : failureText(error));
+        io.err(isMissing ? unknownTopicText(name) : failureText(error));
         exitCode = 1;
       }
     }

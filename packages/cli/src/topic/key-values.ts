@@ -1,5 +1,5 @@
 /** Parses `key=value` arguments into pairs, or returns the first malformed argument. */
-export function keyValues(
+export function parseKeyValues(
   args: readonly string[],
 ): { pairs: Record<string, string> } | { wrong: string } {
   const pairs: Record<string, string> = {};

@@ -11,8 +11,8 @@ import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
-import { noTopic } from "../topic/no-topic.ts";
-import { noTransactionalId } from "./no-transactional-id.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
+import { unknownTransactionalIdText } from "./unknown-transactional-id.ts";
 import type { AbortOptions } from "./transaction-options.ts";
 
 const CHECK_TIMEOUT_MS = 5_000;
@@ -36,7 +36,7 @@ export async function abortTransaction(
 
   const problem = await withCluster(services, options, async (cluster) => {
     if (partition !== undefined) return abortHanging(cluster, partition, startOffset);
-    return abortOf(cluster, id ?? "");
+    return abortById(cluster, id ?? "");
   });
   if (problem === undefined) return 0;
 
@@ -48,8 +48,8 @@ export async function abortTransaction(
  * Aborts an ID's open transaction by fencing its producer, or returns an error message. An unknown
  * ID is rejected first, because fencing would create it.
  */
-async function abortOf(cluster: Cluster, id: string): Promise<string | undefined> {
-  if ((await findTransaction(cluster, id)) === undefined) return noTransactionalId(id);
+async function abortById(cluster: Cluster, id: string): Promise<string | undefined> {
+  if ((await findTransaction(cluster, id)) === undefined) return unknownTransactionalIdText(id);
   await new PublicAdmin(cluster).forceTerminateTransaction(id);
   return undefined;
 }
@@ -67,7 +67,8 @@ async function abortHanging(
   }
   const topicPartition = { topic, partition: Number(digits) };
   const view = (await cluster.refresh([topic])).topics.get(topic);
-  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
+  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION")
+    return unknownTopicText(topic);
   if (!view.partitions.some(({ index }) => index === topicPartition.partition)) {
     return `--partition: '${arg}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
@@ -82,10 +83,11 @@ async function abortAt(
 ): Promise<string | undefined> {
   const admin = new PublicAdmin(cluster);
   const [found] = await admin.describeProducers([topicPartition]).catch(throwFirstFailure);
-  const open = found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
-  const producer = open.find((each) => each.transactionStartOffset === startOffset);
+  const openProducers =
+    found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
+  const producer = openProducers.find((each) => each.transactionStartOffset === startOffset);
   if (producer === undefined) {
-    const starts = open.map((each) => each.transactionStartOffset).join(", ");
+    const starts = openProducers.map((each) => each.transactionStartOffset).join(", ");
     return (
       `No open transaction starts at offset ${startOffset} in ${nameOf(topicPartition)}. Start ` +
       `offsets of open transactions: ${starts === "" ? "none" : starts}.`
@@ -112,21 +114,25 @@ async function abortAt(
 }
 
 /** Returns the transactional ID whose coordinator can still commit an open transaction. */
-async function committableId(cluster: Cluster, open: OpenTransaction): Promise<string | undefined> {
+async function committableId(
+  cluster: Cluster,
+  transaction: OpenTransaction,
+): Promise<string | undefined> {
   const admin = new PublicAdmin(cluster);
   const options = { timeoutMs: CHECK_TIMEOUT_MS };
 
   try {
-    const [listed] = await admin.listTransactions({
+    const [listing] = await admin.listTransactions({
       ...options,
-      producerIds: [producerIdOf(open.producer)],
+      producerIds: [producerIdOf(transaction.producer)],
       states: ["Ongoing", "PrepareCommit"],
     });
-    if (listed === undefined) return undefined;
+    if (listing === undefined) return undefined;
 
-    const described = await admin.describeTransactions([listed.transactionalId], options);
-    return described.find(({ partitions }) => partitions.map(nameOf).includes(nameOf(open)))
-      ?.transactionalId;
+    const descriptions = await admin.describeTransactions([listing.transactionalId], options);
+    return descriptions.find(({ partitions }) =>
+      partitions.map(nameOf).includes(nameOf(transaction)),
+    )?.transactionalId;
   } catch (error) {
     // Operators need this command most when a coordinator is unavailable.
     cluster.logger.warn(`Cannot check that the transaction is hanging. ${messageOf(error)}`);

@@ -2,7 +2,7 @@ import { findTransaction, type Cluster, type TransactionDescription } from "@nar
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
-import { noTransactionalId } from "./no-transactional-id.ts";
+import { unknownTransactionalIdText } from "./unknown-transactional-id.ts";
 import { transactionJson } from "./transaction-json.ts";
 import type { DescribeOptions } from "./transaction-options.ts";
 
@@ -12,24 +12,26 @@ export async function describeTransactions(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const found = await withCluster(services, options, (cluster) =>
+  const results = await withCluster(services, options, (cluster) =>
     Promise.all(options.ids.map((id) => describe(cluster, id))),
   );
-  for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
-  const described = found.filter((each) => typeof each !== "string");
-  if (options.json) io.out(transactionJson(described.map(jsonOf)));
-  else for (const each of described) print(each, services, io);
-  return described.length === found.length ? 0 : 1;
+  for (const problem of results.filter((each) => typeof each === "string")) io.err(problem);
+  const descriptions = results.filter((each) => typeof each !== "string");
+  if (options.json) io.out(transactionJson(descriptions.map(jsonOf)));
+  else for (const each of descriptions) print(each, services, io);
+  return descriptions.length === results.length ? 0 : 1;
 }
 
 async function describe(cluster: Cluster, id: string): Promise<TransactionDescription | string> {
-  return (await findTransaction(cluster, id)) ?? noTransactionalId(id);
+  return (await findTransaction(cluster, id)) ?? unknownTransactionalIdText(id);
 }
 
-function print(found: TransactionDescription, services: Services, io: Io): void {
-  const { producerEpoch, timeoutMs, startMs, partitions } = found;
-  const producerId = found.exactProducerId ?? found.producerId;
-  io.out(`${found.transactionalId}  (${found.state}, coordinator: ${found.coordinatorId})`);
+function print(transaction: TransactionDescription, services: Services, io: Io): void {
+  const { producerEpoch, timeoutMs, startMs, partitions } = transaction;
+  const producerId = transaction.exactProducerId ?? transaction.producerId;
+  io.out(
+    `${transaction.transactionalId}  (${transaction.state}, coordinator: ${transaction.coordinatorId})`,
+  );
   io.out(`  producer ${producerId}, epoch ${producerEpoch}, timeout ${timeoutMs} ms`);
   if (partitions.length === 0) {
     io.out("  No open transaction.");
@@ -39,6 +41,6 @@ function print(found: TransactionDescription, services: Services, io: Io): void 
   io.out(`  open${age} in ${partitions.map(nameOf).join(", ")}`);
 }
 
-function jsonOf({ startMs, ...found }: TransactionDescription): object {
-  return { ...found, startMs: startMs ?? null };
+function jsonOf({ startMs, ...fields }: TransactionDescription): object {
+  return { ...fields, startMs: startMs ?? null };
 }

@@ -2,7 +2,7 @@ import { findHangingTransactions, type OpenTransaction } from "@naru/client/tool
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
-import { noTopic } from "../topic/no-topic.ts";
+import { unknownTopicText } from "../topic/unknown-topic.ts";
 import { transactionJson } from "./transaction-json.ts";
 import type { FindHangingOptions } from "./transaction-options.ts";
 
@@ -17,28 +17,29 @@ export async function findHanging(
   const nowMs = services.runtime.clock.nowMs();
   const { topic, broker, olderThan } = options;
 
-  const found = await withCluster(services, options, async (cluster) => {
+  const hanging = await withCluster(services, options, async (cluster) => {
     const { brokers } = await cluster.refresh([]);
     if (broker !== undefined && !brokers.has(broker)) {
-      const known = [...brokers.keys()].join(", ");
-      return `--broker: found ${broker}, expected one of the cluster's brokers: ${known}.`;
+      const brokerIds = [...brokers.keys()].join(", ");
+      return `--broker: found ${broker}, expected one of the cluster's brokers: ${brokerIds}.`;
     }
     if (topic !== undefined) {
       const view = (await cluster.refresh([topic])).topics.get(topic);
-      if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
+      if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION")
+        return unknownTopicText(topic);
     }
 
     const maxTimeoutMs = olderThan * MINUTE_MS;
     return findHangingTransactions(cluster, { topic, brokerId: broker, maxTimeoutMs });
   });
 
-  if (typeof found === "string") {
-    io.err(found);
+  if (typeof hanging === "string") {
+    io.err(hanging);
     return 1;
   }
-  if (options.json) io.out(transactionJson(found.map(jsonOf)));
-  else if (found.length === 0) io.err("No hanging transactions found.");
-  else for (const line of table(columnsAt(nowMs), found)) io.out(line);
+  if (options.json) io.out(transactionJson(hanging.map(jsonOf)));
+  else if (hanging.length === 0) io.err("No hanging transactions found.");
+  else for (const line of table(columnsAt(nowMs), hanging)) io.out(line);
   return 0;
 }
 

@@ -29,9 +29,9 @@ export async function listTransactions(
       ...(longerThan === undefined ? {} : { durationMs: longerThan }),
     }),
   ).catch((error: unknown) => {
-    const isPattern =
+    const isInvalidPattern =
       error instanceof Error && "code" in error && error.code === "INVALID_REGULAR_EXPRESSION";
-    if (!isPattern) throw error;
+    if (!isInvalidPattern) throw error;
     return `--pattern: found '${pattern}', expected a regular expression in RE2's syntax.`;
   });
   if (typeof all === "string") {
@@ -39,9 +39,9 @@ export async function listTransactions(
     return 1;
   }
 
-  const found = all.toSorted((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
-  if (options.json) io.out(transactionJson(found));
-  else if (found.length === 0) io.err("No transactional IDs found.");
-  else for (const line of table(columns, found)) io.out(line);
+  const transactions = all.toSorted((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
+  if (options.json) io.out(transactionJson(transactions));
+  else if (transactions.length === 0) io.err("No transactional IDs found.");
+  else for (const line of table(columns, transactions)) io.out(line);
   return 0;
 }

@@ -1,7 +1,7 @@
 import type { Admin } from "@naru/client";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
-import { findUser, mechanismsOf } from "./find-user.ts";
+import { requireUserMechanisms, mechanismsOf } from "./find-user.ts";
 import { newPassword, readPassword } from "./passwords.ts";
 import type { AlterOptions, CreateOptions, DeleteOptions } from "./user-options.ts";
 
@@ -70,13 +70,13 @@ export function deleteUser(options: DeleteOptions, services: Services, io: Io): 
 
 /** Sets or deletes the password for each of the user's mechanisms, one per request. */
 async function setPassword(admin: Admin, user: string, password: string | null): Promise<void> {
-  for (const mechanism of await findUser(admin, user)) {
+  for (const mechanism of await requireUserMechanisms(admin, user)) {
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
   }
 }
 
-function printResult(done: string, generated: string | undefined, io: Io): void {
-  io.err(generated === undefined ? done : `${done} The password is shown only once:`);
+function printResult(message: string, generated: string | undefined, io: Io): void {
+  io.err(generated === undefined ? message : `${message} The password is shown only once:`);
   if (generated !== undefined) io.out(generated);
 }
 
@@ -89,13 +89,13 @@ function quotasOf(options: AlterOptions): Record<string, number | null> {
   };
   return Object.fromEntries(
     Object.entries(texts).flatMap(([key, text]) =>
-      text === undefined ? [] : [[key, amountOf(text)]],
+      text === undefined ? [] : [[key, parseQuota(text)]],
     ),
   );
 }
 
 /** Parses a quota. `10MB` is 10,000,000, `10MiB` is 10,485,760, and `none` is null. */
-function amountOf(text: string): number | null {
+function parseQuota(text: string): number | null {
   if (text === "none") return null;
   const [, number, unit, binary] =
     /^(\d+(?:\.\d+)?)(?:([KMG])(I)?)?B?$/.exec(text.toUpperCase()) ?? [];

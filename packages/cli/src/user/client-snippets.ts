@@ -11,7 +11,7 @@ export interface ClientLogin {
   readonly password: string | undefined;
 }
 
-const quoted = (value: unknown): string => JSON.stringify(value);
+const quote = (value: unknown): string => JSON.stringify(value);
 
 /** The authentication settings for each client, ready to paste. */
 export const clientSnippets = {
@@ -22,25 +22,25 @@ export const clientSnippets = {
       "bootstrap.servers": servers.join(),
       "security.protocol": protocolOf(login),
       "sasl.mechanism": mechanism,
-      "sasl.jaas.config": `${module} required username=${quoted(user)} password=${quoted(password)};`,
+      "sasl.jaas.config": `${module} required username=${quote(user)} password=${quote(password)};`,
       ...(ca === undefined
         ? {}
         : { "ssl.truststore.type": "PEM", "ssl.truststore.certificates": ca }),
-    }).map(([key, value]) => `${key}=${propertyValue(value)}`);
+    }).map(([key, value]) => `${key}=${escapePropertyValue(value)}`);
   },
   kafkajs: (login) =>
-    javaScript(`brokers: ${quoted(login.servers)}`, {
+    javaScript(`brokers: ${quote(login.servers)}`, {
       ...login,
       mechanism: login.mechanism.toLowerCase(),
     }),
-  naru: (login) => javaScript(`bootstrapServers: ${quoted(login.servers.join())}`, login),
+  naru: (login) => javaScript(`bootstrapServers: ${quote(login.servers.join())}`, login),
   python: (login) => [
     "import os",
     "",
     "config = {  # for confluent_kafka.Producer and Consumer",
     ...librdkafka(login).map(
       ([key, value]) =>
-        `    "${key}": ${value === undefined ? 'os.environ["KAFKA_PASSWORD"]' : quoted(value)},`,
+        `    "${key}": ${value === undefined ? 'os.environ["KAFKA_PASSWORD"]' : quote(value)},`,
     ),
     "}",
   ],
@@ -55,11 +55,11 @@ export const clientSnippets = {
 } as const satisfies Record<string, (login: ClientLogin) => string[]>;
 
 /** Escapes a value for a properties file, which Java reads as ISO 8859-1. */
-export function propertyValue(text: string): string {
+export function escapePropertyValue(text: string): string {
   return text
     .replaceAll("\\", "\\\\")
     .replaceAll("\n", "\\n")
-    .replaceAll(/[^ -~]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+    .replaceAll(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 function protocolOf({ hasTls }: ClientLogin): string {
@@ -70,12 +70,12 @@ function javaScript(
   addressOption: string,
   { hasTls, ca, mechanism, user, password }: ClientLogin,
 ): string[] {
-  const secret = password === undefined ? "process.env.KAFKA_PASSWORD" : quoted(password);
+  const secret = password === undefined ? "process.env.KAFKA_PASSWORD" : quote(password);
   return [
     "const kafka = new Kafka({",
     `  ${addressOption},`,
-    `  sasl: { mechanism: "${mechanism}", username: ${quoted(user)}, password: ${secret} },`,
-    `  ssl: ${ca === undefined ? hasTls : `{ ca: ${quoted(ca)} }`},`,
+    `  sasl: { mechanism: "${mechanism}", username: ${quote(user)}, password: ${secret} },`,
+    `  ssl: ${ca === undefined ? hasTls : `{ ca: ${quote(ca)} }`},`,
     "});",
   ];
 }

@@ -11,7 +11,7 @@ export async function mechanismsOf(admin: Admin, name: string): Promise<ScramMec
 }
 
 /** Returns a user's SCRAM mechanisms. Throws if the user does not exist. */
-export async function findUser(admin: Admin, name: string): Promise<ScramMechanism[]> {
+export async function requireUserMechanisms(admin: Admin, name: string): Promise<ScramMechanism[]> {
   const mechanisms = await mechanismsOf(admin, name);
   if (mechanisms.length > 0) return mechanisms;
   throw new Error(`User '${name}' does not exist. Run 'naru user list' to list users.`);

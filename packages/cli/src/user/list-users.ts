@@ -23,7 +23,7 @@ const columns: readonly Column<UserRow>[] = [
 
 /** Runs `user list`. Returns 0 even if there are no users. */
 export async function listUsers(options: ListOptions, services: Services, io: Io): Promise<number> {
-  const [users, limited] = await withKafka(services, options, (kafka) => {
+  const [users, userQuotas] = await withKafka(services, options, (kafka) => {
     const admin = kafka.admin();
     return Promise.all([
       admin.describeUserScramCredentials(),
@@ -37,7 +37,9 @@ export async function listUsers(options: ListOptions, services: Services, io: Io
       credentials.map((credential) => credential.mechanism),
     ]),
   );
-  const quotas = new Map(limited.map((quota) => [quota.entity.user ?? "<default>", quota.quotas]));
+  const quotas = new Map(
+    userQuotas.map((quota) => [quota.entity.user ?? "<default>", quota.quotas]),
+  );
   const rows = [...new Set([...mechanisms.keys(), ...quotas.keys()])].toSorted().map((name) => ({
     name,
     mechanisms: mechanisms.get(name) ?? [],

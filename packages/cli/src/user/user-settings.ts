@@ -2,7 +2,7 @@ import { printText, type Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import { clientSnippets } from "./client-snippets.ts";
-import { findUser } from "./find-user.ts";
+import { requireUserMechanisms } from "./find-user.ts";
 import { readPassword } from "./passwords.ts";
 import type { SettingsOptions } from "./user-options.ts";
 
@@ -16,7 +16,7 @@ export async function userSettings(
 
   return withKafka(services, options, async (kafka, { ssl = false }) => {
     const admin = kafka.admin();
-    const mechanism = (await findUser(admin, options.name)).toSorted().at(-1)!;
+    const mechanism = (await requireUserMechanisms(admin, options.name)).toSorted().at(-1)!;
     const { nodes } = await admin.describeCluster();
     const servers = nodes.map(addressText);
 

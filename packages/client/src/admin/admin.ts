@@ -1,7 +1,7 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { callForEach, callForOne } from "./calls/batched-call.ts";
-import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
+import { withAdminRetries, type AdminCallOptions } from "./calls/call-options.ts";
 import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.ts";
 import type { ConfigResource } from "./configs/config-resources.ts";
 import {
@@ -242,7 +242,7 @@ export class Admin extends ClusterAdmin {
     types: readonly ConfigResource["type"][] = [],
     options: AdminCallOptions = {},
   ): Promise<ConfigResource[]> {
-    return withOptions(this.#cluster, "admin: resources were not listed", options, () =>
+    return withAdminRetries(this.#cluster, "admin: resources were not listed", options, () =>
       listConfigResources(this.#cluster, types),
     );
   }

@@ -23,8 +23,8 @@ import {
 } from "./brokers/replica-log-dirs.ts";
 import { unregisterBroker } from "./brokers/unregister-broker.ts";
 import { unregisterController } from "./brokers/unregister-controller.ts";
-import { callAt, callForEach } from "./calls/batched-call.ts";
-import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
+import { callRouted, callForEach } from "./calls/batched-call.ts";
+import { withAdminRetries, type AdminCallOptions } from "./calls/call-options.ts";
 import { anyBroker, transientErrors } from "./calls/routing.ts";
 import {
   describeFeatures,
@@ -90,7 +90,7 @@ export class ClusterAdmin {
     filter: ClientQuotaFilter = { components: [] },
     options: AdminCallOptions = {},
   ): Promise<ClientQuota[]> {
-    return withOptions(this.#cluster, "admin: quotas were not described", options, () =>
+    return withAdminRetries(this.#cluster, "admin: quotas were not described", options, () =>
       describeClientQuotas(this.#cluster, filter),
     );
   }
@@ -137,7 +137,7 @@ export class ClusterAdmin {
     options: AdminCallOptions & { readonly nodeId?: number | undefined } = {},
   ): Promise<ClusterFeatures> {
     const failure = "admin: features were not described";
-    return withOptions(this.#cluster, failure, options, () =>
+    return withAdminRetries(this.#cluster, failure, options, () =>
       describeFeatures(this.#cluster, options.nodeId),
     );
   }
@@ -148,9 +148,9 @@ export class ClusterAdmin {
     { validateOnly = false, ...options }: CreateTopicsOptions = {},
   ): Promise<void> {
     const route = { ...anyBroker, retriableErrors: transientErrors };
-    return callAt(
+    return callRouted(
       this.#cluster,
-      { failed: "features were not updated", route },
+      { failureText: "features were not updated", route },
       options,
       (nodeId) => updateFeatures(this.#cluster, nodeId, updates, { validateOnly }),
     );

@@ -61,12 +61,12 @@ async function describePages(
   let cursor: DescribeTopicPartitionsResponse["nextCursor"] = null;
 
   do {
-    const left: readonly string[] =
+    const remainingNames: readonly string[] =
       cursor === null ? names : names.slice(names.indexOf(cursor.topicName));
     const response: DescribeTopicPartitionsResponse = await cluster.requestAny(
       describeTopicPartitionsCall,
       {
-        topics: left.map((name) => ({ name })),
+        topics: remainingNames.map((name) => ({ name })),
         responsePartitionLimit: partitionCountMax,
         cursor,
       },

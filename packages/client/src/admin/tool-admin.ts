@@ -58,11 +58,11 @@ import {
   listShareGroupOffsetsOf,
   type ShareGroupOffset,
 } from "./groups/share-group-offsets.ts";
-import { describeEither } from "./groups/describe-groups.ts";
+import { describeGroupWithFallback } from "./groups/describe-groups.ts";
 import type { GroupDescription } from "./groups/group-description.ts";
 import {
   alterGroupOffsets,
-  committedIn,
+  committedOffsetsOf,
   partitionOutcomes,
   type PartitionOutcome,
 } from "./groups/group-offsets.ts";
@@ -236,7 +236,7 @@ export class ToolAdmin {
     const groups: GroupDescription[] = [];
     for (const groupId of groupIds) {
       const group = await withCoordinator(this.#cluster, groupId, (coordinator) =>
-        describeEither(this.#cluster, { groupId, coordinator }),
+        describeGroupWithFallback(this.#cluster, { groupId, coordinator }),
       );
       groups.push(group);
     }
@@ -246,7 +246,7 @@ export class ToolAdmin {
   listGroupOffsets(groupId: string): Promise<GroupOffset[]> {
     return withCoordinator(this.#cluster, groupId, async ({ nodeId }) => {
       const groups = await requestGroupOffsets(this.#cluster, nodeId, { groups: [{ groupId }] });
-      return committedIn(groupId, groups.get(groupId));
+      return committedOffsetsOf(groupId, groups.get(groupId));
     });
   }
 

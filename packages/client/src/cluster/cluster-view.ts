@@ -75,7 +75,7 @@ export function clusterViewOf(response: MetadataResponse): ClusterView {
  * Returns whether to retry the metadata request: the topic is missing, has a retriable error, or
  * has a leaderless partition.
  */
-export function isUnsettled(topic: TopicView | undefined): boolean {
+export function needsMetadataRetry(topic: TopicView | undefined): boolean {
   if (topic === undefined) return true;
   if (topic.error !== "NONE") return isRetriable(topic.error);
   return topic.partitions.some(({ leaderId }) => leaderId === -1);

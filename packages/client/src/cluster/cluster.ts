@@ -11,7 +11,12 @@ import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
 import { ErrorReporter } from "../error-reporter.ts";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
-import { clusterViewOf, isUnsettled, type ClusterView, type TopicView } from "./cluster-view.ts";
+import {
+  clusterViewOf,
+  needsMetadataRetry,
+  type ClusterView,
+  type TopicView,
+} from "./cluster-view.ts";
 import { raceConnections, type RaceResult } from "./connection-race.ts";
 import { Connections } from "./connections.ts";
 import { Coordinators } from "./coordinators.ts";
@@ -94,9 +99,9 @@ export class Cluster {
   readonly #usesControllers: boolean;
   readonly #connections: Connections;
   /** Brokers whose last request timed out, as `host:port`. */
-  readonly #timedOut = new Set<string>();
+  readonly #timedOutAddresses = new Set<string>();
   /** Addresses that were slow to connect and have not responded since, as `host:port`. */
-  readonly #slow = new Set<string>();
+  readonly #slowAddresses = new Set<string>();
   /**
    * Calls in progress on the shared lane. One may have chosen a connection that still appears idle.
    */
@@ -155,22 +160,22 @@ export class Cluster {
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response> {
-    let last: unknown;
+    let lastError: unknown;
     for (let addresses = this.#addresses(); addresses.length > 0;) {
       const result = await this.#connectToAny(addresses);
       const name = nameOf(result.address);
-      addresses = this.#inOrder(addresses.filter((address) => address !== result.address));
+      addresses = this.#sortByHealth(addresses.filter((address) => address !== result.address));
       try {
         if ("error" in result) throw result.error;
         const response = await result.connection.request(call, request);
-        this.#timedOut.delete(name);
-        this.#slow.delete(name);
+        this.#timedOutAddresses.delete(name);
+        this.#slowAddresses.delete(name);
         this.isReachable = true;
         return response;
       } catch (error) {
-        if (isErrorNamed(error, "TimeoutError")) this.#timedOut.add(name);
+        if (isErrorNamed(error, "TimeoutError")) this.#timedOutAddresses.add(name);
         else if (!isConnectionError(error)) throw error;
-        last = error;
+        lastError = error;
       }
     }
 
@@ -180,12 +185,12 @@ export class Cluster {
     }
     // A broker was reached, so the last error is more specific than the generic one below.
     const wasReached =
-      isErrorNamed(last, "ConnectionError") && !isErrorNamed(last.cause, "NetworkError");
-    if (wasReached || isErrorNamed(last, "TimeoutError")) throw last;
+      isErrorNamed(lastError, "ConnectionError") && !isErrorNamed(lastError.cause, "NetworkError");
+    if (wasReached || isErrorNamed(lastError, "TimeoutError")) throw lastError;
     throw new ConnectionError(
       `no bootstrap server responded (${this.bootstrapServers}). Check that a Kafka broker ` +
         "is running at one of these addresses.",
-      { cause: last },
+      { cause: lastError },
     );
   }
 
@@ -210,7 +215,7 @@ export class Cluster {
     const broker = this.metadata.brokers.get(nodeId);
     return broker === undefined
       ? this.#connectToUnknown(nodeId, lane)
-      : this.#connections.to(broker, lane);
+      : this.#connections.getOrOpen(broker, lane);
   }
 
   /**
@@ -227,7 +232,8 @@ export class Cluster {
    */
   preconnect(nodeId: number, lane: string): void {
     const broker = this.metadata.brokers.get(nodeId);
-    if (broker !== undefined) Promise.resolve(this.#connections.to(broker, lane)).catch(() => {});
+    if (broker !== undefined)
+      Promise.resolve(this.#connections.getOrOpen(broker, lane)).catch(() => {});
   }
 
   /** Closes the connections of one lane. Their in-flight requests fail. */
@@ -255,7 +261,7 @@ export class Cluster {
   ): Promise<TopicView> {
     const attempt = async (): Promise<TopicView> => {
       const topic = (await this.refresh([name], options)).topics.get(name);
-      if (topic !== undefined && topic.error === "NONE" && !isUnsettled(topic)) return topic;
+      if (topic !== undefined && topic.error === "NONE" && !needsMetadataRetry(topic)) return topic;
 
       const error = topic?.error ?? "NONE";
       throw new ProtocolError(
@@ -265,10 +271,10 @@ export class Cluster {
       );
     };
 
-    const isAwaited = options.allowAutoTopicCreation === true;
+    const awaitsCreation = options.allowAutoTopicCreation === true;
     const mayRetry = ({ code }: { code: string }, attempts: number): boolean => {
       const isUnknown = code === "UNKNOWN_TOPIC_OR_PARTITION";
-      return !isUnknown || isAwaited || attempts < UNKNOWN_TOPIC_ATTEMPTS;
+      return !isUnknown || awaitsCreation || attempts < UNKNOWN_TOPIC_ATTEMPTS;
     };
     return this.withRetries(`topic ${name}`, attempt, { mayRetry });
   }
@@ -315,8 +321,8 @@ export class Cluster {
   #connectToAny(addresses: readonly BrokerAddress[]): Promise<RaceResult> {
     return raceConnections(addresses, {
       clock: this.runtime.clock,
-      connect: (address) => this.#connections.to(address),
-      onSlow: (address) => void this.#slow.add(nameOf(address)),
+      connect: (address) => this.#connections.getOrOpen(address),
+      onSlow: (address) => void this.#slowAddresses.add(nameOf(address)),
     });
   }
 
@@ -325,27 +331,30 @@ export class Cluster {
     const { brokers, controllerId } = this.metadata;
     // Only the active controller can handle most requests, so it comes first.
     const active = this.#usesControllers ? brokers.get(controllerId) : undefined;
-    if (active !== undefined) this.#slow.delete(nameOf(active));
+    if (active !== undefined) this.#slowAddresses.delete(nameOf(active));
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
-    return this.#inOrder([...new Map(known.map((each) => [nameOf(each), each])).values()]);
+    return this.#sortByHealth([...new Map(known.map((each) => [nameOf(each), each])).values()]);
   }
 
   /** Moves slow addresses behind the others, and those that have just failed to the end. */
-  #inOrder(addresses: readonly BrokerAddress[]): BrokerAddress[] {
+  #sortByHealth(addresses: readonly BrokerAddress[]): BrokerAddress[] {
     // A broker that loses power does not close its connections. Sharing timeouts across lanes saves
     // each lane from waiting for its own.
-    const timedOut = new Set([...this.#timedOut, ...this.#connections.timedOut()]);
+    const timedOut = new Set([
+      ...this.#timedOutAddresses,
+      ...this.#connections.timedOutAddresses(),
+    ]);
     const hasFailed = (address: BrokerAddress): boolean =>
       timedOut.has(nameOf(address)) || this.#connections.isBackingOff(address);
     const rankOf = (address: BrokerAddress): number =>
-      hasFailed(address) ? 2 : Number(this.#slow.has(nameOf(address)));
+      hasFailed(address) ? 2 : Number(this.#slowAddresses.has(nameOf(address)));
     return addresses.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 
   async #connectToUnknown(nodeId: number, lane?: string): Promise<BrokerConnection> {
     const { brokers } = await this.refresh([]);
     const broker = brokers.get(nodeId);
-    if (broker !== undefined) return this.#connections.to(broker, lane);
+    if (broker !== undefined) return this.#connections.getOrOpen(broker, lane);
     throw new ConnectionError(
       `broker ${nodeId}: not found in the cluster metadata. Known brokers: ` +
         `${[...brokers.keys()].join(", ")}.`,

@@ -30,27 +30,27 @@ export function raceConnections(
 ): Promise<RaceResult> {
   return new Promise((resolve) => {
     let timer: Timer | undefined;
-    const end = (result: RaceResult): void => {
+    const settle = (result: RaceResult): void => {
       timer?.cancel();
       resolve(result);
     };
 
-    const start = (index: number): void => {
+    const startAttempt = (index: number): void => {
       const address = addresses[index]!;
       const attempt = options.connect(address);
-      if (!(attempt instanceof Promise)) return end({ address, connection: attempt });
+      if (!(attempt instanceof Promise)) return settle({ address, connection: attempt });
       attempt.then(
-        (connection) => end({ address, connection }),
-        (error: unknown) => end({ address, error }),
+        (connection) => settle({ address, connection }),
+        (error: unknown) => settle({ address, error }),
       );
 
       if (index + 1 === addresses.length) return;
       timer = options.clock.schedule(NEXT_ATTEMPT_DELAY_MS, () => {
         options.onSlow(address);
-        start(index + 1);
+        startAttempt(index + 1);
       });
     };
 
-    start(0);
+    startAttempt(0);
   });
 }

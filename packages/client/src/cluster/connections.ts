@@ -48,11 +48,11 @@ export class Connections {
   readonly #failures = new Map<string, Failures>();
   /** Connections that were idle when another one to the same address timed out. */
   readonly #suspect = new WeakSet<BrokerConnection>();
-  #sweep: Timer | undefined;
+  #sweepTimer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: ConnectionsOptions) {
-    this.#options = { ...options, onRequestTimeout: (address) => this.#suspectIdle(address) };
+    this.#options = { ...options, onRequestTimeout: (address) => this.#markIdleAsSuspect(address) };
   }
 
   /** Returns whether this address is in its reconnect backoff after a failed attempt. */
@@ -62,7 +62,7 @@ export class Connections {
   }
 
   /** Returns the addresses whose latest connection in any lane has timed out, as `host:port`. */
-  timedOut(): string[] {
+  timedOutAddresses(): string[] {
     const slots = [...this.#slots.values()].filter(({ connection }) => connection?.hasTimedOut);
     return slots.map(({ address }) => `${address.host}:${address.port}`);
   }
@@ -71,7 +71,7 @@ export class Connections {
    * Returns the open connection synchronously, or a promise of a new one. A new attempt first waits
    * for the reconnect backoff.
    */
-  to(
+  getOrOpen(
     address: BrokerAddress,
     lane: string = SHARED_LANE,
   ): BrokerConnection | Promise<BrokerConnection> {
@@ -104,7 +104,7 @@ export class Connections {
 
   close(): void {
     this.#isClosed = true;
-    this.#sweep?.cancel();
+    this.#sweepTimer?.cancel();
     for (const [key, slot] of this.#slots) this.#remove(key, slot);
   }
 
@@ -118,7 +118,7 @@ export class Connections {
     };
     this.#slots.set(key, slot);
     const { connectionsMaxIdleMs } = this.#options;
-    if (connectionsMaxIdleMs >= 0) this.#sweep ??= this.#sweepAfter(connectionsMaxIdleMs);
+    if (connectionsMaxIdleMs >= 0) this.#sweepTimer ??= this.#sweepAfter(connectionsMaxIdleMs);
     return slot;
   }
 
@@ -149,7 +149,7 @@ export class Connections {
    * Reconnecting is cheaper than waiting for a request timeout on each of them. They are replaced
    * when they are next requested, because closing a share session's connection releases its locks.
    */
-  #suspectIdle({ host, port }: BrokerAddress): void {
+  #markIdleAsSuspect({ host, port }: BrokerAddress): void {
     for (const { address, connection } of this.#slots.values()) {
       const isSameAddress = address.host === host && address.port === port;
       if (isSameAddress && connection?.isIdle) this.#suspect.add(connection);
@@ -199,7 +199,7 @@ export class Connections {
       else longestMs = Math.max(longestMs, idleMs);
     }
 
-    this.#sweep = this.#slots.size > 0 ? this.#sweepAfter(limitMs - longestMs) : undefined;
+    this.#sweepTimer = this.#slots.size > 0 ? this.#sweepAfter(limitMs - longestMs) : undefined;
   }
 }
 

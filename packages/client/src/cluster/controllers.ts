@@ -6,11 +6,11 @@ import type {
 import type { ClusterView } from "./cluster-view.ts";
 
 /** The DescribeCluster endpoint type for controllers, which do not support Metadata (KIP-919). */
-const CONTROLLERS = 2;
+const CONTROLLER_ENDPOINT_TYPE = 2;
 
 export const controllersRequest: DescribeClusterRequestDraft = {
   includeClusterAuthorizedOperations: false,
-  endpointType: CONTROLLERS,
+  endpointType: CONTROLLER_ENDPOINT_TYPE,
 };
 
 /** Converts a DescribeCluster response to a view of the controllers, without topics. */

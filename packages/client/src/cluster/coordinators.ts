@@ -28,7 +28,7 @@ export interface CoordinatorKey {
 }
 
 /** The part of `Cluster` that coordinator lookups use. */
-interface Brokers {
+interface CoordinatorCluster {
   readonly metadata: Pick<Metadata, "brokers" | "learnBrokers">;
   requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
@@ -55,24 +55,24 @@ const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
 
 /** Finds coordinators, and caches each one until it moves or becomes unreachable. */
 export class Coordinators {
-  readonly #cluster: Brokers;
-  readonly #found = new Map<string, Promise<Coordinator>>();
+  readonly #cluster: CoordinatorCluster;
+  readonly #cache = new Map<string, Promise<Coordinator>>();
 
-  constructor(cluster: Brokers) {
+  constructor(cluster: CoordinatorCluster) {
     this.#cluster = cluster;
   }
 
   /** Returns the cached coordinator, or sends FindCoordinator to any broker. */
   find(key: CoordinatorKey): Promise<Coordinator> {
     const name = nameOf(key);
-    const found = this.#found.get(name) ?? this.#lookUp(key);
-    this.#found.set(name, found);
-    found.catch(() => this.#found.delete(name));
+    const found = this.#cache.get(name) ?? this.#lookUp(key);
+    this.#cache.set(name, found);
+    found.catch(() => this.#cache.delete(name));
     return found;
   }
 
   forget(key: CoordinatorKey): void {
-    this.#found.delete(nameOf(key));
+    this.#cache.delete(nameOf(key));
   }
 
   /**
@@ -85,7 +85,7 @@ export class Coordinators {
     options: AttemptOptions = {},
   ): Promise<T> {
     const { mayHaveMoved = (error) => !BUSY_ERRORS.has(error) } = options;
-    const once = async (): Promise<T> => {
+    const attemptOnce = async (): Promise<T> => {
       try {
         return await attempt(await this.find(key));
       } catch (error) {
@@ -95,7 +95,7 @@ export class Coordinators {
         throw error;
       }
     };
-    return this.#cluster.withRetries(nameOf(key), once, options);
+    return this.#cluster.withRetries(nameOf(key), attemptOnce, options);
   }
 
   async #lookUp({ type, id }: CoordinatorKey): Promise<Coordinator> {
@@ -104,7 +104,7 @@ export class Coordinators {
       keyType: keyTypes[type],
       key: id,
     });
-    const { nodeId, host, port, errorCode, errorMessage } = found ?? ABSENT;
+    const { nodeId, host, port, errorCode, errorMessage } = found ?? MISSING_KEY_RESULT;
     const error = errorByCode(errorCode);
     if (error === "NONE") {
       // The broker may have changed its address since the last Metadata response.
@@ -134,7 +134,7 @@ function nameOf({ type, id }: CoordinatorKey): string {
 }
 
 /** Substituted when a response omits the requested key. */
-const ABSENT = {
+const MISSING_KEY_RESULT = {
   nodeId: -1,
   host: "",
   port: -1,

@@ -30,7 +30,7 @@ export interface MetadataUpdatesOptions {
 const RETRY_MS = 10_000;
 
 /** The topics of the next metadata update, and the promise that its callers await. */
-class Round {
+class PendingUpdate {
   readonly names = new Set<string>();
   /** The topics that their callers allow the broker to create. */
   readonly creatable = new Set<string>();
@@ -54,7 +54,7 @@ export class MetadataUpdates {
   readonly #errorReporter: ErrorReporter;
   /** The TLS or SASL error of a failed update, such as a wrong password. Cleared on success. */
   refusal: Error | undefined;
-  #next: Round | undefined;
+  #next: PendingUpdate | undefined;
   /** The topics that the last update covered. */
   #refreshed: ReadonlySet<string> = new Set();
   #isInFlight = false;
@@ -85,13 +85,13 @@ export class MetadataUpdates {
     options: { readonly allowAutoTopicCreation?: boolean } = {},
   ): Promise<void> {
     if (this.#isClosed) return Promise.resolve();
-    const round = (this.#next ??= new Round());
+    const pending = (this.#next ??= new PendingUpdate());
     for (const topic of topics) {
-      round.names.add(topic);
-      if (options.allowAutoTopicCreation === true) round.creatable.add(topic);
+      pending.names.add(topic);
+      if (options.allowAutoTopicCreation === true) pending.creatable.add(topic);
     }
-    this.#begin();
-    return round.done;
+    this.#startNextUpdate();
+    return pending.done;
   }
 
   /** Returns whether the last update covered a topic. If not, its cached error may be outdated. */
@@ -107,39 +107,39 @@ export class MetadataUpdates {
   }
 
   /** Starts the next request, immediately or after the backoff. */
-  #begin(): void {
+  #startNextUpdate(): void {
     if (this.#isInFlight || this.#next === undefined || this.#isClosed) return;
     const { clock, metadata, retryBackoffMs } = this.#options;
     const isNew = (name: string): boolean =>
       metadata.topic(name) === undefined && metadata.errorOf(name) === undefined;
     const hasNewTopic = [...this.#next.names].some((name) => isNew(name));
-    const isAtOnce = hasNewTopic && !this.#hasFailed;
-    const waitMs = isAtOnce ? 0 : this.#lastRequestMs + retryBackoffMs - clock.monotonicMs();
+    const skipsBackoff = hasNewTopic && !this.#hasFailed;
+    const waitMs = skipsBackoff ? 0 : this.#lastRequestMs + retryBackoffMs - clock.monotonicMs();
     this.#timer?.cancel();
     if (waitMs > 0) this.#timer = this.#backOff(waitMs);
-    else void this.#runRound(this.#next);
+    else void this.#runUpdate(this.#next);
   }
 
   /** Also keeps the process alive for the waiting caller, because there may be no open socket. */
   #backOff(waitMs: number): Timer {
     const { clock } = this.#options;
-    const timers = [clock.keepAlive(), clock.schedule(waitMs, () => this.#begin())];
+    const timers = [clock.keepAlive(), clock.schedule(waitMs, () => this.#startNextUpdate())];
     return { cancel: () => timers.forEach((timer) => timer.cancel()) };
   }
 
-  async #runRound(round: Round): Promise<void> {
+  async #runUpdate(pending: PendingUpdate): Promise<void> {
     const { clock, metadataMaxAgeMs } = this.#options;
     this.#next = undefined;
     this.#isInFlight = true;
     this.#lastRequestMs = clock.monotonicMs();
 
     try {
-      await this.#request(round);
+      await this.#request(pending);
       this.refusal = undefined;
       this.#hasFailed = false;
       this.#errorReporter.recovered();
     } catch (error) {
-      if (isRefusal(error)) this.refusal = error;
+      if (isSecurityError(error)) this.refusal = error;
       this.#hasFailed = true;
       this.#refreshed = new Set();
       // An error code here is not routine, because it comes from the connection setup.
@@ -147,10 +147,10 @@ export class MetadataUpdates {
     }
 
     this.#isInFlight = false;
-    round.resolve();
+    pending.resolve();
     for (const follower of this.#followers) follower.metadataChanged?.();
 
-    if (this.#next !== undefined) this.#begin();
+    if (this.#next !== undefined) this.#startNextUpdate();
     else if (!this.#isClosed) {
       const isRetry = this.#hasFailed && this.refusal === undefined;
       const waitMs = isRetry ? Math.min(metadataMaxAgeMs, RETRY_MS) : metadataMaxAgeMs;
@@ -164,15 +164,15 @@ export class MetadataUpdates {
   }
 
   /** Auto-creation applies to a whole request, so the topics that allow it get their own. */
-  async #request(round: Round): Promise<void> {
+  async #request(pending: PendingUpdate): Promise<void> {
     const { metadata } = this.#options;
     const followed = Array.from(this.#followers, ({ followedTopics }) => followedTopics);
     const followsAll = followed.includes("all");
     const used = followed.flatMap((each) => (each === "all" ? [] : [...each]));
     // A known topic may have been deleted since, and must not be recreated by a refresh.
-    const creatable = [...round.creatable].filter((name) => metadata.topic(name) === undefined);
+    const creatable = [...pending.creatable].filter((name) => metadata.topic(name) === undefined);
     // A request for all topics does not report a missing one, so the named topics come first.
-    const others = new Set(round.names);
+    const others = new Set(pending.names);
     if (!followsAll) for (const name of used) others.add(name);
     for (const name of creatable) others.delete(name);
     const requests: Promise<ClusterView>[] = [];
@@ -183,7 +183,7 @@ export class MetadataUpdates {
     for (const view of await Promise.all(requests)) metadata.merge(view);
     if (followsAll) await this.#requestAll(used);
 
-    this.#refreshed = new Set([...round.names, ...used]);
+    this.#refreshed = new Set([...pending.names, ...used]);
   }
 
   /** The response omits deleted and forbidden topics alike, so used ones are requested by name. */
@@ -202,13 +202,13 @@ export class MetadataUpdates {
 }
 
 /** Errors that persist until the client's security settings change. */
-const refusals = new Set<unknown>([
+const securityErrorCodes = new Set<unknown>([
   "TLS_FAILED",
   "SASL_AUTHENTICATION_FAILED",
   "UNSUPPORTED_SASL_MECHANISM",
   "ILLEGAL_SASL_STATE",
 ]);
 
-export function isRefusal(error: unknown): error is Error {
-  return isError(error) && "code" in error && refusals.has(error.code);
+export function isSecurityError(error: unknown): error is Error {
+  return isError(error) && "code" in error && securityErrorCodes.has(error.code);
 }

@@ -25,7 +25,7 @@ export class TestHooks {
     schedule: (delayMs, callback) => this.#schedule(delayMs, callback),
   };
   readonly #clock: Clock;
-  readonly #shorteners = new Set<() => void>();
+  readonly #earlyExpiryCallbacks = new Set<() => void>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -33,24 +33,24 @@ export class TestHooks {
 
   brokerClosed(): void {
     this.isBrokerClosed = true;
-    for (const shorten of this.#shorteners) shorten();
+    for (const expireEarly of this.#earlyExpiryCallbacks) expireEarly();
   }
 
   #schedule(delayMs: number, callback: () => void): Timer {
     const cancel = (): void => {
-      this.#shorteners.delete(shorten);
+      this.#earlyExpiryCallbacks.delete(expireEarly);
       for (const timer of timers) timer.cancel();
     };
     const expire = (): void => {
       cancel();
       callback();
     };
-    const shorten = (): void => {
+    const expireEarly = (): void => {
       timers.push(this.#clock.schedule(CLOSE_GRACE_MS, expire), this.#clock.keepAlive());
     };
     const timers = delayMs === Infinity ? [] : [this.#clock.schedule(delayMs, expire)];
-    if (this.isBrokerClosed) shorten();
-    else this.#shorteners.add(shorten);
+    if (this.isBrokerClosed) expireEarly();
+    else this.#earlyExpiryCallbacks.add(expireEarly);
     return { cancel };
   }
 }

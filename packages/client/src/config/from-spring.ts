@@ -25,9 +25,9 @@ export function fromSpring(
   content: string | Uint8Array,
   options: WithStreamsSide<SpringOptions> = {},
 ): KafkaOptions {
-  const { handedOn, ...found } = readSpringFile(content, options);
+  const { handedOn, ...settings } = readSpringFile(content, options);
   return {
-    ...kafkaOptionsOf(found, options),
+    ...kafkaOptionsOf(settings, options),
     ...(Object.keys(handedOn).length === 0 ? {} : { spring: handedOn }),
   };
 }
@@ -38,6 +38,6 @@ export function readSpringFile(
   options: WithStreamsSide<SpringOptions>,
 ): KafkaSettings {
   const { sources, notes } = loadSources(content, options);
-  const found = kafkaSettings(sources, options.path);
-  return { ...found, notes: [...notes, ...found.notes] };
+  const settings = kafkaSettings(sources, options.path);
+  return { ...settings, notes: [...notes, ...settings.notes] };
 }

@@ -37,7 +37,7 @@ type Options = Readonly<Record<string, unknown>>;
 const PLAIN_SERDE = /^org\.apache\.kafka\.common\.serialization\.(String|Byte\w*)(Des|S)erializer$/;
 
 const allConfigs: ConfigTable = { ...commonConfigs, ...producerConfigs, ...consumerConfigs };
-const sideConfigs = { producer: producerConfigs, consumer: consumerConfigs };
+const configsByClientType = { producer: producerConfigs, consumer: consumerConfigs };
 
 /** Converts settings to the options of `Kafka`. Throws a ConfigError that lists all problems. */
 export function kafkaOptionsOf(
@@ -65,9 +65,9 @@ export function kafkaOptionsOf(
   const { side, logger = stderrLogger() } = options;
   const common = read(allConfigs, settings.common);
 
-  const sideOf = (name: "producer" | "consumer"): Side => {
+  const optionsFor = (name: "producer" | "consumer"): ClientTypeOptions => {
     if (side !== undefined && side !== name) return { options: {}, shared: {} };
-    const table = sideConfigs[name];
+    const table = configsByClientType[name];
     const clientOptions = read({ ...commonConfigs, ...table }, settings[name]);
     return {
       options: pickKeys(table, { ...common, ...clientOptions }),
@@ -76,16 +76,16 @@ export function kafkaOptionsOf(
     };
   };
 
-  const [producer, consumer] = [sideOf("producer"), sideOf("consumer")];
+  const [producer, consumer] = [optionsFor("producer"), optionsFor("consumer")];
 
-  const found = { problems, notes };
-  let shared = mergeShared({ producer: producer.shared, consumer: consumer.shared }, found);
+  const findings = { problems, notes };
+  let shared = mergeShared({ producer: producer.shared, consumer: consumer.shared }, findings);
   const { streams = [] } = settings;
   if (side === "streams") shared = { ...common, ...read(commonConfigs, streams) };
   else if (side === undefined) {
-    shared = mergeShared({ producer: shared, streams: read(commonConfigs, streams) }, found);
+    shared = mergeShared({ producer: shared, streams: read(commonConfigs, streams) }, findings);
   }
-  const { tls, sasl } = securityOf(shared, found);
+  const { tls, sasl } = securityOf(shared, findings);
 
   if (problems.length > 0)
     throw new ConfigError(problems.map((each) => withLocation(each, settings)));
@@ -106,11 +106,11 @@ function clientEntries(
   settings: FileSettings,
   side: WithStreamsSide<FileOptions>["side"],
 ): ConfigEntry[] {
-  const sides = side === undefined ? (["producer", "consumer", "streams"] as const) : [side];
-  return sides.flatMap((name) => settings[name] ?? []);
+  const clientTypes = side === undefined ? (["producer", "consumer", "streams"] as const) : [side];
+  return clientTypes.flatMap((name) => settings[name] ?? []);
 }
 
-interface Side {
+interface ClientTypeOptions {
   /** Default options for this client type. */
   readonly options: Options;
   /** Options that a `Kafka` object shares between producers and consumers. */
@@ -122,10 +122,10 @@ function withoutEmptySecurity(entries: readonly ConfigEntry[]): ConfigEntry[] {
   const last = new Map(entries.map((entry) => [entry.key, entry]));
   return [...last.values()]
     .filter(({ key, value }) => value.trim() !== "" || !/^(?:sasl|ssl)\.(?!endpoint)/.test(key))
-    .filter(isNoPlainSerde);
+    .filter(isNotDefaultSerde);
 }
 
-function isNoPlainSerde({ key, value }: ConfigEntry): boolean {
+function isNotDefaultSerde({ key, value }: ConfigEntry): boolean {
   return !/^(key|value)\.(de)?serializer$/.test(key) || !PLAIN_SERDE.test(value.trim());
 }
 
@@ -156,18 +156,18 @@ interface Findings {
 }
 
 /** Merges the connection settings of two clients, which one `Kafka` object must share. */
-function mergeShared(clients: Readonly<Record<string, Options>>, found: Findings): Options {
+function mergeShared(clients: Readonly<Record<string, Options>>, findings: Findings): Options {
   const [a, b] = Object.keys(clients);
   const [first = {}, second = {}] = Object.values(clients);
   const differing = Object.keys(first).filter(
     (name) => name in second && String(first[name]) !== String(second[name]),
   );
   for (const name of differing) {
-    const fact = `${a} and ${b} differ in ${name}, but a Kafka instance uses one value for both.`;
-    if (name === "clientId") found.notes.add(`${fact} The ${a}'s value is used.`);
+    const conflict = `${a} and ${b} differ in ${name}, but a Kafka instance uses one value for both.`;
+    if (name === "clientId") findings.notes.add(`${conflict} The ${a}'s value is used.`);
     else {
       const advice = `Create two instances, one with { side: "${a}" } and one with { side: "${b}" }.`;
-      found.problems.push({ key: name, problem: `${fact} ${advice}` });
+      findings.problems.push({ key: name, problem: `${conflict} ${advice}` });
     }
   }
   return { ...second, ...first };

@@ -251,9 +251,9 @@ export class AssignedPartition implements TopicPartition {
    * Repositions for an internal reason, such as truncation. Unprocessed records stay unprocessed.
    */
   move(offset: number, leaderEpoch = -1): void {
-    const done = this.done === this.position ? offset : Math.min(this.done, offset);
+    const processedOffset = this.done === this.position ? offset : Math.min(this.done, offset);
     this.seek(offset, leaderEpoch);
-    this.done = done;
+    this.done = processedOffset;
     this.changed();
   }
 
@@ -321,12 +321,12 @@ export class AssignedPartition implements TopicPartition {
     if (!this.isReadable) return undefined;
 
     for (let chunk = this.#buffered[0]; chunk !== undefined; chunk = this.#buffered[0]) {
-      const isDone = this.done === this.position;
+      const isAllProcessed = this.done === this.position;
       try {
         const record = chunk.next();
         // Skipped offsets count as processed, unless an earlier record is still unprocessed.
         this.position = record?.offset ?? chunk.nextOffset;
-        if (isDone) this.done = this.position;
+        if (isAllProcessed) this.done = this.position;
 
         if (record !== undefined && record.offset >= this.stopOffset) {
           // Compaction removed the records up to the stop offset. Refetch this one for the next

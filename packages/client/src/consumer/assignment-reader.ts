@@ -49,7 +49,7 @@ export class AssignmentReader implements MetadataFollower {
   readonly #positions: Positions;
   readonly #errors: Error[] = [];
   /** The partitions that wait for the application's next read after an error. */
-  readonly #failed = this.assignment.subset(
+  readonly #failedPartitions = this.assignment.subset(
     ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
   );
   #waiters: (() => void)[] = [];
@@ -77,7 +77,7 @@ export class AssignmentReader implements MetadataFollower {
       lane: `consumer-${readerCount}`,
       onChange,
       onError,
-      onOutOfRange: (partition) => this.#positions.outOfRange(partition),
+      onOutOfRange: (partition) => this.#positions.resetOutOfRange(partition),
     });
 
     cluster.updates.follow(this);
@@ -288,8 +288,8 @@ export class AssignmentReader implements MetadataFollower {
    * Retries the failed operation, so that a caller that continues sees whether the error persists.
    */
   #retryFailed(): void {
-    if (this.#failed.size === 0) return;
-    const failed = [...this.#failed];
+    if (this.#failedPartitions.size === 0) return;
+    const failed = [...this.#failedPartitions];
     for (const partition of failed) partition.retryAtMs = 0;
     void this.#positions.find(failed);
   }

@@ -32,7 +32,7 @@ export class Assignment {
   addedCount = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
   /** Names of partitions that were previously assigned. */
-  readonly #moved = new Set<string>();
+  readonly #previouslyAssigned = new Set<string>();
   /** Partitions that were removed since the last assignment, which may return them. */
   readonly #revoked = new Map<string, RevokedState>();
   /** The partition of the last delivered record. It is read to the end of its current chunk. */
@@ -57,8 +57,8 @@ export class Assignment {
     return subset;
   }
 
-  readonly #changed = (partition: AssignedPartition): void => {
-    for (const subset of this.#subsets) subset.changed(partition);
+  readonly #onChanged = (partition: AssignedPartition): void => {
+    for (const subset of this.#subsets) subset.reevaluate(partition);
     for (const watcher of this.#watchers) watcher(partition);
   };
 
@@ -90,7 +90,7 @@ export class Assignment {
 
   /** Returns whether the partition was previously assigned, but no longer is. */
   hasMoved({ topic, partition }: TopicPartition): boolean {
-    return this.#moved.has(`${topic}-${partition}`);
+    return this.#previouslyAssigned.has(`${topic}-${partition}`);
   }
 
   /**
@@ -103,11 +103,11 @@ export class Assignment {
     for (const topicPartition of partitions) {
       if (this.find(topicPartition) !== undefined) continue;
 
-      const partition = new AssignedPartition(topicPartition, this.#changed);
+      const partition = new AssignedPartition(topicPartition, this.#onChanged);
       added.push(partition);
       partition.readOrder = this.#lastReadOrder += 1;
       this.#partitions.set(partition.name, partition);
-      this.#moved.delete(partition.name);
+      this.#previouslyAssigned.delete(partition.name);
 
       const previous = this.findRevoked(partition);
       partition.isPaused = previous?.isPaused ?? false;
@@ -131,7 +131,7 @@ export class Assignment {
       found.isGone = true;
       found.isRevoked = true;
       this.#partitions.delete(name);
-      this.#moved.add(name);
+      this.#previouslyAssigned.add(name);
       this.#revoked.set(name, {
         topic,
         partition,
@@ -145,7 +145,7 @@ export class Assignment {
   /** Moves a partition to the end of the order, so that a busy partition cannot starve others. */
   served(partition: AssignedPartition): void {
     partition.readOrder = this.#lastReadOrder += 1;
-    for (const subset of this.#subsets) subset.served(partition);
+    for (const subset of this.#subsets) subset.markRead(partition);
   }
 
   /** Returns the next record of any partition, and tracks it as unprocessed. */

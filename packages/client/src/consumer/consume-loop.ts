@@ -2,15 +2,15 @@ import { toError } from "@naru/runtime";
 import type { TimeSlice } from "../time-slice.ts";
 
 /** The operations that a loop needs from its consumer. */
-export interface LoopSource<Taken, Item> {
+export interface LoopSource<Buffered, Item> {
   readonly unprocessed: { markProcessed(): void; rewind(): void };
   readonly slice: TimeSlice;
   /** Returns the next buffered item, if there is one. */
-  take(): Taken | undefined;
+  nextBuffered(): Buffered | undefined;
   /** Completes an item before delivery, if a serde requires that. */
-  readonly prepare: ((taken: Taken) => Promise<void>) | undefined;
+  readonly prepare: ((buffered: Buffered) => Promise<void>) | undefined;
   /** Converts a prepared item to the form that the application receives. */
-  readonly deliver: (taken: Taken) => Item;
+  readonly deliver: (buffered: Buffered) => Item;
   throwIfFailed(): void;
   wait(signal: AbortSignal | undefined): Promise<void>;
   /** Returns whether the loop ends, because the consumer stopped or all records were read. */
@@ -25,12 +25,12 @@ export interface LoopSource<Taken, Item> {
  * An iterator over records or batches. An item counts as processed when the next is requested.
  * After a `break` or `throw` in the loop, it is redelivered to the next loop or to another member.
  */
-export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
-  readonly #source: LoopSource<Taken, Item>;
+export class ConsumeLoop<Buffered, Item> implements AsyncIterableIterator<Item> {
+  readonly #source: LoopSource<Buffered, Item>;
   readonly #signal: AbortSignal | undefined;
   #isEnded = false;
 
-  constructor(source: LoopSource<Taken, Item>, signal: AbortSignal | undefined) {
+  constructor(source: LoopSource<Buffered, Item>, signal: AbortSignal | undefined) {
     this.#source = source;
     this.#signal = signal;
   }
@@ -51,9 +51,9 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
     const isImmediate = source.prepare === undefined && isFinished === false && !this.#isAborted;
     if (isImmediate && !source.slice.isSpent()) {
       try {
-        const taken = source.take();
-        if (taken !== undefined)
-          return Promise.resolve({ value: source.deliver(taken), done: false });
+        const buffered = source.nextBuffered();
+        if (buffered !== undefined)
+          return Promise.resolve({ value: source.deliver(buffered), done: false });
       } catch (error) {
         this.#end();
         return Promise.reject(toError(error));
@@ -84,14 +84,14 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
           continue;
         }
 
-        const taken = source.take();
-        if (taken !== undefined) {
-          await source.prepare?.(taken);
-          return { value: source.deliver(taken), done: false };
+        const buffered = source.nextBuffered();
+        if (buffered !== undefined) {
+          await source.prepare?.(buffered);
+          return { value: source.deliver(buffered), done: false };
         }
 
         source.throwIfFailed();
-        // `take` skips control batches and aborted records, so it may have reached the end.
+        // `nextBuffered` skips control batches and aborted records, so it may have reached the end.
         const isFinishedNow = source.isFinished();
         await (isFinishedNow === false ? source.wait(this.#signal) : isFinishedNow);
       }

@@ -6,9 +6,9 @@ test("fetch counts and latencies are reported under the Java metric names", () =
   const counts = new FetchCounts();
   const now = { "records-consumed-total": 7, "assigned-partitions": 2, "records-lag-max": 5 };
   assert.equal(counts.metrics(now)["fetch-latency-avg"], 0);
-  counts.fetched(10);
-  counts.fetched(30);
-  counts.received(100);
+  counts.recordFetch(10);
+  counts.recordFetch(30);
+  counts.recordBytes(100);
   assert.deepEqual(counts.metrics(now), {
     ...now,
     "bytes-consumed-total": 100,

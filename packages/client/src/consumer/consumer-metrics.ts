@@ -19,22 +19,22 @@ export class FetchCounts {
   #latencyMs = 0;
   #latencyMsMax = 0;
 
-  fetched(latencyMs: number): void {
+  recordFetch(latencyMs: number): void {
     this.#fetches += 1;
     this.#latencyMs += latencyMs;
     if (latencyMs > this.#latencyMsMax) this.#latencyMsMax = latencyMs;
   }
 
-  received(bytes: number): void {
+  recordBytes(bytes: number): void {
     this.#bytes += bytes;
   }
 
   metrics<Others>(
-    now: Others,
+    otherMetrics: Others,
   ): Others &
     Omit<ConsumerMetrics, "records-consumed-total" | "assigned-partitions" | "records-lag-max"> {
     return {
-      ...now,
+      ...otherMetrics,
       "bytes-consumed-total": this.#bytes,
       "fetch-total": this.#fetches,
       "fetch-latency-avg": this.#fetches === 0 ? 0 : this.#latencyMs / this.#fetches,

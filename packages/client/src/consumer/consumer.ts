@@ -8,7 +8,7 @@ import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
 import { READER, type AssignmentReader } from "./assignment-reader.ts";
-import { endsOf } from "./batch-ends.ts";
+import { firstAndLastOf } from "./batch-ends.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -25,11 +25,11 @@ import { ConsumeLoop } from "./consume-loop.ts";
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
 
 /** The steps that turn buffered records into one item of a consume loop. */
-interface LoopSteps<Taken, Item> {
-  readonly take: () => Taken | undefined;
+interface LoopSteps<Buffered, Item> {
+  readonly nextBuffered: () => Buffered | undefined;
   /** Runs only if a serde is asynchronous. */
-  readonly decode: (taken: Taken) => Promise<void>;
-  readonly deliver: (taken: Taken) => Item;
+  readonly decode: (buffered: Buffered) => Promise<void>;
+  readonly deliver: (buffered: Buffered) => Item;
 }
 
 /** Options of a consume loop. */
@@ -127,7 +127,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** Iterates over records one at a time. A consumer supports one loop at a time. */
   records(options: LoopOptions = {}): AsyncIterableIterator<R> {
     return this.#loop(options, {
-      take: () => this.#reader.next(),
+      nextBuffered: () => this.#reader.next(),
       decode: (view) => view.decode(this.#serdeRetries(options)),
       deliver: (view) =>
         (options.lazy === true ? view : new ConsumedRecord(view)) as AnyRecord as R,
@@ -137,7 +137,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** Iterates over single-partition batches of up to `maxPollRecords` lazy records. */
   batches(options: LoopOptions = {}): AsyncIterableIterator<ConsumerBatch<R>> {
     return this.#loop(options, {
-      take: () => {
+      nextBuffered: () => {
         const next = this.#reader.nextBatch();
         return next && batchOf(next, this.#originOf(next));
       },
@@ -157,7 +157,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const timeoutMs = options.timeoutMs ?? POLL_TIMEOUT_MS;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
 
-    this.#membership.polled();
+    this.#membership.onPoll();
     this.#reader.assignment.unprocessed.markProcessed();
 
     for (const { slice } = this.#reader; ;) {
@@ -210,10 +210,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       return;
     }
 
-    const seekTarget = target as Place | undefined;
+    const commitTarget = target as Place | undefined;
     const { commits } = this.#membership;
-    if (seekTarget === undefined) await commits.commitDelivered(options);
-    else await commits.commitThrough(seekTarget, this.#findUnlessMoved(seekTarget), options);
+    if (commitTarget === undefined) await commits.commitDelivered(options);
+    else await commits.commitThrough(commitTarget, this.#findUnlessMoved(commitTarget), options);
   }
 
   /**
@@ -408,10 +408,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     });
   }
 
-  #loop<Taken, Item>(
+  #loop<Buffered, Item>(
     options: LoopOptions,
-    { take, decode, deliver }: LoopSteps<Taken, Item>,
-  ): ConsumeLoop<Taken, Item> {
+    { nextBuffered, decode, deliver }: LoopSteps<Buffered, Item>,
+  ): ConsumeLoop<Buffered, Item> {
     if (this.#isLooping) {
       throw new TypeError(
         "this consumer is already being iterated. End that loop first, or use another consumer.",
@@ -426,11 +426,11 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         ? new StopOffsets(this.#cluster, this.#membership, this.#settings)
         : undefined;
 
-    return new ConsumeLoop<Taken, Item>(
+    return new ConsumeLoop<Buffered, Item>(
       {
         unprocessed: this.#reader.assignment.unprocessed,
         slice: this.#reader.slice,
-        take,
+        nextBuffered,
         deliver,
         prepare: this.#hasAsyncSerde ? decode : undefined,
         throwIfFailed: () => {
@@ -440,12 +440,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         wait: (signal) => this.#reader.wait({ signal }),
         isFinished: () => this.#isStopped || (stopOffsets?.areReached() ?? false),
         onPoll: () => {
-          if (!isStoppedAtStart) this.#membership.polled();
+          if (!isStoppedAtStart) this.#membership.onPoll();
         },
         onEnd: () => {
           this.#isLooping = false;
           this.#isStopped = false;
-          stopOffsets?.forget();
+          stopOffsets?.clear();
           this.#reader.changed();
         },
       },
@@ -468,7 +468,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       groupMetadata: () => this.groupMetadata(),
       giveBack: () => assignment.unprocessed.rewind(),
       committed: () => {
-        partition.commitFloor = endsOf(records).last!.offset + 1;
+        partition.commitFloor = firstAndLastOf(records).last!.offset + 1;
         partition.doneUpTo(partition.commitFloor);
       },
     };

@@ -1,7 +1,7 @@
 import type { ConsumerRecord } from "../records/consumer-record.ts";
 import { ConsumedRecord } from "../records/record-data.ts";
 import type { PartitionRecords } from "./assignment.ts";
-import { rememberEnds } from "./batch-ends.ts";
+import { rememberFirstAndLast } from "./batch-ends.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import type { RecordView } from "./fetch/record-view.ts";
 
@@ -16,7 +16,7 @@ export function batchOf(
     origin,
     topic: partition.topic,
     partition: partition.partition,
-    records: rememberEnds(records),
+    records: rememberFirstAndLast(records),
     highWatermark: partition.highWatermark,
     [Symbol.iterator]: () => records.values(),
   };
@@ -31,7 +31,7 @@ export function eagerBatch(batch: AnyBatch): AnyBatch {
     topic,
     partition,
     highWatermark,
-    records: rememberEnds(records),
+    records: rememberFirstAndLast(records),
     [Symbol.iterator]: () => records.values(),
   };
 }

@@ -9,5 +9,5 @@ export interface FlowControl {
   /** Returns whether queued records wait for a handler, so that more records would only wait. */
   hasBacklog(): boolean;
   /** Called while many records are fetched twice, with a budget that would hold them. */
-  onRefetching(fittingBytes: number): void;
+  onRefetching(suggestedBudgetBytes: number): void;
 }

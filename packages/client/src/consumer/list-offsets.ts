@@ -37,16 +37,16 @@ export async function offsetsFor(
   { isCommittedOnly, onFound, ...options }: LookupOptions,
 ): Promise<OffsetAndTimestamp[]> {
   const found: OffsetAndTimestamp[] = [];
-  let open = queries;
+  let unresolved = queries;
   await cluster.withRetries(
     `offsets of ${[...new Set(queries.map(({ topic }) => topic))].join(", ")}`,
     async () => {
-      const outcome = await queryLeaders(cluster, open, isCommittedOnly, onFound);
+      const outcome = await queryLeaders(cluster, unresolved, isCommittedOnly, onFound);
       found.push(...outcome.found);
-      open = outcome.open;
+      unresolved = outcome.unresolved;
       if (outcome.error === undefined) return;
-      await cluster.updates.update(open.map(({ topic }) => topic));
-      throw cluster.updates.refusal ?? markedByRules(outcome.error);
+      await cluster.updates.update(unresolved.map(({ topic }) => topic));
+      throw cluster.updates.refusal ?? markIfRetriable(outcome.error);
     },
     options,
   );
@@ -56,7 +56,7 @@ export async function offsetsFor(
 
 interface Outcome {
   readonly found: OffsetAndTimestamp[];
-  readonly open: OffsetQuery[];
+  readonly unresolved: OffsetQuery[];
   readonly error: Error | undefined;
 }
 
@@ -76,7 +76,7 @@ export async function queryLeaders(
       if (leaderId === -1)
         return {
           found: [],
-          open: leaderQueries,
+          unresolved: leaderQueries,
           error: noLeaderError(cluster.metadata, leaderQueries[0]!),
         };
       try {
@@ -84,14 +84,14 @@ export async function queryLeaders(
         onFound?.(outcome.found);
         return outcome;
       } catch (error) {
-        return { found: [], open: leaderQueries, error: error as Error };
+        return { found: [], unresolved: leaderQueries, error: error as Error };
       }
     }),
   );
 
   return {
     found: outcomes.flatMap(({ found }) => found),
-    open: outcomes.flatMap(({ open }) => open),
+    unresolved: outcomes.flatMap(({ unresolved }) => unresolved),
     error: outcomes.find(({ error }) => error !== undefined)?.error,
   };
 }
@@ -108,7 +108,7 @@ async function queryLeader(
   const resultOf = await requestListOffsets(cluster, leaderId, queries, { isCommittedOnly });
 
   const found: OffsetAndTimestamp[] = [];
-  const open: OffsetQuery[] = [];
+  const unresolved: OffsetQuery[] = [];
   let failure: Error | undefined;
   for (const query of leaderQueries) {
     const result = resultOf(query);
@@ -124,17 +124,17 @@ async function queryLeader(
       });
       continue;
     }
-    open.push(query);
+    unresolved.push(query);
     failure ??= new ProtocolError(
       error,
       `${query.topic}-${query.partition}: ListOffsets failed with ${error}.`,
       cluster.metadata.placeOf(query, leaderId),
     );
   }
-  return { found, open, error: failure };
+  return { found, unresolved, error: failure };
 }
 
-function markedByRules(error: Error): Error {
+function markIfRetriable(error: Error): Error {
   const isRetried =
     isProtocolError(error) && actionFor(errorRules.listOffsets, error.code) !== "fail";
   return isRetried ? asRetriable(error) : error;

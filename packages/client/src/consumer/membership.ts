@@ -25,7 +25,7 @@ type Callbacks = Pick<
   "onPartitionsAssigned" | "onPartitionsRevoked" | "onPartitionsLost"
 >;
 
-const rebalances = diagnostics["naru:client:rebalance"];
+const rebalanceChannel = diagnostics["naru:client:rebalance"];
 const kinds: Readonly<Record<keyof Callbacks, RebalanceMessage["kind"]>> = {
   onPartitionsAssigned: "assigned",
   onPartitionsRevoked: "revoked",
@@ -54,12 +54,12 @@ export class Membership implements PartitionOwner {
   #isStarted = false;
   #topicNames: readonly string[] = [];
   /** Whether partitions come from a subscription or from a manual assignment. */
-  #choice: "subscribe" | "assign" | undefined;
+  #assignmentMode: "subscribe" | "assign" | undefined;
   #hasPolled = false;
   #polledMs = 0;
   #pollTimer: Timer | undefined;
   /** Whether the member is leaving after a poll timeout. It can rejoin once it has left. */
-  #isLeavingLate = false;
+  #isLeavingAfterTimeout = false;
   /** The number of rebalance steps in progress. */
   #stepCount = 0;
   /** The partitions whose onPartitionsAssigned failed. Their records are held back. */
@@ -67,7 +67,7 @@ export class Membership implements PartitionOwner {
   /** Set while callbacks run outside a rebalance, for a recreated topic or a retry. */
   #localStep: Promise<void> | undefined;
   /** Set by `close`. Resolves when the member has left the group. */
-  #left: Promise<void> | undefined;
+  #leavePromise: Promise<void> | undefined;
 
   constructor(options: MembershipOptions) {
     const { cluster, settings } = options;
@@ -108,7 +108,7 @@ export class Membership implements PartitionOwner {
   }
 
   get isAssignedManually(): boolean {
-    return this.#choice === "assign";
+    return this.#assignmentMode === "assign";
   }
 
   /** The topics that were subscribed to by name. */
@@ -128,7 +128,7 @@ export class Membership implements PartitionOwner {
           "consumer. Otherwise, use a RegExp.",
       );
     }
-    this.#choose("subscribe");
+    this.#setAssignmentMode("subscribe");
     // Only the topics of the previous subscription can have grown while they were consumed.
     this.reader.addedPartitions.retain((topic) => this.#topicNames.includes(topic));
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
@@ -137,7 +137,7 @@ export class Membership implements PartitionOwner {
   }
 
   async assign(partitions: readonly TopicPartition[]): Promise<void> {
-    this.#choose("assign");
+    this.#setAssignmentMode("assign");
     // A poll must not join the group, even if the caller does not await the assignment.
     this.#isStarted = true;
 
@@ -149,9 +149,9 @@ export class Membership implements PartitionOwner {
 
     this.#isAssigned = true;
     const kept = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
-    const deleted = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
-    await this.commits.beforeLeaving(deleted);
-    this.reader.assignment.remove(deleted);
+    const unassigned = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
+    await this.commits.autoCommitBeforeRevoke(unassigned);
+    this.reader.assignment.remove(unassigned);
     this.reader.addedPartitions.retain(() => false);
     this.reader.recreatedTopics.retain(() => false);
     this.reader.add(partitions);
@@ -159,10 +159,10 @@ export class Membership implements PartitionOwner {
   }
 
   async unsubscribe(): Promise<void> {
-    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer unsubscribed" });
+    await this.#member.leave({ timeoutMs: LEAVE_TIMEOUT_MS, reason: "the consumer unsubscribed" });
     const partitions = [...this.reader.assignment.partitions];
     // Partitions assigned by the group were already committed when they were revoked.
-    if (this.#choice === "assign") await this.commits.beforeLeaving(partitions);
+    if (this.#assignmentMode === "assign") await this.commits.autoCommitBeforeRevoke(partitions);
     this.reader.assignment.remove(partitions);
     this.reader.assignment.forgetRevoked();
     this.reader.recreatedTopics.retain(() => false);
@@ -170,12 +170,12 @@ export class Membership implements PartitionOwner {
     this.#pollTimer?.cancel();
     this.#isStarted = false;
     this.#isAssigned = false;
-    this.#choice = undefined;
+    this.#assignmentMode = undefined;
   }
 
   /** Called on each poll. Joins the group on the first poll, and rejoins after leaving. */
-  polled(): void {
-    if (this.#left !== undefined) return;
+  onPoll(): void {
+    if (this.#leavePromise !== undefined) return;
     this.#hasPolled = true;
     this.#polledMs = this.#clock.monotonicMs();
     this.startingOffsets.commit();
@@ -183,8 +183,8 @@ export class Membership implements PartitionOwner {
     const { updates } = this.#options.cluster;
     // Refresh the metadata, so that a poll after a fatal error shows whether the error persists.
     if (updates.refusal !== undefined) void updates.update();
-    if (this.#isStarted || this.#isLeavingLate) return;
-    if (this.#choice === undefined) {
+    if (this.#isStarted || this.#isLeavingAfterTimeout) return;
+    if (this.#assignmentMode === undefined) {
       this.reader.fail(
         new TypeError(
           "this consumer has no subscription or assignment. Call subscribe or assign first.",
@@ -207,18 +207,18 @@ export class Membership implements PartitionOwner {
   }
 
   partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#step(() => {
+    return this.#runRebalanceStep(() => {
       this.#isAssigned = true;
       return this.#add(partitions);
     });
   }
 
   partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#step(() => this.#revoke(partitions));
+    return this.#runRebalanceStep(() => this.#revoke(partitions));
   }
 
   partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#step(() => {
+    return this.#runRebalanceStep(() => {
       // Without a group, partitions are lost only by topic deletion, and no assignment follows.
       if (this.#options.settings.groupId !== null) this.#isAssigned = false;
       return this.#lose(partitions);
@@ -226,7 +226,7 @@ export class Membership implements PartitionOwner {
   }
 
   /** Runs a rebalance step. Its callback never overlaps those of a local step. */
-  async #step(apply: () => Promise<void>): Promise<void> {
+  async #runRebalanceStep(apply: () => Promise<void>): Promise<void> {
     this.#stepCount += 1;
     if (this.#localStep !== undefined) await this.#localStep;
     await apply();
@@ -241,7 +241,7 @@ export class Membership implements PartitionOwner {
     const { recreated, unprocessed } = this.reader.assignment;
     await this.commits.restartRecreated();
     // Until the loop body ends, its commits and seeks refer to the deleted topic.
-    await unprocessed.released(recreated);
+    await unprocessed.waitUntilProcessed(recreated);
     if (recreated.size === 0 || this.#isBusy || this.reader.isClosed) return;
     if (this.isAssignedManually) return this.reader.replaceRecreated();
 
@@ -255,7 +255,7 @@ export class Membership implements PartitionOwner {
     const retry = async (): Promise<void> => {
       await this.#clock.after(INITIALIZATION_BACKOFF_MS);
       const held = this.#uninitialized.splice(0).filter(({ isGone }) => !isGone);
-      if (held.length > 0 && this.#left === undefined)
+      if (held.length > 0 && this.#leavePromise === undefined)
         await this.#initialize(held, held.map(topicPartitionOf));
     };
     void this.#runLocalStep(retry());
@@ -285,7 +285,7 @@ export class Membership implements PartitionOwner {
     held: readonly AssignedPartition[],
     partitions: readonly TopicPartition[],
   ): Promise<void> {
-    const succeeded = await this.#call("onPartitionsAssigned", partitions);
+    const succeeded = await this.#runCallback("onPartitionsAssigned", partitions);
 
     for (const partition of held) {
       if (succeeded) partition.isRevoked = false;
@@ -298,29 +298,29 @@ export class Membership implements PartitionOwner {
     const { assignment } = this.reader;
     const revoked = partitions.flatMap((each) => assignment.find(each) ?? []);
     for (const partition of revoked) partition.isRevoked = true;
-    await assignment.unprocessed.released(revoked);
+    await assignment.unprocessed.waitUntilProcessed(revoked);
     // The partitions were lost while waiting, because the poll interval expired.
     if (revoked.every((partition) => assignment.find(partition) === undefined)) return;
 
     const recreated = partitions.filter((each) => assignment.find(each)?.isRecreated);
     if (recreated.length > 0) await this.#lose(recreated);
     const current = partitions.filter((each) => !recreated.includes(each));
-    await this.#call("onPartitionsRevoked", current);
+    await this.#runCallback("onPartitionsRevoked", current);
 
-    await this.commits.beforeLeaving(revoked);
+    await this.commits.autoCommitBeforeRevoke(revoked);
     await this.commits.restartRecreated();
     this.#relinquish(partitions);
   }
 
   async #lose(partitions: readonly TopicPartition[]): Promise<void> {
     this.#relinquish(partitions);
-    await this.#call("onPartitionsLost", partitions);
+    await this.#runCallback("onPartitionsLost", partitions);
   }
 
   #relinquish(partitions: readonly TopicPartition[]): void {
     const { assignment } = this.reader;
     const assigned = partitions.flatMap((each) => assignment.find(each) ?? []);
-    this.startingOffsets.warnIfSkipped(assigned, { isClosing: this.#left !== undefined });
+    this.startingOffsets.warnIfSkipped(assigned, { isClosing: this.#leavePromise !== undefined });
     assignment.remove(partitions);
   }
 
@@ -335,15 +335,15 @@ export class Membership implements PartitionOwner {
     const { timeoutMs } = options;
     if (this.reader.isClosed) return;
 
-    const late = new AbortController();
+    const timeout = new AbortController();
     const { closeClock } = this.#options.cluster.testHooks;
-    const timer = closeClock.schedule(timeoutMs, () => late.abort());
-    const isLate = new Promise<void>((resolve) => {
-      late.signal.addEventListener("abort", () => resolve(), { once: true });
+    const timer = closeClock.schedule(timeoutMs, () => timeout.abort());
+    const timeoutReached = new Promise<void>((resolve) => {
+      timeout.signal.addEventListener("abort", () => resolve(), { once: true });
     });
 
-    this.#left ??= this.#leave(options);
-    await Promise.race([this.#left, isLate]);
+    this.#leavePromise ??= this.#leave(options);
+    await Promise.race([this.#leavePromise, timeoutReached]);
     timer.cancel();
 
     if (!this.reader.assignment.unprocessed.isEmpty) {
@@ -359,16 +359,16 @@ export class Membership implements PartitionOwner {
     this.reader.close();
   }
 
-  #choose(choice: "subscribe" | "assign"): void {
-    if (this.#choice !== undefined && this.#choice !== choice) {
+  #setAssignmentMode(mode: "subscribe" | "assign"): void {
+    if (this.#assignmentMode !== undefined && this.#assignmentMode !== mode) {
       throw new TypeError(
-        `${choice}: this consumer already uses ${this.#choice}. Call unsubscribe first.`,
+        `${mode}: this consumer already uses ${this.#assignmentMode}. Call unsubscribe first.`,
       );
     }
-    this.#choice = choice;
+    this.#assignmentMode = mode;
 
     const { groupId, pauseWithoutSession = false } = this.#options.settings;
-    this.lease.isEnforced = pauseWithoutSession && groupId !== null && choice === "subscribe";
+    this.lease.isEnforced = pauseWithoutSession && groupId !== null && mode === "subscribe";
   }
 
   get #clock(): Clock {
@@ -406,28 +406,34 @@ export class Membership implements PartitionOwner {
     this.#relinquish(partitions);
     this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;
-    this.#isLeavingLate = true;
-    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "maxPollIntervalMs was exceeded" });
-    await this.#call("onPartitionsLost", partitions);
-    this.#isLeavingLate = false;
-    if (this.reader.isAwaited) this.polled();
+    this.#isLeavingAfterTimeout = true;
+    await this.#member.leave({
+      timeoutMs: LEAVE_TIMEOUT_MS,
+      reason: "maxPollIntervalMs was exceeded",
+    });
+    await this.#runCallback("onPartitionsLost", partitions);
+    this.#isLeavingAfterTimeout = false;
+    if (this.reader.isAwaited) this.onPoll();
   }
 
   async #leave(options: Omit<LeaveOptions, "reason">): Promise<void> {
     await this.#member.leave({ ...options, reason: "the consumer is being closed" });
     // Any remaining partitions were assigned manually, so the group did not revoke them.
     const partitions = [...this.reader.assignment.partitions];
-    await this.reader.assignment.unprocessed.released(partitions);
-    await this.commits.beforeLeaving(partitions);
+    await this.reader.assignment.unprocessed.waitUntilProcessed(partitions);
+    await this.commits.autoCommitBeforeRevoke(partitions);
   }
 
   /** Returns false if the callback throws. */
-  async #call(name: keyof Callbacks, partitions: readonly TopicPartition[]): Promise<boolean> {
+  async #runCallback(
+    name: keyof Callbacks,
+    partitions: readonly TopicPartition[],
+  ): Promise<boolean> {
     // As in Java, onPartitionsAssigned is called even for an empty assignment.
     if (partitions.length === 0 && name !== "onPartitionsAssigned") return true;
-    if (rebalances.hasSubscribers) {
+    if (rebalanceChannel.hasSubscribers) {
       const { groupId } = this.#options.settings;
-      rebalances.publish({ groupId, kind: kinds[name], partitions });
+      rebalanceChannel.publish({ groupId, kind: kinds[name], partitions });
     }
     try {
       await this.#options.callbacks[name]?.(partitions);
@@ -441,5 +447,5 @@ export class Membership implements PartitionOwner {
 }
 
 /** Timeout for leaving the group when the consumer is not being closed. */
-const LEAVE_MS = 30_000;
+const LEAVE_TIMEOUT_MS = 30_000;
 const INITIALIZATION_BACKOFF_MS = 100;

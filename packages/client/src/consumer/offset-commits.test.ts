@@ -47,7 +47,7 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
     partition.seek(5 + 2 * index);
     return Object.assign(partition, { topicId: TOPIC_ID });
   }) as [AssignedPartition, AssignedPartition];
-  const commitDone = () => cluster.run(commits.commitDone([t, u]));
+  const commitDone = () => cluster.run(commits.commitProcessed([t, u]));
   return { cluster, client, commits, t, u, sent, failures, logged, refresh, commitDone };
 }
 
@@ -79,7 +79,7 @@ test("an abort signal immediately rejects a commit, whether it is in flight or q
   const { cluster, commits, t } = await start();
   const reason = new Error("cancelled");
   const [inFlight, queued] = [new AbortController(), new AbortController()];
-  const first = commits.commitDone([t], { signal: inFlight.signal });
+  const first = commits.commitProcessed([t], { signal: inFlight.signal });
   const second = commits.commit(at(2), { signal: queued.signal });
   await cluster.pass(1);
   queued.abort(reason);
@@ -107,7 +107,7 @@ for (const change of ["deleted", "recreated"] as const) {
     await refresh();
     const error = { code: "UNKNOWN_TOPIC_OR_PARTITION", topic: "u", partition: 0 };
     await assert.rejects(commitDone(), error);
-    await cluster.run(commits.beforeLeaving([t, u]));
+    await cluster.run(commits.autoCommitBeforeRevoke([t, u]));
     t.seek(6);
     await cluster.pass(1_000);
     assert.deepEqual(sent, ["0: t 5", "1000: t 6"]);
@@ -168,7 +168,7 @@ test("nothing is committed automatically without enable.auto.commit or without a
   for (const settings of [{ enableAutoCommit: false }, { enableAutoCommit: true, groupId: null }]) {
     const { cluster, client, commits, t, sent } = await start(settings);
     await cluster.pass(5_000);
-    await cluster.run(commits.beforeLeaving([t]));
+    await cluster.run(commits.autoCommitBeforeRevoke([t]));
     assert.deepEqual([sent, client.testHooks.committers.size], [[], 0]);
     commits.stop();
   }
@@ -177,7 +177,7 @@ test("nothing is committed automatically without enable.auto.commit or without a
 test("a failed commit before a revocation is logged, and does not prevent the revocation", async () => {
   const { cluster, commits, t, sent, failures, logged } = await start();
   failures.push(new Error("fenced"));
-  await cluster.run(commits.beforeLeaving([t]));
+  await cluster.run(commits.autoCommitBeforeRevoke([t]));
   assert.deepEqual(sent, ["0: t 5"]);
   assert.match(logged.join(), /^warn .*will be redelivered\. fenced$/);
 });

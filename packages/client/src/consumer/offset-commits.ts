@@ -13,7 +13,7 @@ import { isOfTopic, lastOffsetOf, type Place } from "./seek-target.ts";
 import { isCommittable, isPartitionMissing, isTopicDeleted } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
-const commits = diagnostics["naru:client:commit"];
+const commitChannel = diagnostics["naru:client:commit"];
 
 /**
  * Interval at which an unchanged offset is committed again. With a manual assignment, the broker
@@ -37,7 +37,7 @@ export class OffsetCommits {
   #recommitAtMs = 0;
   #timer: Timer | undefined;
   #isStopped = false;
-  #last: Promise<void> = Promise.resolve();
+  #commitChain: Promise<void> = Promise.resolve();
   readonly #restarted = new WeakSet<AssignedPartition>();
   #lastRestart: Promise<void> = Promise.resolve();
 
@@ -51,7 +51,7 @@ export class OffsetCommits {
         firstChunk !== undefined || position !== committed || done !== committed,
     );
     if (!this.#isAutoCommit) return;
-    this.#arm();
+    this.#scheduleAutoCommit();
     options.cluster.testHooks.committers.add(this.#commitEarly);
   }
 
@@ -61,42 +61,44 @@ export class OffsetCommits {
     for (const partition of this.#uncommitted) partition.done = partition.position;
 
     const nowMs = cluster.runtime.clock.monotonicMs();
-    if (nowMs < this.#recommitAtMs) return this.commitDone(this.#uncommitted, options);
+    if (nowMs < this.#recommitAtMs) return this.commitProcessed(this.#uncommitted, options);
 
     let oldestMs = nowMs;
     for (const { lastCommit } of assignment.partitions)
       oldestMs = Math.min(oldestMs, lastCommit?.atMs ?? nowMs);
     this.#recommitAtMs = oldestMs + RECOMMIT_MS;
-    return this.commitDone(assignment.partitions, options);
+    return this.commitProcessed(assignment.partitions, options);
   }
 
   /** Marks a partition as processed through a record or batch, and commits its offset. */
   async commitThrough(
-    field: Place,
+    target: Place,
     partition: AssignedPartition | undefined,
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
-    if (partition === undefined) throw movedBeforeCommit(field);
-    if (!isOfTopic(field, partition.topicId)) throw deletedBeforeCommit(field);
+    if (partition === undefined) throw partitionMovedError(target);
+    if (!isOfTopic(target, partition.topicId)) throw topicDeletedError(target);
 
-    const last = lastOffsetOf(field);
+    const last = lastOffsetOf(target);
     partition.done = Math.max(partition.done, last + 1);
 
     // `done` covers trailing transaction markers, but also any later records that were read ahead.
     const { done, commitFloor, lastDelivered } = partition;
     const offset = last === lastDelivered ? done : Math.max(last + 1, Math.min(commitFloor, done));
     if (!this.#isDue(partition, offset)) return;
-    await this.commit([offsetToCommit(partition, offset)], { ...options, of: [partition] });
+    await this.commit([offsetToCommit(partition, offset)], { ...options, mustOwn: [partition] });
   }
 
   /** Commits the processed offsets of these partitions, skipping any recently committed. */
-  async commitDone(
+  async commitProcessed(
     partitions: Iterable<AssignedPartition>,
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<void> {
-    const open = [...partitions].filter((partition) => this.#isDue(partition, partition.done));
-    const offsets = open.map((partition) => offsetToCommit(partition, partition.done));
-    await this.commit(offsets, { ...options, of: open });
+    const duePartitions = [...partitions].filter((partition) =>
+      this.#isDue(partition, partition.done),
+    );
+    const offsets = duePartitions.map((partition) => offsetToCommit(partition, partition.done));
+    await this.commit(offsets, { ...options, mustOwn: duePartitions });
   }
 
   #isDue(partition: AssignedPartition, offset: number): boolean {
@@ -113,7 +115,7 @@ export class OffsetCommits {
     options: {
       readonly signal?: AbortSignal | undefined;
       /** Partitions that the member must still own when the commit is sent. */
-      readonly of?: readonly AssignedPartition[];
+      readonly mustOwn?: readonly AssignedPartition[];
     } = {},
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
@@ -126,30 +128,32 @@ export class OffsetCommits {
     }
 
     const { metadata } = this.#options.cluster;
-    const readIds = this.#readTopicIds(offsets);
+    const assignedIds = this.#assignedTopicIds(offsets);
     const attempt = (): Promise<void> => {
-      const moved = options.of?.find(({ isGone }) => isGone);
-      if (moved !== undefined) throw movedBeforeCommit(moved);
+      const moved = options.mustOwn?.find(({ isGone }) => isGone);
+      if (moved !== undefined) throw partitionMovedError(moved);
       const deleted = offsets.find(({ topic }) =>
-        isTopicDeleted(metadata, { topic, topicId: readIds.get(topic) }),
+        isTopicDeleted(metadata, { topic, topicId: assignedIds.get(topic) }),
       );
-      if (deleted !== undefined) throw deletedBeforeCommit(deleted);
+      if (deleted !== undefined) throw topicDeletedError(deleted);
       return this.#commit(offsets, options);
     };
 
-    const unread = offsets.map(({ topic }) => topic).filter((topic) => !readIds.has(topic));
-    const commit = this.#last.then(attempt).catch(async (error: unknown) => {
-      if (!isUnknownTopic(error, unread)) throw error;
+    const unassignedTopics = offsets
+      .map(({ topic }) => topic)
+      .filter((topic) => !assignedIds.has(topic));
+    const commit = this.#commitChain.then(attempt).catch(async (error: unknown) => {
+      if (!isUnknownTopic(error, unassignedTopics)) throw error;
       // The metadata of an unread topic is not kept fresh, and may predate the topic's creation.
-      await this.#options.cluster.updates.update(unread);
+      await this.#options.cluster.updates.update(unassignedTopics);
       await attempt();
     });
-    this.#last = commit.catch(() => {});
+    this.#commitChain = commit.catch(() => {});
     return abortable(options, () => commit);
   }
 
   /** Returns the ids of the assigned topics by name, for at least the topics of `offsets`. */
-  #readTopicIds(offsets: readonly OffsetToCommit[]): Map<string, string | undefined> {
+  #assignedTopicIds(offsets: readonly OffsetToCommit[]): Map<string, string | undefined> {
     const { assignment } = this.#options;
     const ids = new Map(offsets.map((each) => [each.topic, assignment.find(each)?.topicId]));
     if (![...ids.values()].includes(undefined)) return ids;
@@ -185,8 +189,8 @@ export class OffsetCommits {
     const { groupId } = this.#options.settings;
     const beganMs = clock.monotonicMs();
     const publish = (error: Error | undefined): void => {
-      if (!commits.hasSubscribers) return;
-      commits.publish({ groupId, offsets, durationMs: clock.monotonicMs() - beganMs, error });
+      if (!commitChannel.hasSubscribers) return;
+      commitChannel.publish({ groupId, offsets, durationMs: clock.monotonicMs() - beganMs, error });
     };
     try {
       await commit;
@@ -198,10 +202,10 @@ export class OffsetCommits {
   }
 
   /** With auto-commit, commits before partitions are revoked or the consumer closes. */
-  async beforeLeaving(partitions: Iterable<AssignedPartition>): Promise<void> {
+  async autoCommitBeforeRevoke(partitions: Iterable<AssignedPartition>): Promise<void> {
     if (!this.#isAutoCommit) return;
     try {
-      await this.commitDone(this.#withoutDeleted(partitions));
+      await this.commitProcessed(this.#withoutDeleted(partitions));
     } catch (error) {
       loggerOf(this.#options).warn(
         "consumer: offsets were not committed before partitions were revoked. Uncommitted " +
@@ -222,14 +226,14 @@ export class OffsetCommits {
     const isListener = settings.flowControl !== undefined && settings.groupId !== null;
     if (fresh.length === 0 || !(this.#isAutoCommit || isListener)) return this.#lastRestart;
 
-    this.#last = this.#last
+    this.#commitChain = this.#commitChain
       .then(() => restartOffsets(cluster, settings, fresh))
       .then((offsets) => (offsets.length > 0 ? this.#commit(offsets, {}) : undefined))
       .catch((error: unknown) => {
         const text = "consumer: offset 0 of a recreated topic was not committed.";
         loggerOf(this.#options).warn(`${text} ${toError(error).message}`);
       });
-    return (this.#lastRestart = this.#last);
+    return (this.#lastRestart = this.#commitChain);
   }
 
   stop(): void {
@@ -256,7 +260,7 @@ export class OffsetCommits {
     return [...partitions].filter((partition) => isCommittable(metadata, partition));
   }
 
-  #arm(): void {
+  #scheduleAutoCommit(): void {
     const { cluster, settings } = this.#options;
     this.#timer = cluster.runtime.clock.schedule(settings.autoCommitIntervalMs, () => {
       void this.#autoCommit();
@@ -267,13 +271,13 @@ export class OffsetCommits {
     const { partitions } = this.#options.assignment;
     this.#timer = undefined;
     try {
-      await this.commitDone(this.#withoutDeleted(partitions));
+      await this.commitProcessed(this.#withoutDeleted(partitions));
       this.#errorReporter.recovered();
     } catch (error) {
       // Typically a rebalance or a coordinator change. The next auto-commit includes these offsets.
       if (!this.#isStopped) this.#errorReporter.failed(error);
     }
-    if (!this.#isStopped) this.#arm();
+    if (!this.#isStopped) this.#scheduleAutoCommit();
   }
 }
 
@@ -296,7 +300,7 @@ function isUnknownTopic(error: unknown, topics: readonly string[]): boolean {
   return error.code === "UNKNOWN_TOPIC_ID" || error.code === "UNKNOWN_TOPIC_OR_PARTITION";
 }
 
-function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
+function topicDeletedError({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "UNKNOWN_TOPIC_OR_PARTITION",
     `${topic}-${partition}: the offset was not committed because the topic was deleted.`,
@@ -305,7 +309,7 @@ function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolErro
 }
 
 /** Returns the error that the coordinator would return for a commit to a reassigned partition. */
-function movedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
+function partitionMovedError({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "ILLEGAL_GENERATION",
     `${topic}-${partition}: the offset was not committed because the partition was ` +

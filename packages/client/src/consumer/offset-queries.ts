@@ -30,14 +30,14 @@ export class OffsetQueries {
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
   ): Promise<PartitionOffset[]> {
-    return this.#at(EARLIEST, partitions, options);
+    return this.#offsetsAt(EARLIEST, partitions, options);
   }
 
   endOffsets(
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
   ): Promise<PartitionOffset[]> {
-    return this.#at(LATEST, partitions, options);
+    return this.#offsetsAt(LATEST, partitions, options);
   }
 
   async offsetsForTimes(
@@ -56,7 +56,7 @@ export class OffsetQueries {
     return [...(await this.#cluster.refresh(null)).topics.values()];
   }
 
-  async #at(
+  async #offsetsAt(
     timestamp: number,
     partitions: readonly TopicPartition[],
     options: CallOptions,

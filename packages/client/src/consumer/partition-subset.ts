@@ -17,7 +17,7 @@ export class PartitionSubset implements Iterable<AssignedPartition> {
     return this.#members.size;
   }
 
-  changed(partition: AssignedPartition): void {
+  reevaluate(partition: AssignedPartition): void {
     if (partition.isGone || !this.#condition(partition)) this.#members.delete(partition);
     else if (!this.#members.has(partition)) {
       this.#isSorted = this.#members.size === 0;
@@ -26,7 +26,7 @@ export class PartitionSubset implements Iterable<AssignedPartition> {
   }
 
   /** Moves the partition that was just read to the end. */
-  served(partition: AssignedPartition): void {
+  markRead(partition: AssignedPartition): void {
     if (this.#members.size > 1 && this.#members.delete(partition)) this.#members.add(partition);
   }
 

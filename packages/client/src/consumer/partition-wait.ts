@@ -9,10 +9,10 @@ const NAMED_COUNT_MAX = 10;
 export function warnWhileWaiting(
   { runtime, logger }: Pick<Cluster, "runtime" | "logger">,
   text: string,
-  awaited: () => readonly TopicPartition[],
+  pendingPartitions: () => readonly TopicPartition[],
 ): Timer {
   return runtime.clock.schedule(GRACE_MS, () => {
-    const names = awaited().map(({ topic, partition }) => `${topic}-${partition}`);
+    const names = pendingPartitions().map(({ topic, partition }) => `${topic}-${partition}`);
     const omitted = names.splice(NAMED_COUNT_MAX);
     const rest = omitted.length > 0 ? ` and ${omitted.length} more` : "";
     if (names.length > 0) logger.warn(`${text} ${names.join(", ")}${rest}.`);

@@ -70,7 +70,7 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
   const find = (): Promise<void> => cluster.run(positions.find([a, b]));
   const outOfRange = (offset: number): Promise<void> => {
     a.seek(offset);
-    positions.outOfRange(a);
+    positions.resetOutOfRange(a);
     return cluster.pass(100);
   };
   return { cluster, leader, group, errors, events, positions, a, b, find, outOfRange };
@@ -190,8 +190,8 @@ for (const outOfRange of ["reset", "nearest"] as const) {
   test(`a seek takes precedence over an out-of-range lookup, which runs once: ${outOfRange}`, async () => {
     const { cluster, positions, a } = await start({ outOfRange });
     a.seek(5);
-    positions.outOfRange(a);
-    positions.outOfRange(a);
+    positions.resetOutOfRange(a);
+    positions.resetOutOfRange(a);
     a.seek(25);
     await cluster.pass(100);
     assert.deepEqual([a.position, cluster.countOf(apis.ListOffsets)], [25, 1]);

@@ -51,14 +51,14 @@ export class Positions {
 
   /** Looks up the partitions that have no position. A concurrent seek takes precedence. */
   async find(partitions: readonly AssignedPartition[]): Promise<void> {
-    const unknown = this.#begin(partitions.filter(({ hasPosition }) => !hasPosition));
-    if (unknown.length === 0) return;
-    await this.#run(unknown, async () => {
-      const committed = await this.#options.committed(unknown);
+    const unpositioned = this.#markPending(partitions.filter(({ hasPosition }) => !hasPosition));
+    if (unpositioned.length === 0) return;
+    await this.#run(unpositioned, async () => {
+      const committed = await this.#options.committed(unpositioned);
       const atMs = this.#options.cluster.runtime.clock.monotonicMs();
-      const findUnknown = indexByPartition(unknown);
+      const findUnpositioned = indexByPartition(unpositioned);
       for (const { topic, partition, offset, leaderEpoch, metadata } of committed) {
-        const found = findUnknown({ topic, partition });
+        const found = findUnpositioned({ topic, partition });
         if (found === undefined || found.hasPosition) continue;
         found.seek(offset, leaderEpoch);
         found.committed = offset;
@@ -67,19 +67,19 @@ export class Positions {
         this.#onResolved(found);
       }
 
-      const restarted = unknown.filter((each) => each.startsAtLogStart && !each.hasPosition);
+      const restarted = unpositioned.filter((each) => each.startsAtLogStart && !each.hasPosition);
       if (restarted.length > 0) await this.#moveToTime(restarted, EARLIEST);
 
       await this.#reset(
-        unknown.filter(({ hasPosition }) => !hasPosition),
+        unpositioned.filter(({ hasPosition }) => !hasPosition),
         "has no committed offset",
       );
     });
   }
 
   /** Resets a partition whose position is before the log start or after the log end. */
-  outOfRange(partition: AssignedPartition): void {
-    if (this.#begin([partition]).length === 0) return;
+  resetOutOfRange(partition: AssignedPartition): void {
+    if (this.#markPending([partition]).length === 0) return;
 
     const { position } = partition;
     const isNearest = this.#options.settings.outOfRange === "nearest";
@@ -106,7 +106,7 @@ export class Positions {
     this.#isClosed = true;
   }
 
-  #begin(partitions: readonly AssignedPartition[]): AssignedPartition[] {
+  #markPending(partitions: readonly AssignedPartition[]): AssignedPartition[] {
     const fresh = partitions.filter((partition) => !this.#pending.has(partition));
     for (const partition of fresh) this.#pending.add(partition);
     return fresh;
@@ -125,7 +125,7 @@ export class Positions {
     } catch (error) {
       const failure = toError(error);
       const unresolved = partitions.filter((each) => this.#pending.has(each));
-      if (isRetriable(failure)) this.#findLater(unresolved, failure);
+      if (isRetriable(failure)) this.#scheduleRetry(unresolved, failure);
       else {
         for (const partition of unresolved) {
           if (!partition.hasPosition) partition.retryAtMs = Number.POSITIVE_INFINITY;
@@ -137,7 +137,7 @@ export class Positions {
     this.#options.onChange();
   }
 
-  #findLater(partitions: readonly AssignedPartition[], error: Error): void {
+  #scheduleRetry(partitions: readonly AssignedPartition[], error: Error): void {
     const { cluster, settings } = this.#options;
     if (this.#isClosed) return;
 

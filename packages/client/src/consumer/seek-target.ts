@@ -1,5 +1,5 @@
 import { TOPIC_ID } from "../records/record-data.ts";
-import { endsOf } from "./batch-ends.ts";
+import { firstAndLastOf } from "./batch-ends.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 /** A seek target: a consumed record or batch, or an offset. */
@@ -8,24 +8,25 @@ export type Place =
   | (TopicPartition & { readonly records: readonly { readonly offset: number }[] });
 
 /** Returns the offset to seek to. Throws a RangeError for an invalid offset. */
-export function firstOffsetOf(field: Place): number {
-  const offset = "records" in field ? (endsOf(field.records).first?.offset ?? 0) : field.offset;
+export function firstOffsetOf(target: Place): number {
+  const offset =
+    "records" in target ? (firstAndLastOf(target.records).first?.offset ?? 0) : target.offset;
   if (Number.isSafeInteger(offset) && offset >= 0) return offset;
   throw new RangeError(
-    `${field.topic}-${field.partition}: the offset is ${offset} of type ` +
+    `${target.topic}-${target.partition}: the offset is ${offset} of type ` +
       `${typeof offset}, expected a non-negative integer. To seek to the start or end of a ` +
       "partition, use seekToBeginning or seekToEnd.",
   );
 }
 
 /** Returns the offset of the last record that a commit covers. */
-export function lastOffsetOf(field: Place): number {
-  return "records" in field ? (endsOf(field.records).last?.offset ?? -1) : field.offset;
+export function lastOffsetOf(target: Place): number {
+  return "records" in target ? (firstAndLastOf(target.records).last?.offset ?? -1) : target.offset;
 }
 
 /** Returns false for a record or batch that was read from an earlier topic of the same name. */
-export function isOfTopic(field: Place, topicId: string | undefined): boolean {
-  const record = "records" in field ? (endsOf(field.records).first ?? {}) : field;
+export function isOfTopic(target: Place, topicId: string | undefined): boolean {
+  const record = "records" in target ? (firstAndLastOf(target.records).first ?? {}) : target;
   const readId: unknown = Reflect.get(record, TOPIC_ID);
   return readId === undefined || topicId === undefined || readId === topicId;
 }

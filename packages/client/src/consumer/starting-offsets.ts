@@ -54,7 +54,7 @@ export class StartingOffsets {
   async #commitAndRelease(partitions: readonly AssignedPartition[]): Promise<void> {
     const { commits, reader } = this.#options;
     // The next auto-commit retries these offsets, and reports a lasting failure.
-    await commits.commitDone(partitions).catch(() => {});
+    await commits.commitProcessed(partitions).catch(() => {});
 
     for (const partition of partitions) {
       partition.awaitsStartCommit = false;

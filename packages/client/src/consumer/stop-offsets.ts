@@ -53,7 +53,7 @@ export class StopOffsets {
     return missing === undefined || this.#confirmExists(missing);
   }
 
-  forget(): void {
+  clear(): void {
     this.#loopEnd.abort();
     for (const partition of this.#membership.reader.assignment.partitions) {
       partition.stopOffset = Number.POSITIVE_INFINITY;
@@ -88,12 +88,12 @@ export class StopOffsets {
       reader.changed();
     };
 
-    const awaited = (): AssignedPartition[] =>
+    const pendingPartitions = (): AssignedPartition[] =>
       partitions.filter((each) => !each.isGone && this.#endOffsets.get(each) === Infinity);
     const warning = warnWhileWaiting(
       this.#cluster,
       "consumer: waiting for the end offset of",
-      awaited,
+      pendingPartitions,
     );
     const queries = partitions.map(({ topic, partition }) => ({
       topic,
@@ -104,7 +104,7 @@ export class StopOffsets {
     try {
       await offsetsFor(this.#cluster, queries, { isCommittedOnly, timeoutMs, signal, onFound });
     } catch (error) {
-      if (awaited().length > 0) this.failure = toError(error);
+      if (pendingPartitions().length > 0) this.failure = toError(error);
       reader.changed();
     }
     warning.cancel();

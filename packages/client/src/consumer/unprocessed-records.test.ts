@@ -20,8 +20,8 @@ for (const [end, offset] of [
     unprocessed[end]();
     unprocessed.add(partition);
     const released: string[] = [];
-    void unprocessed.released([other]).then(() => released.push("other"));
-    void unprocessed.released([other, partition]).then(() => released.push("both"));
+    void unprocessed.waitUntilProcessed([other]).then(() => released.push("other"));
+    void unprocessed.waitUntilProcessed([other, partition]).then(() => released.push("both"));
     await clock.settle();
     assert.deepEqual([released, unprocessed.isEmpty], [["other"], false]);
     unprocessed[end]();
@@ -37,7 +37,7 @@ test("a revocation keeps waiting if new records are delivered right after markPr
   const partition = delivered(0);
   let isReleased = false;
   unprocessed.add(partition);
-  void unprocessed.released([partition]).then(() => (isReleased = true));
+  void unprocessed.waitUntilProcessed([partition]).then(() => (isReleased = true));
   unprocessed.markProcessed();
   unprocessed.add(partition);
   await clock.settle();

@@ -7,7 +7,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 export class UnprocessedRecords {
   /** A record, a batch or a poll always belongs to a single partition. */
   #partition: AssignedPartition | undefined;
-  #waiting: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
 
   get isEmpty(): boolean {
     return this.#partition === undefined;
@@ -33,19 +33,19 @@ export class UnprocessedRecords {
   }
 
   /** Resolves when these partitions have no unprocessed records. */
-  async released(partitions: Iterable<AssignedPartition>): Promise<void> {
+  async waitUntilProcessed(partitions: Iterable<AssignedPartition>): Promise<void> {
     while ([...partitions].some((partition) => partition === this.#partition)) {
       await new Promise<void>((resolve) => {
-        this.#waiting.push(resolve);
+        this.#waiters.push(resolve);
       });
     }
   }
 
   #clear(): void {
     this.#partition = undefined;
-    const waiting = this.#waiting;
-    if (waiting.length === 0) return;
-    this.#waiting = [];
-    for (const resolve of waiting) resolve();
+    const waiters = this.#waiters;
+    if (waiters.length === 0) return;
+    this.#waiters = [];
+    for (const resolve of waiters) resolve();
   }
 }

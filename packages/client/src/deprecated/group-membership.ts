@@ -78,7 +78,7 @@ export class GroupMembership {
   async heartbeat(): Promise<boolean> {
     const { groupId } = this.#options;
     const response = await this.#request(heartbeatCall, { groupId, ...this.#identity() });
-    return this.#isOkOrRejoinable(response.errorCode);
+    return this.#checkResponse(response.errorCode);
   }
 
   /** Commits offsets. Returns false when the member must rejoin. */
@@ -87,7 +87,7 @@ export class GroupMembership {
     const { groupId } = this.#options;
     const outcomes = await alterGroupOffsets(this.#cluster, groupId, offsets, this.#identity());
     const failed = outcomes.find(({ error }) => error !== "NONE");
-    return failed === undefined || this.#mayRejoin(failed.error);
+    return failed === undefined || this.#throwUnlessRejoinable(failed.error);
   }
 
   /** Leaves the group, and fails a pending `join`. A static member sends no LeaveGroup request. */
@@ -124,7 +124,7 @@ export class GroupMembership {
       rebalanceTimeoutMs: maxPollIntervalMs,
       memberId: this.#memberId,
       groupInstanceId,
-      protocolType: CONSUMERS,
+      protocolType: CONSUMER_PROTOCOL_TYPE,
       protocols: [{ name: "range", metadata }],
     });
 
@@ -132,7 +132,7 @@ export class GroupMembership {
       this.#memberId = response.memberId;
       return undefined;
     }
-    if (!this.#isOkOrRejoinable(response.errorCode)) return undefined;
+    if (!this.#checkResponse(response.errorCode)) return undefined;
 
     this.#memberId = response.memberId;
     this.#generationId = response.generationId;
@@ -144,11 +144,11 @@ export class GroupMembership {
     const response = await this.#request(syncGroupCall, {
       groupId: this.#options.groupId,
       ...this.#identity(),
-      protocolType: CONSUMERS,
+      protocolType: CONSUMER_PROTOCOL_TYPE,
       protocolName: joined.protocolName,
       assignments: isLeader ? await this.#assign(joined) : [],
     });
-    if (!this.#isOkOrRejoinable(response.errorCode)) return undefined;
+    if (!this.#checkResponse(response.errorCode)) return undefined;
     const { partitions } = readAssignment(response.assignment);
     return Array.from(
       groupBy(partitions, ({ topic }) => topic),
@@ -185,13 +185,13 @@ export class GroupMembership {
     });
   }
 
-  #isOkOrRejoinable(errorCode: number): boolean {
+  #checkResponse(errorCode: number): boolean {
     const error = errorByCode(errorCode);
-    return error === "NONE" || this.#mayRejoin(error);
+    return error === "NONE" || this.#throwUnlessRejoinable(error);
   }
 
   /** Returns false if rejoining fixes the error, and throws it otherwise. */
-  #mayRejoin(error: ErrorName): false {
+  #throwUnlessRejoinable(error: ErrorName): false {
     if (error === "UNKNOWN_MEMBER_ID") this.#memberId = "";
     else if (error !== "REBALANCE_IN_PROGRESS" && error !== "ILLEGAL_GENERATION") {
       throw new ProtocolError(
@@ -205,12 +205,12 @@ export class GroupMembership {
 }
 
 const NO_RACKS: ReadonlySet<string> = new Set();
-const CONSUMERS = "consumer";
+const CONSUMER_PROTOCOL_TYPE = "consumer";
 /** Kafka's default `session.timeout.ms`, and a `max.poll.interval.ms` reduced to one minute. */
 const SESSION_TIMEOUT_MS = 45_000;
 const REBALANCE_TIMEOUT_MS = 60_000;
 
-const MOVED: ReadonlySet<ErrorName> = new Set([
+const COORDINATOR_MOVED_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_LOAD_IN_PROGRESS",
   "COORDINATOR_NOT_AVAILABLE",
   "NOT_COORDINATOR",
@@ -218,5 +218,5 @@ const MOVED: ReadonlySet<ErrorName> = new Set([
 
 function throwIfMoved({ errorCode }: { readonly errorCode: number }): void {
   const error = errorByCode(errorCode);
-  if (MOVED.has(error)) throw new ProtocolError(error);
+  if (COORDINATOR_MOVED_ERRORS.has(error)) throw new ProtocolError(error);
 }

@@ -86,7 +86,7 @@ export class PartitionReader {
     for (const topic of this.#uncheckedTopics) void this.#checkExists(topic);
     for (const { slice } = this.#reader; ;) {
       while (slice.isSpent()) await slice.pause();
-      const records = this.#reader.isClosed ? [] : this.#take();
+      const records = this.#reader.isClosed ? [] : this.#readBuffered();
       if (records.length > 0) return records;
       this.#reader.throwIfFailed();
       const timeoutMs = deadlineMs - clock.monotonicMs();
@@ -122,7 +122,7 @@ export class PartitionReader {
     );
   }
 
-  #take(): FetchedRecord[] {
+  #readBuffered(): FetchedRecord[] {
     const records: FetchedRecord[] = [];
     try {
       while (records.length < this.#maxPollRecords) {

@@ -38,16 +38,16 @@ export class BatchGrowth {
     return wireBytes <= this.#acceptedBytes;
   }
 
-  accepted(wireBytes: number): void {
+  onAccepted(wireBytes: number): void {
     this.#acceptedBytes = Math.max(this.#acceptedBytes, wireBytes);
   }
 
   /**
-   * Lowers the limit after a batch was rejected as too large. `plainBytes` is its uncompressed
-   * size.
+   * Lowers the limit after a batch was rejected as too large. `uncompressedBytes` is its
+   * uncompressed size.
    */
-  rejected(plainBytes: number): void {
-    this.bytesMax = Math.min(this.bytesMax, plainBytes >> 1);
+  onTooLarge(uncompressedBytes: number): void {
+    this.bytesMax = Math.min(this.bytesMax, uncompressedBytes >> 1);
     this.#acceptedBytes = 0;
   }
 }

@@ -40,12 +40,12 @@ export class BatchMemory {
     this.#usedBytes -= bytes;
   }
 
-  take(): RecordBatchBuilder {
+  acquireBuilder(): RecordBatchBuilder {
     return this.#spare.pop() ?? new RecordBatchBuilder(this.#options.batchSize);
   }
 
   /** Returns a builder for a grown batch or a large record, with little unused capacity. */
-  takeLarge(bytes: number): RecordBatchBuilder {
+  acquireLargeBuilder(bytes: number): RecordBatchBuilder {
     const at = this.#spareLarge.findLastIndex(
       ({ capacityBytes }) => capacityBytes >= bytes && capacityBytes <= 2 * bytes,
     );

@@ -37,7 +37,7 @@ export class BatchOutcomes {
   /** The batches of each request in flight. */
   readonly #inFlight: (readonly ProducerBatch[])[] = [];
   /** Partitions whose sequence numbers must restart under the next producer epoch. */
-  readonly #renumbered = new Set<PartitionQueue>();
+  readonly #needsSequenceReset = new Set<PartitionQueue>();
   /** Partitions with a failed batch that the broker may still have written. */
   readonly #unresolved = new Set<PartitionQueue>();
   areRetriesDisabled = false;
@@ -57,17 +57,17 @@ export class BatchOutcomes {
     for (const queue of this.#unresolved) {
       const resolution = queue.sequences.resolve();
       if (resolution !== "open") this.#unresolved.delete(queue);
-      if (resolution === "gap") this.#renumbered.add(queue);
+      if (resolution === "gap") this.#needsSequenceReset.add(queue);
     }
 
-    if (this.#renumbered.size > 0) {
+    if (this.#needsSequenceReset.size > 0) {
       const next = identity.next();
       if (next === undefined) return undefined;
-      for (const queue of this.#renumbered) {
-        queue.sequences.renumber(next);
+      for (const queue of this.#needsSequenceReset) {
+        queue.sequences.resetSequences(next);
         this.#unresolved.delete(queue);
       }
-      this.#renumbered.clear();
+      this.#needsSequenceReset.clear();
     }
 
     if (identity.current === undefined) identity.acquire();
@@ -90,7 +90,7 @@ export class BatchOutcomes {
       batch.hadNoResponse = true;
       batch.queue.lastError = undefined;
       this.#options.errorReporter.recovered(nameOf(batch.queue));
-      this.#options.counts.delivered(batch);
+      this.#options.counts.recordDelivery(batch);
       this.#release(batch, () => batch.complete(-1, -1));
     }
   }
@@ -202,7 +202,7 @@ export class BatchOutcomes {
     });
 
     if (batch.isSettled) {
-      if (outcome === "written") queue.sequences.acknowledged(batch);
+      if (outcome === "written") queue.sequences.markAcknowledged(batch);
       this.#release(batch);
       return;
     }
@@ -213,19 +213,19 @@ export class BatchOutcomes {
         queue.lastError = undefined;
         queue.logStartOffset = result.logStartOffset;
         if (result.baseOffset >= 0) queue.lastOffset = result.baseOffset + batch.count - 1;
-        queue.growth.accepted(batch.sizeBytes);
-        queue.sequences.acknowledged(batch);
+        queue.growth.onAccepted(batch.sizeBytes);
+        queue.sequences.markAcknowledged(batch);
 
-        this.#options.counts.delivered(batch);
+        this.#options.counts.recordDelivery(batch);
         this.#release(batch, () => batch.complete(result.baseOffset, result.logAppendTimeMs));
         this.#publishOutcome(batch, result.baseOffset);
         return;
       case "split":
-        if (isTooLarge(error)) queue.growth.rejected(batch.builder.sizeBytes);
+        if (isTooLarge(error)) queue.growth.onTooLarge(batch.builder.sizeBytes);
         this.#options.accumulator.split(queue, batch);
         return;
       case "renumber":
-        this.#renumbered.add(queue);
+        this.#needsSequenceReset.add(queue);
         this.reportDelay(queue, produceError(this.#errorLocationOf(batch), result));
         this.#retry(batch);
         return;
@@ -264,7 +264,7 @@ export class BatchOutcomes {
     const ceilingMs = exponentialBackoffMs(batch.attempts, backoff);
 
     batch.attempts += 1;
-    this.#options.counts.retried(batch);
+    this.#options.counts.recordRetry(batch);
 
     // Jitter of 20% keeps producers that failed together from retrying at the same time.
     const waitMs =
@@ -290,7 +290,7 @@ export class BatchOutcomes {
       this.#options.identity.batchFailed(error);
     }
 
-    this.#options.counts.failed(batch);
+    this.#options.counts.recordFailure(batch);
     batch.fail(error, errorOf);
     this.#publishOutcome(batch, -1, error);
   }
@@ -328,7 +328,7 @@ export class BatchOutcomes {
     this.#inFlight.splice(index, 1);
     for (const batch of batches) {
       if (!batch.isWriteWithoutAcks) batch.queue.inFlightCount -= 1;
-      if (batch.queue.probe === batch) batch.queue.probe = undefined;
+      if (batch.queue.sizeProbe === batch) batch.queue.sizeProbe = undefined;
     }
   }
 
@@ -340,11 +340,11 @@ export class BatchOutcomes {
     const { topic, partition, lastError } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
     const caveat = batch.mayHaveBeenWritten ? " They may have been written." : "";
-    const last = lastError === undefined ? "" : ` Last error: ${messageOf(lastError)}`;
+    const lastErrorText = lastError === undefined ? "" : ` Last error: ${messageOf(lastError)}`;
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
-        `records have expired.${caveat}${last}`,
+        `records have expired.${caveat}${lastErrorText}`,
       { ...this.#errorLocationOf(batch), cause: lastError },
     );
   }

@@ -23,12 +23,12 @@ export class CompressionRatio {
     return this.#isCompressed ? Math.min(1, this.#ratio * MARGIN) : 1;
   }
 
-  observe(plainBytes: number, compressedBytes: number): void {
+  observe(uncompressedBytes: number, compressedBytes: number): void {
     if (!this.#isCompressed) return;
-    const seen = compressedBytes / plainBytes;
+    const observed = compressedBytes / uncompressedBytes;
     this.#ratio =
-      seen > this.#ratio
-        ? Math.min(1, Math.max(this.#ratio + STEP_UP, seen))
-        : Math.max(RATIO_MIN, this.#ratio - STEP_DOWN, seen);
+      observed > this.#ratio
+        ? Math.min(1, Math.max(this.#ratio + STEP_UP, observed))
+        : Math.max(RATIO_MIN, this.#ratio - STEP_DOWN, observed);
   }
 }

@@ -8,7 +8,7 @@ const TIMEOUT_FRACTION = 1 / 10;
 /** A backlog ends when no batch has waited behind another for this long. */
 const BACKLOG_GAP_MS = 1_000;
 /** Below this round-trip time, growth saves a short burst only milliseconds. */
-const NEARBY_MS = 10;
+const LOW_LATENCY_MS = 10;
 const SHORT_BURST_BYTES = 1_048_576;
 /** Minimum time between two checks of whether share groups have been enabled. */
 const SHARE_CHECK_INTERVAL_MS = 30_000;
@@ -45,12 +45,12 @@ export class GrowthBudget {
     this.#backlogSeenMs = nowMs;
 
     const isShortBurst = this.#deliveredBytes < SHORT_BURST_BYTES;
-    const isNearby = this.#connection.fastestResponseMs < NEARBY_MS;
-    return this.#hasShareGroups && isShortBurst && isNearby ? 0 : this.#budgetBytes;
+    const isLowLatency = this.#connection.fastestResponseMs < LOW_LATENCY_MS;
+    return this.#hasShareGroups && isShortBurst && isLowLatency ? 0 : this.#budgetBytes;
   }
 
   /** Records a response. `durationMs` is its time divided by the requests that were in flight. */
-  responded(bytes: number, durationMs: number): void {
+  recordResponse(bytes: number, durationMs: number): void {
     this.#deliveredBytes += bytes;
 
     // A prompt response is only a lower bound, because a small request measures the latency.

@@ -12,7 +12,7 @@ export class LeaderAvailability {
   }
 
   /** Records that batches are ready for a leader, and whether it can accept a request now. */
-  seen(leaderId: number, nowMs: number, isAccepting: boolean): void {
+  recordReady(leaderId: number, nowMs: number, isAccepting: boolean): void {
     if (this.#timeoutMs === 0) return;
     const leader = this.#leaders.get(leaderId) ?? { readyMs: nowMs, acceptedMs: nowMs };
     this.#leaders.set(leaderId, leader);

@@ -92,14 +92,14 @@ export function outgoingRecord(
   const key = serializeKey();
   const value = serializePart(topic.value, plainValue, valueContext);
   if (key instanceof Promise || value instanceof Promise) {
-    const filled = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
-      fill(record, topic.name, ...(await Promise.all(parts)));
+    const setWhenSerialized = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
+      setKeyAndValue(record, topic.name, ...(await Promise.all(parts)));
     const serializeAgain = (): Promise<void> =>
-      filled(serializeKey(), serializePart(topic.value, plainValue, valueContext));
-    return { record, ready: filled(key, value), serializeAgain };
+      setWhenSerialized(serializeKey(), serializePart(topic.value, plainValue, valueContext));
+    return { record, ready: setWhenSerialized(key, value), serializeAgain };
   }
 
-  fill(record, topic.name, key, value);
+  setKeyAndValue(record, topic.name, key, value);
   return record;
 }
 
@@ -115,7 +115,7 @@ function serializePart(
   return payload;
 }
 
-function fill(
+function setKeyAndValue(
   record: Record<"key" | "value", Payload | null>,
   topic: string,
   key: unknown,

@@ -61,14 +61,14 @@ export class PartitionProducer implements MetadataFollower {
   readonly #queues = new Map<string, PartitionQueue[]>();
   /** The id that each partition's topic had at the latest write. */
   readonly #topicIds = new Map<PartitionQueue, string | undefined>();
-  #identified: Deferred<void> | undefined;
+  #producerIdReady: Deferred<void> | undefined;
 
   constructor(cluster: Cluster, options: PartitionProducerOptions) {
     const settings = { ...producerSettings({}), ...options, grownBatchSize: 0 };
     const { transactionalId, enableIdempotence } = settings;
     const onChange = (): void => {
-      this.#identified?.resolve();
-      this.#identified = undefined;
+      this.#producerIdReady?.resolve();
+      this.#producerIdReady = undefined;
       this.#sender.wake();
     };
 
@@ -146,7 +146,7 @@ export class PartitionProducer implements MetadataFollower {
     if (!(identity instanceof IdempotentIdentity) || identity.current !== undefined) return;
 
     identity.acquire();
-    await (this.#identified ??= deferred()).promise;
+    await (this.#producerIdReady ??= deferred()).promise;
     if (identity.error !== undefined) throw identity.error;
   }
 
@@ -158,7 +158,7 @@ export class PartitionProducer implements MetadataFollower {
     { topic, partition }: TopicPartition,
     records: readonly RecordToWrite[],
     writeSettings: WriteSettings,
-    outcome: WriteOutcome,
+    callbacks: WriteOutcome,
   ): void {
     let queues = this.#queues.get(topic);
     if (queues === undefined) this.#queues.set(topic, (queues = []));
@@ -166,7 +166,7 @@ export class PartitionProducer implements MetadataFollower {
     this.#topicIds.set(queue, this.#cluster.metadata.topic(topic)?.topicId);
 
     const batch = this.#accumulator.batchFor(queue, writeSettings, this.#cluster.runtime.clock);
-    batch.appendAll(records, new WriteCall(queue, outcome));
+    batch.appendAll(records, new WriteCall(queue, callbacks));
     this.#sender.wake();
   }
 
@@ -176,7 +176,7 @@ export class PartitionProducer implements MetadataFollower {
    */
   async abort(reason: Error): Promise<void> {
     this.#sender.abort(reason);
-    await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
+    await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.whenSettled()));
   }
 
   /**
@@ -227,20 +227,20 @@ export class PartitionProducer implements MetadataFollower {
 /** Reports the outcome of a write once, using the result of its first record. */
 class WriteCall implements SendCall {
   readonly #queue: PartitionQueue;
-  readonly #outcome: WriteOutcome;
+  readonly #callbacks: WriteOutcome;
 
-  constructor(queue: PartitionQueue, outcome: WriteOutcome) {
+  constructor(queue: PartitionQueue, callbacks: WriteOutcome) {
     this.#queue = queue;
-    this.#outcome = outcome;
+    this.#callbacks = callbacks;
   }
 
   delivered(index: number, _: TopicPartition, baseOffset: number, logAppendTimeMs: number): void {
     if (index > 0) return;
     const { topic, partition, logStartOffset = -1 } = this.#queue;
-    this.#outcome.written({ topic, partition, baseOffset, logAppendTimeMs, logStartOffset });
+    this.#callbacks.written({ topic, partition, baseOffset, logAppendTimeMs, logStartOffset });
   }
 
   failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
-    if (index === 0) this.#outcome.failed(error, mayHaveBeenWritten);
+    if (index === 0) this.#callbacks.failed(error, mayHaveBeenWritten);
   }
 }

@@ -1,27 +1,27 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { PartitionSequences, type NumberedBatch } from "./partition-sequences.ts";
+import { PartitionSequences, type SequencedBatch } from "./partition-sequences.ts";
 
 const identity = { producerId: 1, producerEpoch: 0 };
 const nextEpoch = { producerId: 1, producerEpoch: 1 };
 
-function batch(count = 1): NumberedBatch {
+function batch(count = 1): SequencedBatch {
   return {
     count,
     mayHaveBeenWritten: true,
     identity: undefined,
     baseSequence: -1,
-    isRenumbered: false,
+    hasResetSequence: false,
     ordinal: 0,
   };
 }
 
 /** Returns a partition that has sent batches of these sizes. Only the first is acknowledged. */
-function partitionAfter(...counts: number[]): [PartitionSequences, ...NumberedBatch[]] {
+function partitionAfter(...counts: number[]): [PartitionSequences, ...SequencedBatch[]] {
   const sequences = new PartitionSequences();
   const batches = counts.map((count) => batch(count));
   for (const each of batches) sequences.assign(each, identity);
-  sequences.acknowledged(batches[0]!);
+  sequences.markAcknowledged(batches[0]!);
   return [sequences, ...batches.slice(1)];
 }
 
@@ -46,16 +46,16 @@ test("a new batch waits if it would push an unacknowledged one out of the broker
   const first = batch();
   sequences.assign(first, identity);
   assert.equal(sequences.canSend(batch(), identity), false, "the first batch is sent alone");
-  sequences.acknowledged(first);
+  sequences.markAcknowledged(first);
   const [oldest, ...others] = Array.from({ length: 5 }, () => batch());
   for (const each of [oldest!, ...others]) {
     assert.equal(sequences.canSend(each, identity), true);
     sequences.assign(each, identity);
   }
-  for (const each of others) sequences.acknowledged(each);
+  for (const each of others) sequences.markAcknowledged(each);
   assert.equal(sequences.canSend(batch(), identity), false);
   assert.equal(sequences.canSend(oldest!, identity), true);
-  sequences.acknowledged(oldest!);
+  sequences.markAcknowledged(oldest!);
   assert.equal(sequences.canSend(batch(), identity), true);
 });
 
@@ -80,7 +80,7 @@ test("only the oldest unacknowledged batch is retried", () => {
 test("after an epoch bump, sequence 0 waits for the old epoch's batches and is then sent alone", () => {
   const [sequences, old] = partitionAfter(3, 2);
   assert.deepEqual(fill(sequences, nextEpoch), []);
-  sequences.acknowledged(old!);
+  sequences.markAcknowledged(old!);
   assert.deepEqual(fill(sequences, nextEpoch), [0]);
 });
 
@@ -88,17 +88,17 @@ test("isNext is true for the oldest unacknowledged batch, in any response order"
   const [sequences, a, b, c] = partitionAfter(2, 3, 1, 4);
   const expected = (): boolean[] => [a!, b!, c!].map((each) => sequences.isNext(each));
   assert.deepEqual(expected(), [true, false, false]);
-  sequences.acknowledged(b!);
-  sequences.acknowledged(a!);
+  sequences.markAcknowledged(b!);
+  sequences.markAcknowledged(a!);
   assert.deepEqual(expected(), [false, false, true]);
 });
 
 test("sequences wrap from 2^31 - 1 to 0", () => {
   const [sequences, a, b, c] = partitionAfter(2 ** 31 - 3, 2, 3, 1);
   assert.deepEqual([b!.baseSequence, c!.baseSequence], [2 ** 31 - 1, 2]);
-  sequences.acknowledged(b!);
-  sequences.acknowledged(a!);
-  sequences.acknowledged(c!);
+  sequences.markAcknowledged(b!);
+  sequences.markAcknowledged(a!);
+  sequences.markAcknowledged(c!);
   assert.equal(sequences.resolve(), "resolved");
 });
 
@@ -107,8 +107,8 @@ test("an abandoned batch blocks new batches until a later acknowledgement proves
   sequences.abandon(a!);
   assert.deepEqual([sequences.isNext(b!), sequences.isNext(c!)], [true, false]);
   assert.equal(sequences.resolve(), "open");
-  sequences.acknowledged(b!);
-  sequences.acknowledged(c!);
+  sequences.markAcknowledged(b!);
+  sequences.markAcknowledged(c!);
   assert.equal(sequences.isUnresolved, true);
   assert.deepEqual(fill(sequences), []);
   assert.equal(sequences.resolve(), "resolved");
@@ -125,25 +125,25 @@ test("an abandoned batch leaves a sequence gap if no later batch is acknowledged
 test("renumbering restarts the in-flight batches at sequence 0, in order", () => {
   const [sequences, abandoned, a, b] = partitionAfter(4, 1, 2, 3);
   sequences.abandon(abandoned!);
-  sequences.renumber(nextEpoch);
+  sequences.resetSequences(nextEpoch);
   assert.deepEqual(
-    [a!, b!].map((each) => [each.identity, each.baseSequence, each.isRenumbered]),
+    [a!, b!].map((each) => [each.identity, each.baseSequence, each.hasResetSequence]),
     [
       [nextEpoch, 0, true],
       [nextEpoch, 2, true],
     ],
   );
-  sequences.acknowledged(abandoned!);
+  sequences.markAcknowledged(abandoned!);
   assert.deepEqual(fill(sequences, nextEpoch), [], "a response for the old epoch is ignored");
-  sequences.acknowledged(a!);
+  sequences.markAcknowledged(a!);
   assert.deepEqual(fill(sequences, nextEpoch), [5, 6, 7, 8]);
 });
 
 test("a batch that failed before a renumbering does not count against the duplicate window", () => {
   const [sequences, a, b, failed] = partitionAfter(1, 1, 1, 1);
   sequences.abandon(failed!);
-  sequences.renumber(nextEpoch);
-  sequences.acknowledged(a!);
+  sequences.resetSequences(nextEpoch);
+  sequences.markAcknowledged(a!);
   assert.equal(b!.baseSequence, 1);
   assert.deepEqual(fill(sequences, nextEpoch), [2, 3, 4, 5]);
 });
@@ -164,7 +164,7 @@ test("the parts of a split batch take over its sequences and its place in the se
   while (unsent.length > 0) {
     const sendable = unsent.filter((each) => sequences.canSend(each, identity));
     assert.deepEqual(sendable, [unsent[0]]);
-    sequences.acknowledged(unsent.shift()!);
+    sequences.markAcknowledged(unsent.shift()!);
   }
 });
 

@@ -22,14 +22,14 @@ export interface ProducerIdentity {
 }
 
 /** The fields of a batch that sequence tracking uses. */
-export interface NumberedBatch {
+export interface SequencedBatch {
   readonly count: number;
   readonly mayHaveBeenWritten: boolean;
   /** Undefined until the batch is first sent. */
   identity: ProducerIdentity | undefined;
   baseSequence: number;
   /** Whether its sequence was reassigned after it was sent. An error may refer to the old one. */
-  isRenumbered: boolean;
+  hasResetSequence: boolean;
   /** Number of earlier batches in this partition that were assigned a sequence. */
   ordinal: number;
 }
@@ -44,8 +44,8 @@ export class PartitionSequences {
   #lastAcked = -1;
   /** Whether a batch was abandoned and it is still unknown whether it was written. */
   #isUnresolved = false;
-  readonly #inFlight: NumberedBatch[] = [];
-  #numberedCount = 0;
+  readonly #inFlight: SequencedBatch[] = [];
+  #sequencedCount = 0;
 
   get isUnresolved(): boolean {
     return this.#isUnresolved;
@@ -60,7 +60,7 @@ export class PartitionSequences {
    * - it would push the oldest unacknowledged batch out of the leader's duplicate window. That
    *   batch may already be written, with its response lost.
    */
-  canSend(batch: NumberedBatch, identity: ProducerIdentity): boolean {
+  canSend(batch: SequencedBatch, identity: ProducerIdentity): boolean {
     const oldest = this.#inFlight[0];
     if (batch.identity !== undefined) return oldest === undefined || oldest === batch;
     if (this.#isUnresolved) return false;
@@ -69,12 +69,12 @@ export class PartitionSequences {
     // A leader accepts any sequence from an unknown producer. If it rejected the first batch and
     // accepted the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
-    const numberedSince = this.#numberedCount - oldest.ordinal;
-    return this.#identity === identity && numberedSince < DUPLICATE_WINDOW;
+    const batchesSince = this.#sequencedCount - oldest.ordinal;
+    return this.#identity === identity && batchesSince < DUPLICATE_WINDOW;
   }
 
   /** Assigns the next sequence to a batch that is sent for the first time. */
-  assign(batch: NumberedBatch, identity: ProducerIdentity): void {
+  assign(batch: SequencedBatch, identity: ProducerIdentity): void {
     if (this.#identity !== identity) this.#restart(identity);
 
     batch.identity = identity;
@@ -85,7 +85,7 @@ export class PartitionSequences {
   }
 
   /** Records that the leader has written the batch. */
-  acknowledged(batch: NumberedBatch): void {
+  markAcknowledged(batch: SequencedBatch): void {
     this.#remove(batch);
     if (batch.identity !== this.#identity) return;
     const last = addToSequence(batch.baseSequence, batch.count - 1);
@@ -93,12 +93,12 @@ export class PartitionSequences {
   }
 
   /** Returns whether all earlier batches are acknowledged or abandoned. */
-  isNext(batch: NumberedBatch): boolean {
+  isNext(batch: SequencedBatch): boolean {
     return this.#inFlight[0] === batch;
   }
 
   /** Stops tracking a failed batch. The leader may or may not have written it. */
-  abandon(batch: NumberedBatch): void {
+  abandon(batch: SequencedBatch): void {
     this.#remove(batch);
     this.#isUnresolved = true;
   }
@@ -114,21 +114,21 @@ export class PartitionSequences {
   }
 
   /** Restarts at sequence 0 under a new identity, and reassigns the in-flight batches in order. */
-  renumber(identity: ProducerIdentity): void {
+  resetSequences(identity: ProducerIdentity): void {
     this.#restart(identity);
     this.#isUnresolved = false;
 
     for (const batch of this.#inFlight) {
       batch.identity = identity;
       batch.baseSequence = this.#next;
-      batch.isRenumbered = true;
+      batch.hasResetSequence = true;
       this.#next = addToSequence(this.#next, batch.count);
       this.#assignOrdinal(batch);
     }
   }
 
   /** Replaces a split batch with its halves, which cover the same sequence range. */
-  replace(batch: NumberedBatch, halves: readonly NumberedBatch[]): void {
+  replace(batch: SequencedBatch, halves: readonly SequencedBatch[]): void {
     let sequence = batch.baseSequence;
     for (const half of halves) {
       half.identity = batch.identity;
@@ -140,17 +140,17 @@ export class PartitionSequences {
     if (index < 0) return;
     this.#inFlight.splice(index, 1, ...halves);
     for (const half of halves) half.ordinal = batch.ordinal;
-    this.#numberedCount += halves.length - 1;
+    this.#sequencedCount += halves.length - 1;
   }
 
-  #remove(batch: NumberedBatch): void {
+  #remove(batch: SequencedBatch): void {
     const index = this.#inFlight.indexOf(batch);
     if (index >= 0) this.#inFlight.splice(index, 1);
   }
 
-  #assignOrdinal(batch: NumberedBatch): void {
-    batch.ordinal = this.#numberedCount;
-    this.#numberedCount += 1;
+  #assignOrdinal(batch: SequencedBatch): void {
+    batch.ordinal = this.#sequencedCount;
+    this.#sequencedCount += 1;
   }
 
   #restart(identity: ProducerIdentity): void {

@@ -115,12 +115,15 @@ type Earlier = readonly ("in flight" | "abandoned")[];
 /** Returns the outcomes for an idempotent and for a transactional producer. */
 function outcomes(
   context: Partial<OutcomeContext> & Pick<OutcomeContext, "error">,
-  { earlier = [], isRenumbered = false }: { earlier?: Earlier; isRenumbered?: boolean } = {},
+  {
+    earlier = [],
+    isRenumbered: hasResetSequence = false,
+  }: { earlier?: Earlier; isRenumbered?: boolean } = {},
 ): string {
   const sequences = new PartitionSequences();
   const identity = { producerId: 1, producerEpoch: 0 };
   const send = (): ProducerBatch => {
-    const batch = { count: 1, splitIndex: 0, isRenumbered, queue: {} } as ProducerBatch;
+    const batch = { count: 1, splitIndex: 0, hasResetSequence, queue: {} } as ProducerBatch;
     sequences.assign(batch, identity);
     return batch;
   };

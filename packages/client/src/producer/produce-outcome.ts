@@ -37,7 +37,7 @@ export function outcomeOf(
 ): ProduceOutcome {
   const { error, mayRetry } = context;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
-  if (helpsToSplit(batch, context) && batch.splitIndex > 0) return "split";
+  if (shouldSplit(batch, context) && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
 
   if (error === "UNKNOWN_PRODUCER_ID") return outcomeOfUnknownProducer(batch, context);
@@ -46,12 +46,12 @@ export function outcomeOf(
   return isRetriable(error) ? "retry" : "failed";
 }
 
-function helpsToSplit({ writeSettings }: ProducerBatch, context: OutcomeContext): boolean {
+function shouldSplit({ writeSettings }: ProducerBatch, context: OutcomeContext): boolean {
   const { error, splitRejectedBatches } = context;
   // An invalid record must not fail other writes that share its batch.
-  const isolates = writeSettings !== undefined || splitRejectedBatches === true;
+  const isolatesInvalid = writeSettings !== undefined || splitRejectedBatches === true;
   const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
-  return isTooLarge(error) || (isolates && isInvalid);
+  return isTooLarge(error) || (isolatesInvalid && isInvalid);
 }
 
 /**
@@ -63,7 +63,7 @@ function outcomeOfUnknownProducer(
   { logStartOffset, isTransactional }: OutcomeContext,
 ): ProduceOutcome {
   // The partition moved while the response was built, or the error is for the batch's old sequence.
-  if (logStartOffset === -1 || batch.isRenumbered) return "retry";
+  if (logStartOffset === -1 || batch.hasResetSequence) return "retry";
 
   // A transaction may continue only if its earlier records were deleted, and not lost.
   const { lastOffset = Number.POSITIVE_INFINITY } = batch.queue;
@@ -78,7 +78,7 @@ function outcomeOfSequenceGap(
 ): ProduceOutcome {
   const isNext = sequences.isNext(batch);
   // An earlier batch has failed, so this one arrived too early or with its old sequence.
-  if (!sequences.isUnresolved && (batch.isRenumbered || !isNext)) return "retry";
+  if (!sequences.isUnresolved && (batch.hasResetSequence || !isNext)) return "retry";
   if (isTransactional) return "failed";
   if (!isNext) return "retry";
 

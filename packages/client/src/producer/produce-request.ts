@@ -13,7 +13,10 @@ import { idempotenceAdvice } from "./send-error.ts";
 type ProduceCall = ApiCall<ProduceRequestDraft, ProduceResponse>;
 
 /** From version 12, the broker implicitly adds partitions to the transaction (KIP-890). */
-const explicitAdditionCall = { ...produceCall, api: { ...apis.Produce, maxStableVersion: 11 } };
+const explicitAddPartitionsCall = {
+  ...produceCall,
+  api: { ...apis.Produce, maxStableVersion: 11 },
+};
 /** Version 13 needs topic ids, which the metadata from an older broker lacks. */
 const byNameCall = { ...produceCall, api: { ...apis.Produce, maxStableVersion: 12 } };
 
@@ -22,7 +25,7 @@ export function produceCallFor(
   { topicData }: ProduceRequestDraft,
   { addsPartitions }: { readonly addsPartitions: boolean },
 ): ProduceCall {
-  if (addsPartitions) return explicitAdditionCall;
+  if (addsPartitions) return explicitAddPartitionsCall;
   return topicData.some(({ topicId }) => topicId === ZERO_UUID) ? byNameCall : produceCall;
 }
 
@@ -82,18 +85,18 @@ export function partitionResponses(
 
 /** Returns the error for a rejected batch, with the broker's message if it sent one. */
 export function produceError(
-  source: ErrorPlace,
+  location: ErrorPlace,
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
   const reason = errorMessage ?? `Produce failed with ${error}.`;
-  const message = `${source.topic}-${source.partition}: ${reason}${idempotenceAdvice(error)}`;
-  return new ProtocolError(error, message, source);
+  const message = `${location.topic}-${location.partition}: ${reason}${idempotenceAdvice(error)}`;
+  return new ProtocolError(error, message, location);
 }
 
 /** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */
 export function recordErrorOf(
-  source: ErrorPlace,
+  location: ErrorPlace,
   { errorCode, recordErrors }: PartitionResponse,
 ): (index: number) => Error | undefined {
   if (recordErrors.length === 0) return () => undefined;
@@ -101,16 +104,16 @@ export function recordErrorOf(
   const reasons = new Map(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
-  const name = `${source.topic}-${source.partition}`;
+  const name = `${location.topic}-${location.partition}`;
   const code = errorByCode(errorCode);
   const ownError = (index: number): Error => {
     const reason = reasons.get(index) ?? "the broker rejected this record as invalid.";
-    return new ProtocolError(code, `${name}: ${reason}`, source);
+    return new ProtocolError(code, `${name}: ${reason}`, location);
   };
 
   // Only the errors of valid records have a `cause`, so callers can distinguish them.
   const cause = ownError(recordErrors[0]!.batchIndex);
   const message = `${name}: not written, because another record in its batch was invalid.`;
   return (index) =>
-    reasons.has(index) ? ownError(index) : new ProtocolError(code, message, { ...source, cause });
+    reasons.has(index) ? ownError(index) : new ProtocolError(code, message, { ...location, cause });
 }

@@ -9,7 +9,11 @@ import {
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { BatchGrowth } from "./batch-growth.ts";
 import type { Linked } from "./linked-set.ts";
-import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./partition-sequences.ts";
+import type {
+  SequencedBatch,
+  PartitionSequences,
+  ProducerIdentity,
+} from "./partition-sequences.ts";
 
 /** Receives the outcome of each record of one `send` call. */
 export interface SendCall {
@@ -67,7 +71,7 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   /** Number of batches that await a response. */
   inFlightCount: number;
   /** The grown batch in flight that is larger than any that the topic has accepted. */
-  probe: ProducerBatch | undefined;
+  sizeProbe: ProducerBatch | undefined;
   /** The log start offset from the last successful response. */
   logStartOffset?: number;
   /** The offset of the last record that a response has acknowledged. */
@@ -91,7 +95,7 @@ let batchCount = 0;
  * A batch of records for one partition. It is filled, closed, and then sent until it succeeds or
  * fails.
  */
-export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
+export class ProducerBatch implements SequencedBatch, Linked<ProducerBatch> {
   /** Increases in the order of creation. The halves of a split batch keep its id. */
   id: number = (batchCount += 1);
   readonly queue: PartitionQueue;
@@ -99,7 +103,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   /** Set only for the batches of a `PartitionProducer`. */
   readonly writeSettings: WriteSettings | undefined;
   /** The progress of `writeSettings.compress`. The batch can be sent only when this is "done". */
-  compressing: "due" | "running" | "done";
+  compressionState: "due" | "running" | "done";
   /** Bytes reserved from `buffer.memory` until the batch is released. */
   reservedBytes: number;
   closedBy: ClosedBy | undefined;
@@ -113,7 +117,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   sentTo = -1;
   identity: ProducerIdentity | undefined;
   baseSequence = -1;
-  isRenumbered = false;
+  hasResetSequence = false;
   ordinal = 0;
   previous: ProducerBatch | undefined;
   next: ProducerBatch | undefined;
@@ -138,7 +142,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   readonly #indexes: number[] = [];
   #bytes: Uint8Array | undefined;
   /** The identity and sequence that are encoded in `#bytes`. */
-  #builtAs:
+  #encodedIdentity:
     | { readonly identity: ProducerIdentity | undefined; readonly baseSequence: number }
     | undefined;
 
@@ -148,7 +152,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     { createdMs, reservedBytes, writeSettings }: ProducerBatchOptions,
   ) {
     this.writeSettings = writeSettings;
-    this.compressing = writeSettings?.compress === undefined ? "done" : "due";
+    this.compressionState = writeSettings?.compress === undefined ? "done" : "due";
     this.queue = queue;
     this.#builder = builder;
     this.createdMs = createdMs;
@@ -161,7 +165,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   }
 
   /** Resolves when every record has been delivered or has failed. */
-  settled(): Promise<void> {
+  whenSettled(): Promise<void> {
     this.#settled ??= withResolver();
     if (this.#isSettled) this.#settled.resolve();
     return this.#settled.promise;
@@ -240,13 +244,13 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
       this.#builder.setProducer({ producerId, producerEpoch, baseSequence, isTransactional });
       this.#bytes = this.#builder.buildView();
     } else if (
-      this.#builtAs?.identity !== identity ||
-      this.#builtAs?.baseSequence !== baseSequence
+      this.#encodedIdentity?.identity !== identity ||
+      this.#encodedIdentity?.baseSequence !== baseSequence
     ) {
       RecordBatch.at(this.#bytes).setProducer({ producerId, producerEpoch, baseSequence });
     }
 
-    this.#builtAs = { identity, baseSequence };
+    this.#encodedIdentity = { identity, baseSequence };
     return this.#bytes;
   }
 
@@ -295,7 +299,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
 
       other.#calls.length = 0;
       other.mergedInto = this;
-      if (other.#settled !== undefined) void this.settled().then(other.#settled.resolve);
+      if (other.#settled !== undefined) void this.whenSettled().then(other.#settled.resolve);
     }
   }
 
@@ -335,7 +339,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
 
     this.#isSettled = true;
     if (this.#settled !== undefined) {
-      void Promise.all(halves.map((half) => half.settled())).then(this.#settled.resolve);
+      void Promise.all(halves.map((half) => half.whenSettled())).then(this.#settled.resolve);
     }
     return halves;
   }

@@ -12,7 +12,7 @@ import type { ProducerIdentity } from "./partition-sequences.ts";
 import { idempotenceAdvice } from "./send-error.ts";
 
 /** Returns the producer id and epoch that a response assigns. */
-export function identityIn(
+export function identityFromResponse(
   response: Pick<InitProducerIdResponse, "producerId" | "exactProducerId" | "producerEpoch">,
 ): ProducerIdentity {
   return { producerId: producerIdOf(response), producerEpoch: response.producerEpoch };
@@ -133,7 +133,7 @@ export class IdempotentIdentity implements IdentitySource {
     const error = errorByCode(response.errorCode);
     if (error === "NONE") {
       this.#errorReporter.recovered();
-      return identityIn(response);
+      return identityFromResponse(response);
     }
 
     const message = `could not get a producer id, the broker returned ${error}.`;

@@ -31,27 +31,27 @@ export class ProducerCounts {
   #latencyMsMax = 0;
   #inFlight = 0;
 
-  delivered(batch: ProducerBatch): void {
+  recordDelivery(batch: ProducerBatch): void {
     this.#records += batch.count;
     this.#bytes += batch.sizeBytes;
     this.#batches += 1;
   }
 
-  failed(batch: ProducerBatch): void {
+  recordFailure(batch: ProducerBatch): void {
     this.#errors += batch.count;
   }
 
-  retried(batch: ProducerBatch): void {
+  recordRetry(batch: ProducerBatch): void {
     this.#retries += batch.count;
   }
 
-  requested(batches: readonly ProducerBatch[]): void {
+  recordRequest(batches: readonly ProducerBatch[]): void {
     this.#requests += 1;
     this.#inFlight += 1;
     for (const { count } of batches) this.#requestRecords += count;
   }
 
-  responded(latencyMs: number): void {
+  recordResponse(latencyMs: number): void {
     this.#inFlight -= 1;
     this.#latencyMs += latencyMs;
     if (latencyMs > this.#latencyMsMax) this.#latencyMsMax = latencyMs;

@@ -40,7 +40,7 @@ export interface TopicReport {
   readonly lastBatches: readonly BatchReport[];
 }
 
-interface Sums {
+interface PartitionTotals {
   records: number;
   bytes: number;
   batches: number;
@@ -54,9 +54,9 @@ interface Sums {
 export class TopicReportBuilder {
   readonly #topic: string;
   readonly #batchSize: number;
-  readonly #partitions = new Map<number, Sums>();
+  readonly #partitions = new Map<number, PartitionTotals>();
   readonly #trackedRecords = new Map<ProducerBatch, number[]>();
-  readonly #last: BatchReport[] = [];
+  readonly #lastBatches: BatchReport[] = [];
   #recordCount = 0;
 
   constructor(topic: string, batchSize: number) {
@@ -65,7 +65,7 @@ export class TopicReportBuilder {
   }
 
   /** Called when a record is appended to a batch. */
-  appended(batch: ProducerBatch): void {
+  onAppend(batch: ProducerBatch): void {
     if (this.#recordCount >= TRACKED_RECORDS_MAX) return;
     this.#recordCount += 1;
     const numbers = this.#trackedRecords.get(batch);
@@ -74,7 +74,7 @@ export class TopicReportBuilder {
   }
 
   /** Called when a batch is sent for the first time. */
-  sent(batch: ProducerBatch): void {
+  onFirstSend(batch: ProducerBatch): void {
     const { partition } = batch.queue;
     const { count: records, closedBy = "full" } = batch;
     const bytes = batch.builder.sizeBytes;
@@ -94,8 +94,9 @@ export class TopicReportBuilder {
 
     const firstRecords =
       this.#trackedRecords.size === 0 ? NO_RECORDS : this.#takeTrackedRecords(batch);
-    this.#last.push({ partition, records, bytes, closedBy, firstRecords });
-    if (this.#last.length > 2 * BATCH_COUNT_MAX) this.#last.splice(0, BATCH_COUNT_MAX);
+    this.#lastBatches.push({ partition, records, bytes, closedBy, firstRecords });
+    if (this.#lastBatches.length > 2 * BATCH_COUNT_MAX)
+      this.#lastBatches.splice(0, BATCH_COUNT_MAX);
   }
 
   #takeTrackedRecords(batch: ProducerBatch): readonly number[] {
@@ -122,7 +123,7 @@ export class TopicReportBuilder {
       records: partitions.reduce((sum, { records }) => sum + records, 0),
       batches: partitions.reduce((sum, { batches }) => sum + batches, 0),
       partitions,
-      lastBatches: this.#last.slice(-BATCH_COUNT_MAX),
+      lastBatches: this.#lastBatches.slice(-BATCH_COUNT_MAX),
     };
   }
 }

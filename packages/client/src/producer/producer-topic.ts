@@ -23,7 +23,7 @@ export class ProducerTopic implements PartitionerTopic {
   readonly name: string;
   readonly reportBuilder: TopicReportBuilder;
   /** The creation time of the batch that received the latest record, on the monotonic clock. */
-  usedMs: number;
+  lastUsedMs: number;
   available: readonly number[] = [];
   readonly #options: ProducerTopicOptions;
   readonly #partitioner: Partitioner;
@@ -36,7 +36,7 @@ export class ProducerTopic implements PartitionerTopic {
     this.#options = options;
     this.#view = view;
     this.#partitioner = options.settings.partitioner(options.random, options.settings);
-    this.usedMs = options.clock.monotonicMs();
+    this.lastUsedMs = options.clock.monotonicMs();
     this.reportBuilder = new TopicReportBuilder(view.name, options.settings.batchSize);
     this.update(view);
   }
@@ -53,8 +53,8 @@ export class ProducerTopic implements PartitionerTopic {
   /** Applies new metadata for the topic. */
   update(view: TopicView): void {
     this.#view = view;
-    const led = view.order.filter((index) => (view.partitions[index]?.leaderId ?? -1) >= 0);
-    this.available = led.length > 0 ? led : view.order;
+    const withLeader = view.order.filter((index) => (view.partitions[index]?.leaderId ?? -1) >= 0);
+    this.available = withLeader.length > 0 ? withLeader : view.order;
     this.#availableSet = new Set(this.available);
   }
 
@@ -84,7 +84,7 @@ export class ProducerTopic implements PartitionerTopic {
   }
 
   /** Reports appended bytes to the partitioner. */
-  produced(bytes: number): void {
+  onBytesAppended(bytes: number): void {
     this.#partitioner.produced?.(bytes);
   }
 

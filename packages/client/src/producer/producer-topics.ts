@@ -19,7 +19,7 @@ export interface ProducerTopicsOptions {
 /** The topics that a producer writes to. */
 export class ProducerTopics {
   readonly #options: ProducerTopicsOptions;
-  readonly #known = new Map<string, ProducerTopic>();
+  readonly #topics = new Map<string, ProducerTopic>();
   readonly #warnings: WarningOwner;
 
   constructor(options: ProducerTopicsOptions) {
@@ -28,28 +28,28 @@ export class ProducerTopics {
   }
 
   get names(): Iterable<string> {
-    return this.#known.keys();
+    return this.#topics.keys();
   }
 
   /** Returns the state of a topic, or undefined while it has no metadata. */
   get(name: string): ProducerTopic | undefined {
-    return this.#known.get(name) ?? this.#loadFromMetadata(name);
+    return this.#topics.get(name) ?? this.#loadFromMetadata(name);
   }
 
   /** Returns the state of a recently used topic, without creating it. */
-  known(name: string): ProducerTopic | undefined {
-    return this.#known.get(name);
+  getCached(name: string): ProducerTopic | undefined {
+    return this.#topics.get(name);
   }
 
   /** Applies the current metadata to all topics, and drops idle ones. */
   refresh(): void {
     const { metadata, runtime, updates } = this.#options.cluster;
     const idleSinceMs = runtime.clock.monotonicMs() - IDLE_MS;
-    for (const [name, topic] of this.#known) {
+    for (const [name, topic] of this.#topics) {
       const view = metadata.topic(name);
       if (view !== undefined) topic.update(view);
-      const isIdle = view === undefined || topic.usedMs < idleSinceMs;
-      if (isIdle && !topic.isInUse) this.#known.delete(name);
+      const isIdle = view === undefined || topic.lastUsedMs < idleSinceMs;
+      if (isIdle && !topic.isInUse) this.#topics.delete(name);
       // A deleted topic still has batches. The broker may auto-create it, as for the first send.
       else if (view === undefined) void updates.update([name], { allowAutoTopicCreation: true });
     }
@@ -67,7 +67,7 @@ export class ProducerTopics {
         topic: name,
       });
     }
-    if (!this.#known.has(name)) {
+    if (!this.#topics.has(name)) {
       return new TimeoutError(
         `topic ${name}: no metadata was received within ${maxBlockMs} ms (max.block.ms).`,
         { topic: name },
@@ -105,7 +105,7 @@ export class ProducerTopics {
 
     const onKeyIgnored = (): void => this.#warnOfIgnoredKeys(name);
     const topic = new ProducerTopic(view, { ...this.#options, clock, random, onKeyIgnored });
-    this.#known.set(name, topic);
+    this.#topics.set(name, topic);
     return topic;
   }
 

@@ -90,7 +90,7 @@ export class Producer implements MetadataFollower {
       identity,
       lane: this.#lane,
       onBufferAvailable: () => this.#intake.retryWaiting(),
-      onFirstSend: (batch) => this.#topics.get(batch.queue.topic)?.reportBuilder.sent(batch),
+      onFirstSend: (batch) => this.#topics.get(batch.queue.topic)?.reportBuilder.onFirstSend(batch),
     });
 
     cluster.updates.follow(this);
@@ -114,7 +114,7 @@ export class Producer implements MetadataFollower {
   /** Sends a record or an array of records. Returns one promise for the whole call. */
   readonly send = ((records: AnyRecords, options?: SendOptions) => {
     if (this.#transactions === undefined) return this.#intake.send(records, options);
-    return Promise.reject(outsideTransaction());
+    return Promise.reject(outsideTransactionError());
   }) as SendRecords;
 
   /**
@@ -153,7 +153,7 @@ export class Producer implements MetadataFollower {
     const transactions = this.#requireTransactions();
     return typeof first === "function"
       ? transactions.run(first)
-      : transactions.runWith(first, callback!);
+      : transactions.runWithBatch(first, callback!);
   }
 
   /**
@@ -164,7 +164,7 @@ export class Producer implements MetadataFollower {
     source: RecordSource<T>,
     { signal }: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<number> {
-    if (this.#transactions !== undefined) return Promise.reject(outsideTransaction());
+    if (this.#transactions !== undefined) return Promise.reject(outsideTransactionError());
     return this.#intake.sendAll(source, signal);
   }
 
@@ -180,7 +180,7 @@ export class Producer implements MetadataFollower {
    * closed. Returns undefined if it has not sent to the topic recently.
    */
   report(topic: string): TopicReport | undefined {
-    return this.#topics.known(topic)?.reportBuilder.report();
+    return this.#topics.getCached(topic)?.reportBuilder.report();
   }
 
   /** Returns this producer's metrics, with the names of Java's producer-metrics group. */
@@ -202,7 +202,7 @@ export class Producer implements MetadataFollower {
 
     try {
       await this.#intake.waiting.drained();
-      await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
+      await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.whenSettled()));
     } finally {
       this.#accumulator.flushCount -= 1;
     }
@@ -290,12 +290,12 @@ export class Producer implements MetadataFollower {
     const { isBrokerClosed } = this.#cluster.testHooks;
     const timing = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
     const message = `the producer was closed, and this record was not delivered ${timing}.`;
-    const unwritten = new ClosedError(message);
-    const inDoubt = new ClosedError(`${message} It may have been written.`);
+    const notWrittenError = new ClosedError(message);
+    const maybeWrittenError = new ClosedError(`${message} It may have been written.`);
 
-    this.#intake.waiting.fail(unwritten);
+    this.#intake.waiting.fail(notWrittenError);
     for (const batch of this.#accumulator.incomplete)
-      batch.fail(batch.mayHaveBeenWritten ? inDoubt : unwritten);
+      batch.fail(batch.mayHaveBeenWritten ? maybeWrittenError : notWrittenError);
 
     // The failed batches are still queued, and must not be sent.
     this.#sender.halt();
@@ -303,7 +303,7 @@ export class Producer implements MetadataFollower {
   }
 }
 
-function outsideTransaction(): Error {
+function outsideTransactionError(): Error {
   const error = new TypeError(
     "this producer has a transactionalId. Begin a transaction and call its `send` method.",
   );

@@ -76,7 +76,7 @@ export class RecordAccumulator {
       sequences,
       growth,
       inFlightCount: 0,
-      probe: undefined,
+      sizeProbe: undefined,
       lastError: undefined,
       previous: undefined,
       next: undefined,
@@ -132,14 +132,14 @@ export class RecordAccumulator {
     record: OutgoingRecord,
   ): { builder: RecordBatchBuilder; reservedBytes: number } {
     const { batch, batchSize, grownBatchSize } = this.#options;
-    const builder = this.#memory.take().begin(batch);
+    const builder = this.#memory.acquireBuilder().begin(batch);
     const firstBytes = builder.sizeBytesWith(record);
     const reservedBytes = Math.max(this.#limitBytes(), firstBytes);
     const expectedBytes = batches.length > 0 ? reservedBytes : firstBytes;
     if (grownBatchSize === 0 || expectedBytes <= 2 * batchSize) return { builder, reservedBytes };
 
     this.#memory.recycle(builder);
-    const large = this.#memory.takeLarge(reservedBytes).begin(batch);
+    const large = this.#memory.acquireLargeBuilder(reservedBytes).begin(batch);
     return { builder: large, reservedBytes: large.capacityBytes };
   }
 
@@ -164,7 +164,7 @@ export class RecordAccumulator {
 
     const others = batches.splice(1, end - 1);
     const builders = [first, ...others].map(({ builder }) => builder);
-    first.merge(others, this.#memory.takeLarge(sizeBytes).begin(this.#options.batch));
+    first.merge(others, this.#memory.acquireLargeBuilder(sizeBytes).begin(this.#options.batch));
     for (const other of others) this.#incomplete.delete(other);
     for (const builder of builders) this.#memory.recycle(builder);
   }
@@ -187,7 +187,8 @@ export class RecordAccumulator {
 
     const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, writeSettings };
     // The buffer of an acks=0 batch is never reused, so it starts small.
-    const builder = writeSettings.acks === 0 ? new RecordBatchBuilder(0) : this.#memory.take();
+    const builder =
+      writeSettings.acks === 0 ? new RecordBatchBuilder(0) : this.#memory.acquireBuilder();
     const batch = new ProducerBatch(queue, builder.begin(writeSettings), options);
     if (batch.isWriteWithoutAcks) batch.closedBy = "full";
     return this.#enqueue(batch);
@@ -225,10 +226,10 @@ export class RecordAccumulator {
   }
 
   /** Called when the size of a batch on the wire is known, just before it is sent. */
-  built(batch: ProducerBatch): void {
+  onBatchBuilt(batch: ProducerBatch): void {
     const { queue, sizeBytes } = batch;
     this.#ratio.observe(batch.builder.sizeBytes, sizeBytes);
-    if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.probe = batch;
+    if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.sizeProbe = batch;
   }
 
   /** Requeues a batch for a retry, in the order of sequence numbers, or else of creation. */
@@ -244,7 +245,10 @@ export class RecordAccumulator {
 
   /** Splits a batch that the broker rejected, and queues both halves. */
   split(queue: PartitionQueue, batch: ProducerBatch): void {
-    const halves = batch.split((): RecordBatchBuilder => this.#memory.take(), this.#options.batch);
+    const halves = batch.split(
+      (): RecordBatchBuilder => this.#memory.acquireBuilder(),
+      this.#options.batch,
+    );
     queue.sequences.replace(batch, halves);
     this.#incomplete.delete(batch);
     for (const half of halves) this.#incomplete.add(half);

@@ -12,7 +12,7 @@ export function recordBytes(record: OutgoingRecord): number {
  * Returns an upper bound of `recordBytes` without scanning strings, at three bytes per character.
  */
 export function recordBytesAtMost(record: OutgoingRecord): number {
-  return sumOf(record, mostBytes);
+  return sumOf(record, upperBoundBytes);
 }
 
 function sumOf({ key, value, headers }: OutgoingRecord, payloadBytes: typeof exactBytes): number {
@@ -24,7 +24,7 @@ function sumOf({ key, value, headers }: OutgoingRecord, payloadBytes: typeof exa
   return bytes;
 }
 
-function mostBytes(payload: Uint8Array | string | null): number {
+function upperBoundBytes(payload: Uint8Array | string | null): number {
   if (payload === null) return 0;
   return typeof payload === "string" ? 3 * payload.length : payload.length;
 }

@@ -20,7 +20,7 @@ import type { ProducerTopics } from "./producer-topics.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 import { recordBytes, recordBytesAtMost } from "./record-bytes.ts";
 import { sendAllOf, type RecordSource } from "./send-all.ts";
-import { ManySend, SingleSend } from "./send-calls.ts";
+import { MultiSend, SingleSend } from "./send-calls.ts";
 import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
 import { sendWithTimeout } from "./send-timeout.ts";
@@ -127,7 +127,7 @@ export class RecordIntake {
     const nowMs = this.#clock.nowMs();
     return new Promise((resolve, reject) => {
       const timestamps = records.map(({ timestamp }) => timestamp ?? nowMs);
-      const call = new ManySend(timestamps, resolve, reject);
+      const call = new MultiSend(timestamps, resolve, reject);
       if (records.length === 0) resolve(call);
 
       for (let index = 0; index < records.length; index += 1) {
@@ -178,7 +178,8 @@ export class RecordIntake {
     const { metadata, updates } = this.#options.cluster;
     const record = "ready" in outgoing ? outgoing.record : outgoing;
     const partitionCount =
-      this.#options.topics.known(topic)?.numPartitions ?? metadata.topic(topic)?.partitions.length;
+      this.#options.topics.getCached(topic)?.numPartitions ??
+      metadata.topic(topic)?.partitions.length;
     if (partitionCount === undefined || record.partition < partitionCount) return outgoing;
 
     const ready = "ready" in outgoing ? outgoing.ready : Promise.resolve();
@@ -203,7 +204,7 @@ export class RecordIntake {
         logger: this.#options.cluster.logger,
         timeoutMs: waiting.deadlineMs - clock.monotonicMs(),
         isCancelled: () => !waiting.isWaiting,
-      }).after(error, serializeAgain);
+      }).retryAfterError(error, serializeAgain);
     };
 
     ready.catch(retrySerde).then(
@@ -247,9 +248,9 @@ export class RecordIntake {
       return false;
     }
 
-    if (record.isPlaced) topic.produced(batch.sizeBytes - (batch === last ? lastBytes : 0));
-    topic.reportBuilder.appended(batch);
-    topic.usedMs = batch.createdMs;
+    if (record.isPlaced) topic.onBytesAppended(batch.sizeBytes - (batch === last ? lastBytes : 0));
+    topic.reportBuilder.onAppend(batch);
+    topic.lastUsedMs = batch.createdMs;
 
     // For the other records of a batch, the sender has already been woken.
     if (batch.count === 1 || accumulator.isFull(queue)) wake();

@@ -16,7 +16,7 @@ export type RecordSource<T extends string | Topic> =
 /** Tracks one `sendAll` call, whose record count is not known in advance. */
 export class StreamSend implements SendCall {
   #sentCount = 0;
-  #openCount = 0;
+  #pendingCount = 0;
   #unwrittenCount = 0;
   #failure: Error | undefined;
   #wake: (() => void) | undefined;
@@ -41,10 +41,10 @@ export class StreamSend implements SendCall {
    * Counts a record before it is submitted. Returns true if the limit of pending records is
    * reached.
    */
-  begin(): boolean {
+  addPending(): boolean {
     this.#sentCount += 1;
-    this.#openCount += 1;
-    return this.#openCount >= OUTSTANDING_COUNT_MAX;
+    this.#pendingCount += 1;
+    return this.#pendingCount >= OUTSTANDING_COUNT_MAX;
   }
 
   delivered(): void {
@@ -59,13 +59,13 @@ export class StreamSend implements SendCall {
   }
 
   /**
-   * Resolves when at most `openCount` records are pending. Unless `openCount` is 0, a failure also
-   * resolves it.
+   * Resolves when at most `maxPending` records are pending. Unless `maxPending` is 0, a failure
+   * also resolves it.
    */
-  async waitForPending(openCount: number): Promise<void> {
-    const isEnough = (): boolean =>
-      this.#openCount <= openCount || (openCount > 0 && this.#failure !== undefined);
-    while (!isEnough()) {
+  async waitForPending(maxPending: number): Promise<void> {
+    const canResume = (): boolean =>
+      this.#pendingCount <= maxPending || (maxPending > 0 && this.#failure !== undefined);
+    while (!canResume()) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
@@ -73,7 +73,7 @@ export class StreamSend implements SendCall {
   }
 
   #onSettled(): void {
-    this.#openCount -= 1;
+    this.#pendingCount -= 1;
     this.#wake?.();
   }
 }
@@ -89,12 +89,12 @@ export async function sendAllOf<T extends string | Topic>(
   send: (record: ProducerRecord<T>, call: StreamSend) => Promise<void> | undefined,
 ): Promise<number> {
   const call = new StreamSend();
-  const isEnded = (): boolean => call.failure !== undefined || signal?.aborted === true;
+  const shouldStop = (): boolean => call.failure !== undefined || signal?.aborted === true;
   const stop = (): void => call.stopReading?.();
   signal?.addEventListener("abort", stop);
   try {
     await submitAll(source, call, {
-      isEnded,
+      shouldStop,
       send: (record) => send(record, call) ?? (slice.isSpent() ? slice.pause() : undefined),
     });
     await call.waitForPending(0);
@@ -113,25 +113,25 @@ async function submitAll<T extends string | Topic>(
   source: RecordSource<T>,
   call: StreamSend,
   {
-    isEnded,
+    shouldStop,
     send,
-  }: { isEnded: () => boolean; send: (record: ProducerRecord<T>) => Promise<void> | undefined },
+  }: { shouldStop: () => boolean; send: (record: ProducerRecord<T>) => Promise<void> | undefined },
 ): Promise<void> {
   const half = OUTSTANDING_COUNT_MAX / 2;
   if (Symbol.iterator in source) {
     // A synchronous source avoids the cost of a promise per record.
     for (const record of source) {
-      if (isEnded()) break;
-      if (call.begin()) await call.waitForPending(half);
+      if (shouldStop()) break;
+      if (call.addPending()) await call.waitForPending(half);
       const backpressure = send(record);
       if (backpressure !== undefined) await backpressure;
     }
     return;
   }
 
-  for await (const record of stoppable(source, call, isEnded)) {
-    if (isEnded()) break;
-    if (call.begin()) await call.waitForPending(half);
+  for await (const record of stoppable(source, call, shouldStop)) {
+    if (shouldStop()) break;
+    if (call.addPending()) await call.waitForPending(half);
     const backpressure = send(record);
     if (backpressure !== undefined) await backpressure;
   }
@@ -141,7 +141,7 @@ async function submitAll<T extends string | Topic>(
 function stoppable<T>(
   source: AsyncIterable<T>,
   call: StreamSend,
-  isEnded: () => boolean,
+  shouldStop: () => boolean,
 ): AsyncIterable<T> {
   const iterator = source[Symbol.asyncIterator]();
   const close = async (): Promise<IteratorResult<T>> => {
@@ -163,6 +163,6 @@ function stoppable<T>(
       }, reject);
     });
 
-  const next = (): Promise<IteratorResult<T>> => (isEnded() ? close() : read());
+  const next = (): Promise<IteratorResult<T>> => (shouldStop() ? close() : read());
   return { [Symbol.asyncIterator]: () => ({ next, return: close }) };
 }

@@ -37,7 +37,7 @@ export class SingleSend implements SendCall {
 }
 
 /** A `send` of several records. Its single promise settles after all records have. */
-export class ManySend implements SendCall, SentRecords {
+export class MultiSend implements SendCall, SentRecords {
   readonly length: number;
   readonly #partitions: (TopicPartition | undefined)[];
   readonly #offsets: number[];
@@ -45,7 +45,7 @@ export class ManySend implements SendCall, SentRecords {
   readonly #failures = new Map<number, Error>();
   readonly #resolve: (sent: SentRecords) => void;
   readonly #reject: (error: Error) => void;
-  #openCount: number;
+  #pendingCount: number;
   #unwrittenCount = 0;
 
   constructor(
@@ -57,7 +57,7 @@ export class ManySend implements SendCall, SentRecords {
     this.#timestamps = timestamps;
     this.#offsets = timestamps.map(() => -1);
     this.#partitions = timestamps.map(() => undefined);
-    this.#openCount = timestamps.length;
+    this.#pendingCount = timestamps.length;
     this.#resolve = resolve;
     this.#reject = reject;
   }
@@ -81,14 +81,14 @@ export class ManySend implements SendCall, SentRecords {
   }
 
   at(index: number): RecordMetadata | undefined {
-    const from = index < 0 ? this.length + index : index;
-    const topicPartition = this.#partitions[from];
+    const position = index < 0 ? this.length + index : index;
+    const topicPartition = this.#partitions[position];
     if (topicPartition === undefined) return undefined;
     return {
       topic: topicPartition.topic,
       partition: topicPartition.partition,
-      offset: this.#offsets[from]!,
-      timestamp: this.#timestamps[from]!,
+      offset: this.#offsets[position]!,
+      timestamp: this.#timestamps[position]!,
     };
   }
 
@@ -97,8 +97,8 @@ export class ManySend implements SendCall, SentRecords {
   }
 
   #onSettled(): void {
-    this.#openCount -= 1;
-    if (this.#openCount > 0) return;
+    this.#pendingCount -= 1;
+    if (this.#pendingCount > 0) return;
     if (this.#failures.size === 0) this.#resolve(this);
     else {
       const error = new PartialFailureError("records were not sent", this.length, this.#failures);

@@ -52,7 +52,7 @@ export class Sender {
   readonly #unsentBytes = new Map<number, number>();
   readonly #connecting = new Set<number>();
   readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
-  #isWoken = false;
+  #isRunScheduled = false;
   #isStopped = false;
   #isFindingLeaders = false;
   #hasSentWithoutAcks = false;
@@ -78,10 +78,10 @@ export class Sender {
 
   /** Schedules a check for ready batches at the end of this event-loop iteration. */
   wake(): void {
-    if (this.#isWoken || this.#isStopped) return;
-    this.#isWoken = true;
+    if (this.#isRunScheduled || this.#isStopped) return;
+    this.#isRunScheduled = true;
     this.#clock.atEndOfTurn(() => {
-      this.#isWoken = false;
+      this.#isRunScheduled = false;
       this.#run();
     });
   }
@@ -243,14 +243,14 @@ export class Sender {
   /** Closes a batch, and compresses it with the caller's codec. */
   async #compress(batch: ProducerBatch): Promise<void> {
     const { compression, compress } = batch.writeSettings!;
-    batch.compressing = "running";
+    batch.compressionState = "running";
     batch.closedBy ??= this.#closingReason();
 
     try {
       // Copies the bytes, because the builder is reused if the batch expires in the meantime.
       const records = await compress!(batch.builder.recordsBytes.slice());
       if (!batch.isSettled) batch.builder.setCompression(compression, records);
-      batch.compressing = "done";
+      batch.compressionState = "done";
     } catch (error) {
       this.#outcomes.failIfQueued(batch, toError(error));
     }
@@ -261,16 +261,16 @@ export class Sender {
   /** Returns whether compression and ordering rules allow sending the partition's first batch. */
   #canSend(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
     const first = queue.batches[0]!;
-    if (first.compressing === "due") {
+    if (first.compressionState === "due") {
       const batches = first.isWriteWithoutAcks ? queue.batches.slice() : [first];
-      for (const batch of batches) if (batch.compressing === "due") void this.#compress(batch);
+      for (const batch of batches) if (batch.compressionState === "due") void this.#compress(batch);
     }
-    if (first.compressing !== "done") return false;
+    if (first.compressionState !== "done") return false;
 
     if (identity !== "none") return queue.sequences.canSend(first, identity);
 
     // Without sequence numbers, a batch would overtake an earlier one that has to be split.
-    if (queue.probe !== undefined) return false;
+    if (queue.sizeProbe !== undefined) return false;
     const isOrdered =
       first.isSplitBatch || this.#options.settings.maxInFlightRequestsPerConnection === 1;
     return !isOrdered || queue.inFlightCount === 0;
@@ -286,7 +286,7 @@ export class Sender {
     const { maxInFlightRequestsPerConnection, grownBatchSize } = this.#options.settings;
     const isAccepting =
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
-    this.#options.leaders.seen(leaderId, nowMs, isAccepting);
+    this.#options.leaders.recordReady(leaderId, nowMs, isAccepting);
     if (connection === undefined) return;
 
     let ready = queues.filter((queue) => this.#canSend(queue, identity));
@@ -402,7 +402,7 @@ export class Sender {
     const inFlightCount = this.#inFlightTo(leaderId) + 1;
     this.#inFlightCounts.set(leaderId, inFlightCount);
     this.#outcomes.markInFlight(batches, leaderId);
-    counts.requested(batches);
+    counts.recordRequest(batches);
     const sentMs = this.#clock.monotonicMs();
     const unsentBytes = isWriteWithoutAcks ? sizeOf(batches) : 0;
     this.#unsentBytes.set(leaderId, this.#unsentBytesTo(leaderId) + unsentBytes);
@@ -410,7 +410,7 @@ export class Sender {
     try {
       const options = { acks, timeoutMs: writeSettings?.timeoutMs ?? timeoutMs, transactionalId };
       const request = produceRequest(batches, cluster.metadata, options);
-      for (const batch of batches) accumulator.built(batch);
+      for (const batch of batches) accumulator.onBatchBuilt(batch);
 
       const isUnanswered = acks === 0;
       if (isUnanswered) this.#lossWarnings.watch(connection, timeoutMs);
@@ -419,7 +419,7 @@ export class Sender {
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
 
       const durationMs = (this.#clock.monotonicMs() - sentMs) / inFlightCount;
-      this.#budgetOf(connection).responded(sizeOf(batches), durationMs);
+      this.#budgetOf(connection).recordResponse(sizeOf(batches), durationMs);
 
       if (isUnanswered) this.#outcomes.completeWithoutAcks(batches);
       else this.#outcomes.handleResponse(batches, request, response);
@@ -427,7 +427,7 @@ export class Sender {
       this.#outcomes.handleRequestFailure(batches, error);
     }
 
-    counts.responded(this.#clock.monotonicMs() - sentMs);
+    counts.recordResponse(this.#clock.monotonicMs() - sentMs);
     this.#inFlightCounts.set(leaderId, this.#inFlightTo(leaderId) - 1);
     this.#unsentBytes.set(leaderId, this.#unsentBytesTo(leaderId) - unsentBytes);
     this.wake();

@@ -6,7 +6,7 @@ import type { Topic } from "../serdes/topic.ts";
 import type { SendContext } from "./outgoing-record.ts";
 import type { SendCall } from "./producer-batch.ts";
 
-const sends = diagnostics["naru:client:send"];
+const sendChannel = diagnostics["naru:client:send"];
 
 /**
  * Publishes a record on the send diagnostics channel. Returns a context with the headers that
@@ -17,9 +17,9 @@ export function traceSend(
   context: SendContext,
   clock: Clock,
 ): SendContext {
-  if (!sends.hasSubscribers) return context;
+  if (!sendChannel.hasSubscribers) return context;
   const message: SendMessage = { record, headers: [], onSettled: undefined };
-  sends.publish(message);
+  sendChannel.publish(message);
   const { headers, onSettled } = message;
   const call =
     onSettled === undefined ? context.call : new TracedSend(context.call, onSettled, clock);

@@ -35,7 +35,7 @@ export abstract class RecordData implements AnyRecord {
 
   /** An accessor, because it copies the bytes and is rarely read. */
   static readonly #raw = function (this: RecordData): AnyRecord["raw"] {
-    return withDeserializedKey(this.#view.raw, readable(this, "key"));
+    return withDeserializedKey(this.#view.raw, tryRead(this, "key"));
   };
 
   constructor(view: AnyRecord, parts: RecordParts = view) {
@@ -100,12 +100,12 @@ export class ConsumedRecord extends RecordData {
 /** Returns the output of `JSON.stringify` and `console.log`, with bytes where a serde fails. */
 export function printableRecord(record: AnyRecord): object {
   const { topic, partition, offset, timestamp, headers } = record;
-  const key = readable(record, "key", () => record.raw.key);
-  const value = readable(record, "value", () => record.raw.value);
+  const key = tryRead(record, "key", () => record.raw.key);
+  const value = tryRead(record, "value", () => record.raw.value);
   return { topic, partition, offset, timestamp, key, value, headers };
 }
 
-function readable(parts: RecordParts, part: keyof RecordParts, fallback?: () => unknown): unknown {
+function tryRead(parts: RecordParts, part: keyof RecordParts, fallback?: () => unknown): unknown {
   try {
     return parts[part];
   } catch {

@@ -10,7 +10,7 @@ test("a serde is retried with exponential backoff until the timeout", async () =
   const options = { clock, logger: silentLogger, timeoutMs: 4_000, isCancelled: () => false };
   const error = Object.assign(new Error("the registry returned 503"), { retriable: true });
   const attemptsMs = [clock.monotonicMs()];
-  const result = new SerdeRetries(options).after(error, () => {
+  const result = new SerdeRetries(options).retryAfterError(error, () => {
     attemptsMs.push(clock.monotonicMs());
     throw error;
   });
@@ -31,7 +31,7 @@ for (const [outageMs, expected] of [
     const error = Object.assign(new Error("No registry."), { retriable: true });
 
     const calls = [1, 2, 3].map(() =>
-      new SerdeRetries(options).after(error, () => {
+      new SerdeRetries(options).retryAfterError(error, () => {
         if (clock.monotonicMs() < outageMs) throw error;
       }),
     );

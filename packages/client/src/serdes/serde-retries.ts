@@ -32,7 +32,7 @@ export class SerdeRetries {
   }
 
   /** Repeats a call that has failed with `error`. Rejects with the serde's last error. */
-  async after<Result>(error: unknown, call: () => Result): Promise<Awaited<Result>> {
+  async retryAfterError<Result>(error: unknown, call: () => Result): Promise<Awaited<Result>> {
     const { clock, logger } = this.#options;
     if (!isMarkedRetriable(error)) throw error;
 
@@ -42,7 +42,7 @@ export class SerdeRetries {
     };
     const { calls, outages } = stalled;
     stalledCalls.set(logger, stalled);
-    const grace = clock.schedule(GRACE_MS, () => {
+    const graceTimer = clock.schedule(GRACE_MS, () => {
       outages.failed("serde", `serde: ${messageOf(error)} Retrying.`);
       calls.add(call);
     });
@@ -52,7 +52,7 @@ export class SerdeRetries {
       if (calls.delete(call) && calls.size === 0) outages.recovered("serde");
       return result;
     } finally {
-      grace.cancel();
+      graceTimer.cancel();
       if (calls.delete(call) && calls.size === 0) outages.abandon("serde");
     }
   }
@@ -61,17 +61,17 @@ export class SerdeRetries {
     const { clock, timeoutMs, isCancelled } = this.#options;
     this.#deadlineMs ??= clock.monotonicMs() + timeoutMs;
 
-    let last = error;
+    let lastError = error;
     for (let retry = 0; ; retry += 1) {
       const backoffMs = exponentialBackoffMs(retry, BACKOFF);
-      if (clock.monotonicMs() + backoffMs >= this.#deadlineMs) throw last;
+      if (clock.monotonicMs() + backoffMs >= this.#deadlineMs) throw lastError;
       await clock.after(backoffMs);
-      if (isCancelled()) throw last;
+      if (isCancelled()) throw lastError;
       try {
         return await call();
-      } catch (next) {
-        if (!isMarkedRetriable(next)) throw next;
-        last = next;
+      } catch (nextError) {
+        if (!isMarkedRetriable(nextError)) throw nextError;
+        lastError = nextError;
       }
     }
   }

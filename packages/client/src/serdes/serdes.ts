@@ -14,28 +14,28 @@ const bytes: Raw = {
 
 const bigint: Serde<bigint | number, bigint> = {
   serialize: (value) => {
-    const written = Buffer.allocUnsafe(8);
-    written.writeBigInt64BE(BigInt(value));
-    return written;
+    const buffer = Buffer.allocUnsafe(8);
+    buffer.writeBigInt64BE(BigInt(value));
+    return buffer;
   },
-  deserialize: (written) => {
-    checkLength(written, 8);
-    return written.readBigInt64BE();
+  deserialize: (buffer) => {
+    checkLength(buffer, 8);
+    return buffer.readBigInt64BE();
   },
 };
 
 const long: Serde<number> = {
   serialize: (value) => {
     if (!Number.isSafeInteger(value)) throw unsafeIntegerError(value);
-    const written = Buffer.allocUnsafe(8);
-    written.writeInt32BE(Math.floor(value / 2 ** 32));
-    written.writeUInt32BE(value >>> 0, 4);
-    return written;
+    const buffer = Buffer.allocUnsafe(8);
+    buffer.writeInt32BE(Math.floor(value / 2 ** 32));
+    buffer.writeUInt32BE(value >>> 0, 4);
+    return buffer;
   },
-  deserialize: (written) => {
-    checkLength(written, 8);
-    const value = written.readInt32BE() * 2 ** 32 + written.readUInt32BE(4);
-    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(written.readBigInt64BE());
+  deserialize: (buffer) => {
+    checkLength(buffer, 8);
+    const value = buffer.readInt32BE() * 2 ** 32 + buffer.readUInt32BE(4);
+    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(buffer.readBigInt64BE());
     return value;
   },
 };

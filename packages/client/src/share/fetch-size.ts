@@ -17,7 +17,7 @@ export class FetchSize {
     this.#max = max;
   }
 
-  delivered(nowMs: number): void {
+  recordDelivery(nowMs: number): void {
     if (this.#deliveredCount === 0) this.#firstDeliveryMs = nowMs;
     this.#deliveredCount += 1;
   }
@@ -26,8 +26,8 @@ export class FetchSize {
   next(nowMs: number): number {
     const count = this.#deliveredCount;
     if (count === 0) return this.#size;
-    const affordable = Math.floor((count * TARGET_MS) / (nowMs - this.#firstDeliveryMs));
-    this.#size = Math.max(1, Math.min(affordable, count * GROWTH_MAX, this.#max));
+    const targetCount = Math.floor((count * TARGET_MS) / (nowMs - this.#firstDeliveryMs));
+    this.#size = Math.max(1, Math.min(targetCount, count * GROWTH_MAX, this.#max));
     this.#deliveredCount = 0;
     return this.#size;
   }

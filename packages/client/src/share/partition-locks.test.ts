@@ -89,13 +89,13 @@ test("releaseAll releases only the unacknowledged records, once", () => {
   assert.deepEqual(ranges, ["gap 7-9", "release 2-2", "reject 1-1"]);
 });
 
-test("loseAll keeps a lock whose acknowledgement is in flight, but sessionEnded loses it", () => {
+test("loseAll keeps a lock whose acknowledgement is in flight, but onSessionEnded loses it", () => {
   const { partition, outcomes } = start();
   partition.loseAll(error);
   assert.deepEqual(outcomes(), ["sent", "lost", "lost"]);
   assert.deepEqual(rangesOf(partition.takeAcknowledgements(0)), []);
   partition.skip([gap]);
-  partition.sessionEnded(error);
+  partition.onSessionEnded(error);
   assert.deepEqual([outcomes(), partition.isEmpty], [["lost", "lost", "lost"], true]);
 });
 

@@ -122,7 +122,7 @@ export class PartitionLocks {
     );
   }
 
-  sessionEnded(error: Error): void {
+  onSessionEnded(error: Error): void {
     this.isInSession = false;
     this.#skipped = [];
     this.settle(this.all, error);

@@ -20,7 +20,7 @@ import type { AnyShareRecord, ShareBatch, ShareRecord } from "./share-record.ts"
 const POLL_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 30_000;
 /** The part of the close timeout that the loop may use. The rest is for leaving the group. */
-const LOOP_CLOSE_SHARE = 0.9;
+const LOOP_CLOSE_FRACTION = 0.9;
 
 /**
  * Consumes topics as a queue, as a member of a share group (KIP-932). Any number of members can
@@ -35,7 +35,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   readonly #slice: TimeSlice;
   readonly #reader: ShareReader;
   /** The last delivery, in implicit mode. */
-  #current: readonly LockedRecord[] = [];
+  #lastDelivery: readonly LockedRecord[] = [];
   /** Resolves when the running loop ends. */
   #loopEnded: Promise<void> | undefined;
   #isPolling = false;
@@ -63,9 +63,9 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     const size = new FetchSize(this.#reader.settings.maxPollRecords);
     return this.#loop(options, {
       fetchSize: () => size.next(this.#clock.monotonicMs()),
-      take: () => {
+      nextBuffered: () => {
         const [record] = this.#take(1);
-        if (record !== undefined) size.delivered(record.lock.sinceMs);
+        if (record !== undefined) size.recordDelivery(record.lock.sinceMs);
         return record;
       },
     });
@@ -76,7 +76,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     const { maxPollRecords } = this.#reader.settings;
     return this.#loop<ShareBatch<R>>(options, {
       fetchSize: () => maxPollRecords,
-      take: () => {
+      nextBuffered: () => {
         const records = this.#take(maxPollRecords);
         if (records[0] === undefined) return undefined;
         const { topic, partition } = records[0];
@@ -100,7 +100,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     }
 
     this.#checkIdle();
-    this.#finishCurrent("accept");
+    this.#acknowledgeLastDelivery("accept");
     this.#isPolling = true;
     try {
       const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
@@ -144,7 +144,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     // Only a loop that is finishing its last record may commit while the consumer closes.
     if (this.#loopEnded === undefined) this.#checkOpen();
     const results = await abortable(options, () => {
-      this.#finishCurrent("accept");
+      this.#acknowledgeLastDelivery("accept");
       const pending = this.#reader.locks.filter(({ type }) => type !== undefined);
       return Promise.allSettled(pending.map((lock) => lock.result()));
     });
@@ -184,38 +184,38 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   }
 
   async #close(timeoutMs: number): Promise<void> {
-    const alive = this.#clock.keepAlive();
+    const keepAlive = this.#clock.keepAlive();
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     this.stop();
     if (this.#loopEnded !== undefined) {
       const { closeClock } = this.#cluster.testHooks;
-      await waitAtMost(closeClock, timeoutMs * LOOP_CLOSE_SHARE, this.#loopEnded);
+      await waitAtMost(closeClock, timeoutMs * LOOP_CLOSE_FRACTION, this.#loopEnded);
     }
     await this.#reader.close(Math.max(0, deadlineMs - this.#clock.monotonicMs()));
     this.#cluster.clients.delete(this);
-    alive.cancel();
+    keepAlive.cancel();
   }
 
-  #loop<Taken>(
+  #loop<Item>(
     { signal }: CallOptions,
-    { take, fetchSize }: { take: () => Taken | undefined; fetchSize: () => number },
-  ): ConsumeLoop<Taken, Taken> {
+    { nextBuffered, fetchSize }: { nextBuffered: () => Item | undefined; fetchSize: () => number },
+  ): ConsumeLoop<Item, Item> {
     this.#checkIdle();
     const { buffer } = this.#reader;
     const ended = deferred<void>();
     this.#loopEnded = ended.promise;
     const unprocessed = {
-      markProcessed: () => this.#finishCurrent("accept"),
-      rewind: () => this.#finishCurrent("release"),
+      markProcessed: () => this.#acknowledgeLastDelivery("accept"),
+      rewind: () => this.#acknowledgeLastDelivery("release"),
     };
 
-    return new ConsumeLoop<Taken, Taken>(
+    return new ConsumeLoop<Item, Item>(
       {
         unprocessed,
         slice: this.#slice,
-        take,
+        nextBuffered,
         prepare: undefined,
-        deliver: (taken) => taken,
+        deliver: (item) => item,
         throwIfFailed: () => buffer.check(),
         wait: () => buffer.wait(fetchSize(), { signal }),
         isFinished: () => this.#isStopped,
@@ -235,13 +235,13 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     const records = buffer.take(maxRecords);
     if (records.length === 0) buffer.check();
     monitor.deliveredCount += records.length;
-    if (settings.shareAcknowledgementMode === "implicit") this.#current = records;
+    if (settings.shareAcknowledgementMode === "implicit") this.#lastDelivery = records;
     return records.map((view): object => new ConsumedRecord(view)) as (LockedRecord & R)[];
   }
 
-  #finishCurrent(type: AcknowledgeType): void {
-    for (const record of this.#current) this.#queue(record, type);
-    this.#current = [];
+  #acknowledgeLastDelivery(type: AcknowledgeType): void {
+    for (const record of this.#lastDelivery) this.#queueAcknowledgement(record, type);
+    this.#lastDelivery = [];
   }
 
   #acknowledge(input: R | Iterable<R>, type: AcknowledgeType): Promise<void> {
@@ -255,13 +255,13 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
         `${topic}-${partition}: cannot ${type} offset ${offset}, which was already acknowledged with ${lock.type}.`,
       );
     }
-    for (const record of records) this.#queue(record, type);
+    for (const record of records) this.#queueAcknowledgement(record, type);
     const result = Promise.all(records.map(({ lock }) => lock.result())).then(() => undefined);
     result.catch(() => undefined);
     return result;
   }
 
-  #queue(record: LockedRecord, type: AcknowledgeType): void {
+  #queueAcknowledgement(record: LockedRecord, type: AcknowledgeType): void {
     const { lock } = record;
     if (lock.type !== undefined) return;
     lock.acknowledge(type);

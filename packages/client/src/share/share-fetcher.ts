@@ -42,7 +42,7 @@ import type { ShareMonitor } from "./share-monitor.ts";
 import { ShareSession, type SessionMember } from "./share-session.ts";
 
 /** Maximum wait of a fetch while locks are held, because acknowledgements queue behind it. */
-const BUSY_WAIT_MS = 50;
+const MAX_WAIT_WITH_LOCKS_MS = 50;
 /** Interval between checks of the locks. The shortest lock that a broker allows is 1,000 ms. */
 const LOCK_CHECK_MS = 100;
 
@@ -99,7 +99,7 @@ export class ShareFetcher implements LockSession {
   }
 
   get locks(): AcquisitionLock[] {
-    return this.#all.flatMap(({ all }) => all);
+    return this.#allPartitions.flatMap(({ all }) => all);
   }
 
   nowMs(): number {
@@ -113,7 +113,7 @@ export class ShareFetcher implements LockSession {
   /** Sets the partitions to fetch, and drops the locks of partitions that have a new leader. */
   assign(partitions: readonly SharePartition[]): void {
     const { cluster, monitor } = this.#options;
-    for (const each of this.#all) {
+    for (const each of this.#allPartitions) {
       each.isAssigned = false;
       const leaderId = cluster.metadata.leaderOf(
         each.topicPartition.topic,
@@ -153,7 +153,7 @@ export class ShareFetcher implements LockSession {
     this.#lockCheck?.cancel();
   }
 
-  get #all(): PartitionLocks[] {
+  get #allPartitions(): PartitionLocks[] {
     return [...this.#partitions.values()];
   }
 
@@ -171,7 +171,7 @@ export class ShareFetcher implements LockSession {
 
   #nextRequest(): Promise<void> | undefined {
     const { buffer, settings } = this.#options;
-    const [session, all, nowMs] = [this.#session, this.#all, this.nowMs()];
+    const [session, all, nowMs] = [this.#session, this.#allPartitions, this.nowMs()];
     const hasAssignment = all.some(({ isAssigned }) => isAssigned);
     const shouldFetch = hasAssignment && buffer.demand > 0 && this.#backoff === undefined;
     if (session === undefined) return shouldFetch ? this.#connect() : undefined;
@@ -187,7 +187,7 @@ export class ShareFetcher implements LockSession {
     session: ShareSession,
     { shouldFetch }: { shouldFetch: boolean },
   ): Promise<void> | undefined {
-    const parts = this.#all.map((each) => each.takeAcknowledgements(this.nowMs()));
+    const parts = this.#allPartitions.map((each) => each.takeAcknowledgements(this.nowMs()));
     const acknowledgements = parts.filter(hasRanges);
     // A fetch would also acquire records from every partition that it acknowledges.
     if (shouldFetch && acknowledgements.every(({ partition }) => partition.isAssigned)) {
@@ -203,15 +203,18 @@ export class ShareFetcher implements LockSession {
 
   async #fetch(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
     const { buffer, settings, monitor, sink, errorReporter } = this.#options;
-    const isBusy = parts.some(({ partition }) => !partition.isEmpty);
-    const maxWaitMs = Math.min(settings.fetchMaxWaitMs, isBusy ? BUSY_WAIT_MS : Infinity);
+    const holdsLocks = parts.some(({ partition }) => !partition.isEmpty);
+    const maxWaitMs = Math.min(
+      settings.fetchMaxWaitMs,
+      holdsLocks ? MAX_WAIT_WITH_LOCKS_MS : Infinity,
+    );
     const sentMs = this.nowMs();
     const maxRecords = buffer.demand;
 
     this.isFetching = true;
     const response = await session.fetch(parts, { maxRecords, maxWaitMs });
     const fetchMs = this.nowMs() - sentMs;
-    monitor.fetches.fetched(fetchMs);
+    monitor.fetches.recordFetch(fetchMs);
 
     const results = byPartition(response.responses);
     const term = this.#termOf(response);
@@ -243,7 +246,7 @@ export class ShareFetcher implements LockSession {
       this.#report(error, actionFor(errorRules.shareFetchPartition, error.code), [partition]);
     if (data.acquiredRecords.length === 0) return [];
 
-    monitor.fetches.received(data.records?.length ?? 0);
+    monitor.fetches.recordBytes(data.records?.length ?? 0);
     const { checkCrcs, maxDecompressedBatchBytes } = settings;
     const acquired = readAcquired(topicPartition, data, {
       checkCrcs,
@@ -347,10 +350,10 @@ export class ShareFetcher implements LockSession {
   #scheduleLockCheck(): void {
     this.#lockCheck ??= this.#clock.schedule(LOCK_CHECK_MS, () => {
       this.#lockCheck = undefined;
-      for (const each of this.#all) each.expire(this.nowMs());
+      for (const each of this.#allPartitions) each.expire(this.nowMs());
       this.#options.sink?.changed();
       this.wake();
-      if (this.#all.some(({ isEmpty }) => !isEmpty)) this.#scheduleLockCheck();
+      if (this.#allPartitions.some(({ isEmpty }) => !isEmpty)) this.#scheduleLockCheck();
     });
   }
 
@@ -374,7 +377,7 @@ export class ShareFetcher implements LockSession {
   #endSession(error: Error): void {
     this.#session = undefined;
     this.#options.cluster.closeLane(this.#lane);
-    for (const each of this.#all) each.sessionEnded(error);
+    for (const each of this.#allPartitions) each.onSessionEnded(error);
     this.#closing?.resolve();
   }
 
@@ -386,7 +389,7 @@ export class ShareFetcher implements LockSession {
     this.#report(
       error,
       action,
-      this.#all.filter(({ isAssigned }) => isAssigned),
+      this.#allPartitions.filter(({ isAssigned }) => isAssigned),
     );
     if (action !== "retry") void this.#options.cluster.updates.update();
     this.#backOff();

@@ -39,9 +39,9 @@ export class ShareMember {
   readonly #options: ShareMemberOptions;
   readonly #coordinator: GroupCoordinator;
   readonly #heartbeats: HeartbeatTimer;
-  readonly #watch: TopicWatch;
-  readonly #leaving = new AbortController();
-  readonly #closed = new AbortController();
+  readonly #topicWatch: TopicWatch;
+  readonly #stopController = new AbortController();
+  readonly #closeController = new AbortController();
   #assignment: ShareGroupHeartbeatResponse["assignment"] = null;
   #epoch = JOIN_EPOCH;
   #isStarted = false;
@@ -55,44 +55,44 @@ export class ShareMember {
     this.#heartbeats = new HeartbeatTimer({
       clock: cluster.runtime.clock,
       logger: loggerOf(options),
-      beat: () => this.#beat(),
+      sendHeartbeat: () => this.#sendHeartbeat(),
     });
-    this.#watch = new TopicWatch({
+    this.#topicWatch = new TopicWatch({
       cluster,
       settings: { ...settings, excludeInternalTopics: true },
       onUpdate: () => this.#metadataChanged(),
       onError,
     });
-    void this.#watch.subscribe(options.subscription);
+    void this.#topicWatch.subscribe(options.subscription);
   }
 
   /** Joins the group, or rejoins it after a fatal error. Does nothing otherwise. */
   start(): void {
-    if (this.#isStarted || this.#leaving.signal.aborted) return;
+    if (this.#isStarted || this.#stopController.signal.aborted) return;
     this.#isStarted = true;
-    void this.#watch.start();
+    void this.#topicWatch.start();
     this.#heartbeats.start(this.#options.settings.retryBackoffMs);
-    this.#heartbeats.beatNow();
+    this.#heartbeats.sendNow();
   }
 
   /** Stops heartbeats and assignment changes permanently. */
   stop(): void {
-    this.#leaving.abort();
+    this.#stopController.abort();
     this.#heartbeats.stop();
-    this.#watch.stop();
+    this.#topicWatch.stop();
   }
 
   /** Leaves the group, after `stop`. */
   async leave(): Promise<void> {
-    const mayBeMember = this.#epoch !== JOIN_EPOCH || this.#heartbeats.isBeating;
+    const mayBeMember = this.#epoch !== JOIN_EPOCH || this.#heartbeats.isInFlight;
     this.#epoch = LEAVE_EPOCH;
     // On failure, the coordinator removes the member after the session timeout.
-    if (mayBeMember) await this.#send(this.#closed.signal).catch(() => undefined);
+    if (mayBeMember) await this.#send(this.#closeController.signal).catch(() => undefined);
   }
 
   /** Closes the connection immediately, after `leave` has finished or timed out. */
   destroy(): void {
-    this.#closed.abort();
+    this.#closeController.abort();
     this.#coordinator.close();
   }
 
@@ -104,7 +104,7 @@ export class ShareMember {
       memberEpoch: this.#epoch,
       rackId: settings.clientRack === "" ? null : settings.clientRack,
       // A full heartbeat returns the assignment, which repairs the loss of an earlier response.
-      subscribedTopicNames: this.#watch.names,
+      subscribedTopicNames: this.#topicWatch.names,
     };
     return this.#coordinator.request(shareGroupHeartbeatCall, request, {
       timeoutMs: HEARTBEAT_TIMEOUT_MS,
@@ -112,8 +112,8 @@ export class ShareMember {
     });
   }
 
-  async #beat(): Promise<void> {
-    const { signal } = this.#leaving;
+  async #sendHeartbeat(): Promise<void> {
+    const { signal } = this.#stopController;
     try {
       const response = await this.#send(signal);
       if (!signal.aborted) this.#handle(response);
@@ -131,7 +131,7 @@ export class ShareMember {
       // Locks belong to the share sessions, so they stay valid.
       this.#epoch = JOIN_EPOCH;
       this.#earlyCount = 0;
-      this.#heartbeats.beatNow();
+      this.#heartbeats.sendNow();
       return;
     }
     if (error !== "NONE") throw groupError(settings.groupId, error, response.errorMessage);
@@ -140,12 +140,12 @@ export class ShareMember {
     this.#assignment = response.assignment ?? this.#assignment ?? { topicPartitions: [] };
 
     const maxMs = response.heartbeatIntervalMs;
-    const hasAllTopics = this.#assignment.topicPartitions.length >= this.#watch.names.length;
+    const hasAllTopics = this.#assignment.topicPartitions.length >= this.#topicWatch.names.length;
     const earlyMs = exponentialBackoffMs(this.#earlyCount, { ...EARLY_HEARTBEATS, maxMs });
     this.#earlyCount = hasAllTopics ? 0 : this.#earlyCount + 1;
     this.#heartbeats.start(hasAllTopics ? maxMs : earlyMs);
 
-    this.#publish();
+    this.#publishAssignment();
   }
 
   #onFailed(error: Error): void {
@@ -153,22 +153,22 @@ export class ShareMember {
     this.#heartbeats.stop();
     this.#isStarted = false;
     this.#assignment &&= { topicPartitions: [] };
-    this.#publish();
+    this.#publishAssignment();
     const isUnsupported = isProtocolError(error) && error.code === "UNSUPPORTED_VERSION";
     onError(isUnsupported ? unsupportedError(settings.groupId, error) : error);
   }
 
   #metadataChanged(): void {
-    const count = this.#watch.topics.length;
+    const count = this.#topicWatch.topics.length;
     if (count > this.#knownTopicCount) {
       this.#earlyCount = 0;
-      this.#heartbeats.beatNow();
+      this.#heartbeats.sendNow();
     }
     this.#knownTopicCount = count;
-    this.#publish();
+    this.#publishAssignment();
   }
 
-  #publish(): void {
+  #publishAssignment(): void {
     if (this.#assignment === null) return;
     const { metadata, updates } = this.#options.cluster;
     const all = this.#assignment.topicPartitions.flatMap(({ topicId, partitions }) => {

@@ -25,7 +25,7 @@ export class ShareMonitor {
   #acknowledgedCount = 0;
   #failedCount = 0;
   /** The lost locks that the next warning reports, by partition name. */
-  readonly #unlogged = new Map<string, number>();
+  readonly #unloggedLosses = new Map<string, number>();
   #firstFailure: Error | undefined;
 
   constructor(groupId: string, logger: Logger) {
@@ -46,14 +46,15 @@ export class ShareMonitor {
   /** Logs one warning for all partitions that lose locks together, with the first cause. */
   #logLoss({ topic, partition }: TopicPartition, count: number, error: Error): void {
     const name = `${topic}-${partition}`;
-    const isFirst = this.#unlogged.size === 0;
-    this.#unlogged.set(name, (this.#unlogged.get(name) ?? 0) + count);
+    const isFirst = this.#unloggedLosses.size === 0;
+    this.#unloggedLosses.set(name, (this.#unloggedLosses.get(name) ?? 0) + count);
     if (!isFirst) return;
 
     void Promise.resolve().then(() => {
-      const total = [...this.#unlogged.values()].reduce((sum, each) => sum + each);
-      const location = this.#unlogged.size === 1 ? name : `${this.#unlogged.size} partitions`;
-      this.#unlogged.clear();
+      const total = [...this.#unloggedLosses.values()].reduce((sum, each) => sum + each);
+      const location =
+        this.#unloggedLosses.size === 1 ? name : `${this.#unloggedLosses.size} partitions`;
+      this.#unloggedLosses.clear();
       this.#logger.warn(
         `share group ${this.#groupId}: lost ${total} record lock(s) in ${location}. ` +
           `The records may be redelivered. ${error.message}`,

@@ -30,14 +30,14 @@ export class ShareReader {
   readonly monitor: ShareMonitor;
   /** undefined until the member has joined. */
   assignment: readonly TopicPartition[] | undefined;
-  readonly #parts: ShareFetcherOptions;
+  readonly #fetcherOptions: ShareFetcherOptions;
   readonly #subscription: Subscription;
   readonly #defaults: ConsumerKeyOptions;
   readonly #fetchers = new Map<number, ShareFetcher>();
   readonly #onAssignment: ShareConsumerOptions["onAssignment"];
   #member: ShareMember | undefined;
   /** Resolves when the earlier memberships have ended. They all have the same member id. */
-  #left = Promise.resolve();
+  #pendingLeaves = Promise.resolve();
 
   constructor(
     cluster: Cluster,
@@ -61,7 +61,7 @@ export class ShareReader {
       },
     });
     const { settings, buffer, monitor } = this;
-    this.#parts = {
+    this.#fetcherOptions = {
       cluster,
       settings,
       buffer,
@@ -95,17 +95,21 @@ export class ShareReader {
   /** Joins the group, or rejoins it after `leave` or a fatal error. Does nothing otherwise. */
   join(): void {
     const member = (this.#member ??= new ShareMember({
-      ...this.#parts,
+      ...this.#fetcherOptions,
       subscription: this.#subscription,
       onChange: (assignment) => {
         if (this.assignment === undefined)
-          void checkGroupDefaults(this.#parts.cluster, this.settings.groupId, this.#defaults);
-        this.#route(assignment);
-        this.#report(assignment.map(({ topic, partition }) => ({ topic, partition })));
+          void checkGroupDefaults(
+            this.#fetcherOptions.cluster,
+            this.settings.groupId,
+            this.#defaults,
+          );
+        this.#assignToFetchers(assignment);
+        this.#reportAssignment(assignment.map(({ topic, partition }) => ({ topic, partition })));
       },
       onError: (error) => this.buffer.fail(error),
     }));
-    void this.#left.then(() => member.start());
+    void this.#pendingLeaves.then(() => member.start());
   }
 
   /** Leaves the group. Locks stay valid, because they belong to the share sessions. */
@@ -114,15 +118,17 @@ export class ShareReader {
     if (member === undefined) return;
     this.#member = undefined;
     member.stop();
-    this.#left = this.#left.then(() => member.leave()).then(() => member.destroy());
-    this.#route([]);
-    if (this.assignment !== undefined) this.#report([]);
+    this.#pendingLeaves = this.#pendingLeaves
+      .then(() => member.leave())
+      .then(() => member.destroy());
+    this.#assignToFetchers([]);
+    if (this.assignment !== undefined) this.#reportAssignment([]);
   }
 
   /** Ends the share sessions and leaves the group. */
   async close(timeoutMs: number): Promise<void> {
-    const { clock } = this.#parts.cluster.runtime;
-    const { closeClock } = this.#parts.cluster.testHooks;
+    const { clock } = this.#fetcherOptions.cluster.runtime;
+    const { closeClock } = this.#fetcherOptions.cluster.testHooks;
     const fetchers = [...this.#fetchers.values()];
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     const member = this.#member;
@@ -131,27 +137,31 @@ export class ShareReader {
     await waitAtMost(closeClock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
     for (const fetcher of fetchers) fetcher.destroy();
     this.leave();
-    await waitAtMost(closeClock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#left);
+    await waitAtMost(
+      closeClock,
+      Math.max(0, deadlineMs - clock.monotonicMs()),
+      this.#pendingLeaves,
+    );
     member?.destroy();
   }
 
-  #route(assignment: readonly SharePartition[]): void {
-    const { metadata } = this.#parts.cluster;
+  #assignToFetchers(assignment: readonly SharePartition[]): void {
+    const { metadata } = this.#fetcherOptions.cluster;
     const byLeader = groupBy(assignment, (each) => metadata.leaderOf(each.topic, each.partition));
 
-    const { errorReporter } = this.#parts;
+    const { errorReporter } = this.#fetcherOptions;
     const [leaderless] = byLeader.get(undefined) ?? [];
     if (leaderless === undefined) errorReporter.recovered("leaders");
     else errorReporter.failed(noLeaderError(metadata, leaderless), "leaders");
 
     for (const nodeId of byLeader.keys()) {
       if (nodeId === undefined || this.#fetchers.has(nodeId)) continue;
-      this.#fetchers.set(nodeId, new ShareFetcher(nodeId, this.#parts));
+      this.#fetchers.set(nodeId, new ShareFetcher(nodeId, this.#fetcherOptions));
     }
     for (const [nodeId, fetcher] of this.#fetchers) fetcher.assign(byLeader.get(nodeId) ?? []);
   }
 
-  #report(assignment: readonly TopicPartition[]): void {
+  #reportAssignment(assignment: readonly TopicPartition[]): void {
     const previous = this.assignment;
     const changes = [
       { kind: "revoked" as const, partitions: without(previous ?? [], assignment) },
@@ -170,7 +180,7 @@ export class ShareReader {
   }
 
   async #decode(records: readonly LockedRecord[]): Promise<void> {
-    const { runtime, logger } = this.#parts.cluster;
+    const { runtime, logger } = this.#fetcherOptions.cluster;
     const retries = new SerdeRetries({
       clock: runtime.clock,
       logger,

@@ -1,4 +1,4 @@
-import { endsOf } from "../consumer/batch-ends.ts";
+import { firstAndLastOf } from "../consumer/batch-ends.ts";
 import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
 import type { OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
@@ -25,6 +25,6 @@ export function batchOffsets({
     );
   }
 
-  const { offset, leaderEpoch } = endsOf(records).last!;
+  const { offset, leaderEpoch } = firstAndLastOf(records).last!;
   return [{ topic, partition, offset: offset + 1, leaderEpoch }];
 }

@@ -29,7 +29,7 @@ const HOUR_MS = 3_600_000;
  * Below transaction.version 2, a renewal takes two requests, and a long outage between them fences
  * the producer. It therefore runs only twice within the default expiration of seven days.
  */
-const OLDER_INTERVAL_MS = 72 * HOUR_MS;
+const TXN_V1_INTERVAL_MS = 72 * HOUR_MS;
 const RETRY_BACKOFF = { initialMs: 100, maxMs: HOUR_MS };
 /** After these errors, the producer has no id to renew. */
 const FINAL_CODES = ["CLOSED", "INVALID_PRODUCER_ID_MAPPING", "TRANSACTIONAL_ID_NOT_FOUND"];
@@ -69,7 +69,7 @@ export class IdRenewal {
   }
 
   get #intervalMs(): number {
-    return this.#machine.isVersion2 ? HOUR_MS : OLDER_INTERVAL_MS;
+    return this.#machine.isVersion2 ? HOUR_MS : TXN_V1_INTERVAL_MS;
   }
 
   get #hasStopped(): boolean {

@@ -12,12 +12,12 @@
  */
 import { isProtocolError, ProtocolError } from "@naru/protocol";
 import { assert } from "@naru/runtime";
-import { isRefusal } from "../cluster/metadata-updates.ts";
+import { isSecurityError } from "../cluster/metadata-updates.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { hasCode, TransactionError } from "./transaction-error.ts";
-import { enteredFrom, type TransactionState } from "./transaction-state.ts";
+import { validPreviousStates, type TransactionState } from "./transaction-state.ts";
 
 /** Offsets that a transaction commits for a consumer's group. */
 export interface GroupOffsets {
@@ -38,7 +38,7 @@ export type TransactionRequest =
 /** Aborts an empty transaction. It is retried only if a write is waiting for it. */
 interface RenewalRequest {
   readonly api: "Renewal";
-  readonly isAwaited: boolean;
+  readonly blocksWrite: boolean;
 }
 
 export interface TransactionResponse {
@@ -97,8 +97,8 @@ export class TransactionMachine {
   }
 
   /** The error that prevents writes, or undefined if writes are allowed. */
-  get refusal(): Error | undefined {
-    return REFUSING.has(this.#state) ? this.#error : undefined;
+  get writeError(): Error | undefined {
+    return WRITE_BLOCKING_STATES.has(this.#state) ? this.#error : undefined;
   }
 
   /** Whether the producer has an epoch, and has not written since its last transaction ended. */
@@ -163,7 +163,7 @@ export class TransactionMachine {
   fail(error: Error): void {
     const failure = new TransactionError("open", this.#fatalIfExpired(error));
     if (failure.fatal) this.#failFatally(failure);
-    else if (this.#state === "InTransaction") this.#mustAbort(failure);
+    else if (this.#state === "InTransaction") this.#requireAbort(failure);
   }
 
   /** Fails the transaction after the failure of a batch that had a sequence number. */
@@ -174,8 +174,8 @@ export class TransactionMachine {
 
   /** Starts a commit, or retries one that timed out. All sends must have completed. */
   commit(): void {
-    const isRefused = this.#state === "Unresolved" ? !this.#isCommit : this.#error !== undefined;
-    if (isRefused) throw this.#error!;
+    const cannotCommit = this.#state === "Unresolved" ? !this.#isCommit : this.#error !== undefined;
+    if (cannotCommit) throw this.#error!;
     this.#finish({ isCommit: true });
   }
 
@@ -189,13 +189,13 @@ export class TransactionMachine {
   /** Returns the next request to send, if any. */
   next(): TransactionRequest | undefined {
     if (this.#renewal === "unresolved") return undefined;
-    if (this.isRenewing) return { api: "Renewal", isAwaited: this.#renewal === "awaited" };
+    if (this.isRenewing) return { api: "Renewal", blocksWrite: this.#renewal === "awaited" };
 
     switch (this.#state) {
       case "Initializing":
         return { api: "InitProducerId" };
       case "InTransaction":
-        return this.#nextAddition();
+        return this.#nextAddRequest();
       case "Committing":
       case "Aborting":
         return { api: "EndTxn", isCommit: this.#isCommit };
@@ -217,16 +217,16 @@ export class TransactionMachine {
         this.#onRenewed(request, result);
         return;
       default:
-        this.#addition(request, result.error);
+        this.#onAddResponse(request, result.error);
     }
   }
 
-  #onRenewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionResponse): void {
+  #onRenewed({ blocksWrite }: RenewalRequest, { error, identity }: TransactionResponse): void {
     // The next write reports an expired id, which only some transactions can recover from.
     if (error === undefined || hasCode(error, EXPIRED)) {
       this.#identity = identity ?? this.#identity;
       this.#renewal = "none";
-    } else if (isAwaited || hasCode(error, "PRODUCER_FENCED")) {
+    } else if (blocksWrite || hasCode(error, "PRODUCER_FENCED")) {
       this.#renewal = "unresolved";
       this.fail(error);
     } else if (this.#renewal === "due") {
@@ -234,7 +234,7 @@ export class TransactionMachine {
     }
   }
 
-  #nextAddition(): TransactionRequest | undefined {
+  #nextAddRequest(): TransactionRequest | undefined {
     const [commit] = this.#offsets;
     if (this.#toAdd.size === 0 && commit === undefined) return undefined;
     // The coordinator may open the transaction even if no response arrives.
@@ -247,7 +247,7 @@ export class TransactionMachine {
     return isAdded ? { api: "TxnOffsetCommit", ...commit } : { api: "AddOffsetsToTxn", groupId };
   }
 
-  #addition(
+  #onAddResponse(
     request: Exclude<TransactionRequest, { api: "InitProducerId" | "EndTxn" | "Renewal" }>,
     error: Error | undefined,
   ): void {
@@ -266,7 +266,7 @@ export class TransactionMachine {
   }
 
   #initialize(): void {
-    this.#forget();
+    this.#clearTransaction();
     this.#error = undefined;
     this.#enter("Initializing");
   }
@@ -281,7 +281,7 @@ export class TransactionMachine {
     }
 
     // A connection that has worked before may work again, for example after a password rotation.
-    const isResponse = isProtocolError(error) && !isRefusal(error);
+    const isResponse = isProtocolError(error) && !isSecurityError(error);
     const isReconnecting = this.#identity !== undefined && !isResponse;
     const failure = new TransactionError(isReconnecting ? "reconnecting" : "beginning", error);
     if (!failure.fatal) {
@@ -317,7 +317,7 @@ export class TransactionMachine {
       this.#enter("Unresolved");
     } else if (isCommit && failure.retriable) {
       // The coordinator aborted the transaction, usually because transaction.timeout.ms expired.
-      this.#mustAbort(new TransactionError("open", error));
+      this.#requireAbort(new TransactionError("open", error));
     } else if (isCommit) {
       this.#failFatally(new TransactionError("inDoubt", error));
     } else {
@@ -340,7 +340,7 @@ export class TransactionMachine {
     );
   }
 
-  #mustAbort(error: TransactionError): void {
+  #requireAbort(error: TransactionError): void {
     this.#error = error;
     this.#offsets.length = 0;
     this.#enter("AbortableError");
@@ -351,11 +351,11 @@ export class TransactionMachine {
       this.#initialize();
       return;
     }
-    this.#forget();
+    this.#clearTransaction();
     this.#enter("Ready");
   }
 
-  #forget(): void {
+  #clearTransaction(): void {
     this.#isOpen = false;
     this.#added.clear();
     this.#toAdd.clear();
@@ -364,20 +364,20 @@ export class TransactionMachine {
 
   #failFatally(error: TransactionError): void {
     if (this.#state === "FatalError") return;
-    this.#forget();
+    this.#clearTransaction();
     this.#renewal = "none";
     this.#error = error;
     this.#enter("FatalError");
   }
 
   #enter(next: TransactionState): void {
-    const allowed: readonly string[] = enteredFrom[next];
+    const allowed: readonly string[] = validPreviousStates[next];
     assert(allowed.includes(this.#state), `${this.#name} cannot go from ${this.#state} to ${next}`);
     this.#state = next;
   }
 }
 
-const REFUSING: ReadonlySet<TransactionState> = new Set([
+const WRITE_BLOCKING_STATES: ReadonlySet<TransactionState> = new Set([
   "AbortableError",
   "Aborting",
   "FatalError",

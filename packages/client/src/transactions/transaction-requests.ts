@@ -13,7 +13,7 @@ import type { CoordinatorKey } from "../cluster/coordinators.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
-import { identityIn } from "../producer/producer-identity.ts";
+import { identityFromResponse } from "../producer/producer-identity.ts";
 import { hasCode } from "./transaction-error.ts";
 import type {
   GroupOffsets,
@@ -22,8 +22,8 @@ import type {
 } from "./transaction-machine.ts";
 
 /** The last request versions with the semantics of transaction.version 0 and 1 (KIP-890). */
-const OLDER_END_TXN = 4;
-const OLDER_TXN_OFFSET_COMMIT = 4;
+const TXN_V1_END_TXN_VERSION = 4;
+const TXN_V1_OFFSET_COMMIT_VERSION = 4;
 
 // Later versions of AddPartitionsToTxn are only used between brokers.
 const addPartitionsCall = {
@@ -60,7 +60,7 @@ interface ProducerContext {
 }
 
 /** The fields that identify the producer in every transaction request. */
-interface Signature extends ProducerIdentity {
+interface ProducerFields extends ProducerIdentity {
   readonly transactionalId: string;
 }
 
@@ -78,27 +78,27 @@ export class TransactionRequests {
 
   async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionResponse> {
     const { transactionalId } = this.#options;
-    const signature = { transactionalId, ...(context.identity ?? NO_IDENTITY) };
+    const producer = { transactionalId, ...(context.identity ?? NO_IDENTITY) };
 
     try {
       switch (request.api) {
         case "InitProducerId":
-          return await this.#initialize(signature);
+          return await this.#initialize(producer);
         case "AddPartitionsToTxn":
-          return await this.#addPartitions(signature, request.partitions);
+          return await this.#addPartitions(producer, request.partitions);
         case "AddOffsetsToTxn": {
-          const draft = { ...signature, groupId: request.groupId };
+          const draft = { ...producer, groupId: request.groupId };
           await this.#request(this.#key, addOffsetsToTxnCall, draft, ({ errorCode }) => [
             errorCode,
           ]);
           return {};
         }
         case "TxnOffsetCommit":
-          return await this.#commitAcrossRebalance(signature, request, context);
+          return await this.#commitAcrossRebalance(producer, request, context);
         case "EndTxn":
-          return await this.#end(signature, request, context);
+          return await this.#end(producer, request, context);
         case "Renewal":
-          return await this.#renew(signature, context);
+          return await this.#renew(producer, context);
       }
     } catch (error) {
       return { error: toError(error) };
@@ -111,16 +111,16 @@ export class TransactionRequests {
     const response = await this.#request(this.#key, describeTransactionsCall, draft, (described) =>
       described.transactionStates.map(({ errorCode }) => errorCode),
     );
-    return identityIn(response.transactionStates[0]!);
+    return identityFromResponse(response.transactionStates[0]!);
   }
 
-  async #renew(signature: Signature, context: ProducerContext): Promise<TransactionResponse> {
+  async #renew(producer: ProducerFields, context: ProducerContext): Promise<TransactionResponse> {
     // Below transaction.version 2, only an open transaction can be aborted. This response has no
     // error codes without partitions, but a stale epoch also fails the abort.
-    if (!context.isVersion2) await this.#addPartitions(signature, []);
+    if (!context.isVersion2) await this.#addPartitions(producer, []);
 
     try {
-      return await this.#end(signature, { isCommit: false }, context);
+      return await this.#end(producer, { isCommit: false }, context);
     } catch (error) {
       if (!hasCode(toError(error), "INVALID_TXN_STATE")) throw error;
       // With version 2, another producer has committed under the next epoch.
@@ -130,19 +130,19 @@ export class TransactionRequests {
     }
   }
 
-  async #initialize(signature: Signature): Promise<TransactionResponse> {
+  async #initialize(producer: ProducerFields): Promise<TransactionResponse> {
     const { cluster, transactionTimeoutMs } = this.#options;
-    const draft = { ...signature, transactionTimeoutMs };
+    const draft = { ...producer, transactionTimeoutMs };
     const response = await this.#request(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
       errorCode,
     ]);
     const { features } = await cluster.withRetries("features", () => describeFeatures(cluster));
     const level = features.find(({ name }) => name === "transaction.version")?.finalizedLevel ?? 0;
-    return { identity: identityIn(response), isVersion2: level >= 2 };
+    return { identity: identityFromResponse(response), isVersion2: level >= 2 };
   }
 
   async #addPartitions(
-    { transactionalId, producerId, producerEpoch }: Signature,
+    { transactionalId, producerId, producerEpoch }: ProducerFields,
     partitions: readonly TopicPartition[],
   ): Promise<TransactionResponse> {
     const draft = {
@@ -168,14 +168,14 @@ export class TransactionRequests {
   }
 
   async #commitAcrossRebalance(
-    signature: Signature,
+    producer: ProducerFields,
     { group, currentGroup, offsets }: GroupOffsets,
     context: ProducerContext,
   ): Promise<TransactionResponse> {
     const { cluster, signal } = this.#options;
     for (const backoffMs of GENERATION_BACKOFFS_MS) {
       try {
-        return await this.#commitOffsets(signature, { group, offsets }, context);
+        return await this.#commitOffsets(producer, { group, offsets }, context);
       } catch (error) {
         if (currentGroup === undefined || (error as ProtocolError).code !== "ILLEGAL_GENERATION")
           throw error;
@@ -183,11 +183,11 @@ export class TransactionRequests {
         group = currentGroup();
       }
     }
-    return this.#commitOffsets(signature, { group, offsets }, context);
+    return this.#commitOffsets(producer, { group, offsets }, context);
   }
 
   async #commitOffsets(
-    signature: Signature,
+    producer: ProducerFields,
     { group, offsets }: GroupOffsets,
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionResponse> {
@@ -201,11 +201,11 @@ export class TransactionRequests {
         committedMetadata: metadata,
       })),
     }));
-    const draft = { ...signature, groupId, memberId, generationId, groupInstanceId, topics };
+    const draft = { ...producer, groupId, memberId, generationId, groupInstanceId, topics };
 
     const call = isVersion2
       ? commitOffsetsCall
-      : withMaxVersion(OLDER_TXN_OFFSET_COMMIT, commitOffsetsCall);
+      : withMaxVersion(TXN_V1_OFFSET_COMMIT_VERSION, commitOffsetsCall);
     await this.#request({ type: "group", id: groupId }, call, draft, (response) =>
       response.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode)),
     );
@@ -213,14 +213,16 @@ export class TransactionRequests {
   }
 
   async #end(
-    signature: Signature,
+    producer: ProducerFields,
     { isCommit: committed }: { readonly isCommit: boolean },
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionResponse> {
-    const call = isVersion2 ? endTxnCall : withMaxVersion(OLDER_END_TXN, endTxnCall);
-    const draft = { ...signature, committed };
+    const call = isVersion2 ? endTxnCall : withMaxVersion(TXN_V1_END_TXN_VERSION, endTxnCall);
+    const draft = { ...producer, committed };
     const response = await this.#request(this.#key, call, draft, ({ errorCode }) => [errorCode]);
-    return response.producerId === NO_IDENTITY.producerId ? {} : { identity: identityIn(response) };
+    return response.producerId === NO_IDENTITY.producerId
+      ? {}
+      : { identity: identityFromResponse(response) };
   }
 
   /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
@@ -241,7 +243,7 @@ export class TransactionRequests {
         const error = rootError(errorsOf(response));
         if (error === "NONE") return response;
 
-        const failure = refusalOf(key, call.api.name, error);
+        const failure = responseError(key, call.api.name, error);
         if (error !== "CONCURRENT_TRANSACTIONS") throw failure;
         onRetry(failure);
         if (clock.monotonicMs() >= deadlineMs) {
@@ -277,7 +279,7 @@ function rootError(errorCodes: readonly number[]): ErrorName {
   return errors.find((error) => error !== "OPERATION_NOT_ATTEMPTED") ?? errors[0] ?? "NONE";
 }
 
-function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName): ProtocolError {
+function responseError({ type, id }: CoordinatorKey, api: string, error: ErrorName): ProtocolError {
   // Only the transaction coordinator can distinguish a newer producer from a timed-out transaction.
   // An old epoch at a group coordinator is therefore not fatal, and the abort that follows decides.
   const isFenced =

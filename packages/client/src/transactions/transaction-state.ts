@@ -10,7 +10,7 @@
  * transactional id. AbortableError requires an abort. Unresolved means that EndTxn timed out, so
  * the outcome is unknown. FatalError is terminal.
  */
-export const enteredFrom = {
+export const validPreviousStates = {
   Uninitialized: ["Initializing"],
   Initializing: ["Uninitialized", "Committing", "Aborting", "Unresolved"],
   Ready: ["Initializing", "Committing", "Aborting"],
@@ -31,4 +31,4 @@ export const enteredFrom = {
   ],
 } as const satisfies Record<string, readonly string[]>;
 
-export type TransactionState = keyof typeof enteredFrom;
+export type TransactionState = keyof typeof validPreviousStates;

@@ -30,12 +30,12 @@ export interface TransactionOptions {
  */
 export class Transaction implements AsyncDisposable {
   readonly #options: TransactionOptions;
-  readonly #offsets: Promise<unknown>[] = [];
+  readonly #offsetCommits: Promise<unknown>[] = [];
   /** Whether a commit or abort has begun, after which nothing can be added. */
   #isClosed = false;
   #hasEnded = false;
   /** Resolves when no commit or abort is in progress. */
-  #ending: Promise<unknown> = Promise.resolve();
+  #pendingEnd: Promise<unknown> = Promise.resolve();
 
   constructor(options: TransactionOptions) {
     this.#options = options;
@@ -76,7 +76,7 @@ export class Transaction implements AsyncDisposable {
     if (offsets.length === 0) return Promise.resolve();
     const sent = this.#options.identity.commitOffsets({ ...options, offsets, group });
     // Only awaited here. A failure is recorded in the transaction state and fails the commit.
-    this.#offsets.push(sent.catch(() => undefined));
+    this.#offsetCommits.push(sent.catch(() => undefined));
     return sent;
   }
 
@@ -104,7 +104,7 @@ export class Transaction implements AsyncDisposable {
 
   /** Aborts the transaction if it is still open. A failure to abort is logged, not thrown. */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#ending;
+    await this.#pendingEnd;
     const { error } = this;
     const isFenced = error !== undefined && "fatal" in error && error.fatal === true;
     if (this.#hasEnded || isFenced) return;
@@ -119,22 +119,22 @@ export class Transaction implements AsyncDisposable {
   async #end(options: CallOptions, finish: () => Promise<void>): Promise<void> {
     options.signal?.throwIfAborted();
     this.#isClosed = true;
-    const ended = this.#ending.then(async () => {
+    const completion = this.#pendingEnd.then(async () => {
       if (this.#hasEnded) throw this.#closedError();
       await finish();
       this.#hasEnded = true;
     });
-    this.#ending = ended.catch(() => undefined);
-    await abortable(options, () => ended);
+    this.#pendingEnd = completion.catch(() => undefined);
+    await abortable(options, () => completion);
   }
 
   async #untilSettled(): Promise<void> {
     await this.#options.records.flush();
-    await Promise.all(this.#offsets);
+    await Promise.all(this.#offsetCommits);
   }
 
   #closedError(): TypeError {
-    const found = this.#hasEnded ? "has ended" : "is being committed or aborted";
-    return new TypeError(`the transaction ${found}. Begin a new transaction.`);
+    const stateText = this.#hasEnded ? "has ended" : "is being committed or aborted";
+    return new TypeError(`the transaction ${stateText}. Begin a new transaction.`);
   }
 }

@@ -29,7 +29,7 @@ export class TransactionalIdentity implements IdentitySource {
   readonly #requests: TransactionRequests;
   readonly #renewal: IdRenewal;
   readonly #closing = new AbortController();
-  #waiting: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
   #isRunning = false;
 
   constructor(options: TransactionalIdentityOptions) {
@@ -50,7 +50,7 @@ export class TransactionalIdentity implements IdentitySource {
   }
 
   get error(): Error | undefined {
-    return this.#machine.refusal;
+    return this.#machine.writeError;
   }
 
   /** Does nothing, because the producer id is acquired before a transaction begins. */
@@ -76,7 +76,7 @@ export class TransactionalIdentity implements IdentitySource {
   async initialize(signal?: AbortSignal): Promise<void> {
     this.#machine.initialize();
     void this.#run();
-    await this.#until(() => this.#machine.state !== "Initializing", signal);
+    await this.#waitUntil(() => this.#machine.state !== "Initializing", signal);
     const { state, error } = this.#machine;
     if (state === "Uninitialized" || state === "FatalError") throw error!;
   }
@@ -95,8 +95,8 @@ export class TransactionalIdentity implements IdentitySource {
   async commitOffsets(commit: GroupOffsets): Promise<void> {
     this.#machine.commitOffsets(commit);
     void this.#run();
-    await this.#until(() => !this.#machine.isCommitting(commit));
-    if (this.#machine.refusal !== undefined) throw this.#machine.refusal;
+    await this.#waitUntil(() => !this.#machine.isCommitting(commit));
+    if (this.#machine.writeError !== undefined) throw this.#machine.writeError;
   }
 
   /** Resolves when the commit is confirmed. All sends must have completed. */
@@ -119,9 +119,9 @@ export class TransactionalIdentity implements IdentitySource {
 
   async #untilEnded(from: "Committing" | "Aborting"): Promise<void> {
     void this.#run();
-    await this.#until(() => this.#machine.state !== from);
+    await this.#waitUntil(() => this.#machine.state !== from);
     const { state, error } = this.#machine;
-    if (FAILED.has(state)) throw error!;
+    if (FAILED_STATES.has(state)) throw error!;
   }
 
   /** Sends the state machine's requests until none is left. */
@@ -130,43 +130,47 @@ export class TransactionalIdentity implements IdentitySource {
     this.#isRunning = true;
     // Wait a microtask, so that partitions written together are added in one request.
     await Promise.resolve();
-    for (let due = this.#machine.next(); due !== undefined; due = this.#machine.next()) {
+    for (
+      let request = this.#machine.next();
+      request !== undefined;
+      request = this.#machine.next()
+    ) {
       const { identity, isVersion2 } = this.#machine;
-      const isBackground = due.api === "Renewal" && !due.isAwaited;
+      const isBackground = request.api === "Renewal" && !request.blocksWrite;
       const requests = isBackground ? this.#renewal.requests : this.#requests;
-      const result = await requests.send(due, { identity, isVersion2 });
+      const result = await requests.send(request, { identity, isVersion2 });
 
-      this.#machine.onResponse(due, result);
-      this.#renewal.onResponse(due, result);
+      this.#machine.onResponse(request, result);
+      this.#renewal.onResponse(request, result);
       this.#onChanged();
     }
     this.#isRunning = false;
   }
 
   #onChanged(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const resolve of waiting) resolve();
+    const waiters = this.#waiters;
+    this.#waiters = [];
+    for (const resolve of waiters) resolve();
     this.#options.onChange();
   }
 
-  async #until(isDone: () => boolean, signal?: AbortSignal): Promise<void> {
+  async #waitUntil(isDone: () => boolean, signal?: AbortSignal): Promise<void> {
     while (!isDone()) {
       if (signal?.aborted === true) throw toError(signal.reason);
-      let forget = (): void => {};
+      let removeListener = (): void => {};
       await new Promise<void>((resolve) => {
-        this.#waiting.push(resolve);
-        const ended = (): void => resolve();
-        signal?.addEventListener("abort", ended, { once: true });
-        forget = () => signal?.removeEventListener("abort", ended);
+        this.#waiters.push(resolve);
+        const onAbort = (): void => resolve();
+        signal?.addEventListener("abort", onAbort, { once: true });
+        removeListener = () => signal?.removeEventListener("abort", onAbort);
       });
-      forget();
+      removeListener();
     }
   }
 }
 
 /** The states in which a commit or abort has failed or has an unknown outcome. */
-const FAILED: ReadonlySet<TransactionState> = new Set([
+const FAILED_STATES: ReadonlySet<TransactionState> = new Set([
   "AbortableError",
   "Unresolved",
   "FatalError",

@@ -27,7 +27,7 @@ export interface TransactionsOptions {
 export class Transactions {
   readonly #options: TransactionsOptions;
   readonly #errorReporter: ErrorReporter;
-  #open: Transaction | undefined;
+  #openTransaction: Transaction | undefined;
   /** Number of consecutive batch transactions that failed, for the backoff. */
   #failedCount = 0;
 
@@ -41,8 +41,8 @@ export class Transactions {
     const { identity, records, cluster, recoverExpiredTransactionalId } = this.#options;
     const recoversExpiredId = recoverExpiredTransactionalId || isFencedByGroup;
     await identity.begin(signal, { recoversExpiredId });
-    this.#open = new Transaction({ identity, records, logger: cluster.logger });
-    return this.#open;
+    this.#openTransaction = new Transaction({ identity, records, logger: cluster.logger });
+    return this.#openTransaction;
   }
 
   /** Commits when `work` returns. If it throws, aborts and rethrows. */
@@ -56,7 +56,7 @@ export class Transactions {
   /**
    * Like `run`, and also commits the batch's offsets. Returns false if the batch is redelivered.
    */
-  async runWith(batch: AnyBatch, work: Work<unknown>): Promise<boolean> {
+  async runWithBatch(batch: AnyBatch, work: Work<unknown>): Promise<boolean> {
     const { origin } = batch;
     const offsets = batchOffsets(batch);
     let tx: Transaction | undefined;
@@ -91,7 +91,7 @@ export class Transactions {
 
   /** Aborts the open transaction, if there is one. */
   async close(): Promise<void> {
-    await this.#open?.[Symbol.asyncDispose]();
+    await this.#openTransaction?.[Symbol.asyncDispose]();
   }
 
   /** Cancels the pending coordinator requests. */

@@ -1,10 +1,10 @@
-import { MOVED } from "./consumer-rows.ts";
+import { COORDINATOR_MOVED } from "./consumer-rows.ts";
 import type { ErrorRow, ErrorTable, Reaction } from "./reactions.ts";
 
 type Errors = ErrorRow["errors"];
 
 /** Both clients retry, but Naru looks up the broker first. */
-function lookedUp(errors: Errors): ErrorRow {
+function refreshFirstRow(errors: Errors): ErrorRow {
   return {
     errors,
     java: "retry",
@@ -14,7 +14,7 @@ function lookedUp(errors: Errors): ErrorRow {
 }
 
 /** Java fails the call, but Naru retries it. */
-function retried(errors: Errors, naru: Reaction): ErrorRow {
+function naruRetriesRow(errors: Errors, naru: Reaction): ErrorRow {
   return {
     errors,
     java: "fail",
@@ -23,7 +23,7 @@ function retried(errors: Errors, naru: Reaction): ErrorRow {
   };
 }
 
-const fails = { errors: "other", java: "fail" } as const;
+const othersFail = { errors: "other", java: "fail" } as const;
 const notController = { errors: ["NOT_CONTROLLER"], java: "refresh" } as const;
 const newTopic = {
   errors: ["UNKNOWN_TOPIC_OR_PARTITION"],
@@ -33,25 +33,25 @@ const newTopic = {
 } as const;
 const newPartition = { ...newTopic, naru: "refresh" } as const;
 const noTopic = { errors: ["UNKNOWN_TOPIC_OR_PARTITION"], java: "fail" } as const;
-const throttled = retried(["THROTTLING_QUOTA_EXCEEDED"], "refresh");
-const rebalancing = lookedUp(["REBALANCE_IN_PROGRESS"]);
-const followed = retried(["NOT_CONTROLLER"], "refresh");
+const throttled = naruRetriesRow(["THROTTLING_QUOTA_EXCEEDED"], "refresh");
+const rebalancing = refreshFirstRow(["REBALANCE_IN_PROGRESS"]);
+const findsController = naruRetriesRow(["NOT_CONTROLLER"], "refresh");
 
-const coordinator = [
-  { errors: MOVED, java: "refresh" },
-  lookedUp(["COORDINATOR_LOAD_IN_PROGRESS"]),
+const coordinatorRows = [
+  { errors: COORDINATOR_MOVED, java: "refresh" },
+  refreshFirstRow(["COORDINATOR_LOAD_IN_PROGRESS"]),
 ] as const;
-const read = [retried("other retriable", "retry"), fails];
-const relocated = [retried("other retriable", "refresh"), fails];
+const retryOrFailRows = [naruRetriesRow("other retriable", "retry"), othersFail];
+const refreshOrFailRows = [naruRetriesRow("other retriable", "refresh"), othersFail];
 
 const source = "KafkaAdminClient";
 const topicChange = {
   source,
-  rows: [notController, lookedUp(["THROTTLING_QUOTA_EXCEEDED"]), fails],
+  rows: [notController, refreshFirstRow(["THROTTLING_QUOTA_EXCEEDED"]), othersFail],
 };
-const atController = { source, rows: [notController, throttled, fails] };
-const aclChange = { source, rows: [notController, fails] };
-const quorumChange = { source, rows: [notController, noTopic, ...relocated] };
+const controllerCall = { source, rows: [notController, throttled, othersFail] };
+const aclChange = { source, rows: [notController, othersFail] };
+const quorumChange = { source, rows: [notController, noTopic, ...refreshOrFailRows] };
 
 /** The expected reactions of `Admin`. */
 export const table = {
@@ -59,7 +59,7 @@ export const table = {
   apis: {
     "Metadata (describeTopics)": {
       source,
-      rows: [newTopic, retried(["LEADER_NOT_AVAILABLE"], "retry"), fails],
+      rows: [newTopic, naruRetriesRow(["LEADER_NOT_AVAILABLE"], "retry"), othersFail],
     },
     CreateTopics: topicChange,
     DeleteTopics: topicChange,
@@ -67,25 +67,25 @@ export const table = {
     "ElectLeaders (partition)": {
       source,
       rows: [
-        followed,
+        findsController,
         {
           errors: ["ELECTION_NOT_NEEDED"],
           java: "fail",
           naru: "ignore",
           reason: "The result has `isElected: false`.",
         },
-        fails,
+        othersFail,
       ],
     },
-    AlterPartitionReassignments: atController,
-    ListPartitionReassignments: atController,
+    AlterPartitionReassignments: controllerCall,
+    ListPartitionReassignments: controllerCall,
 
     ListOffsets: {
       source: "ListOffsetsHandler",
       rows: [
         { errors: ["NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE"], java: "refresh" },
-        lookedUp("other retriable"),
-        fails,
+        refreshFirstRow("other retriable"),
+        othersFail,
       ],
     },
     DeleteRecords: {
@@ -109,58 +109,67 @@ export const table = {
           ],
           java: "refresh",
         },
-        lookedUp("other retriable"),
-        fails,
+        refreshFirstRow("other retriable"),
+        othersFail,
       ],
     },
 
-    DescribeConfigs: { source, rows: [newTopic, followed, fails] },
-    IncrementalAlterConfigs: { source, rows: [notController, newTopic, fails] },
-    ListConfigResources: { source, rows: read },
+    DescribeConfigs: { source, rows: [newTopic, findsController, othersFail] },
+    IncrementalAlterConfigs: { source, rows: [notController, newTopic, othersFail] },
+    ListConfigResources: { source, rows: retryOrFailRows },
 
     FindCoordinator: {
       source: "CoordinatorStrategy",
       rows: [
         { errors: ["COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"], java: "retry" },
-        retried(["NOT_COORDINATOR"], "retry"),
-        fails,
+        naruRetriesRow(["NOT_COORDINATOR"], "retry"),
+        othersFail,
       ],
     },
     ListGroups: {
       source,
-      rows: [lookedUp(["COORDINATOR_LOAD_IN_PROGRESS", "COORDINATOR_NOT_AVAILABLE"]), ...relocated],
+      rows: [
+        refreshFirstRow(["COORDINATOR_LOAD_IN_PROGRESS", "COORDINATOR_NOT_AVAILABLE"]),
+        ...refreshOrFailRows,
+      ],
     },
-    DescribeGroups: { source: "DescribeClassicGroupsHandler", rows: [...coordinator, fails] },
+    DescribeGroups: {
+      source: "DescribeClassicGroupsHandler",
+      rows: [...coordinatorRows, othersFail],
+    },
     ConsumerGroupDescribe: {
       source: "DescribeConsumerGroupsHandler",
       // Both clients fall back to DescribeGroups.
       rows: [
-        ...coordinator,
+        ...coordinatorRows,
         { errors: ["GROUP_ID_NOT_FOUND", "UNSUPPORTED_VERSION"], java: "ignore" },
-        fails,
+        othersFail,
       ],
     },
-    DeleteGroups: { source: "DeleteGroupsHandler", rows: [...coordinator, fails] },
-    LeaveGroup: { source: "RemoveMembersFromConsumerGroupHandler", rows: [...coordinator, fails] },
+    DeleteGroups: { source: "DeleteGroupsHandler", rows: [...coordinatorRows, othersFail] },
+    LeaveGroup: {
+      source: "RemoveMembersFromConsumerGroupHandler",
+      rows: [...coordinatorRows, othersFail],
+    },
     "OffsetFetch (group)": {
       source: "ListConsumerGroupOffsetsHandler",
       rows: [
-        ...coordinator,
-        retried(["UNSTABLE_OFFSET_COMMIT"], "refresh"),
+        ...coordinatorRows,
+        naruRetriesRow(["UNSTABLE_OFFSET_COMMIT"], "refresh"),
         {
           errors: ["GROUP_ID_NOT_FOUND"],
           java: "fail",
           naru: "ignore",
           reason: "Some brokers return this code for a new group, which has no offsets.",
         },
-        fails,
+        othersFail,
       ],
     },
     "OffsetFetch (partition)": {
       source: "ListConsumerGroupOffsetsHandler",
       rows: [
         {
-          errors: ["UNSTABLE_OFFSET_COMMIT", "COORDINATOR_LOAD_IN_PROGRESS", ...MOVED],
+          errors: ["UNSTABLE_OFFSET_COMMIT", "COORDINATOR_LOAD_IN_PROGRESS", ...COORDINATOR_MOVED],
           java: "ignore",
           naru: "refresh",
           reason: "Java omits the partition, as if it had no offset.",
@@ -176,43 +185,52 @@ export const table = {
     OffsetCommit: {
       source: "AlterConsumerGroupOffsetsHandler",
       rows: [
-        ...coordinator,
+        ...coordinatorRows,
         rebalancing,
         { ...newPartition, reason: "Retried only if the cluster metadata has the partition." },
-        fails,
+        othersFail,
       ],
     },
-    OffsetDelete: { source: "DeleteConsumerGroupOffsetsHandler", rows: [...coordinator, fails] },
+    OffsetDelete: {
+      source: "DeleteConsumerGroupOffsetsHandler",
+      rows: [...coordinatorRows, othersFail],
+    },
 
-    ShareGroupDescribe: { source: "DescribeShareGroupsHandler", rows: [...coordinator, fails] },
+    ShareGroupDescribe: {
+      source: "DescribeShareGroupsHandler",
+      rows: [...coordinatorRows, othersFail],
+    },
     DescribeShareGroupOffsets: {
       source: "ListShareGroupOffsetsHandler",
-      rows: [...coordinator, noTopic, ...relocated],
+      rows: [...coordinatorRows, noTopic, ...refreshOrFailRows],
     },
     AlterShareGroupOffsets: {
       source: "AlterShareGroupOffsetsHandler",
-      rows: [...coordinator, rebalancing, newPartition, fails],
+      rows: [...coordinatorRows, rebalancing, newPartition, othersFail],
     },
     DeleteShareGroupOffsets: {
       source: "DeleteShareGroupOffsetsHandler",
-      rows: [...coordinator, rebalancing, fails],
+      rows: [...coordinatorRows, rebalancing, othersFail],
     },
 
     ListTransactions: {
       source: "ListTransactionsHandler",
-      rows: [lookedUp(["COORDINATOR_LOAD_IN_PROGRESS"]), ...relocated],
+      rows: [refreshFirstRow(["COORDINATOR_LOAD_IN_PROGRESS"]), ...refreshOrFailRows],
     },
-    DescribeTransactions: { source: "DescribeTransactionsHandler", rows: [...coordinator, fails] },
+    DescribeTransactions: {
+      source: "DescribeTransactionsHandler",
+      rows: [...coordinatorRows, othersFail],
+    },
     InitProducerId: {
       source: "FenceProducersHandler",
-      rows: [...coordinator, lookedUp(["CONCURRENT_TRANSACTIONS"]), fails],
+      rows: [...coordinatorRows, refreshFirstRow(["CONCURRENT_TRANSACTIONS"]), othersFail],
     },
     "DescribeProducers (leader)": {
       source: "DescribeProducersHandler",
       rows: [
         { errors: ["NOT_LEADER_OR_FOLLOWER"], java: "refresh" },
-        lookedUp(["UNKNOWN_TOPIC_OR_PARTITION"]),
-        ...relocated,
+        refreshFirstRow(["UNKNOWN_TOPIC_OR_PARTITION"]),
+        ...refreshOrFailRows,
       ],
     },
     "DescribeProducers (named broker)": {
@@ -220,7 +238,7 @@ export const table = {
       rows: [
         { errors: ["NOT_LEADER_OR_FOLLOWER"], java: "fail" },
         { errors: ["UNKNOWN_TOPIC_OR_PARTITION"], java: "retry" },
-        fails,
+        othersFail,
       ],
     },
     WriteTxnMarkers: {
@@ -235,22 +253,22 @@ export const table = {
           ],
           java: "refresh",
         },
-        ...relocated,
+        ...refreshOrFailRows,
       ],
     },
 
-    DescribeAcls: { source, rows: read },
+    DescribeAcls: { source, rows: retryOrFailRows },
     CreateAcls: aclChange,
     DeleteAcls: aclChange,
-    DescribeClientQuotas: { source, rows: read },
-    AlterClientQuotas: { source, rows: [followed, fails] },
-    DescribeUserScramCredentials: { source, rows: [followed, throttled, fails] },
-    AlterUserScramCredentials: atController,
+    DescribeClientQuotas: { source, rows: retryOrFailRows },
+    AlterClientQuotas: { source, rows: [findsController, othersFail] },
+    DescribeUserScramCredentials: { source, rows: [findsController, throttled, othersFail] },
+    AlterUserScramCredentials: controllerCall,
 
-    DescribeCluster: { source, rows: read },
-    DescribeLogDirs: { source, rows: [fails] },
-    AlterReplicaLogDirs: { source, rows: [fails] },
-    UpdateFeatures: { source, rows: [notController, noTopic, ...read] },
+    DescribeCluster: { source, rows: retryOrFailRows },
+    DescribeLogDirs: { source, rows: [othersFail] },
+    AlterReplicaLogDirs: { source, rows: [othersFail] },
+    UpdateFeatures: { source, rows: [notController, noTopic, ...retryOrFailRows] },
     DescribeQuorum: {
       source,
       rows: [
@@ -261,12 +279,15 @@ export const table = {
           naru: "fail",
           reason: "The metadata log always exists, so a retry cannot help.",
         },
-        lookedUp("other retriable"),
-        fails,
+        refreshFirstRow("other retriable"),
+        othersFail,
       ],
     },
     AddRaftVoter: quorumChange,
     RemoveRaftVoter: quorumChange,
-    UnregisterBroker: { source, rows: [lookedUp(["REQUEST_TIMED_OUT"]), noTopic, ...relocated] },
+    UnregisterBroker: {
+      source,
+      rows: [refreshFirstRow(["REQUEST_TIMED_OUT"]), noTopic, ...refreshOrFailRows],
+    },
   },
 } as const satisfies ErrorTable;

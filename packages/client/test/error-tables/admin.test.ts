@@ -26,8 +26,8 @@ type Call = (admin: Admin) => Promise<unknown>;
 /** A call that the broker handles. Group "g" has an offset. */
 function real(call: Call): Scenario {
   return {
-    async start({ kafka, bystander }) {
-      await bystander.admin().alterConsumerGroupOffsets("g", [{ ...where, offset: 0 }]);
+    async start({ kafka, helperClient }) {
+      await helperClient.admin().alterConsumerGroupOffsets("g", [{ ...where, offset: 0 }]);
       return () => call(kafka.admin());
     },
   };

@@ -45,7 +45,7 @@ export function checkReactions<Name extends string>(
       const codes = sample(codesOf(row, rows));
       for (const error of codes) {
         test(`${table.client}, ${name}: one ${error} means ${expected}`, () =>
-          inRig(scenario, async (rig, operation) => {
+          runScenario(scenario, async (rig, operation) => {
             assert.equal(await observe(rig, operation, { api, error, scenario }), expected);
           }));
       }
@@ -54,8 +54,8 @@ export function checkReactions<Name extends string>(
       const reported = codes.filter((error) => !unreported.includes(error));
       for (const error of IS_EXHAUSTIVE ? reported : reported.slice(0, 1)) {
         test(`${table.client}, ${name}: a lasting ${error} is reported`, () =>
-          inRig(scenario, (rig, operation) =>
-            checkLasting(rig, operation, { api, error, scenario }),
+          runScenario(scenario, (rig, operation) =>
+            checkPersistentError(rig, operation, { api, error, scenario }),
           ));
       }
     }
@@ -75,14 +75,14 @@ function codesOf(row: ErrorRow, rows: readonly ErrorRow[]): readonly ErrorName[]
   return IS_EXHAUSTIVE ? all : all.slice(0, SAMPLE_COUNT);
 }
 
-function inRig(
+function runScenario(
   scenario: Scenario,
   check: (rig: ErrorRig, operation: Operation) => Promise<void>,
 ): Promise<void> {
   const rig = new ErrorRig(scenario);
-  const checked = rig.start().then((operation) => check(rig, operation));
-  const stalled = rig.pass(STALLED_MS).then(() => assert.fail("the client stalled"));
-  return rig.sim.run(Promise.race([checked, stalled]));
+  const checkResult = rig.start().then((operation) => check(rig, operation));
+  const stallTimeout = rig.advanceTime(STALLED_MS).then(() => assert.fail("the client stalled"));
+  return rig.sim.run(Promise.race([checkResult, stallTimeout]));
 }
 
 function failureOf(operation: Operation): Promise<Failure | undefined> {
@@ -102,19 +102,19 @@ async function observe(rig: ErrorRig, operation: Operation, injected: Case): Pro
     // After an injected error, the coordinator still has the old member id, and waits for it.
     assert.equal(
       rig.warnings.some((line) => !line.includes("the join has not completed")),
-      scenario.loggedAtOnce?.includes(error) ?? false,
+      scenario.loggedImmediately?.includes(error) ?? false,
       `logged: ${rig.warnings.join("\n")}`,
     );
-    return rig.requests.map((request) => meaningOf(request, injected)).find(Boolean) ?? "ignore";
+    return rig.requests.map((request) => reactionOf(request, injected)).find(Boolean) ?? "ignore";
   }
 
-  assert.ok(names(failure, error), `the error does not name the code: ${failure.message}`);
+  assert.ok(hasErrorCode(failure, error), `the error does not name the code: ${failure.message}`);
   if ((await failureOf(operation)) !== undefined) return "stop";
   return failure.abortable === true ? "abort" : "fail";
 }
 
 /** Returns the reaction that a request shows, or undefined for an unrelated request. */
-function meaningOf(request: InterceptedRequest, { api, scenario }: Case): Reaction | undefined {
+function reactionOf(request: InterceptedRequest, { api, scenario }: Case): Reaction | undefined {
   const { memberEpoch } = request.body as { memberEpoch?: number };
   const lookups = scenario.lookup ? [scenario.lookup] : ["Metadata", "FindCoordinator"];
   if (request.api === api) return memberEpoch === 0 ? "rejoin" : "retry";
@@ -124,32 +124,41 @@ function meaningOf(request: InterceptedRequest, { api, scenario }: Case): Reacti
 }
 
 /** Checks that a lasting error is logged once or thrown, is retried with backoff, and ends. */
-async function checkLasting(
+async function checkPersistentError(
   rig: ErrorRig,
   operation: Operation,
   { api, error }: Case,
 ): Promise<void> {
-  const logged = (text: string): string[] => rig.warnings.filter((line) => line.includes(text));
+  const warningsWith = (text: string): string[] =>
+    rig.warnings.filter((line) => line.includes(text));
   let failure: Failure | undefined;
   rig.inject(api, error, Infinity);
-  const ended = failureOf(operation).then((thrown) => (failure = thrown));
+  const completion = failureOf(operation).then((thrown) => (failure = thrown));
 
-  for (let seconds = 1; logged(error).length === 0 && !names(failure, error); seconds += 1) {
+  for (
+    let seconds = 1;
+    warningsWith(error).length === 0 && !hasErrorCode(failure, error);
+    seconds += 1
+  ) {
     assert.ok(seconds <= REPORTED_WITHIN_S, `not reported: ${rig.warnings.join("\n")}`);
-    await rig.pass(1_000);
+    await rig.advanceTime(1_000);
     assert.ok(rig.requests.length <= (seconds + 1) * REQUESTS_PER_S_MAX, "a busy loop");
   }
-  await rig.pass(5_000);
-  assert.ok(logged(error).length <= 1, `logged repeatedly: ${rig.warnings.join("\n")}`);
+  await rig.advanceTime(5_000);
+  assert.ok(warningsWith(error).length <= 1, `logged repeatedly: ${rig.warnings.join("\n")}`);
 
-  rig.heal();
-  await ended;
+  rig.clearFault();
+  await completion;
   await operation();
-  await rig.pass(5_000);
-  assert.equal(logged("recovered.").length, logged("Retrying.").length, rig.warnings.join("\n"));
+  await rig.advanceTime(5_000);
+  assert.equal(
+    warningsWith("recovered.").length,
+    warningsWith("Retrying.").length,
+    rig.warnings.join("\n"),
+  );
 }
 
-function names(failure: Failure | undefined, error: ErrorName): boolean {
+function hasErrorCode(failure: Failure | undefined, error: ErrorName): boolean {
   if (failure === undefined) return false;
-  return failure.code === error || names(failure.cause as Failure | undefined, error);
+  return failure.code === error || hasErrorCode(failure.cause as Failure | undefined, error);
 }

@@ -1,5 +1,5 @@
 /** The codes after which Java looks up the coordinator again. */
-export const MOVED = ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"] as const;
+export const COORDINATOR_MOVED = ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"] as const;
 
 /** The codes of a fetched partition after which Java refreshes the metadata. */
 export const STALE_METADATA = [

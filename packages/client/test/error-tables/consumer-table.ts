@@ -1,4 +1,4 @@
-import { MOVED, reasons, STALE_METADATA } from "./consumer-rows.ts";
+import { COORDINATOR_MOVED, reasons, STALE_METADATA } from "./consumer-rows.ts";
 import type { ErrorTable } from "./reactions.ts";
 
 /** The expected reactions of `Consumer`. */
@@ -94,7 +94,7 @@ export const table = {
           ],
           java: "retry",
         },
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         {
           errors: ["GROUP_ID_NOT_FOUND"],
           java: "fail",
@@ -174,7 +174,7 @@ export const table = {
       source: "AbstractCoordinator",
       rows: [
         { errors: ["COORDINATOR_LOAD_IN_PROGRESS"], java: "retry" },
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         {
           errors: ["UNKNOWN_MEMBER_ID", "MEMBER_ID_REQUIRED", "REBALANCE_IN_PROGRESS"],
           java: "retry",
@@ -192,7 +192,7 @@ export const table = {
     SyncGroup: {
       source: "AbstractCoordinator",
       rows: [
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         {
           errors: ["REBALANCE_IN_PROGRESS", "UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION"],
           java: "rejoin",
@@ -214,7 +214,7 @@ export const table = {
       source: "AbstractCoordinator",
       rows: [
         { errors: ["COORDINATOR_LOAD_IN_PROGRESS"], java: "retry" },
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         {
           errors: ["UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "REBALANCE_IN_PROGRESS"],
           java: "rejoin",
@@ -249,7 +249,7 @@ export const table = {
       source: "AbstractHeartbeatRequestManager, ConsumerHeartbeatRequestManager",
       rows: [
         { errors: ["COORDINATOR_LOAD_IN_PROGRESS"], java: "retry" },
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         { errors: ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID"], java: "rejoin" },
         { errors: ["TOPIC_AUTHORIZATION_FAILED"], java: "fail" },
         {

@@ -18,7 +18,7 @@ const HEARTBEATS_MS = 11_000;
 
 /** Creates a consumer, and an operation that writes a record and polls until it arrives. */
 function open(rig: ErrorRig, options: ConsumerOptions): { consumer: Consumer; read: Operation } {
-  const producer = rig.bystander.producer();
+  const producer = rig.helperClient.producer();
   const consumer = rig.kafka.consumer({ topics: ["t"], autoOffsetReset: "earliest", ...options });
   const read = async (): Promise<void> => {
     const { offset } = await producer.send({ topic: "t", value: "v" });
@@ -128,7 +128,7 @@ checkReactions(table, {
         responses[0]!.partitions[0]!.errorCode = codeOf(error);
       });
     },
-    loggedAtOnce: ["OFFSET_OUT_OF_RANGE"],
+    loggedImmediately: ["OFFSET_OUT_OF_RANGE"],
   },
   "ListOffsets (offset reset)": starting({}),
   OffsetForLeaderEpoch: {
@@ -165,6 +165,6 @@ checkReactions(table, {
   },
   ConsumerGroupHeartbeat: {
     ...idle(consumerProtocol, HEARTBEATS_MS),
-    loggedAtOnce: ["UNRELEASED_INSTANCE_ID"],
+    loggedImmediately: ["UNRELEASED_INSTANCE_ID"],
   },
 });

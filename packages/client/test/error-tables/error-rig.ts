@@ -23,7 +23,7 @@ export interface Scenario {
   /** The only API whose requests count as a refresh. Default: both. */
   readonly lookup?: "Metadata" | "FindCoordinator";
   /** Codes that log a warning on their first occurrence, although the client recovers. */
-  readonly loggedAtOnce?: readonly ErrorName[];
+  readonly loggedImmediately?: readonly ErrorName[];
   /** Codes that may persist without a warning or an error that names them. */
   readonly unreported?: readonly ErrorName[] | "all";
   readonly brokerConfig?: BrokerOptions["config"];
@@ -35,7 +35,7 @@ export class ErrorRig {
   /** The client under test. */
   readonly kafka: Kafka;
   /** A client whose requests are neither failed nor recorded. */
-  readonly bystander: Kafka;
+  readonly helperClient: Kafka;
   /** The lines that the client has logged since `inject`. */
   readonly warnings: string[] = [];
   /** The client's requests after the first failed one. */
@@ -51,7 +51,7 @@ export class ErrorRig {
     const logger = { ...silentLogger, warn, error: warn };
     this.#scenario = scenario;
     this.kafka = new Kafka({ bootstrapServers, runtime, logger, clientId: CLIENT_ID });
-    this.bystander = new Kafka({ bootstrapServers, runtime, logger: silentLogger });
+    this.helperClient = new Kafka({ bootstrapServers, runtime, logger: silentLogger });
   }
 
   /** Starts the broker and the scenario. */
@@ -77,7 +77,7 @@ export class ErrorRig {
       },
     };
     await startBroker(options);
-    await this.bystander.admin().createTopic({ name: "t" });
+    await this.helperClient.admin().createTopic({ name: "t" });
 
     return this.#scenario.start(this);
   }
@@ -88,11 +88,11 @@ export class ErrorRig {
     this.warnings.length = 0;
   }
 
-  heal(): void {
+  clearFault(): void {
     this.#fault = undefined;
   }
 
-  pass(ms: number): Promise<void> {
+  advanceTime(ms: number): Promise<void> {
     return this.sim.clock.after(ms);
   }
 

@@ -1,10 +1,10 @@
-import { MOVED } from "./consumer-rows.ts";
+import { COORDINATOR_MOVED } from "./consumer-rows.ts";
 import type { ErrorRow, ErrorTable } from "./reactions.ts";
 
 const FENCED = ["PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"] as const;
 const ID_DENIED = "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
 const ID_EXPIRED = "INVALID_PRODUCER_ID_MAPPING";
-const UNUSABLE = ["CLUSTER_AUTHORIZATION_FAILED", "UNSUPPORTED_VERSION"] as const;
+const FATAL_ERRORS = ["CLUSTER_AUTHORIZATION_FAILED", "UNSUPPORTED_VERSION"] as const;
 /** The codes after which a new transaction may succeed, if the API returns them at all. */
 const GROUP_CHANGED = ["ILLEGAL_GENERATION", "UNKNOWN_MEMBER_ID", "FENCED_INSTANCE_ID"] as const;
 const OTHER_TRANSIENT = [
@@ -14,8 +14,8 @@ const OTHER_TRANSIENT = [
   "REBALANCE_IN_PROGRESS",
 ] as const;
 
-const abortDecides = "Nothing is committed yet, and the abort reveals a fenced producer.";
-const notReturned =
+const abortIsSafeReason = "Nothing is committed yet, and the abort reveals a fenced producer.";
+const neverReturnedReason =
   "Kafka does not return these codes here. They are classified as in the other APIs.";
 
 const produceRows: ErrorRow[] = [
@@ -49,7 +49,7 @@ const produceRows: ErrorRow[] = [
 ];
 
 const coordinatorRows: ErrorRow[] = [
-  { errors: MOVED, java: "refresh" },
+  { errors: COORDINATOR_MOVED, java: "refresh" },
   {
     errors: ["CONCURRENT_TRANSACTIONS", "COORDINATOR_LOAD_IN_PROGRESS", "UNSTABLE_OFFSET_COMMIT"],
     java: "retry",
@@ -71,7 +71,7 @@ export const table = {
         { errors: ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"], java: "retry" },
         ...produceRows,
         {
-          errors: [...UNUSABLE, "PRODUCER_FENCED", ID_DENIED, ID_EXPIRED],
+          errors: [...FATAL_ERRORS, "PRODUCER_FENCED", ID_DENIED, ID_EXPIRED],
           java: "stop",
           naru: "fail",
           reason: "Without a transaction, a new epoch restores the sequence numbers.",
@@ -82,7 +82,12 @@ export const table = {
     "InitProducerId (idempotent)": {
       source: "TransactionManager, Sender",
       rows: [
-        { errors: MOVED, java: "refresh", naru: "retry", reason: "Any broker can assign the id." },
+        {
+          errors: COORDINATOR_MOVED,
+          java: "refresh",
+          naru: "retry",
+          reason: "Any broker can assign the id.",
+        },
         { errors: "other retriable", java: "retry" },
         { errors: ["CLUSTER_AUTHORIZATION_FAILED", ID_DENIED], java: "fail" },
         {
@@ -98,12 +103,12 @@ export const table = {
       rows: [
         { errors: ["UNKNOWN_PRODUCER_ID"], java: "retry" },
         ...produceRows,
-        { errors: [...UNUSABLE, "PRODUCER_FENCED", ID_DENIED, ID_EXPIRED], java: "stop" },
+        { errors: [...FATAL_ERRORS, "PRODUCER_FENCED", ID_DENIED, ID_EXPIRED], java: "stop" },
         {
           errors: ["INVALID_TRANSACTION_TIMEOUT"],
           java: "abort",
           naru: "stop",
-          reason: notReturned,
+          reason: neverReturnedReason,
         },
         { errors: "other", java: "abort" },
       ],
@@ -145,12 +150,12 @@ export const table = {
       rows: [
         ...coordinatorRows,
         { errors: [...FENCED, ID_DENIED, ID_EXPIRED], java: "stop" },
-        { errors: ["INVALID_TXN_STATE"], java: "stop", naru: "abort", reason: abortDecides },
+        { errors: ["INVALID_TXN_STATE"], java: "stop", naru: "abort", reason: abortIsSafeReason },
         {
-          errors: [...UNUSABLE, "INVALID_TRANSACTION_TIMEOUT"],
+          errors: [...FATAL_ERRORS, "INVALID_TRANSACTION_TIMEOUT"],
           java: "abort",
           naru: "stop",
-          reason: notReturned,
+          reason: neverReturnedReason,
         },
         { errors: "other", java: "abort" },
       ],
@@ -160,14 +165,20 @@ export const table = {
       rows: [
         ...coordinatorRows,
         {
-          errors: [...FENCED, ID_DENIED, ID_EXPIRED, ...UNUSABLE, "INVALID_TRANSACTION_TIMEOUT"],
+          errors: [
+            ...FENCED,
+            ID_DENIED,
+            ID_EXPIRED,
+            ...FATAL_ERRORS,
+            "INVALID_TRANSACTION_TIMEOUT",
+          ],
           java: "stop",
         },
         {
           errors: ["UNKNOWN_PRODUCER_ID", "GROUP_AUTHORIZATION_FAILED", "TRANSACTION_ABORTABLE"],
           java: "abort",
         },
-        { errors: "other", java: "stop", naru: "abort", reason: abortDecides },
+        { errors: "other", java: "stop", naru: "abort", reason: abortIsSafeReason },
       ],
     },
     TxnOffsetCommit: {
@@ -180,7 +191,7 @@ export const table = {
             "PRODUCER_FENCED",
             ID_DENIED,
             ID_EXPIRED,
-            ...UNUSABLE,
+            ...FATAL_ERRORS,
             "INVALID_TRANSACTION_TIMEOUT",
           ],
           java: "stop",
@@ -189,7 +200,7 @@ export const table = {
           errors: [...GROUP_CHANGED, "GROUP_AUTHORIZATION_FAILED", "TRANSACTION_ABORTABLE"],
           java: "abort",
         },
-        { errors: "other", java: "stop", naru: "abort", reason: abortDecides },
+        { errors: "other", java: "stop", naru: "abort", reason: abortIsSafeReason },
       ],
     },
     "EndTxn (commit)": {
@@ -208,7 +219,7 @@ export const table = {
           errors: [...GROUP_CHANGED, ...OTHER_TRANSIENT],
           java: "stop",
           naru: "abort",
-          reason: notReturned,
+          reason: neverReturnedReason,
         },
         { errors: "other", java: "stop" },
       ],

@@ -1,4 +1,4 @@
-import { MOVED, reasons, STALE_METADATA } from "./consumer-rows.ts";
+import { COORDINATOR_MOVED, reasons, STALE_METADATA } from "./consumer-rows.ts";
 import type { ErrorTable } from "./reactions.ts";
 
 /** The expected reactions of `ShareConsumer`. */
@@ -9,7 +9,7 @@ export const table = {
       source: "AbstractHeartbeatRequestManager, ShareHeartbeatRequestManager",
       rows: [
         { errors: ["COORDINATOR_LOAD_IN_PROGRESS"], java: "retry" },
-        { errors: MOVED, java: "refresh" },
+        { errors: COORDINATOR_MOVED, java: "refresh" },
         { errors: ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID"], java: "rejoin" },
         { errors: ["TOPIC_AUTHORIZATION_FAILED"], java: "fail" },
         {

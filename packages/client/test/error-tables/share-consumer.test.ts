@@ -11,10 +11,10 @@ let topicId = "";
 /** A consumer that is idle for a while, and then reads and accepts a new record. */
 function working(idleMs: number, { ignoresPollError = false } = {}): Scenario {
   return {
-    async start({ kafka, bystander }) {
+    async start({ kafka, helperClient }) {
       const set = { "share.auto.offset.reset": "earliest" };
-      await bystander.admin().incrementalAlterConfigs([{ type: "group", name: "g", set }]);
-      const producer = bystander.producer();
+      await helperClient.admin().incrementalAlterConfigs([{ type: "group", name: "g", set }]);
+      const producer = helperClient.producer();
       const consumer = kafka.shareConsumer({ groupId: "g", topics: ["t"] });
       const work = async (timeoutMs: number): Promise<void> => {
         const idle = consumer.poll({ timeoutMs });

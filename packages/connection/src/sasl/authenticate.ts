@@ -41,7 +41,7 @@ export async function authenticate(
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       const reason = response.errorMessage ?? error;
-      throw rejection(error, `the ${sasl.mechanism} login failed: ${reason}`);
+      throw authenticationError(error, `the ${sasl.mechanism} login failed: ${reason}`);
     }
 
     sessionMs = response.sessionLifetimeMs;
@@ -65,11 +65,11 @@ async function handshake(mechanism: string, send: SendRequest): Promise<void> {
     );
   }
   const offered = `the listener offers ${mechanisms.join(", ") || "no mechanism"}`;
-  throw rejection(error, `cannot authenticate with ${mechanism}: ${offered}.`);
+  throw authenticationError(error, `cannot authenticate with ${mechanism}: ${offered}.`);
 }
 
 /** Only an error that proves wrong credentials or a wrong mechanism is permanent. */
-function rejection(error: ErrorName, message: string): Error {
+function authenticationError(error: ErrorName, message: string): Error {
   const isPermanent = PERMANENT_ERRORS.has(error) && !TRANSIENT_REASONS.test(message);
   return isPermanent ? new ProtocolError(error, message) : new ConnectionError(message);
 }

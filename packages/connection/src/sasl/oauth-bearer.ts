@@ -24,7 +24,7 @@ export async function oauthBearerLogin(
   const token = await tokenOf(credentials, runtime, broker, logger);
 
   try {
-    await present(token, exchange);
+    await sendToken(token, exchange);
     acceptedTokens.set(credentials.token, token.value);
   } catch (cause) {
     if (!isProtocolError(cause) || acceptedTokens.get(credentials.token) !== token.value)
@@ -40,10 +40,10 @@ export async function oauthBearerLogin(
  * Sends the token (RFC 7628). If it is invalid, the broker responds with JSON and no error code.
  * The client acknowledges with one byte, and the next response has the error code.
  */
-async function present(token: OAuthToken, exchange: Exchange): Promise<void> {
-  const refusal = await exchange(firstMessage(token));
-  if (refusal.length === 0) return;
-  const reason = textOf(refusal);
+async function sendToken(token: OAuthToken, exchange: Exchange): Promise<void> {
+  const errorChallenge = await exchange(firstMessage(token));
+  if (errorChallenge.length === 0) return;
+  const reason = textOf(errorChallenge);
   await exchange(bytesOf(SEPARATOR));
   throw loginError(`OAUTHBEARER: the broker rejected the token: ${reason}`);
 }
@@ -79,6 +79,6 @@ function firstMessage({ value, extensions = {} }: OAuthToken): Uint8Array {
     }
     return `${name}=${text}${SEPARATOR}`;
   });
-  const start = `n,,${SEPARATOR}auth=Bearer ${value}${SEPARATOR}`;
-  return bytesOf(`${start}${pairs.join("")}${SEPARATOR}`);
+  const prefix = `n,,${SEPARATOR}auth=Bearer ${value}${SEPARATOR}`;
+  return bytesOf(`${prefix}${pairs.join("")}${SEPARATOR}`);
 }

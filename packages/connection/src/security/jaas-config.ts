@@ -40,10 +40,10 @@ const optionDiagnostics: readonly (readonly [RegExp, string])[] = [
 
 /** Parses one login module. A `problem` never quotes the text, because it contains secrets. */
 export function readJaasConfig(text: string): LoginModule | { readonly problem: string } {
-  const [begin = "", className] = MODULE.exec(text) ?? [];
+  const [header = "", className] = MODULE.exec(text) ?? [];
   if (className === undefined) return diagnose(text, moduleDiagnostics);
   const options = new Map<string, string>();
-  let end = begin.length;
+  let end = header.length;
   for (const [option, name = "", ...values] of text.slice(end).matchAll(OPTION)) {
     const [double, single, bare = ""] = values;
     const quoted = double ?? single;

@@ -12,7 +12,7 @@ function login(
   variables: Record<string, string>,
   sdk?: AwsSdk,
 ): TokenLogin {
-  const setup = { loadSdk: () => sdk, variable: (name: string) => variables[name] };
+  const setup = { loadSdk: () => sdk, getEnv: (name: string) => variables[name] };
   return mskIamLogin(new Map(Object.entries(options)), () => {}, setup);
 }
 

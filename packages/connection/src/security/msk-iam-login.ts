@@ -46,19 +46,19 @@ export type AwsSdk = Readonly<
 /** Access to the optional AWS SDK and to environment variables. */
 export interface AwsSetup {
   readonly loadSdk: () => AwsSdk | undefined;
-  readonly variable: (name: string) => string | undefined;
+  readonly getEnv: (name: string) => string | undefined;
 }
 
-const installed: AwsSetup = {
+const defaultSetup: AwsSetup = {
   loadSdk: () => optionalModule(SDK, import.meta.url) as AwsSdk | undefined,
-  variable: environmentVariable,
+  getEnv: environmentVariable,
 };
 
 /** Returns IAM credentials for Amazon MSK, whose IAM listeners also accept OAUTHBEARER. */
 export function mskIamLogin(
   options: JaasOptions,
   warn: (message: string) => void,
-  setup = installed,
+  setup = defaultSetup,
 ): TokenLogin {
   checkOptions(options, warn);
   const provider = providerOf(options, setup);
@@ -101,14 +101,14 @@ function checkOptions(options: JaasOptions, warn: (message: string) => void): vo
   }
 }
 
-function providerOf(options: JaasOptions, { loadSdk, variable }: AwsSetup): Provider {
+function providerOf(options: JaasOptions, { loadSdk, getEnv }: AwsSetup): Provider {
   const [profile, RoleArn] = [options.get("awsProfileName"), options.get("awsRoleArn")];
   const sdk = loadSdk();
   if (sdk === undefined) {
     const keys = keysOf(
-      ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"].map(variable),
+      ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"].map(getEnv),
     );
-    const needsSdk = (profile ?? RoleArn ?? variable("AWS_PROFILE")) !== undefined;
+    const needsSdk = (profile ?? RoleArn ?? getEnv("AWS_PROFILE")) !== undefined;
     if (keys !== undefined && !needsSdk) return () => Promise.resolve(keys);
     throw invalidSetting(
       "sasl.mechanism",
@@ -150,9 +150,8 @@ function keysOf([accessKeyId, secretAccessKey, sessionToken]: readonly (string |
   return { accessKeyId, secretAccessKey, sessionToken };
 }
 
-function regionOf(host: string, { variable }: AwsSetup): string {
-  const region =
-    MSK_HOST.exec(host)?.[1] ?? variable("AWS_REGION") ?? variable("AWS_DEFAULT_REGION");
+function regionOf(host: string, { getEnv }: AwsSetup): string {
+  const region = MSK_HOST.exec(host)?.[1] ?? getEnv("AWS_REGION") ?? getEnv("AWS_DEFAULT_REGION");
   if (region !== undefined) return region.toLowerCase();
   throw new Error(`the host name ${host} contains no AWS region. Set AWS_REGION.`);
 }

@@ -44,13 +44,17 @@ export function withCurrentStores(tls: TlsOptions, logger?: Logger): TlsOptions 
 class StoreFile {
   readonly #source: StoreSource;
   readonly #path: string;
-  readonly #first: TlsOptions;
+  readonly #initialStore: TlsOptions;
   #lastBytes: Uint8Array;
   #lastError: string | undefined;
   #replacement: TlsOptions | undefined;
 
-  constructor(source: StoreSource, file: { path: string; bytes: Uint8Array }, first: TlsOptions) {
-    this.#first = first;
+  constructor(
+    source: StoreSource,
+    file: { path: string; bytes: Uint8Array },
+    initialStore: TlsOptions,
+  ) {
+    this.#initialStore = initialStore;
     this.#source = source;
     this.#path = file.path;
     this.#lastBytes = file.bytes;
@@ -84,9 +88,11 @@ class StoreFile {
     if (problems.length > 0) throw new Error(problems[0]!.problem);
     verifyStores(store);
 
-    const [before, now] = [this.#replacement ?? this.#first, store].map(keyStoreSubject);
-    if (before !== undefined && before !== now) {
-      const message = `Reloaded ${this.#path}. New connections authenticate as ${now ?? "an empty subject"} instead of ${before}.`;
+    const [oldSubject, subject] = [this.#replacement ?? this.#initialStore, store].map(
+      keyStoreSubject,
+    );
+    if (oldSubject !== undefined && oldSubject !== subject) {
+      const message = `Reloaded ${this.#path}. New connections authenticate as ${subject ?? "an empty subject"} instead of ${oldSubject}.`;
       advise({ logger }, "NARU_KEY_STORE_SUBJECT_CHANGED", message);
     }
 

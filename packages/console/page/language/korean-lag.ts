@@ -28,7 +28,7 @@ export const koreanLagMessages: LagWords = {
     rebalances: ({ count, withinMs }) =>
       `${koreanDuration(withinMs)} 동안 리밸런스가 ${count}번 일어났습니다.`,
     standsStill: ({ partition, offset, forMs, member, commits, ...rest }) => {
-      const does =
+      const commitText =
         commits === null
           ? ""
           : commits
@@ -37,7 +37,7 @@ export const koreanLagMessages: LagWords = {
       const memberLabel = member === null ? "" : ` 담당 멤버: ${member}.`;
       const location = rest.isUncommitted ? "첫 커밋 전에" : `오프셋 ${offset}에서`;
       return [
-        `${partition} 파티션이 ${location} ${koreanDuration(forMs)}째 멈춰 있습니다.${does}${memberLabel}`,
+        `${partition} 파티션이 ${location} ${koreanDuration(forMs)}째 멈춰 있습니다.${commitText}${memberLabel}`,
         rest.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
         rest.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
         rest.alsoStuck && `멈춘 파티션은 모두 ${rest.alsoStuck + 1}개입니다.`,
@@ -99,9 +99,9 @@ export const koreanLagMessages: LagWords = {
   notices: {
     unlisted: () => "응답하지 않는 코디네이터가 있어 일부 그룹이 빠졌을 수 있습니다.",
     brokerFailed: (reason) => `마지막 조회에서 실패한 요청이 있습니다: ${reason}`,
-    denied: (right) => `모니터에 ${right} 권한이 없어 나머지만 표시합니다.`,
-    noCommitTimes: (right) =>
-      `모니터에 ${right} 권한이 없어, 같은 오프셋을 반복 커밋하는 그룹과 커밋하지 않는 그룹을 구분하지 못합니다.`,
+    denied: (acl) => `모니터에 ${acl} 권한이 없어 나머지만 표시합니다.`,
+    noCommitTimes: (acl) =>
+      `모니터에 ${acl} 권한이 없어, 같은 오프셋을 반복 커밋하는 그룹과 커밋하지 않는 그룹을 구분하지 못합니다.`,
     noSqlite: (version) =>
       `Node ${version}에는 node:sqlite가 없어 이력을 저장하지 않습니다. 22.13 이상이 필요합니다.`,
     historyInMemory: (reason) => `이력을 메모리에만 저장합니다: ${reason}`,

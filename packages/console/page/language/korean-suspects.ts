@@ -1,11 +1,11 @@
 import type { SuspectWords } from "@naru/monitor/words";
 
-const SPEED_UP =
+const SPEED_UP_ADVICE =
   '핸들러의 처리 속도를 높이거나 서로 다른 키를 동시에 처리하세요(리스너는 ordering: "key").';
-const MORE_MEMBERS =
+const MORE_MEMBERS_ADVICE =
   "멤버를 파티션 수까지 늘리세요. 각 멤버가 이미 담당 파티션을 모두 동시에 처리 중이면 효과가 없습니다. " +
-  `그럴 때는 파티션과 동시성을 늘리거나, ${SPEED_UP}`;
-const EXTEND =
+  `그럴 때는 파티션과 동시성을 늘리거나, ${SPEED_UP_ADVICE}`;
+const POLL_INTERVAL_ADVICE =
   "max.poll.records를 줄이거나 max.poll.interval.ms(KafkaJS는 sessionTimeout)를 늘리세요.";
 
 export const koreanSuspects: SuspectWords = {
@@ -30,7 +30,7 @@ export const koreanSuspects: SuspectWords = {
     },
     timeout: {
       explanation: "처리 시간이 max.poll.interval.ms를 넘어 커밋이 거부됨",
-      step: `멤버가 타임아웃되면 ${EXTEND}`,
+      step: `멤버가 타임아웃되면 ${POLL_INTERVAL_ADVICE}`,
     },
     offByOne: {
       explanation: "레코드의 오프셋에 1을 더하지 않고 커밋함",
@@ -42,7 +42,7 @@ export const koreanSuspects: SuspectWords = {
     },
     evicted: {
       explanation: "핸들러가 멈추거나 max.poll.interval.ms를 넘어 그룹에서 제외됨",
-      step: `컨슈머가 실행 중이면 멈춘 핸들러를 고치거나 ${EXTEND}`,
+      step: `컨슈머가 실행 중이면 멈춘 핸들러를 고치거나 ${POLL_INTERVAL_ADVICE}`,
     },
     rareCheckpoints: {
       explanation: "그룹에 가입하지 않고 실행되며 드물게 커밋함",
@@ -66,15 +66,15 @@ export const koreanSuspects: SuspectWords = {
     },
     overloaded: {
       explanation: "컨슈머가 동작하지만 밀린 레코드에 비해 느림",
-      step: `랙이 계속 늘면 ${MORE_MEMBERS}`,
+      step: `랙이 계속 늘면 ${MORE_MEMBERS_ADVICE}`,
     },
     tooFewMembers: {
       explanation: "멤버가 담당 파티션들을 감당하지 못함",
-      step: MORE_MEMBERS,
+      step: MORE_MEMBERS_ADVICE,
     },
     tooFewPartitions: {
       explanation: "멤버가 파티션 하나도 감당하지 못함",
-      step: `멤버만 늘려서는 해결되지 않습니다. 파티션과 멤버를 함께 늘리거나, ${SPEED_UP}`,
+      step: `멤버만 늘려서는 해결되지 않습니다. 파티션과 멤버를 함께 늘리거나, ${SPEED_UP_ADVICE}`,
     },
     unevenAssignment: {
       explanation: "한 멤버가 여러 토픽의 파티션을 맡고 다른 멤버는 유휴 상태임",

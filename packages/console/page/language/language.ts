@@ -26,30 +26,30 @@ export function t(text: Text, ...values: (string | number)[]): string {
 
 export const NONE = "–";
 
-export function count(value: number | null | undefined): string {
+export function formatCount(value: number | null | undefined): string {
   return value === null || value === undefined ? NONE : countText(value);
 }
 
-export function waiting(figures: LagFigures): string {
+export function formatWaitingTime(figures: LagFigures): string {
   return figures.waitingMs === null ? NONE : waitingText(figures, duration);
 }
 
-export function size(bytes: number | null): string {
+export function formatSize(bytes: number | null): string {
   if (bytes === null) return NONE;
   const power = Math.min(5, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
   return `${countText(bytes / 1_000 ** power)} ${["B", "kB", "MB", "GB", "TB", "PB"][power]}`;
 }
 
 /** Formats a timestamp as `2026-12-24 18:30:05.120` in local time, or as a dash if invalid. */
-export function exactTime(ms: number): string {
+export function formatExactTime(ms: number): string {
   const local = new window.Date(ms - new window.Date(ms).getTimezoneOffset() * 60_000);
   return ms < 0 || Number.isNaN(local.getTime())
     ? NONE
     : local.toISOString().replace("T", " ").slice(0, -1);
 }
 
-export function time(ms: number): string {
-  return exactTime(ms).replace(/\.\d+$/, "");
+export function formatTime(ms: number): string {
+  return formatExactTime(ms).replace(/\.\d+$/, "");
 }
 
 /** Parses the value of a `datetime-local` input into epoch milliseconds. */

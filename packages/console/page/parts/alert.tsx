@@ -1,7 +1,7 @@
 import type { AlertState } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { NONE, t, time, type Text } from "../language/language.ts";
+import { NONE, t, formatTime, type Text } from "../language/language.ts";
 
 const texts: Readonly<Record<AlertState, readonly [label: Text, explanation: Text]>> = {
   firing: ["Firing", "The alert is firing."],
@@ -51,7 +51,7 @@ export function AlertExplanation({ alert }: GroupRow): VNode | null {
   const { state, dueMs = 0, hasReceivers } = alert;
   return (
     <p>
-      <strong>{t("Alert")}:</strong> {t(texts[state][1], time(dueMs))}{" "}
+      <strong>{t("Alert")}:</strong> {t(texts[state][1], formatTime(dueMs))}{" "}
       {!hasReceivers && t("Notifications require 'naru console --alert'.")}
     </p>
   );

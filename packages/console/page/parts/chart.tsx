@@ -1,29 +1,29 @@
 import type { HistoryPoint, LagHistory } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { t, time, type Text } from "../language/language.ts";
-import { dataOf, plotIn, type Plotted } from "./plot.ts";
+import { t, formatTime, type Text } from "../language/language.ts";
+import { dataOf, createPlot, type PlotSpec } from "./plot.ts";
 import { Table, type Column } from "./table.tsx";
 
 /** A time series chart, with a text summary and a table of the same points. */
 export function Chart({
   title,
   history,
-  ...plotted
-}: Plotted & { title: Text; history: LagHistory }): VNode {
-  const box = useRef<HTMLDivElement>(null);
-  const plot = useRef<ReturnType<typeof plotIn>>(null);
-  const [isListed, setListed] = useState(false);
+  ...plotSpec
+}: PlotSpec & { title: Text; history: LagHistory }): VNode {
+  const container = useRef<HTMLDivElement>(null);
+  const plot = useRef<ReturnType<typeof createPlot>>(null);
+  const [isTableOpen, setTableOpen] = useState(false);
 
   useEffect(() => {
-    const created = (plot.current = plotIn(box.current!, plotted));
+    const created = (plot.current = createPlot(container.current!, plotSpec));
     return () => created.destroy();
   }, []);
-  useEffect(() => plot.current!.setData(dataOf(history, plotted)), [history]);
+  useEffect(() => plot.current!.setData(dataOf(history, plotSpec)), [history]);
 
-  const { lines, format } = plotted;
+  const { lines, format } = plotSpec;
   const columns: Column<HistoryPoint>[] = [
-    { title: "Time", cell: ({ timeMs }) => time(timeMs) },
+    { title: "Time", cell: ({ timeMs }) => formatTime(timeMs) },
     ...lines.map(({ label, field }) => ({
       title: label,
       variant: "number",
@@ -49,16 +49,16 @@ export function Chart({
         <strong>{t(title)}</strong>
         <small>{summaries.join("; ")}</small>
       </figcaption>
-      <div ref={box} class="plot" aria-hidden="true" />
-      <details onToggle={({ currentTarget }) => setListed(currentTarget.open)}>
+      <div ref={container} class="plot" aria-hidden="true" />
+      <details onToggle={({ currentTarget }) => setTableOpen(currentTarget.open)}>
         <summary>{t("Show as table")}</summary>
-        {isListed && (
+        {isTableOpen && (
           <Table
             label={title}
             columns={columns}
             rows={history.points.toReversed()}
             keyOf={({ timeMs }) => timeMs}
-            rowsAtFirst={12}
+            initialRowCount={12}
           />
         )}
       </details>

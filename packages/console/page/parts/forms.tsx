@@ -4,15 +4,15 @@ import type { Pair } from "../../src/api.ts";
 import { t, type Text } from "../language/language.ts";
 import { setQueryParams, queryParam } from "../route.ts";
 import { Icon } from "./icon.tsx";
-import { Failure, type Children } from "./layout.tsx";
+import { ErrorMessage, type Children } from "./layout.tsx";
 
 /** Whether write actions are shown. False with --read-only. */
-export const MayChange = createContext(false);
+export const CanWriteContext = createContext(false);
 
 /** Returns the value of a form field by name. */
-export type FieldOf = (name: string) => string;
+export type FieldGetter = (name: string) => string;
 
-export function fieldsOf(form: HTMLFormElement): FieldOf {
+export function fieldsOf(form: HTMLFormElement): FieldGetter {
   const data = new FormData(form);
   return (name) => (data.get(name) as string | null) ?? "";
 }
@@ -83,13 +83,13 @@ export function SearchBox({ label }: { label: Text }): VNode {
   );
 }
 
-export function isSearched(name: string): boolean {
+export function matchesSearch(name: string): boolean {
   return name.toLowerCase().includes(queryParam("search").toLowerCase());
 }
 
 interface FormProps extends Children {
   readonly action: Text;
-  readonly onSubmit: (field: FieldOf) => Promise<unknown>;
+  readonly onSubmit: (field: FieldGetter) => Promise<unknown>;
   readonly isDangerous?: boolean;
   readonly isReady?: boolean;
 }
@@ -117,7 +117,7 @@ export function Form({
   return (
     <form class="form" onSubmit={submit}>
       {children}
-      <Failure error={state.error} />
+      <ErrorMessage error={state.error} />
       <button
         class={isDangerous ? "primary danger" : "primary"}
         disabled={!isReady}
@@ -174,7 +174,7 @@ export function Action(props: {
   const close = (): void => setOpen(false);
   const title =
     props.subject === undefined ? t(props.title) : `${t(props.title)}: ${props.subject}`;
-  if (!useContext(MayChange)) return null;
+  if (!useContext(CanWriteContext)) return null;
 
   return (
     <>

@@ -1,7 +1,7 @@
 import { sparklineOf, type Health, type LagFigures } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { count, t, waiting, type Text } from "../language/language.ts";
+import { formatCount, t, formatWaitingTime, type Text } from "../language/language.ts";
 import type { Column } from "./table.tsx";
 
 const badges: Readonly<Record<Health, readonly [Text, string]>> = {
@@ -34,7 +34,7 @@ export function Sparkline(group: GroupRow): VNode | null {
       class={`sparkline ${toneOf(health)}`}
       viewBox="0 0 96 28"
       role="img"
-      aria-label={t("From {0} to {1}", count(lags[0]), count(lags.at(-1)))}
+      aria-label={t("From {0} to {1}", formatCount(lags[0]), formatCount(lags.at(-1)))}
     >
       <polygon points={`0,28 ${line} 96,28`} />
       <polyline points={line} />
@@ -56,18 +56,18 @@ export function lagColumns<Row extends LagFigures>(): Column<Row>[] {
       variant: "number",
       sort: "lag",
       sortValue: shownLag,
-      cell: (row) => count(shownLag(row)),
+      cell: (row) => formatCount(shownLag(row)),
     },
-    { title: "Waiting", variant: "number minor", sort: "waitingMs", cell: waiting },
+    { title: "Waiting", variant: "number minor", sort: "waitingMs", cell: formatWaitingTime },
     {
       title: "In/s",
       variant: "number minor",
-      cell: ({ recordsPerSecond }) => count(recordsPerSecond?.in),
+      cell: ({ recordsPerSecond }) => formatCount(recordsPerSecond?.in),
     },
     {
       title: "Out/s",
       variant: "number minor",
-      cell: ({ recordsPerSecond }) => count(recordsPerSecond?.out),
+      cell: ({ recordsPerSecond }) => formatCount(recordsPerSecond?.out),
     },
   ];
 }

@@ -12,9 +12,9 @@ export interface Children {
 /** A view's title and actions. The title takes the focus, so keyboard navigation starts there. */
 export function Heading({
   title,
-  above,
+  breadcrumb,
   children,
-}: Children & { title: string; above?: Text }): VNode {
+}: Children & { title: string; breadcrumb?: Text }): VNode {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     document.title = `${title} · Naru`;
@@ -25,9 +25,9 @@ export function Heading({
   return (
     <div class="heading">
       <div>
-        {above !== undefined && (
+        {breadcrumb !== undefined && (
           <a class="above" href={link(routeSegments()[0])}>
-            {t(above)}
+            {t(breadcrumb)}
           </a>
         )}
         <h1 ref={heading} tabIndex={-1}>
@@ -55,7 +55,7 @@ export function Card({
   );
 }
 
-export function Figures({
+export function StatList({
   figures,
 }: {
   figures: readonly (readonly [Text, ComponentChildren])[];
@@ -91,7 +91,7 @@ export function Tabs(props: {
   );
 }
 
-export function Failure({ error }: { error: string | undefined }): VNode | null {
+export function ErrorMessage({ error }: { error: string | undefined }): VNode | null {
   return error === undefined ? null : (
     <p class="note bad" role="alert">
       {error}
@@ -100,7 +100,7 @@ export function Failure({ error }: { error: string | undefined }): VNode | null 
 }
 
 /** Renders a query's data once it has loaded, and the error of the last failed request. */
-export function Loaded<Data>({
+export function QueryResult<Data>({
   query,
   children,
 }: {
@@ -111,7 +111,7 @@ export function Loaded<Data>({
 
   return (
     <>
-      <Failure error={error} />
+      <ErrorMessage error={error} />
       {data === undefined
         ? error === undefined && (
             <p class="empty" aria-busy="true">
@@ -124,7 +124,7 @@ export function Loaded<Data>({
 }
 
 /** A copy button. It is hidden outside secure contexts, where the clipboard API is unavailable. */
-export function Copy({ text }: { text: string }): VNode | null {
+export function CopyButton({ text }: { text: string }): VNode | null {
   const [isCopied, setCopied] = useState(false);
   if (!isSecureContext) return null;
   return (
@@ -150,7 +150,7 @@ export function CommandLine({ line }: { line: string }): VNode {
           </>
         ))}
       </code>
-      <Copy text={line} />
+      <CopyButton text={line} />
     </div>
   );
 }

@@ -7,10 +7,10 @@ import {
   type LagHistory,
 } from "@naru/monitor/words";
 import uPlot from "uplot";
-import { language, t, time, type Text } from "../language/language.ts";
+import { language, t, formatTime, type Text } from "../language/language.ts";
 
 const HEIGHT = 170;
-const compact = new Intl.NumberFormat(language, {
+const compactFormat = new Intl.NumberFormat(language, {
   notation: "compact",
   maximumSignificantDigits: 3,
 });
@@ -21,7 +21,7 @@ const durationSteps = [
   ...[1, 2, 7, 30, 100, 1_000, 10_000].map((count) => count * DAY_MS),
 ];
 
-export interface Plotted {
+export interface PlotSpec {
   /** The series to plot. `colour` is the name of a CSS custom property. */
   readonly lines: readonly {
     readonly label: Text;
@@ -35,18 +35,18 @@ export interface Plotted {
  * Converts a history to uPlot data: timestamps, one array per series, and then rebalances. Periods
  * without samples become gaps in the lines.
  */
-export function dataOf({ points, stepMs }: LagHistory, { lines }: Plotted): uPlot.AlignedData {
+export function dataOf({ points, stepMs }: LagHistory, { lines }: PlotSpec): uPlot.AlignedData {
   const withGaps = points.flatMap((point, index): Partial<HistoryPoint>[] => {
-    const isLast =
+    const isBeforeGap =
       (points[index + 1]?.timeMs ?? 0) - point.timeMs > Math.max(3 * stepMs, 30 * SECOND_MS);
-    return isLast ? [point, { timeMs: point.timeMs + stepMs }] : [point];
+    return isBeforeGap ? [point, { timeMs: point.timeMs + stepMs }] : [point];
   });
   const fields = ["timeMs", ...lines.map(({ field }) => field), "rebalances"] as const;
   return fields.map((field) => withGaps.map((point) => point[field] ?? null)) as uPlot.AlignedData;
 }
 
 /** Creates a chart that resizes with its element. Colours are read on each draw for dark mode. */
-export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot {
+export function createPlot(element: HTMLElement, { lines, format }: PlotSpec): uPlot {
   const colour =
     (name: string, alpha = "") =>
     (): string =>
@@ -57,7 +57,7 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
     ticks: { show: false },
   };
   const isDuration = lines[0]!.field === "waitingMs";
-  const resizing = new ResizeObserver(() =>
+  const resizeObserver = new ResizeObserver(() =>
     plot.setSize({ width: element.clientWidth, height: HEIGHT }),
   );
 
@@ -83,11 +83,11 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
         grid: { stroke: colour("--line"), width: 1 },
         ...(isDuration ? { incrs: durationSteps } : {}),
         values: (_, values) =>
-          values.map((value) => (isDuration ? format(value) : compact.format(value))),
+          values.map((value) => (isDuration ? format(value) : compactFormat.format(value))),
       },
     ],
     series: [
-      { label: t("Time"), value: (_, ms: number | null) => (ms === null ? "" : time(ms)) },
+      { label: t("Time"), value: (_, ms: number | null) => (ms === null ? "" : formatTime(ms)) },
       ...lines.map((line): uPlot.Series => ({
         label: t(line.label),
         stroke: colour(line.colour),
@@ -99,12 +99,12 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
     ],
     hooks: {
       draw: [(drawn) => markRebalances(drawn, colour("--muted")())],
-      destroy: [() => resizing.disconnect()],
+      destroy: [() => resizeObserver.disconnect()],
     },
   };
 
   const plot = new uPlot(options, dataOf({ points: [], stepMs: 0 }, { lines, format }), element);
-  resizing.observe(element);
+  resizeObserver.observe(element);
   return plot;
 }
 
@@ -112,8 +112,8 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
 function timeLabels(times: readonly number[]): string[] {
   const stepMs = (times[1] ?? 0) - times[0]!;
   if (stepMs >= 6 * HOUR_MS)
-    return times.map((ms) => time(ms).slice(5, stepMs > 12 * HOUR_MS ? 10 : 16));
-  return times.map((ms) => time(ms).slice(11, stepMs < MINUTE_MS ? 19 : 16));
+    return times.map((ms) => formatTime(ms).slice(5, stepMs > 12 * HOUR_MS ? 10 : 16));
+  return times.map((ms) => formatTime(ms).slice(11, stepMs < MINUTE_MS ? 19 : 16));
 }
 
 function markRebalances(plot: uPlot, colour: string): void {

@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
-import { count, t, type Text } from "../language/language.ts";
+import { formatCount, t, type Text } from "../language/language.ts";
 import { setQueryParams, queryParam } from "../route.ts";
 import { Icon } from "./icon.tsx";
 
-export const ROWS_AT_FIRST = 100;
+export const INITIAL_ROW_COUNT = 100;
 
 export interface Column<Row> {
   readonly title: Text;
@@ -26,19 +26,20 @@ interface TableProps<Row> {
   /** The total row count if the server truncates the rows. `onMore` then requests more. */
   readonly total?: number;
   readonly onMore?: (limit: number) => void;
-  readonly rowsAtFirst?: number;
+  readonly initialRowCount?: number;
   /** Content that a click on a row shows below it. */
   readonly details?: (row: Row) => ComponentChildren;
 }
 
 export function Table<Row>(props: TableProps<Row>): VNode {
   const { label, columns, rows, keyOf, details, total = rows.length } = props;
-  const [limit, setLimit] = useState(props.rowsAtFirst ?? ROWS_AT_FIRST);
+  const [limit, setLimit] = useState(props.initialRowCount ?? INITIAL_ROW_COUNT);
   if (rows.length === 0) return <p class="empty">{t(props.empty ?? "No matches.")}</p>;
 
-  const by = columns.find((column) => column.sort === queryParam("sort"));
-  const valueOf = (row: Row): number => Number(by!.sortValue?.(row) ?? row[by!.sort!] ?? -1);
-  const sorted = by === undefined ? rows : rows.toSorted((a, b) => valueOf(b) - valueOf(a));
+  const sortColumn = columns.find((column) => column.sort === queryParam("sort"));
+  const valueOf = (row: Row): number =>
+    Number(sortColumn!.sortValue?.(row) ?? row[sortColumn!.sort!] ?? -1);
+  const sorted = sortColumn === undefined ? rows : rows.toSorted((a, b) => valueOf(b) - valueOf(a));
   const showMore = (): void => {
     setLimit(2 * limit);
     props.onMore?.(2 * limit);
@@ -51,7 +52,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
           <thead>
             <tr>
               {columns.map((column) => (
-                <Title column={column} />
+                <HeaderCell column={column} />
               ))}
               {details && (
                 <th scope="col" class="minor">
@@ -69,7 +70,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
       </div>
       {total > limit && (
         <div class="card-foot">
-          {t("{0} of {1}", count(limit), count(total))}
+          {t("{0} of {1}", formatCount(limit), formatCount(total))}
           <button onClick={showMore}>{t("Show more")}</button>
         </div>
       )}
@@ -109,7 +110,7 @@ function TableRow<Row>({
   );
 }
 
-function Title<Row>({ column: { title, variant, sort } }: { column: Column<Row> }): VNode {
+function HeaderCell<Row>({ column: { title, variant, sort } }: { column: Column<Row> }): VNode {
   const isSorted = sort === queryParam("sort");
   return (
     <th scope="col" class={variant} aria-sort={isSorted ? "descending" : undefined}>

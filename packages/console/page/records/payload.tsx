@@ -1,11 +1,11 @@
 import type { ComponentChild, VNode } from "preact";
 import type { DisplayValue } from "../../src/api.ts";
-import { size, t, type Text } from "../language/language.ts";
-import { Copy } from "../parts/layout.tsx";
+import { formatSize, t, type Text } from "../language/language.ts";
+import { CopyButton } from "../parts/layout.tsx";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"(?:\s*:)?|\{\}|\[\]|[{}[\],]|[^\s{}[\],"]+/g;
 const INDENT_LEVELS_MAX = 20;
-const structured: ReadonlySet<DisplayValue["format"]> = new Set([
+const structuredFormats: ReadonlySet<DisplayValue["format"]> = new Set([
   "json",
   "avro",
   "protobuf",
@@ -13,34 +13,40 @@ const structured: ReadonlySet<DisplayValue["format"]> = new Set([
 ]);
 
 /** Shows a record's full key or value. */
-export function Payload({ title, shown }: { title: Text; shown: DisplayValue | null }): VNode {
+export function Payload({ title, payload }: { title: Text; payload: DisplayValue | null }): VNode {
   return (
     <section class="payload">
       <div class="tools">
         <h3>{t(title)}</h3>
-        {shown && (
+        {payload && (
           <>
-            <span class="tag">{shown.format}</span>
-            <small>{size(shown.bytes)}</small>
-            <Copy text={shown.text} />
+            <span class="tag">{payload.format}</span>
+            <small>{formatSize(payload.bytes)}</small>
+            <CopyButton text={payload.text} />
           </>
         )}
       </div>
-      {shown?.fault !== undefined && <p class="note warn">{shown.fault}</p>}
-      {shown?.isCut === true && (
-        <p class="note warn">{t("Only the beginning of {0} is shown.", size(shown.bytes))}</p>
+      {payload?.fault !== undefined && <p class="note warn">{payload.fault}</p>}
+      {payload?.isCut === true && (
+        <p class="note warn">
+          {t("Only the beginning of {0} is shown.", formatSize(payload.bytes))}
+        </p>
       )}
-      {shown === null ? <i class="hint">null</i> : <pre tabIndex={0}>{renderPayload(shown)}</pre>}
+      {payload === null ? (
+        <i class="hint">null</i>
+      ) : (
+        <pre tabIndex={0}>{renderPayload(payload)}</pre>
+      )}
     </section>
   );
 }
 
 function renderPayload({ format, text, isCut }: DisplayValue): ComponentChild {
   if (format === "hex") return text.replace(/../g, "$& ");
-  return structured.has(format) && !isCut ? indentedTokens(text).map(highlighted) : text;
+  return structuredFormats.has(format) && !isCut ? indentedTokens(text).map(highlightToken) : text;
 }
 
-function highlighted(token: string): ComponentChild {
+function highlightToken(token: string): ComponentChild {
   if (token.includes("\n") || token.endsWith(": ")) return token;
   return <span class={token.startsWith('"') ? "string" : "literal"}>{token}</span>;
 }

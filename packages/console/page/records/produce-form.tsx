@@ -2,23 +2,25 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { RecordDetail, RecordLocation, DisplayValue } from "../../src/api.ts";
 import { t } from "../language/language.ts";
-import { Field, Form, pairsOf, Select, selectOptions, type FieldOf } from "../parts/forms.tsx";
+import { Field, Form, pairsOf, Select, selectOptions, type FieldGetter } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
-import { change, useQuery } from "../server.ts";
+import { runMutation, useQuery } from "../server.ts";
 import { RECORDS_CHANGED } from "./use-search.ts";
 
 /** Returns whether the record can be edited in the form without changing any of its bytes. */
 export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
-  const fits = (payload: DisplayValue | null, forbidden: RegExp): boolean =>
+  const isEditableText = (payload: DisplayValue | null, forbidden: RegExp): boolean =>
     payload !== null &&
     ["text", "json"].includes(payload.format) &&
     !forbidden.test(payload.text) &&
     new TextEncoder().encode(payload.text).length === payload.bytes;
   return (
-    (key === null || fits(key, /^$|[\r\n]/)) &&
-    fits(value, /\r/) &&
+    (key === null || isEditableText(key, /^$|[\r\n]/)) &&
+    isEditableText(value, /\r/) &&
     headers.length === headerCount &&
-    headers.every((header) => /^[^=\s]+$/.test(header.name) && fits(header.value, /[\r\n]/))
+    headers.every(
+      (header) => /^[^=\s]+$/.test(header.name) && isEditableText(header.value, /[\r\n]/),
+    )
   );
 }
 
@@ -30,16 +32,16 @@ export function showProduced({ partition, offset }: RecordLocation): void {
 
 export function ProduceForm({
   topic,
-  old,
+  original,
   onDone,
 }: {
   topic: string;
-  old?: RecordDetail;
+  original?: RecordDetail;
   onDone: () => void;
 }): VNode {
-  const send = async (field: FieldOf): Promise<void> => {
+  const send = async (field: FieldGetter): Promise<void> => {
     const value = field("tombstone") === "" ? field("value") : null;
-    const produced = await change("produce", {
+    const produced = await runMutation("produce", {
       topic,
       partition: field("partition"),
       encoding: field("encoding"),
@@ -52,19 +54,24 @@ export function ProduceForm({
     showProduced(produced);
   };
 
-  const headers = old?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
+  const headers = original?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
   return (
     <Form action="Produce" onSubmit={send}>
       <Field label="Key">
         <input
           name="key"
           autocomplete="off"
-          defaultValue={old?.key?.text ?? ""}
+          defaultValue={original?.key?.text ?? ""}
           placeholder={t("None")}
         />
       </Field>
       <Field label="Value">
-        <textarea name="value" rows={7} spellcheck={false} defaultValue={old?.value?.text ?? ""} />
+        <textarea
+          name="value"
+          rows={7}
+          spellcheck={false}
+          defaultValue={original?.value?.text ?? ""}
+        />
       </Field>
       <label class="check">
         <input type="checkbox" name="tombstone" />

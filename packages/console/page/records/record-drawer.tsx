@@ -1,10 +1,10 @@
 import type { VNode } from "preact";
 import type { Formats, RecordDetail, RecordLocation, ShownRecord } from "../../src/api.ts";
-import { count, exactTime, t } from "../language/language.ts";
+import { formatCount, formatExactTime, t } from "../language/language.ts";
 import { Action, Dialog, Form } from "../parts/forms.tsx";
-import { CommandLine, Loaded } from "../parts/layout.tsx";
+import { CommandLine, QueryResult } from "../parts/layout.tsx";
 import { setQueryParams, link } from "../route.ts";
-import { change, useQuery } from "../server.ts";
+import { runMutation, useQuery } from "../server.ts";
 import { Payload } from "./payload.tsx";
 import { isEditable, ProduceForm, showProduced } from "./produce-form.tsx";
 
@@ -25,23 +25,23 @@ export function RecordDrawer(params: RecordLocation & Formats): VNode {
       variant="drawer"
       onClose={() => setQueryParams({ record: "" })}
     >
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(record) => (
           <>
             <p class="tools hint">
-              {params.topic} · {exactTime(record.timestampMs)}
+              {params.topic} · {formatExactTime(record.timestampMs)}
               <TransactionBadge {...record} />
             </p>
             {record.deadLetter && <DeadLetter {...record.deadLetter} />}
-            <Payload title="Key" shown={record.key} />
-            <Payload title="Value" shown={record.value} />
+            <Payload title="Key" payload={record.key} />
+            <Payload title="Value" payload={record.value} />
             {record.headerCount > 0 && <Headers {...record} />}
             <div class="tools">
               <Action title="Produce again">
                 {() => (
                   <Form
                     action="Produce"
-                    onSubmit={() => change("produceAgain", params).then(showProduced)}
+                    onSubmit={() => runMutation("produceAgain", params).then(showProduced)}
                   >
                     <p>
                       {t(
@@ -53,13 +53,13 @@ export function RecordDrawer(params: RecordLocation & Formats): VNode {
               </Action>
               {isEditable(record) && (
                 <Action title="Edit and produce">
-                  {(close) => <ProduceForm topic={params.topic} old={record} onDone={close} />}
+                  {(close) => <ProduceForm topic={params.topic} original={record} onDone={close} />}
                 </Action>
               )}
             </div>
           </>
         )}
-      </Loaded>
+      </QueryResult>
     </Dialog>
   );
 }
@@ -69,7 +69,9 @@ function Headers({ headers, headerCount }: RecordDetail): VNode {
     <section class="payload">
       <h3>{t("Headers")}</h3>
       {headers.length < headerCount && (
-        <p class="note warn">{t("{0} of {1}", count(headers.length), count(headerCount))}</p>
+        <p class="note warn">
+          {t("{0} of {1}", formatCount(headers.length), formatCount(headerCount))}
+        </p>
       )}
       <dl class="facts code">
         {headers.map(({ name, value }) => (

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
-import { beginnings, formats, type DisplayValue, type ShownRecord } from "../../src/api.ts";
-import { count, t, time } from "../language/language.ts";
-import { Failure } from "../parts/layout.tsx";
+import { startPositions, formats, type DisplayValue, type ShownRecord } from "../../src/api.ts";
+import { formatCount, t, formatTime } from "../language/language.ts";
+import { ErrorMessage } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { choiceParam, linkWith, queryParam } from "../route.ts";
 import { RecordDrawer, TransactionBadge } from "./record-drawer.tsx";
@@ -14,7 +14,7 @@ const columns: Column<ShownRecord>[] = [
   {
     title: "Time",
     variant: "minor",
-    cell: ({ timestampMs }) => <span class="hint">{time(timestampMs)}</span>,
+    cell: ({ timestampMs }) => <span class="hint">{formatTime(timestampMs)}</span>,
   },
   { title: "Partition", variant: "number minor", cell: ({ partition }) => partition },
   {
@@ -30,26 +30,26 @@ const columns: Column<ShownRecord>[] = [
       </a>
     ),
   },
-  { title: "Key", variant: "key", cell: ({ key }) => <Line shown={key} /> },
+  { title: "Key", variant: "key", cell: ({ key }) => <PayloadPreview payload={key} /> },
   {
     title: "Value",
     variant: "value",
     cell: (record) => (
       <>
-        <TransactionBadge {...record} /> <Line shown={record.value} />
+        <TransactionBadge {...record} /> <PayloadPreview payload={record.value} />
       </>
     ),
   },
 ];
 
-function Line({ shown }: { shown: DisplayValue | null }): VNode {
-  if (shown === null) return <i class="hint">null</i>;
+function PayloadPreview({ payload }: { payload: DisplayValue | null }): VNode {
+  if (payload === null) return <i class="hint">null</i>;
   return (
     <>
-      {shown.format !== "text" && shown.format !== "json" && (
-        <span class="tag">{shown.format}</span>
+      {payload.format !== "text" && payload.format !== "json" && (
+        <span class="tag">{payload.format}</span>
       )}{" "}
-      <code>{shown.text}</code>
+      <code>{payload.text}</code>
     </>
   );
 }
@@ -61,31 +61,31 @@ export function Records({
   topic: string;
   partitions: readonly number[];
 }): VNode {
-  const read = {
+  const payloadFormats = {
     keyFormat: choiceParam("keyFormat", formats),
     valueFormat: choiceParam("valueFormat", formats),
   };
   const search = {
     topic,
-    ...read,
+    ...payloadFormats,
     partition: queryParam("partition"),
-    from: choiceParam("from", beginnings),
+    from: choiceParam("from", startPositions),
     at: Number(queryParam("at")),
     mode: choiceParam("mode", ["text", "cel"] as const),
     filter: queryParam("filter"),
   };
 
-  const searching = useSearch(search);
-  const { records, state, rest } = searching;
+  const searchHandle = useSearch(search);
+  const { records, state, rest } = searchHandle;
   const [partition = 0, offset] = queryParam("record").split(":").map(Number);
   const waitingText = search.from === "live" ? "Waiting for new records…" : "Loading…";
 
   return (
     <div class="card">
-      <SearchForm search={search} partitions={partitions} onSame={searching.run} />
-      <Progress {...searching} isLive={search.from === "live"} />
-      <Failure error={searching.error} />
-      {searching.warnings.map((warning) => (
+      <SearchForm search={search} partitions={partitions} onResubmit={searchHandle.run} />
+      <Progress {...searchHandle} isLive={search.from === "live"} />
+      <ErrorMessage error={searchHandle.error} />
+      {searchHandle.warnings.map((warning) => (
         <p class="note warn">{warning}</p>
       ))}
       <Table
@@ -93,16 +93,20 @@ export function Records({
         columns={columns}
         rows={records}
         keyOf={recordId}
-        rowsAtFirst={Infinity}
+        initialRowCount={Infinity}
         empty={state === "running" ? waitingText : "No records were found."}
       />
       {rest.length > 0 && (
         <div class="card-foot">
-          <button onClick={() => searching.run(rest)}>{t("Show more")}</button>
+          <button onClick={() => searchHandle.run(rest)}>{t("Show more")}</button>
         </div>
       )}
       {offset !== undefined && (
-        <RecordDrawer key={queryParam("record")} {...{ topic, partition, offset }} {...read} />
+        <RecordDrawer
+          key={queryParam("record")}
+          {...{ topic, partition, offset }}
+          {...payloadFormats}
+        />
       )}
     </div>
   );
@@ -122,9 +126,11 @@ function Progress({
       <span role="status" class={isRunning ? "pulse" : ""}>
         {isRunning
           ? t(isLive && progress ? "Listening" : "Searching")
-          : t(state === "done" ? "Shown: {0}" : "Stopped. Shown: {0}", count(records.length))}
+          : t(state === "done" ? "Shown: {0}" : "Stopped. Shown: {0}", formatCount(records.length))}
       </span>
-      {progress && <span>{t("{0} of {1} read", count(progress.done), count(progress.total))}</span>}
+      {progress && (
+        <span>{t("{0} of {1} read", formatCount(progress.done), formatCount(progress.total))}</span>
+      )}
       {isRunning && !isLive && progress && (
         <progress aria-label={t("Searching")} value={progress.done} max={progress.total} />
       )}

@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Format, Search } from "../../src/api.ts";
-import { t, time, timeMsOf, type Text } from "../language/language.ts";
+import { t, formatTime, timeMsOf, type Text } from "../language/language.ts";
 import { withAllOption, Field, fieldsOf, Select, selectOptions } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
 
-const beginnings: Record<Search["from"], Text> = {
+const startLabels: Record<Search["from"], Text> = {
   newest: "Newest",
   oldest: "Oldest",
   offset: "An offset",
@@ -22,20 +22,20 @@ const formats: Record<Format, Text> = {
   hex: "Hex",
   registry: "Schema",
 };
-const FIRST_LOOK_BACK_MS = 3_600_000;
+const DEFAULT_LOOKBACK_MS = 3_600_000;
 
 interface Props {
   readonly search: Omit<Search, "rest">;
   readonly partitions: readonly number[];
   /** Called when the form is submitted without changes. */
-  readonly onSame: () => void;
+  readonly onResubmit: () => void;
 }
 
 /** The record search form, with its state in the URL. Selects apply at once, and text on Enter. */
-export function SearchForm({ search, partitions, onSame }: Props): VNode {
+export function SearchForm({ search, partitions, onResubmit }: Props): VNode {
   const { from, at, mode, filter } = search;
-  const typed = useRef<HTMLInputElement>(null);
-  useLayoutEffect(() => void (typed.current!.value = filter), [filter]);
+  const filterInput = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => void (filterInput.current!.value = filter), [filter]);
 
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -45,10 +45,10 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
       filter: field("filter"),
       at: from === "time" ? timeMsOf(field("at")) : field("at"),
     });
-    if (location.hash === before) onSame();
+    if (location.hash === before) onResubmit();
   };
 
-  const choose = (
+  const renderSelect = (
     label: Text,
     name: "from" | "partition" | "mode" | "keyFormat" | "valueFormat",
     choices: [string, string][],
@@ -56,13 +56,13 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
     <Select
       {...{ label, name, choices }}
       value={search[name]}
-      onChange={(value) => setQueryParams({ ...resetBy(name, value), [name]: value })}
+      onChange={(value) => setQueryParams({ ...paramsToReset(name, value), [name]: value })}
     />
   );
 
   return (
     <form class="search" role="search" onSubmit={submit}>
-      {choose("From", "from", selectOptions(beginnings))}
+      {renderSelect("From", "from", selectOptions(startLabels))}
       {from === "offset" && (
         <Field label="Offset">
           <input name="at" type="number" min="0" defaultValue={String(at)} required />
@@ -70,16 +70,16 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
       )}
       {from === "time" && (
         <Field label="Time">
-          <input name="at" type="datetime-local" step="1" defaultValue={time(at)} required />
+          <input name="at" type="datetime-local" step="1" defaultValue={formatTime(at)} required />
         </Field>
       )}
-      {choose("Partition", "partition", withAllOption(partitions))}
-      {choose("Key format", "keyFormat", selectOptions(formats))}
-      {choose("Value format", "valueFormat", selectOptions(formats))}
-      {choose("Search by", "mode", selectOptions(modes))}
+      {renderSelect("Partition", "partition", withAllOption(partitions))}
+      {renderSelect("Key format", "keyFormat", selectOptions(formats))}
+      {renderSelect("Value format", "valueFormat", selectOptions(formats))}
+      {renderSelect("Search by", "mode", selectOptions(modes))}
       <div class="query">
         <input
-          ref={typed}
+          ref={filterInput}
           name="filter"
           type="search"
           spellcheck={false}
@@ -96,10 +96,10 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
 }
 
 /** Returns the parameters to reset when the search mode or start position changes. */
-function resetBy(name: string, value: string): Record<string, string | number> {
+function paramsToReset(name: string, value: string): Record<string, string | number> {
   if (name === "mode") return { filter: "" };
   if (name !== "from") return {};
   return {
-    at: value === "time" ? window.Date.now() - FIRST_LOOK_BACK_MS : value === "offset" ? 0 : "",
+    at: value === "time" ? window.Date.now() - DEFAULT_LOOKBACK_MS : value === "offset" ? 0 : "",
   };
 }

@@ -22,7 +22,7 @@ export interface SearchHandle extends SearchResults {
   readonly stop: () => void;
 }
 
-const BEGUN: SearchResults = {
+const INITIAL_RESULTS: SearchResults = {
   state: "running",
   records: [],
   progress: undefined,
@@ -36,21 +36,24 @@ const BEGUN: SearchResults = {
  * scan on the server.
  */
 export function useSearch(search: Omit<Search, "rest">): SearchHandle {
-  const [found, setFound] = useState(BEGUN);
-  const running = useRef(new AbortController());
+  const [results, setResults] = useState(INITIAL_RESULTS);
+  const abortController = useRef(new AbortController());
   const isLive = search.from === "live";
 
   const read = async (rest: readonly OffsetRange[]): Promise<void> => {
-    running.current.abort();
-    const { signal } = (running.current = new AbortController());
-    const take = (event: SearchEvent): void =>
-      setFound((before) => (signal.aborted ? before : withEvent(before, event, { isLive })));
+    abortController.current.abort();
+    const { signal } = (abortController.current = new AbortController());
+    const onEvent = (event: SearchEvent): void =>
+      setResults((before) => (signal.aborted ? before : withEvent(before, event, { isLive })));
 
-    setFound(({ records }) => ({ ...BEGUN, records: rest.length === 0 ? [] : records }));
+    setResults(({ records }) => ({
+      ...INITIAL_RESULTS,
+      records: rest.length === 0 ? [] : records,
+    }));
     try {
-      for await (const event of searchEvents({ ...search, rest }, signal)) take(event);
+      for await (const event of searchEvents({ ...search, rest }, signal)) onEvent(event);
     } catch (error) {
-      take({ error: (error as Error).message });
+      onEvent({ error: (error as Error).message });
     }
   };
 
@@ -60,16 +63,16 @@ export function useSearch(search: Omit<Search, "rest">): SearchHandle {
     run();
     if (!isLive) document.addEventListener(RECORDS_CHANGED, rerun);
     return () => {
-      running.current.abort();
+      abortController.current.abort();
       document.removeEventListener(RECORDS_CHANGED, rerun);
     };
   }, [JSON.stringify(search)]);
 
   const stop = (): void => {
-    running.current.abort();
-    setFound((before) => ({ ...before, state: "stopped" }));
+    abortController.current.abort();
+    setResults((before) => ({ ...before, state: "stopped" }));
   };
-  return { ...found, run, stop };
+  return { ...results, run, stop };
 }
 
 function withEvent(

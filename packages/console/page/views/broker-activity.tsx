@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import type { RequestRow } from "../../src/api.ts";
-import { count, NONE, size, t } from "../language/language.ts";
-import { Card, Figures } from "../parts/layout.tsx";
+import { formatCount, NONE, formatSize, t } from "../language/language.ts";
+import { Card, StatList } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { useQuery } from "../server.ts";
 
@@ -15,7 +15,7 @@ const columns: Column<RequestRow>[] = [
     title: "Requests/s",
     variant: "number",
     sort: "perSecond",
-    cell: ({ perSecond }) => count(perSecond),
+    cell: ({ perSecond }) => formatCount(perSecond),
   },
   {
     title: "Median",
@@ -46,10 +46,10 @@ export function BrokerActivity({ name }: { name: string }): VNode | null {
   const used = data.diskUsedFraction;
   return (
     <>
-      <Figures
+      <StatList
         figures={[
-          ["Bytes in/s", size(data.bytesInPerSecond)],
-          ["Bytes out/s", size(data.bytesOutPerSecond)],
+          ["Bytes in/s", formatSize(data.bytesInPerSecond)],
+          ["Bytes out/s", formatSize(data.bytesOutPerSecond)],
           ["Disk used", used === null ? NONE : `${Math.round(100 * used)}%`],
           ["Disk sync (p99)", milliseconds(data.syncP99Ms)],
         ]}

@@ -1,28 +1,33 @@
 import type { VNode } from "preact";
 import type { BrokerRow } from "../../src/api.ts";
-import { count, NONE, size, t } from "../language/language.ts";
-import { Figures, Heading, Loaded } from "../parts/layout.tsx";
+import { formatCount, NONE, formatSize, t } from "../language/language.ts";
+import { StatList, Heading, QueryResult } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { link } from "../route.ts";
 import { useQuery } from "../server.ts";
 import { BrokerActivity } from "./broker-activity.tsx";
 import { Configs } from "./configs.tsx";
 
-const figures: Column<BrokerRow>[] = [
+const statColumns: Column<BrokerRow>[] = [
   { title: "Rack", variant: "minor", cell: ({ rack }) => rack ?? NONE },
-  { title: "Leaders", variant: "number", sort: "leaders", cell: ({ leaders }) => count(leaders) },
+  {
+    title: "Leaders",
+    variant: "number",
+    sort: "leaders",
+    cell: ({ leaders }) => formatCount(leaders),
+  },
   {
     title: "Replicas",
     variant: "number minor",
     sort: "replicas",
-    cell: ({ replicas }) => count(replicas),
+    cell: ({ replicas }) => formatCount(replicas),
   },
-  { title: "On disk", variant: "number", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  { title: "On disk", variant: "number", sort: "bytes", cell: ({ bytes }) => formatSize(bytes) },
   {
     title: "Free space",
     variant: "number minor",
     sort: "usableBytes",
-    cell: ({ usableBytes }) => size(usableBytes),
+    cell: ({ usableBytes }) => formatSize(usableBytes),
   },
 ];
 
@@ -40,7 +45,7 @@ const columns: Column<BrokerRow>[] = [
       </>
     ),
   },
-  ...figures,
+  ...statColumns,
 ];
 
 export function Brokers(): VNode {
@@ -48,13 +53,13 @@ export function Brokers(): VNode {
   return (
     <>
       <Heading title={t("Brokers")} />
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(rows) => (
           <div class="card">
             <Table label="Brokers" columns={columns} rows={rows} keyOf={({ nodeId }) => nodeId} />
           </div>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -63,10 +68,10 @@ export function Broker({ name }: { name: string }): VNode {
   const row = useQuery("brokers", {}).data?.find(({ nodeId }) => String(nodeId) === name);
   return (
     <>
-      <Heading title={t("Broker {0}", name)} above="Brokers">
+      <Heading title={t("Broker {0}", name)} breadcrumb="Brokers">
         {row && <span class="tag">{row.address}</span>}
       </Heading>
-      {row && <Figures figures={figures.map(({ title, cell }) => [title, cell(row)])} />}
+      {row && <StatList figures={statColumns.map(({ title, cell }) => [title, cell(row)])} />}
       <BrokerActivity name={name} />
       <Configs type="broker" name={name} />
     </>

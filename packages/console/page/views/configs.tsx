@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { useContext } from "preact/hooks";
 import type { ConfigRow } from "../../src/api.ts";
-import { duration, NONE, size, t, type Text } from "../language/language.ts";
-import { Action, Field, Form, isSearched, MayChange, SearchBox } from "../parts/forms.tsx";
-import { Card, Loaded } from "../parts/layout.tsx";
+import { duration, NONE, formatSize, t, type Text } from "../language/language.ts";
+import { Action, Field, Form, matchesSearch, CanWriteContext, SearchBox } from "../parts/forms.tsx";
+import { Card, QueryResult } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { change, useQuery } from "../server.ts";
+import { runMutation, useQuery } from "../server.ts";
 
 const sources: Readonly<Record<string, Text>> = {
   topicConfig: "This topic",
@@ -45,30 +45,35 @@ const columns: Column<ConfigRow>[] = [
 function humanReadable({ name, value }: ConfigRow): string {
   const number = Number(value);
   if (!Number.isSafeInteger(number) || number < 1_000) return "";
-  return name.endsWith(".ms") ? duration(number) : name.endsWith(".bytes") ? size(number) : "";
+  return name.endsWith(".ms")
+    ? duration(number)
+    : name.endsWith(".bytes")
+      ? formatSize(number)
+      : "";
 }
 
 export function Configs(resource: { type: "topic" | "broker"; name: string }): VNode {
   const query = useQuery("configs", resource, { once: resource.type === "broker" });
-  const editing: Column<ConfigRow> = {
+  const editColumn: Column<ConfigRow> = {
     title: "Change",
     variant: "number",
     cell: (row) => <Edit topic={resource.name} row={row} />,
   };
-  const all = useContext(MayChange) && resource.type === "topic" ? [...columns, editing] : columns;
+  const allColumns =
+    useContext(CanWriteContext) && resource.type === "topic" ? [...columns, editColumn] : columns;
 
   return (
     <Card title="Configuration" tools={<SearchBox label="Find a key" />}>
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(rows) => (
           <Table
             label="Configuration"
-            columns={all}
-            rows={rows.filter(({ name, value }) => isSearched(`${name}=${value ?? ""}`))}
+            columns={allColumns}
+            rows={rows.filter(({ name, value }) => matchesSearch(`${name}=${value ?? ""}`))}
             keyOf={({ name }) => name}
           />
         )}
-      </Loaded>
+      </QueryResult>
     </Card>
   );
 }
@@ -80,7 +85,7 @@ function Edit({ topic, row }: { topic: string; row: ConfigRow }): VNode {
         <Form
           action="Save"
           onSubmit={(field) =>
-            change("configureTopic", {
+            runMutation("configureTopic", {
               topic,
               key: row.name,
               value: field("reset") === "" ? field("value") : null,

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { t } from "../language/language.ts";
 import { DeletionForm } from "../parts/forms.tsx";
 import { link } from "../route.ts";
-import { change } from "../server.ts";
+import { runMutation } from "../server.ts";
 
 export function DeleteGroup({ groupId, memberCount }: GroupLag): VNode {
   if (memberCount > 0)
@@ -14,7 +14,7 @@ export function DeleteGroup({ groupId, memberCount }: GroupLag): VNode {
     );
 
   const remove = async (typed: string): Promise<void> => {
-    await change("deleteGroup", { group: groupId, typed });
+    await runMutation("deleteGroup", { group: groupId, typed });
     location.hash = link("groups");
   };
   return (

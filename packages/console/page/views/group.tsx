@@ -8,11 +8,11 @@ import {
   type PartitionLag,
 } from "@naru/monitor/words";
 import type { VNode } from "preact";
-import { count, duration, NONE, t, waiting } from "../language/language.ts";
+import { formatCount, duration, NONE, t, formatWaitingTime } from "../language/language.ts";
 import { Chart } from "../parts/chart.tsx";
 import { Action, withAllOption, Select } from "../parts/forms.tsx";
 import { lagColumns, shownLag } from "../parts/health.tsx";
-import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
+import { Card, StatList, Heading, QueryResult, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { setQueryParams, choiceParam, link, queryParam } from "../route.ts";
 import { useQuery } from "../server.ts";
@@ -78,7 +78,7 @@ export function Group({ name }: { name: string }): VNode {
 
   return (
     <>
-      <Heading title={name} above="Groups">
+      <Heading title={name} breadcrumb="Groups">
         {data && <Action title="Delete the group">{() => <DeleteGroup {...data} />}</Action>}
         {data && (
           <Action title="Reset offsets">
@@ -86,20 +86,20 @@ export function Group({ name }: { name: string }): VNode {
           </Action>
         )}
       </Heading>
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(group) => (
           <>
             <div class="card">
               <GroupHealth group={group} />
             </div>
-            <Figures
+            <StatList
               figures={[
-                ["Lag", count(shownLag(group))],
-                ["Waiting time", waiting(group)],
-                ["Records in/s", count(group.recordsPerSecond?.in)],
-                ["Committed/s", count(group.recordsPerSecond?.out)],
+                ["Lag", formatCount(shownLag(group))],
+                ["Waiting time", formatWaitingTime(group)],
+                ["Records in/s", formatCount(group.recordsPerSecond?.in)],
+                ["Committed/s", formatCount(group.recordsPerSecond?.out)],
                 ["Members", group.memberCount],
-                ["Records lost", count(group.lostRecords)],
+                ["Records lost", formatCount(group.lostRecords)],
               ]}
             />
             <History {...group} />
@@ -115,7 +115,7 @@ export function Group({ name }: { name: string }): VNode {
             <Members {...group} />
           </>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -146,7 +146,7 @@ function History({ groupId, topics }: GroupLag): VNode {
 
   return (
     <Card title="History" tools={tools}>
-      <Loaded query={query}>{(history) => <Charts history={history} />}</Loaded>
+      <QueryResult query={query}>{(history) => <Charts history={history} />}</QueryResult>
     </Card>
   );
 }
@@ -163,7 +163,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
       <Chart
         title="Lag"
         history={history}
-        format={count}
+        format={formatCount}
         lines={[{ label: "Lag", field: "lag", colour: "--first-line" }]}
       />
       <Chart
@@ -175,7 +175,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
       <Chart
         title="Records per second"
         history={history}
-        format={count}
+        format={formatCount}
         lines={[
           { label: "In/s", field: "inPerSecond", colour: "--third-line" },
           { label: "Out/s", field: "outPerSecond", colour: "--first-line" },
@@ -184,13 +184,13 @@ function Charts({ history }: { history: LagHistory }): VNode {
       <Chart
         title="Members"
         history={history}
-        format={count}
+        format={formatCount}
         lines={[{ label: "Members", field: "members", colour: "--third-line" }]}
       />
       <p class="hint">
         {t(
           "Dashed lines mark rebalances: {0} in this time range.",
-          count(history.points.reduce((sum, { rebalances }) => sum + rebalances, 0)),
+          formatCount(history.points.reduce((sum, { rebalances }) => sum + rebalances, 0)),
         )}
       </p>
     </div>
@@ -224,7 +224,7 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
       variant: "number",
       cell: ({ memberId }) => {
         const lags = (partitionsByMember.get(memberId) ?? []).flatMap(({ lag }) => lag ?? []);
-        return lags.length === 0 ? NONE : count(lags.reduce((sum, lag) => sum + lag));
+        return lags.length === 0 ? NONE : formatCount(lags.reduce((sum, lag) => sum + lag));
       },
     },
   ];

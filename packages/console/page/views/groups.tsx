@@ -1,12 +1,12 @@
 import { nextStepText, reasonText } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { count, lagMessages, t, time, type Text } from "../language/language.ts";
+import { formatCount, lagMessages, t, formatTime, type Text } from "../language/language.ts";
 import { AlertExplanation, AlertLabel } from "../parts/alert.tsx";
 import { CauseLabel } from "../parts/cause.tsx";
-import { isSearched, SearchBox } from "../parts/forms.tsx";
+import { matchesSearch, SearchBox } from "../parts/forms.tsx";
 import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
-import { Heading, Loaded } from "../parts/layout.tsx";
+import { Heading, QueryResult } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { link, queryParam } from "../route.ts";
 import { useQuery } from "../server.ts";
@@ -18,13 +18,13 @@ export function Groups(): VNode {
       <Heading title={t("Groups")}>
         <SearchBox label="Find a group" />
       </Heading>
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(rows) => (
           <div class="card">
-            <GroupTable rows={rows.filter(({ groupId }) => isSearched(groupId))} />
+            <GroupTable rows={rows.filter(({ groupId }) => matchesSearch(groupId))} />
           </div>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -92,12 +92,12 @@ function GroupDetails(group: GroupRow): VNode {
           {t("Members")}: {memberCount}
         </small>
         <small>
-          {t("In/s")}: {count(recordsPerSecond?.in)}
+          {t("In/s")}: {formatCount(recordsPerSecond?.in)}
         </small>
         <small>
-          {t("Out/s")}: {count(recordsPerSecond?.out)}
+          {t("Out/s")}: {formatCount(recordsPerSecond?.out)}
         </small>
-        <small>{t("seen since {0}", time(sinceMs))}</small>
+        <small>{t("seen since {0}", formatTime(sinceMs))}</small>
       </div>
     </>
   );
@@ -123,7 +123,7 @@ export function GroupHealth({ group }: { group: GroupRow }): VNode {
         <div class="tools">
           <HealthBadge health={health} />
           <ShareTag {...group} />
-          <small>{t("seen since {0}", time(group.sinceMs))}</small>
+          <small>{t("seen since {0}", formatTime(group.sinceMs))}</small>
         </div>
         <Diagnosis {...group} />
       </div>

@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
 import { serverFlag, type Overview as Facts } from "../../src/api.ts";
-import { count, t } from "../language/language.ts";
+import { formatCount, t } from "../language/language.ts";
 import { Icon } from "../parts/icon.tsx";
-import { Card, CommandLine, Figures, Heading, Loaded } from "../parts/layout.tsx";
+import { Card, CommandLine, StatList, Heading, QueryResult } from "../parts/layout.tsx";
 import { Table } from "../parts/table.tsx";
 import { link } from "../route.ts";
 import { useQuery } from "../server.ts";
@@ -15,27 +15,27 @@ export function Overview(): VNode {
   return (
     <>
       <Heading title={t("Overview")} />
-      <Loaded query={query}>
-        {(facts) =>
-          facts.brokers > 0 &&
-          (facts.topics === 0 ? <FirstSteps {...facts} /> : <Cluster {...facts} />)
+      <QueryResult query={query}>
+        {(overview) =>
+          overview.brokers > 0 &&
+          (overview.topics === 0 ? <GettingStarted {...overview} /> : <Cluster {...overview} />)
         }
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
 
-function Cluster(facts: Facts): VNode {
-  const unhealthy = facts.troubledGroups;
-  const hiddenCount = facts.troubledGroupCount - unhealthy.length;
-  const others = facts.worstGroups.filter(
+function Cluster(overview: Facts): VNode {
+  const unhealthy = overview.troubledGroups;
+  const hiddenCount = overview.troubledGroupCount - unhealthy.length;
+  const others = overview.worstGroups.filter(
     ({ groupId }) => !unhealthy.some((each) => each.groupId === groupId),
   );
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
 
   return (
     <>
-      {unhealthy.length + facts.ailingTopics.length === 0 ? (
+      {unhealthy.length + overview.ailingTopics.length === 0 ? (
         <p class="note good all-well">
           <Icon name="check" />
           {t("All consumer groups are healthy, and all replicas are in sync.")}
@@ -44,11 +44,13 @@ function Cluster(facts: Facts): VNode {
         <Card
           title="Needs attention"
           tools={
-            hiddenCount > 0 && <a href={link("groups")}>{t("{0} more", count(hiddenCount))}</a>
+            hiddenCount > 0 && (
+              <a href={link("groups")}>{t("{0} more", formatCount(hiddenCount))}</a>
+            )
           }
         >
           {unhealthy.length > 0 && <GroupTable label="Needs attention" rows={unhealthy} />}
-          {facts.ailingTopics.map((topic) => (
+          {overview.ailingTopics.map((topic) => (
             <div class="verdict">
               <p>
                 <TopicName {...topic} />
@@ -57,14 +59,14 @@ function Cluster(facts: Facts): VNode {
           ))}
         </Card>
       )}
-      <Figures
+      <StatList
         figures={[
-          ["Records in/s", count(facts.inPerSecond)],
-          ["Unread records", count(facts.unread)],
-          ["Topics", count(facts.topics)],
-          ["Partitions", count(facts.partitions)],
-          ["Groups", count(facts.groups)],
-          ["Brokers", facts.brokers],
+          ["Records in/s", formatCount(overview.inPerSecond)],
+          ["Unread records", formatCount(overview.unread)],
+          ["Topics", formatCount(overview.topics)],
+          ["Partitions", formatCount(overview.partitions)],
+          ["Groups", formatCount(overview.groups)],
+          ["Brokers", overview.brokers],
         ]}
       />
       {(others.length > 0 || unhealthy.length === 0) && (
@@ -76,7 +78,7 @@ function Cluster(facts: Facts): VNode {
         <Table
           label="Busiest topics"
           columns={columns}
-          rows={facts.busiestTopics}
+          rows={overview.busiestTopics}
           keyOf={({ name }) => name}
         />
       </Card>
@@ -84,7 +86,7 @@ function Cluster(facts: Facts): VNode {
   );
 }
 
-function FirstSteps({ bootstrapServers }: Facts): VNode {
+function GettingStarted({ bootstrapServers }: Facts): VNode {
   const serverArg = serverFlag(bootstrapServers);
   const steps = [
     ["Create a topic", "naru topic create greetings --partitions 3"],

@@ -2,17 +2,17 @@ import type { GroupLag } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PlannedOffset } from "../../src/api.ts";
-import { count, NONE, t, timeMsOf } from "../language/language.ts";
+import { formatCount, NONE, t, timeMsOf } from "../language/language.ts";
 import {
   withAllOption,
   Field,
   Form,
   Select,
   selectOptions,
-  type FieldOf,
+  type FieldGetter,
 } from "../parts/forms.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { runQuery, change } from "../server.ts";
+import { runQuery, runMutation } from "../server.ts";
 
 const targets = {
   earliest: "Earliest offset",
@@ -29,7 +29,7 @@ const columns: Column<PlannedOffset>[] = [
   {
     title: "New lag",
     variant: "number minor",
-    cell: ({ offset, endOffset }) => count(endOffset - offset),
+    cell: ({ offset, endOffset }) => formatCount(endOffset - offset),
   },
 ];
 
@@ -44,9 +44,9 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
       </p>
     );
 
-  const submit = async (field: FieldOf): Promise<void> => {
+  const submit = async (field: FieldGetter): Promise<void> => {
     if (plan !== undefined)
-      return change("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
+      return runMutation("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
     const value = to === "time" ? timeMsOf(field("time")) : Number(field("value"));
     setPlan(
       await runQuery("resetPlan", {
@@ -92,8 +92,8 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
 }
 
 function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
-  const moved = (sign: number): string =>
-    count(
+  const formatMovedCount = (sign: number): string =>
+    formatCount(
       plan.reduce(
         (sum, { offset, committed }) => sum + Math.max(0, sign * (offset - (committed ?? offset))),
         0,
@@ -108,11 +108,15 @@ function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
           columns={columns}
           rows={plan}
           keyOf={({ topic, partition }) => `${topic}-${partition}`}
-          rowsAtFirst={12}
+          initialRowCount={12}
         />
       </div>
       <p class="note warn" role="status">
-        {t("Records to skip: {0}. Records to reprocess: {1}.", moved(1), moved(-1))}
+        {t(
+          "Records to skip: {0}. Records to reprocess: {1}.",
+          formatMovedCount(1),
+          formatMovedCount(-1),
+        )}
       </p>
     </>
   );

@@ -3,7 +3,7 @@ import type { SubjectDetail, SubjectVersion } from "../../src/api.ts";
 import { NONE, t, type Text } from "../language/language.ts";
 import { Diff } from "../parts/diff.tsx";
 import { SearchBox } from "../parts/forms.tsx";
-import { Card, Copy, Figures, Heading, Loaded } from "../parts/layout.tsx";
+import { Card, CopyButton, StatList, Heading, QueryResult } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { indentedTokens } from "../records/payload.tsx";
 import { setQueryParams, link, queryParam } from "../route.ts";
@@ -40,7 +40,7 @@ export function Schemas(): VNode {
       <Heading title={t("Schemas")}>
         <SearchBox label="Find a subject" />
       </Heading>
-      <Loaded query={useQuery("subjects", {})}>
+      <QueryResult query={useQuery("subjects", {})}>
         {(names) => (
           <div class="card">
             <Table
@@ -52,7 +52,7 @@ export function Schemas(): VNode {
             />
           </div>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -61,10 +61,10 @@ export function Subject({ name }: { name: string }): VNode {
   const input = { subject: name, version: queryParam("version"), base: queryParam("base") };
   return (
     <>
-      <Heading title={name} above="Schemas" />
-      <Loaded query={useQuery("subject", input, { once: true })}>
+      <Heading title={name} breadcrumb="Schemas" />
+      <QueryResult query={useQuery("subject", input, { once: true })}>
         {(detail) => <Version {...detail} />}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -87,13 +87,13 @@ function Version({ versions, shown, base, compatibility }: SubjectDetail): VNode
       {select("Version", shown.version, (version) => setQueryParams({ version, base: "" }))}
       {versions.length > 1 &&
         select("Compare with", compared.version, (version) => setQueryParams({ base: version }))}
-      <Copy text={shown.schema} />
+      <CopyButton text={shown.schema} />
     </>
   );
 
   return (
     <>
-      <Figures
+      <StatList
         figures={[
           ["Format", typeNames[shown.schemaType]],
           ["Schema ID", shown.id],

@@ -1,14 +1,14 @@
 import type { VNode } from "preact";
 import type { TopicRow } from "../../src/api.ts";
-import { count, t } from "../language/language.ts";
-import { Action, DeletionForm, Field, Form, pairsOf, type FieldOf } from "../parts/forms.tsx";
+import { formatCount, t } from "../language/language.ts";
+import { Action, DeletionForm, Field, Form, pairsOf, type FieldGetter } from "../parts/forms.tsx";
 import { RECORDS_CHANGED } from "../records/use-search.ts";
 import { link } from "../route.ts";
-import { change } from "../server.ts";
+import { runMutation } from "../server.ts";
 
-async function create(field: FieldOf): Promise<void> {
+async function create(field: FieldGetter): Promise<void> {
   const topic = field("topic").trim();
-  await change("createTopic", {
+  await runMutation("createTopic", {
     topic,
     partitions: field("partitions"),
     replicas: field("replicas"),
@@ -49,7 +49,9 @@ export function AddPartitions({ name, partitions }: TopicRow): VNode {
         <Form
           action="Add"
           onSubmit={(field) =>
-            change("addPartitions", { topic: name, partitions: field("partitions") }).then(close)
+            runMutation("addPartitions", { topic: name, partitions: field("partitions") }).then(
+              close,
+            )
           }
         >
           <Field label="Total partitions">
@@ -74,7 +76,7 @@ export function AddPartitions({ name, partitions }: TopicRow): VNode {
 
 export function EmptyTopic({ name, records, readers }: TopicRow): VNode {
   const empty = async (typed: string): Promise<void> => {
-    await change("emptyTopic", { topic: name, typed });
+    await runMutation("emptyTopic", { topic: name, typed });
     document.dispatchEvent(new Event(RECORDS_CHANGED));
   };
 
@@ -87,7 +89,7 @@ export function EmptyTopic({ name, records, readers }: TopicRow): VNode {
           warning={t(
             "All records of {0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
             name,
-            count(records),
+            formatCount(records),
             readers,
           )}
           onConfirm={(typed) => empty(typed).then(close)}
@@ -99,7 +101,7 @@ export function EmptyTopic({ name, records, readers }: TopicRow): VNode {
 
 export function DeleteTopic({ name, records, readers }: TopicRow): VNode {
   const remove = async (typed: string): Promise<void> => {
-    await change("deleteTopic", { topic: name, typed });
+    await runMutation("deleteTopic", { topic: name, typed });
     location.hash = link("topics");
   };
 
@@ -112,7 +114,7 @@ export function DeleteTopic({ name, records, readers }: TopicRow): VNode {
           warning={t(
             "{0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
             name,
-            count(records),
+            formatCount(records),
             readers,
           )}
           onConfirm={remove}

@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
 import type { PartitionRow, TopicDetail } from "../../src/api.ts";
-import { count, NONE, size, t } from "../language/language.ts";
+import { formatCount, NONE, formatSize, t } from "../language/language.ts";
 import { Action } from "../parts/forms.tsx";
 import { lagColumns } from "../parts/health.tsx";
-import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
+import { Card, StatList, Heading, QueryResult, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { ProduceForm } from "../records/produce-form.tsx";
 import { Records } from "../records/records.tsx";
@@ -13,7 +13,7 @@ import { Configs } from "./configs.tsx";
 import { GroupLink } from "./groups.tsx";
 import { AddPartitions, DeleteTopic, EmptyTopic } from "./topic-actions.tsx";
 
-type Reader = TopicDetail["readers"][number];
+type ConsumerGroupRow = TopicDetail["readers"][number];
 
 const tabs = {
   records: "Records",
@@ -22,9 +22,9 @@ const tabs = {
   configuration: "Configuration",
 } as const;
 
-const readerColumns: Column<Reader>[] = [
-  { title: "Group", variant: "main", cell: (reader) => <GroupLink {...reader} /> },
-  ...lagColumns<Reader>(),
+const groupColumns: Column<ConsumerGroupRow>[] = [
+  { title: "Group", variant: "main", cell: (group) => <GroupLink {...group} /> },
+  ...lagColumns<ConsumerGroupRow>(),
 ];
 
 const partitionColumns: Column<PartitionRow>[] = [
@@ -59,12 +59,12 @@ const partitionColumns: Column<PartitionRow>[] = [
     sort: "endOffset",
     cell: ({ endOffset }) => endOffset ?? NONE,
   },
-  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => formatSize(bytes) },
   {
     title: "In/s",
     variant: "number minor",
     sort: "inPerSecond",
-    cell: ({ inPerSecond }) => count(inPerSecond),
+    cell: ({ inPerSecond }) => formatCount(inPerSecond),
   },
 ];
 
@@ -74,7 +74,7 @@ export function Topic({ name }: { name: string }): VNode {
 
   return (
     <>
-      <Heading title={name} above="Topics">
+      <Heading title={name} breadcrumb="Topics">
         {query.data && (
           <>
             <DeleteTopic {...query.data.row} />
@@ -85,17 +85,17 @@ export function Topic({ name }: { name: string }): VNode {
           </>
         )}
       </Heading>
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {({ row, partitions, readers }) => (
           <>
-            <Figures
+            <StatList
               figures={[
-                ["Records", count(row.records)],
-                ["Size", size(row.bytes)],
-                ["Records in/s", count(row.inPerSecond)],
-                ["Partitions", count(row.partitions)],
+                ["Records", formatCount(row.records)],
+                ["Size", formatSize(row.bytes)],
+                ["Records in/s", formatCount(row.inPerSecond)],
+                ["Partitions", formatCount(row.partitions)],
                 ["Replicas", row.replicas],
-                ["Highest lag", count(row.lag)],
+                ["Highest lag", formatCount(row.lag)],
               ]}
             />
             <Tabs name="tab" label="Topic" current={tab} choices={tabs} />
@@ -112,21 +112,21 @@ export function Topic({ name }: { name: string }): VNode {
                 />
               </Card>
             )}
-            {tab === "readers" && <Readers readers={readers} />}
+            {tab === "readers" && <ConsumerGroups readers={readers} />}
             {tab === "configuration" && <Configs type="topic" name={name} />}
           </>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
 
-function Readers({ readers }: Pick<TopicDetail, "readers">): VNode {
+function ConsumerGroups({ readers }: Pick<TopicDetail, "readers">): VNode {
   return (
     <div class="card">
       <Table
         label="Consumer groups"
-        columns={readerColumns}
+        columns={groupColumns}
         rows={readers}
         keyOf={({ groupId }) => groupId}
         empty="No consumer groups yet."

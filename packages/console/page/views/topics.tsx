@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { TopicRow } from "../../src/api.ts";
-import { count, size, t } from "../language/language.ts";
+import { formatCount, formatSize, t } from "../language/language.ts";
 import { SearchBox } from "../parts/forms.tsx";
 import { shownLag } from "../parts/health.tsx";
-import { Heading, Loaded } from "../parts/layout.tsx";
-import { ROWS_AT_FIRST, Table, type Column } from "../parts/table.tsx";
+import { Heading, QueryResult } from "../parts/layout.tsx";
+import { INITIAL_ROW_COUNT, Table, type Column } from "../parts/table.tsx";
 import { setQueryParams, link, queryParam } from "../route.ts";
 import { useQuery } from "../server.ts";
 import { CreateTopic } from "./topic-actions.tsx";
@@ -16,15 +16,20 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     title: "Partitions",
     variant: "number minor",
     sort: "partitions",
-    cell: ({ partitions }) => count(partitions),
+    cell: ({ partitions }) => formatCount(partitions),
   },
-  { title: "Records", variant: "number", sort: "records", cell: ({ records }) => count(records) },
-  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  {
+    title: "Records",
+    variant: "number",
+    sort: "records",
+    cell: ({ records }) => formatCount(records),
+  },
+  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => formatSize(bytes) },
   {
     title: "In/s",
     variant: "number minor",
     sort: "inPerSecond",
-    cell: ({ inPerSecond }) => count(inPerSecond),
+    cell: ({ inPerSecond }) => formatCount(inPerSecond),
   },
   {
     title: "Consumer groups",
@@ -37,7 +42,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     variant: "number",
     sort: "lag",
     sortValue: shownLag,
-    cell: (row) => count(shownLag(row)),
+    cell: (row) => formatCount(shownLag(row)),
   },
 ];
 
@@ -58,7 +63,7 @@ export function TopicName({ name, leaderless, underReplicated }: TopicRow): VNod
 }
 
 export function Topics(): VNode {
-  const [limit, setLimit] = useState(ROWS_AT_FIRST);
+  const [limit, setLimit] = useState(INITIAL_ROW_COUNT);
   const [search, internal] = [queryParam("search"), queryParam("internal")];
   const query = useQuery("topics", { search, internal, sort: queryParam("sort"), limit });
 
@@ -76,7 +81,7 @@ export function Topics(): VNode {
         </label>
         <CreateTopic />
       </Heading>
-      <Loaded query={query}>
+      <QueryResult query={query}>
         {(found) => (
           <div class="card">
             <Table
@@ -89,7 +94,7 @@ export function Topics(): VNode {
             />
           </div>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }

@@ -22,7 +22,10 @@ export function groups(call: HandlerContext): GroupRow[] {
 
 export function group(call: HandlerContext): GroupLag & GroupRow {
   const groupId = call.input.text("group");
-  return { ...(call.view.group(groupId) ?? noGroup(groupId)), alert: alertOf(groupId, call) };
+  return {
+    ...(call.view.group(groupId) ?? throwGroupNotFound(groupId)),
+    alert: alertOf(groupId, call),
+  };
 }
 
 function alertOf(groupId: string, { view, monitor }: HandlerContext): GroupRow["alert"] {
@@ -31,7 +34,7 @@ function alertOf(groupId: string, { view, monitor }: HandlerContext): GroupRow["
 
 export function history({ view, input, monitor }: HandlerContext): LagHistory {
   const [groupId, topic] = [input.text("group"), input.text("topic")];
-  const { isWhole } = view.viewedGroup(groupId) ?? noGroup(groupId);
+  const { isWhole } = view.viewedGroup(groupId) ?? throwGroupNotFound(groupId);
   if (topic === "" ? !isWhole : view.topic(topic) === undefined) {
     throw httpError(
       403,
@@ -45,10 +48,10 @@ export function history({ view, input, monitor }: HandlerContext): LagHistory {
 function smoothRates({ stepMs, points }: LagHistory): LagHistory {
   const count = Math.ceil(MINUTE_MS / stepMs);
   const meanAt = (index: number, field: "inPerSecond" | "outPerSecond"): number | null => {
-    const near = points
+    const windowPoints = points
       .slice(Math.max(0, index + 1 - count), index + 1)
       .filter(({ timeMs }) => points[index]!.timeMs - timeMs < MINUTE_MS);
-    const rates = near.flatMap((point) => point[field] ?? []);
+    const rates = windowPoints.flatMap((point) => point[field] ?? []);
     return rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate) / rates.length;
   };
   return {
@@ -103,7 +106,7 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
   const shareGroup = await findShareGroup(clusterBehind(caller.kafka), groupId, CALL_TIMEOUT);
   const described =
     shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
-  if (described.members.length > 0) hasMembers(groupId);
+  if (described.members.length > 0) throwGroupNotEmpty(groupId);
   const offsets = input.list("offsets").map((each) => each.recordLocation());
   if (shareGroup === undefined) {
     await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
@@ -116,13 +119,13 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
 
 /** Deletes a group of any type, with its offsets. Fails if the group has active members. */
 export async function deleteGroup({ input, caller, monitor }: HandlerContext): Promise<null> {
-  const groupId = input.confirmed("group");
+  const groupId = input.confirmedName("group");
   try {
     await caller.admin.deleteConsumerGroups([groupId], CALL_TIMEOUT);
   } catch (error) {
     const { code } = ((error as Error).cause ?? error) as { code?: string };
-    if (code === "NON_EMPTY_GROUP") hasMembers(groupId);
-    if (code === "GROUP_ID_NOT_FOUND") noGroup(groupId);
+    if (code === "NON_EMPTY_GROUP") throwGroupNotEmpty(groupId);
+    if (code === "GROUP_ID_NOT_FOUND") throwGroupNotFound(groupId);
     throw error;
   }
 
@@ -131,11 +134,11 @@ export async function deleteGroup({ input, caller, monitor }: HandlerContext): P
   return null;
 }
 
-function hasMembers(groupId: string): never {
+function throwGroupNotEmpty(groupId: string): never {
   throw httpError(409, `Group ${groupId} has active members. Stop its consumers first.`);
 }
 
-function noGroup(groupId: string): never {
+function throwGroupNotFound(groupId: string): never {
   throw httpError(
     404,
     `Group '${groupId}' does not exist, or you lack the DESCRIBE permission on it.`,

@@ -6,7 +6,7 @@ import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
-import type { OpenedRecord } from "../records/record-details.ts";
+import type { FullRecord } from "../records/record-details.ts";
 import { topicSubjects } from "./schemas.ts";
 
 /** Bounds the console's memory use. The topic's own size limit still applies. */
@@ -20,7 +20,7 @@ export function formatsOf(input: Input): Formats {
 }
 
 export async function record(call: HandlerContext): Promise<RecordDetail> {
-  const { shown, headers, raw } = await open(call);
+  const { shown, headers, raw } = await readRecord(call);
   const { deadLetterOrigin } = await import("../records/dead-letter-origin.ts");
   const bootstrapServers = clusterBehind(call.caller.kafka).bootstrapServers;
   return {
@@ -42,20 +42,20 @@ export async function produce(call: HandlerContext): Promise<RecordLocation> {
     return Buffer.from(digits, "hex");
   };
 
-  const entered = {
+  const draft = {
     topic: input.text("topic"),
     partition: input.optionalInteger("partition"),
     key: bytesOf("key"),
     value: bytesOf("value"),
     headers: input.pairs("headers"),
   };
-  return send(call, encoding === "text" ? await withSchemas(call, entered) : entered);
+  return send(call, encoding === "text" ? await withSchemas(call, draft) : draft);
 }
 
 /** Serializes the key and the value with the topic's latest schemas, if it has any. */
-async function withSchemas(call: HandlerContext, entered: ProducerRecord): Promise<ProducerRecord> {
+async function withSchemas(call: HandlerContext, draft: ProducerRecord): Promise<ProducerRecord> {
   const schemas = await topicSubjects(call);
-  if (Object.keys(schemas).length === 0) return entered;
+  if (Object.keys(schemas).length === 0) return draft;
 
   const encode = (await loadJsonText()).jsonRecordEncoder(call.registry!.rest, {
     schemas,
@@ -64,7 +64,7 @@ async function withSchemas(call: HandlerContext, entered: ProducerRecord): Promi
       throw new TypeError(`the schema has no field ${name}`);
     },
   });
-  return encode(entered);
+  return encode(draft);
 }
 
 /** Produces an exact copy of a record to the same partition, from its undecoded bytes. */
@@ -73,7 +73,7 @@ export async function produceAgain(call: HandlerContext): Promise<RecordLocation
   const {
     shown,
     raw: { key, value, headers },
-  } = await open(call);
+  } = await readRecord(call);
   if (headers.length < shown.headerCount)
     throw httpError(
       400,
@@ -88,12 +88,12 @@ export async function produceAgain(call: HandlerContext): Promise<RecordLocation
   });
 }
 
-async function open({
+async function readRecord({
   input,
   caller,
   filterWorkers,
   signal,
-}: HandlerContext): Promise<OpenedRecord> {
+}: HandlerContext): Promise<FullRecord> {
   const location = input.recordLocation();
   const range = { partition: location.partition, low: location.offset, high: location.offset + 1 };
   const chunk = await fetchChunk(caller.kafka, {
@@ -121,15 +121,15 @@ async function open({
   );
 }
 
-async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordLocation> {
+async function send({ caller }: HandlerContext, outgoing: ProducerRecord): Promise<RecordLocation> {
   // Validate first, since a producer would auto-create the topic or wait for the partition.
-  const { length } = (await caller.admin.describeTopic(sent.topic, CALL_TIMEOUT)).partitions;
-  if ((sent.partition ?? 0) >= length)
-    throw httpError(400, `The partition is ${sent.partition}, expected 0 to ${length - 1}.`);
+  const { length } = (await caller.admin.describeTopic(outgoing.topic, CALL_TIMEOUT)).partitions;
+  if ((outgoing.partition ?? 0) >= length)
+    throw httpError(400, `The partition is ${outgoing.partition}, expected 0 to ${length - 1}.`);
   await using producer = caller.kafka.producer({
     maxRequestSize: RECORD_BYTES_MAX,
     maxBlockMs: CALL_TIMEOUT.timeoutMs,
   });
-  const { topic, partition, offset } = await producer.send(sent);
+  const { topic, partition, offset } = await producer.send(outgoing);
   return { topic, partition, offset };
 }

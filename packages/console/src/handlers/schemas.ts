@@ -14,15 +14,15 @@ const SUBJECT_NOT_FOUND = 40401;
 
 /** Returns the subjects that the caller may see. */
 export async function subjects(call: HandlerContext): Promise<string[]> {
-  const all = await restOf(call).request<string[]>("GET", "/subjects");
-  return all.filter(await visibility(call)).sort();
+  const all = await registryClientOf(call).request<string[]>("GET", "/subjects");
+  return all.filter(await visibleSubjectFilter(call)).sort();
 }
 
 /** Returns one version of a subject, by default the latest, and the version to compare it with. */
 export async function subject(call: HandlerContext): Promise<SubjectDetail> {
-  const rest = restOf(call);
+  const rest = registryClientOf(call);
   const name = call.input.text("subject");
-  if (!(await visibility(call))(name))
+  if (!(await visibleSubjectFilter(call))(name))
     throw httpError(403, "Not authorized: this action requires DESCRIBE on the subject's topic.");
 
   const path = `${subjectPath(name)}/versions`;
@@ -83,7 +83,7 @@ export async function topicSubjects(call: HandlerContext): Promise<TopicSubjects
   return { ...key, ...value };
 }
 
-function restOf({ registry }: HandlerContext): RestClient {
+function registryClientOf({ registry }: HandlerContext): RestClient {
   if (registry !== undefined) return registry.rest;
   throw httpError(
     404,
@@ -92,8 +92,10 @@ function restOf({ registry }: HandlerContext): RestClient {
 }
 
 /** The console reads with its own credentials, so a user sees only their topics' subjects. */
-async function visibility({ caller }: HandlerContext): Promise<(subject: string) => boolean> {
-  const visible = await caller.sight();
+async function visibleSubjectFilter({
+  caller,
+}: HandlerContext): Promise<(subject: string) => boolean> {
+  const visible = await caller.visibleResources();
   return (name) =>
     visible === undefined || visible.topics.has(name.slice(0, Math.max(0, name.lastIndexOf("-"))));
 }

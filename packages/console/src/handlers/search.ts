@@ -1,18 +1,18 @@
 import type { OffsetQuery } from "@naru/client";
-import { beginnings, type OffsetRange, type SearchEvent, type ShownRecord } from "../api.ts";
+import { startPositions, type OffsetRange, type SearchEvent, type ShownRecord } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError } from "../input.ts";
-import { scan, type Scan } from "../records/scan.ts";
+import { scan, type ScanContext } from "../records/scan.ts";
 import { formatsOf } from "./records.ts";
 
 const PAGE_RECORDS = 50;
-const LIVE_EVERY_MS = 500;
+const LIVE_POLL_INTERVAL_MS = 500;
 
 /** Streams one page of a topic's records. With `live`, streams new records until disconnect. */
 export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent> {
   const { input, caller, signal } = call;
-  const from = input.choice("from", beginnings);
+  const from = input.choice("from", startPositions);
   const request = {
     ...formatsOf(input),
     topic: input.text("topic"),
@@ -21,38 +21,43 @@ export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent>
     keeps: from === "newest" || from === "live" ? "last" : "first",
     limit: PAGE_RECORDS,
   } as const;
-  const parts = { request, kafka: caller.kafka, filterWorkers: await call.filterWorkers(), signal };
-  parts.filterWorkers.check(request);
+  const scanContext = {
+    request,
+    kafka: caller.kafka,
+    filterWorkers: await call.filterWorkers(),
+    signal,
+  };
+  scanContext.filterWorkers.check(request);
 
   const rest = input.list("rest").map((each) => ({
     partition: each.integer("partition"),
     low: each.integer("low"),
     high: each.integer("high"),
   }));
-  if (rest.length > 0) return yield* scan(parts, rest);
+  if (rest.length > 0) return yield* scan(scanContext, rest);
 
   const { ranges, leaderless } = await rangesOf(call, from);
   if (leaderless.length > 0)
     yield { warning: `Skipped partitions without a leader: ${leaderless.join(", ")}.` };
-  yield* from === "live" ? follow(call, parts, ranges) : scan(parts, ranges);
+  yield* from === "live" ? follow(call, scanContext, ranges) : scan(scanContext, ranges);
 }
 
 async function rangesOf(
   { input, caller: { admin } }: HandlerContext,
-  from: (typeof beginnings)[number],
+  from: (typeof startPositions)[number],
 ): Promise<{ ranges: OffsetRange[]; leaderless: number[] }> {
   const topic = input.text("topic");
-  const only = input.optionalInteger("partition");
+  const onlyPartition = input.optionalInteger("partition");
   const at = Math.max(0, input.optionalInteger("at") ?? 0);
   const all = (await admin.describeTopic(topic, CALL_TIMEOUT)).partitions.filter(
-    ({ partition }) => partition === (only ?? partition),
+    ({ partition }) => partition === (onlyPartition ?? partition),
   );
-  if (all.length === 0) throw httpError(404, `Topic ${topic} has no partition ${only}.`);
-  const led = all.filter(({ leader }) => leader !== undefined);
+  if (all.length === 0) throw httpError(404, `Topic ${topic} has no partition ${onlyPartition}.`);
+  const withLeader = all.filter(({ leader }) => leader !== undefined);
 
   const offsetsAt = (spec: OffsetQuery["spec"]): ReturnType<typeof admin.listOffsets> =>
     admin.listOffsets(
-      led.map(({ partition }) => ({ topic, partition, spec })),
+      withLeader.map(({ partition }) => ({ topic, partition, spec })),
       CALL_TIMEOUT,
     );
   const lows = await offsetsAt(from === "time" ? { timestamp: at } : "earliest");
@@ -75,15 +80,15 @@ async function rangesOf(
 /** Polls twice a second, and yields the newest page of records since the previous poll. */
 async function* follow(
   call: HandlerContext,
-  parts: Scan,
-  first: readonly OffsetRange[],
+  scanContext: ScanContext,
+  initialRanges: readonly OffsetRange[],
 ): AsyncGenerator<SearchEvent> {
-  const ends = new Map(first.map(({ partition, high }) => [partition, high]));
+  const ends = new Map(initialRanges.map(({ partition, high }) => [partition, high]));
   let total = 0;
 
   for (;;) {
     yield { progress: { done: total, total } };
-    await call.monitor.clock.after(LIVE_EVERY_MS, call.signal);
+    await call.monitor.clock.after(LIVE_POLL_INTERVAL_MS, call.signal);
     const ranges = (await rangesOf(call, "live")).ranges.map((range) => ({
       ...range,
       low: Math.min(range.high, ends.get(range.partition) ?? range.low),
@@ -94,7 +99,7 @@ async function* follow(
     }
 
     const records: ShownRecord[] = [];
-    for await (const { records: found = [], warning, rest = [] } of scan(parts, ranges)) {
+    for await (const { records: found = [], warning, rest = [] } of scan(scanContext, ranges)) {
       records.push(...found);
       if (warning !== undefined) yield { warning };
       if (rest.length > 0)

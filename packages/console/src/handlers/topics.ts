@@ -12,7 +12,15 @@ type Topic = NonNullable<ReturnType<LagView["topic"]>>;
 
 const OVERVIEW_ROWS = 8;
 const UNHEALTHY_ROWS_MAX = 50;
-const orders = ["name", "partitions", "records", "bytes", "inPerSecond", "readers", "lag"] as const;
+const sortFields = [
+  "name",
+  "partitions",
+  "records",
+  "bytes",
+  "inPerSecond",
+  "readers",
+  "lag",
+] as const;
 
 export function overview(call: HandlerContext): Overview {
   const { view, caller } = call;
@@ -54,14 +62,14 @@ export async function topics(call: HandlerContext): Promise<{ total: number; row
   await caller.disks.update(view.brokers.keys());
   const search = input.text("search").toLowerCase();
   const showsInternal = input.text("internal") !== "";
-  const order = input.choice("sort", orders);
+  const sortField = input.choice("sort", sortFields);
   const found = view
     .topics()
     .filter(
       ({ name }) => name.toLowerCase().includes(search) && (showsInternal || !isInternal(name)),
     );
   const rows = rowsOf(call, found).sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (order !== "name") rows.sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
+  if (sortField !== "name") rows.sort((a, b) => (b[sortField] ?? -1) - (a[sortField] ?? -1));
   return { total: rows.length, rows: rows.slice(0, input.integer("limit")) };
 }
 
@@ -77,7 +85,7 @@ export async function topic(call: HandlerContext): Promise<TopicDetail> {
   return {
     row: rowsOf(call, [found])[0]!,
     partitions: partitionsOf(call, found),
-    readers: readersOf(call.view).get(name) ?? [],
+    readers: groupsByTopicOf(call.view).get(name) ?? [],
   };
 }
 
@@ -111,12 +119,12 @@ export async function configureTopic({ input, caller }: HandlerContext): Promise
 }
 
 export async function deleteTopic({ input, caller }: HandlerContext): Promise<null> {
-  await caller.admin.deleteTopic(requireEditable(input.confirmed("topic")), CALL_TIMEOUT);
+  await caller.admin.deleteTopic(requireEditable(input.confirmedName("topic")), CALL_TIMEOUT);
   return null;
 }
 
 export async function emptyTopic({ input, caller }: HandlerContext): Promise<null> {
-  await deleteAllRecords(caller.admin, input.confirmed("topic"), CALL_TIMEOUT);
+  await deleteAllRecords(caller.admin, input.confirmedName("topic"), CALL_TIMEOUT);
   return null;
 }
 
@@ -138,7 +146,7 @@ function isCoordinatorTopic(name: string): boolean {
   return ["__consumer_offsets", "__transaction_state", "__share_group_state"].includes(name);
 }
 
-function readersOf(view: LagView): Map<string, TopicDetail["readers"]> {
+function groupsByTopicOf(view: LagView): Map<string, TopicDetail["readers"]> {
   return groupBy(
     view.summaries().flatMap(({ groupId, topics }) => topics.map((each) => ({ ...each, groupId }))),
     (each) => each.topic,
@@ -162,10 +170,10 @@ function partitionsOf({ caller, monitor }: HandlerContext, { logs }: Topic): Par
 }
 
 function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
-  const readersByTopic = readersOf(call.view);
+  const groupsByTopic = groupsByTopicOf(call.view);
   return found.map((each) => {
     const partitions = partitionsOf(call, each);
-    const readers = readersByTopic.get(each.name) ?? [];
+    const readers = groupsByTopic.get(each.name) ?? [];
     const lags = readers.flatMap(({ lag }) => lag ?? []);
 
     return {
@@ -189,6 +197,6 @@ function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
   });
 }
 
-function sum<Row>(rows: readonly Row[], figureOf: (row: Row) => number | null): number {
-  return rows.reduce((all, row) => all + (figureOf(row) ?? 0), 0);
+function sum<Row>(rows: readonly Row[], valueOf: (row: Row) => number | null): number {
+  return rows.reduce((all, row) => all + (valueOf(row) ?? 0), 0);
 }

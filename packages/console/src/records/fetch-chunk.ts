@@ -5,7 +5,7 @@ import type { OffsetRange, ShownRecord } from "../api.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 
 /** Uses a separate connection, so that large fetches do not delay the monitor's requests. */
-const LANE = { lane: "console", ...CALL_TIMEOUT };
+const FETCH_OPTIONS = { lane: "console", ...CALL_TIMEOUT };
 
 /** Undecoded record batches that cover a range of offsets. Can be sent to a worker thread. */
 export interface Chunk extends OffsetRange {
@@ -39,7 +39,7 @@ export async function fetchChunk(
     fetchBatches(
       cluster,
       { topic, partition, offset: low, maxBytes, ...options },
-      { signal, ...LANE },
+      { signal, ...FETCH_OPTIONS },
     );
 
   const stable = await send({ isCommitted: true });
@@ -56,17 +56,20 @@ export async function fetchChunk(
     };
   }
 
-  const isOpen = low >= stable.lastStableOffset;
-  const { batches, aborted } = isOpen ? await send({ isCommitted: false }) : stable;
+  const isUnstable = low >= stable.lastStableOffset;
+  const { batches, aborted } = isUnstable ? await send({ isCommitted: false }) : stable;
 
   const stateOf = (batch: RecordBatch): ShownRecord["transaction"] =>
-    aborted.has(batch) ? "aborted" : isOpen && batch.isTransactional ? "open" : null;
-  const wanted = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);
+    aborted.has(batch) ? "aborted" : isUnstable && batch.isTransactional ? "open" : null;
+  const dataBatches = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);
   return {
     ...range,
     // If no batch was returned, compaction has removed the rest of the range.
     high: Math.min(high, Math.max(low + 1, batches.at(-1)?.nextOffset ?? high)),
-    bytes: wanted[0]?.bytes ?? new Uint8Array(),
-    batches: wanted.map((batch) => ({ position: batch.position, transaction: stateOf(batch) })),
+    bytes: dataBatches[0]?.bytes ?? new Uint8Array(),
+    batches: dataBatches.map((batch) => ({
+      position: batch.position,
+      transaction: stateOf(batch),
+    })),
   };
 }

@@ -7,7 +7,7 @@ const LENGTH_MAX = 4_000;
 const TOKEN = /("""|'''|["'])(?:\\.|[^\\])*?\1|\/\/[^\n]*|&&|\|\||[?()[\]{}]/gs;
 const macros = ["all", "exists", "exists_one", "map", "filter", "bind"];
 const definitions = celEnvironment.getDefinitions();
-const known = {
+const knownNames = {
   field: Object.keys(recordFields),
   variable: definitions.variables.map(({ name }) => name),
   function: [...definitions.functions.map(({ name }) => name), ...macros, "has"],
@@ -28,7 +28,7 @@ function errorsOf(expression: string): string[] {
   const errors =
     error?.name === "ParseError"
       ? []
-      : unknownNames(celEnvironment.parse(expression).ast, known.variable);
+      : unknownNames(celEnvironment.parse(expression).ast, knownNames.variable);
   if (errors.length > 0) return errors;
   if (error !== undefined) return [`Column ${(error.range?.start ?? 0) + 1}: ${error.summary}.`];
   return ["bool", "dyn"].includes(type!)
@@ -39,19 +39,21 @@ function errorsOf(expression: string): string[] {
 }
 
 /** Returns the operands of the outermost `&&` and `||`, padded to keep their columns. */
-function conditionsOf(expression: string, { isBare = false } = {}): string[] {
+function conditionsOf(expression: string, { isUnwrapped = false } = {}): string[] {
   const part = (from: number, to: number): string => expression.slice(from, to).padStart(to);
   const tokens = outerTokens(expression);
   // `?` has lower precedence than `&&` and `||`, so a conditional cannot be split at them.
   if (tokens.some(([token]) => token === "?")) return [];
-  const cuts = tokens
+  const splitPoints = tokens
     .filter(([token]) => token === "&&" || token === "||")
     .map(({ index }) => index);
-  if (cuts.length > 0)
-    return [...cuts, expression.length].map((to, at) => part(at === 0 ? 0 : cuts[at - 1]! + 2, to));
-  const isInBrackets = !isBare && tokens.length === 2 && /^\s*\(.*\)\s*$/s.test(expression);
+  if (splitPoints.length > 0)
+    return [...splitPoints, expression.length].map((to, at) =>
+      part(at === 0 ? 0 : splitPoints[at - 1]! + 2, to),
+    );
+  const isInBrackets = !isUnwrapped && tokens.length === 2 && /^\s*\(.*\)\s*$/s.test(expression);
   return isInBrackets
-    ? conditionsOf(part(tokens[0]!.index + 1, tokens[1]!.index), { isBare: true })
+    ? conditionsOf(part(tokens[0]!.index + 1, tokens[1]!.index), { isUnwrapped: true })
     : [];
 }
 
@@ -67,7 +69,7 @@ function outerTokens(expression: string): RegExpExecArray[] {
 }
 
 function unknownNames(node: ASTNode, variables: readonly string[]): string[] {
-  if (node.op === "id") return unknown("variable", node.args, node.start, variables);
+  if (node.op === "id") return unknownNameErrors("variable", node.args, node.start, variables);
   const children = [node.args]
     .flat(2)
     .filter((each): each is ASTNode => typeof each === "object" && each !== null && "op" in each);
@@ -78,26 +80,26 @@ function unknownNames(node: ASTNode, variables: readonly string[]): string[] {
 }
 
 function nodeErrors(node: ASTNode): string[] {
-  if (node.op === "call") return unknown("function", node.args[0], node.start);
-  if (node.op === "rcall") return unknown("function", node.args[0], node.args[1].end + 1);
+  if (node.op === "call") return unknownNameErrors("function", node.args[0], node.start);
+  if (node.op === "rcall") return unknownNameErrors("function", node.args[0], node.args[1].end + 1);
   const isField = node.op === "." && node.args[0].args === "record";
-  return isField ? unknown("field", node.args[1], node.args[0].end + 1) : [];
+  return isField ? unknownNameErrors("field", node.args[1], node.args[0].end + 1) : [];
 }
 
-function unknown(
-  kind: keyof typeof known,
+function unknownNameErrors(
+  kind: keyof typeof knownNames,
   name: string,
   at: number,
-  names: readonly string[] = known[kind],
+  names: readonly string[] = knownNames[kind],
 ): string[] {
   if (names.includes(name)) return [];
   const nearest = nearestKey(name, names);
-  const others =
+  const fieldsHint =
     kind === "function"
       ? ""
-      : ` Available fields: ${known.field.map((field) => `record.${field}`).join(", ")}.`;
+      : ` Available fields: ${knownNames.field.map((field) => `record.${field}`).join(", ")}.`;
   return [
     `Column ${at + 1}: unknown ${kind} ` +
-      `'${name}'.${nearest === undefined ? others : ` Did you mean '${nearest}'?`}`,
+      `'${name}'.${nearest === undefined ? fieldsHint : ` Did you mean '${nearest}'?`}`,
   ];
 }

@@ -20,7 +20,7 @@ export class FilterWorkers {
   readonly #runtime: Runtime;
   readonly #registry: TopicSchemas | undefined;
   #threads: Workers | undefined;
-  #idle: Timer | undefined;
+  #idleTimer: Timer | undefined;
 
   constructor(runtime: Runtime, registry: SchemaLookups | undefined) {
     this.#runtime = runtime;
@@ -46,7 +46,7 @@ export class FilterWorkers {
   async close(): Promise<void> {
     const threads = this.#threads;
     this.#threads = undefined;
-    this.#idle?.cancel();
+    this.#idleTimer?.cancel();
     await threads?.close();
   }
 
@@ -58,15 +58,15 @@ export class FilterWorkers {
     signal.throwIfAborted();
 
     this.#threads ??= workers.threads(THREADS);
-    this.#idle?.cancel();
-    this.#idle = clock.schedule(IDLE_MS, () => void this.close());
+    this.#idleTimer?.cancel();
+    this.#idleTimer = clock.schedule(IDLE_MS, () => void this.close());
 
-    const late = new LinkedAbortController(signal);
-    const timer = clock.schedule(CHUNK_MS_MAX, () => late.abort());
+    const timeout = new LinkedAbortController(signal);
+    const timer = clock.schedule(CHUNK_MS_MAX, () => timeout.abort());
     try {
-      return await this.#threads.run(filterJob, input, [], late.signal);
+      return await this.#threads.run(filterJob, input, [], timeout.signal);
     } catch (error) {
-      if (signal.aborted || !late.signal.aborted) throw error;
+      if (signal.aborted || !timeout.signal.aborted) throw error;
       throw httpError(
         400,
         "The search was cancelled because filtering one fetch took more than " +
@@ -74,7 +74,7 @@ export class FilterWorkers {
       );
     } finally {
       timer.cancel();
-      late.unlink();
+      timeout.unlink();
     }
   }
 }

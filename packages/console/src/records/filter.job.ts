@@ -7,7 +7,7 @@ import { RecordDecoder, type RawRecord } from "./record-decoder.ts";
 import { filterOf } from "./record-filter.ts";
 import { schemaDecoders } from "./schema-decoders.ts";
 import type { Schemas } from "./topic-schemas.ts";
-import { openedRecord, shownRecord, type OpenedRecord } from "./record-details.ts";
+import { toFullRecord, toRecordSummary, type FullRecord } from "./record-details.ts";
 
 const HEADERS_MAX = 1_000;
 const WARNINGS_MAX = 3;
@@ -22,7 +22,7 @@ export interface FilterRequest extends Formats, Pick<Search, "topic" | "mode" | 
 export interface FilterResult {
   /** The matches, sorted by offset. */
   readonly records: ShownRecord[];
-  readonly opened: OpenedRecord | undefined;
+  readonly opened: FullRecord | undefined;
   /** The timestamps of the first and last scanned record, matching or not. */
   readonly firstMs: number | undefined;
   readonly lastMs: number | undefined;
@@ -59,9 +59,9 @@ export async function filterChunk({
     if (kept.length === request.limit && request.keeps !== "last") break;
   }
 
-  const records = kept.map((record) => shownRecord(record, decoder));
+  const records = kept.map((record) => toRecordSummary(record, decoder));
   const opened =
-    request.keeps === "whole" && kept.length > 0 ? openedRecord(kept[0]!, decoder) : undefined;
+    request.keeps === "whole" && kept.length > 0 ? toFullRecord(kept[0]!, decoder) : undefined;
   return {
     records,
     opened,

@@ -46,7 +46,8 @@ export class RecordDecoder {
     if (bytes === null) return null;
     const format = part === "key" ? this.#request.keyFormat : this.#request.valueFormat;
     try {
-      if (format === "registry") return this.#bySchema(bufferOf(bytes), schemaHeader(record, part));
+      if (format === "registry")
+        return this.#decodeWithSchema(bufferOf(bytes), schemaHeader(record, part));
       return (
         (format === "auto" ? this.#decodeKnownFormat(record, part) : undefined) ??
         decodePlain(bytes, format)
@@ -69,7 +70,7 @@ export class RecordDecoder {
 
     const bytes = bufferOf(record[part]!);
     const header = schemaHeader(record, part);
-    if (header !== undefined) return this.#bySchema(bytes, header);
+    if (header !== undefined) return this.#decodeWithSchema(bytes, header);
     // Without a registry, treat eight bytes that start with a zero as a Java long.
     if (
       bytes[0] !== 0 ||
@@ -78,10 +79,10 @@ export class RecordDecoder {
     )
       return undefined;
 
-    return this.#bySchema(bytes, undefined);
+    return this.#decodeWithSchema(bytes, undefined);
   }
 
-  #bySchema(bytes: Buffer, header: Buffer | undefined): Decoded {
+  #decodeWithSchema(bytes: Buffer, header: Buffer | undefined): Decoded {
     const id = findSchemaId(header ?? bytes);
     if (id === undefined)
       throw new Error("The data does not start with the magic byte 0 and a schema ID.");

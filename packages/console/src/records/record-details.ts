@@ -3,38 +3,38 @@ import { decodePlain, type Decoded } from "./plain-formats.ts";
 import type { RawRecord, RecordDecoder } from "./record-decoder.ts";
 
 /** Maximum characters shown: in a list, for one record, and for all its headers together. */
-const LINE_LENGTH = 300;
-const WHOLE_LENGTH = 262_144;
+const PREVIEW_LENGTH_MAX = 300;
+const DETAIL_LENGTH_MAX = 262_144;
 
 /** The full details of one record, and its bytes. */
-export interface OpenedRecord extends Pick<RecordDetail, "headers"> {
+export interface FullRecord extends Pick<RecordDetail, "headers"> {
   readonly shown: ShownRecord;
   readonly raw: RawRecord;
 }
 
-export function shownRecord(
+export function toRecordSummary(
   record: RawRecord,
   decoder: RecordDecoder,
-  length = LINE_LENGTH,
+  length = PREVIEW_LENGTH_MAX,
 ): ShownRecord {
   const { headers: _, key, value, ...metadata } = record;
   return {
     ...metadata,
-    key: cut(key, decoder.decode(record, "key"), length),
-    value: cut(value, decoder.decode(record, "value"), length),
+    key: toDisplayValue(key, decoder.decode(record, "key"), length),
+    value: toDisplayValue(value, decoder.decode(record, "value"), length),
   };
 }
 
-export function openedRecord(raw: RawRecord, decoder: RecordDecoder): OpenedRecord {
-  const length = Math.floor(WHOLE_LENGTH / raw.headers.length);
+export function toFullRecord(raw: RawRecord, decoder: RecordDecoder): FullRecord {
+  const length = Math.floor(DETAIL_LENGTH_MAX / raw.headers.length);
   const headers = raw.headers.map(({ key, value }) => ({
-    name: key.slice(0, LINE_LENGTH),
-    value: cut(value, value && decodePlain(value, "auto"), length),
+    name: key.slice(0, PREVIEW_LENGTH_MAX),
+    value: toDisplayValue(value, value && decodePlain(value, "auto"), length),
   }));
-  return { shown: shownRecord(raw, decoder, WHOLE_LENGTH), headers, raw };
+  return { shown: toRecordSummary(raw, decoder, DETAIL_LENGTH_MAX), headers, raw };
 }
 
-function cut(
+function toDisplayValue(
   bytes: Uint8Array | null,
   decoded: Decoded | null,
   length: number,
@@ -52,6 +52,6 @@ function cut(
 }
 
 function isJson(text: string): boolean {
-  if (text.length > WHOLE_LENGTH || !/^\s*[[{]/.test(text)) return false;
+  if (text.length > DETAIL_LENGTH_MAX || !/^\s*[[{]/.test(text)) return false;
   return decodePlain(Buffer.from(text), "json").fault === undefined;
 }

@@ -32,7 +32,8 @@ export function filterOf(
 ): Filter {
   if (filter === "") return () => true;
 
-  const matches = mode === "cel" ? byExpression(filter, decoder, warn) : byText(filter, decoder);
+  const matches =
+    mode === "cel" ? expressionFilter(filter, decoder, warn) : textFilter(filter, decoder);
   return (record) => {
     if (
       (record.value?.length ?? 0) > DECODED_BYTES_MAX ||
@@ -48,9 +49,9 @@ export function filterOf(
 }
 
 /** Creates a case-insensitive substring filter on the key, value and headers. */
-function byText(text: string, decoder: RecordDecoder): Filter {
+function textFilter(text: string, decoder: RecordDecoder): Filter {
   const pattern = new RegExp(text.replace(/[^\w ]/g, plainOrEscaped), "i");
-  const isIn = (record: RawRecord, part: "key" | "value"): boolean => {
+  const partMatches = (record: RawRecord, part: "key" | "value"): boolean => {
     const decoded = decoder.decode(record, part);
     // Also search the raw bytes, because most binary formats store strings as plain UTF-8.
     return (
@@ -60,8 +61,8 @@ function byText(text: string, decoder: RecordDecoder): Filter {
     );
   };
   return (record) =>
-    isIn(record, "value") ||
-    isIn(record, "key") ||
+    partMatches(record, "value") ||
+    partMatches(record, "key") ||
     record.headers.some(
       ({ key, value }) => pattern.test(key) || (value !== null && pattern.test(textOf(value))),
     );
@@ -74,7 +75,7 @@ function plainOrEscaped(character: string): string {
   return `(?:${backslash}\\u${code}|\\\\u${code})`;
 }
 
-function byExpression(
+function expressionFilter(
   expression: string,
   decoder: RecordDecoder,
   warn: (warning: string) => void,

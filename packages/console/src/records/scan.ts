@@ -4,13 +4,13 @@ import { fetchChunk } from "./fetch-chunk.ts";
 import type { FilterRequest } from "./filter.job.ts";
 import type { FilterWorkers } from "./filter-workers.ts";
 
-const PARTITIONS_AT_ONCE = 4;
+const CONCURRENT_PARTITIONS = 4;
 const FIRST_FETCH_BYTES = 65_536;
 const FETCH_BYTES_MAX = 1_048_576;
 /** The backward scan window grows fourfold until reading it takes this many fetches. */
 const WINDOW_FETCHES = 3;
 
-export interface Scan {
+export interface ScanContext {
   readonly kafka: Kafka;
   readonly filterWorkers: FilterWorkers;
   /** The filter request. With `keeps: "last"`, the scan runs from newest to oldest. */
@@ -24,31 +24,37 @@ export interface Scan {
  * offset order, so pages never skip or repeat records, even if timestamps are out of order.
  */
 export async function* scan(
-  parts: Scan,
+  context: ScanContext,
   ranges: readonly OffsetRange[],
 ): AsyncGenerator<SearchEvent> {
-  const all = ranges.map((range) => new PartitionScan(parts, range));
+  const all = ranges.map((range) => new PartitionScan(context, range));
   const unread = (): number => all.reduce((sum, each) => sum + each.unreadCount, 0);
-  const inOrder = (): PartitionScan[] =>
+  const unfinishedByRank = (): PartitionScan[] =>
     all.filter(({ rest }) => rest.low < rest.high).sort((a, b) => a.rank - b.rank);
   const total = unread();
-  let remaining = parts.request.limit;
+  let remaining = context.request.limit;
 
-  for (let open = inOrder(); open.length > 0 && remaining > 0;) {
-    parts.signal.throwIfAborted();
-    const reading = open.filter(({ found }) => found.length === 0).slice(0, PARTITIONS_AT_ONCE);
+  for (let unfinished = unfinishedByRank(); unfinished.length > 0 && remaining > 0;) {
+    context.signal.throwIfAborted();
+    const reading = unfinished
+      .filter(({ matches }) => matches.length === 0)
+      .slice(0, CONCURRENT_PARTITIONS);
     for (const warning of new Set((await Promise.all(reading.map((each) => each.read()))).flat()))
       yield { warning };
 
     const records: ShownRecord[] = [];
-    for (open = inOrder(); remaining > 0 && open[0]?.found[0] !== undefined; open = inOrder()) {
-      records.push(open[0].found.shift()!);
+    for (
+      unfinished = unfinishedByRank();
+      remaining > 0 && unfinished[0]?.matches[0] !== undefined;
+      unfinished = unfinishedByRank()
+    ) {
+      records.push(unfinished[0].matches.shift()!);
       remaining -= 1;
     }
     yield { records, progress: { done: total - unread(), total } };
   }
 
-  yield { rest: inOrder().map(({ rest }) => rest) };
+  yield { rest: unfinishedByRank().map(({ rest }) => rest) };
 }
 
 /**
@@ -57,8 +63,8 @@ export async function* scan(
  */
 class PartitionScan {
   /** Matches that have not been emitted yet, in emit order. */
-  found: ShownRecord[] = [];
-  readonly #parts: Scan;
+  matches: ShownRecord[] = [];
+  readonly #context: ScanContext;
   readonly #isBackwards: boolean;
   #unread: OffsetRange;
   /** The timestamp of the furthest record scanned so far. */
@@ -66,11 +72,11 @@ class PartitionScan {
   #windowOffsets: number;
   #fetchBytes = FIRST_FETCH_BYTES;
 
-  constructor(parts: Scan, range: OffsetRange) {
-    this.#parts = parts;
+  constructor(context: ScanContext, range: OffsetRange) {
+    this.#context = context;
     this.#unread = range;
-    this.#isBackwards = parts.request.keeps === "last";
-    this.#windowOffsets = parts.request.limit;
+    this.#isBackwards = context.request.keeps === "last";
+    this.#windowOffsets = context.request.limit;
   }
 
   get unreadCount(): number {
@@ -79,13 +85,13 @@ class PartitionScan {
 
   /** The merge priority. The partition with the lowest rank emits next. */
   get rank(): number {
-    const timeMs = this.found[0]?.timestampMs ?? this.#reachedMs;
+    const timeMs = this.matches[0]?.timestampMs ?? this.#reachedMs;
     return timeMs === undefined ? Number.MIN_SAFE_INTEGER : this.#isBackwards ? -timeMs : timeMs;
   }
 
   /** The range that has not been emitted yet, including buffered matches. */
   get rest(): OffsetRange {
-    const offset = this.found[0]?.offset;
+    const offset = this.matches[0]?.offset;
     if (offset === undefined) return this.#unread;
     return { ...this.#unread, ...(this.#isBackwards ? { high: offset + 1 } : { low: offset }) };
   }
@@ -97,7 +103,7 @@ class PartitionScan {
 
   async #readForwards(): Promise<readonly string[]> {
     const { records, high, lastMs, warnings } = await this.#filter(this.#unread);
-    this.found = records;
+    this.matches = records;
     this.#reachedMs = lastMs;
     this.#unread = { ...this.#unread, low: this.#isFull ? records.at(-1)!.offset + 1 : high };
     return warnings;
@@ -110,24 +116,27 @@ class PartitionScan {
     for (let low = from; low < this.#unread.high; fetchCount += 1) {
       const result = await this.#filter({ ...this.#unread, low });
       if (low === from) this.#reachedMs = result.firstMs;
-      this.found = [...result.records.reverse(), ...this.found].slice(0, this.#parts.request.limit);
+      this.matches = [...result.records.reverse(), ...this.matches].slice(
+        0,
+        this.#context.request.limit,
+      );
       warnings.push(...result.warnings);
       low = result.high;
     }
     if (fetchCount < WINDOW_FETCHES) this.#windowOffsets *= 4;
-    this.#unread = { ...this.#unread, high: this.#isFull ? this.found.at(-1)!.offset : from };
+    this.#unread = { ...this.#unread, high: this.#isFull ? this.matches.at(-1)!.offset : from };
     return warnings;
   }
 
   /** Whether the match limit was reached, in which case the scanned range may have more matches. */
   get #isFull(): boolean {
-    return this.found.length === this.#parts.request.limit;
+    return this.matches.length === this.#context.request.limit;
   }
 
   async #filter(
     range: OffsetRange,
   ): Promise<Awaited<ReturnType<FilterWorkers["filter"]>> & { high: number }> {
-    const { kafka, filterWorkers, request, signal } = this.#parts;
+    const { kafka, filterWorkers, request, signal } = this.#context;
     const chunk = await fetchChunk(kafka, {
       topic: request.topic,
       range,

@@ -136,7 +136,7 @@ function isTextOrAbsent(value: unknown): boolean {
 function checkList(
   list: readonly AclFilter[],
   kind: string,
-  isRightText: (value: unknown) => boolean,
+  isValidText: (value: unknown) => boolean,
 ): void {
   checkArray(list, `Invalid ${kind} array`);
   check(list.length > 0, `Empty ${kind} array`);
@@ -144,7 +144,7 @@ function checkList(
   for (const field of textFields) {
     checkEach(
       list,
-      (each) => isRightText(each[field]),
+      (each) => isValidText(each[field]),
       `Invalid ${kind} array, the ${field}s have to be a valid string`,
     );
   }

@@ -9,13 +9,13 @@ import { protocolError } from "../errors/translate.ts";
 export type ArgumentOf<Name extends Exclude<keyof Admin, "events">> = Parameters<Admin[Name]>[0];
 
 /** KafkaJS's default timeout for controller requests. */
-export const CONTROLLER_MS = 5_000;
+export const CONTROLLER_TIMEOUT_MS = 5_000;
 
 /** Maximum wait for a change to reach the brokers, for calls where KafkaJS has no such option. */
 export const PROPAGATION_MS = 2_000;
 const POLL_MS = 25;
 
-export const COORDINATOR_MOVES = [
+export const COORDINATOR_ERRORS = [
   "GROUP_LOAD_IN_PROGRESS",
   "GROUP_COORDINATOR_NOT_AVAILABLE",
   "NOT_COORDINATOR_FOR_GROUP",
@@ -43,7 +43,7 @@ export function requestController<Draft, Response, Entry extends { readonly erro
 }
 
 /** Runs `attempt` against a group's coordinator, and retries if the coordinator moves. */
-export function atCoordinator<Result>(
+export function withCoordinator<Result>(
   link: ClusterLink,
   groupId: string,
   attempt: (cluster: Cluster, coordinator: CoordinatorMetadata["coordinator"]) => Promise<Result>,
@@ -56,7 +56,7 @@ export function atCoordinator<Result>(
       cluster.coordinators.forget(key);
       throw error;
     }
-  }, COORDINATOR_MOVES);
+  }, COORDINATOR_ERRORS);
 }
 
 /**
@@ -67,10 +67,10 @@ export function atCoordinator<Result>(
 export async function waitUntilVisible(
   { clock }: ClusterLink,
   timeoutMs: number,
-  isShown: () => Promise<boolean>,
+  isVisible: () => Promise<boolean>,
 ): Promise<boolean> {
   const deadlineMs = clock.monotonicMs() + timeoutMs;
-  while (!(await isShown().catch(() => true))) {
+  while (!(await isVisible().catch(() => true))) {
     if (clock.monotonicMs() >= deadlineMs) return false;
     await clock.after(POLL_MS);
   }

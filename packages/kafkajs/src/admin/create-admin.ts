@@ -20,7 +20,7 @@ import {
 } from "./topics.ts";
 
 /** How long `disconnect` waits for calls in progress. */
-const CLOSING_MS = 5_000;
+const CLOSE_TIMEOUT_MS = 5_000;
 
 /**
  * Creates KafkaJS's admin client. It sends requests directly instead of using the client's `Admin`,
@@ -28,15 +28,15 @@ const CLOSING_MS = 5_000;
  */
 export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
   const link = new ClusterLink(context, "admin", { ...config, allowAutoTopicCreation: false });
-  const open = new Set<Promise<unknown>>();
-  const bound =
+  const pendingCalls = new Set<Promise<unknown>>();
+  const bindToLink =
     <Arguments extends unknown[], Result>(
       call: (link: ClusterLink, ...args: Arguments) => Promise<Result>,
     ) =>
     (...args: Arguments): Promise<Result> => {
       const result = call(link, ...args);
-      open.add(result);
-      return result.finally(() => open.delete(result));
+      pendingCalls.add(result);
+      return result.finally(() => pendingCalls.delete(result));
     };
 
   return {
@@ -45,7 +45,8 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
       link.events.emit("CONNECT");
     },
     async disconnect() {
-      if (open.size > 0) await link.drain(CLOSING_MS, Promise.allSettled(open));
+      if (pendingCalls.size > 0)
+        await link.drain(CLOSE_TIMEOUT_MS, Promise.allSettled(pendingCalls));
       link.close();
       link.events.emit("DISCONNECT");
     },
@@ -53,27 +54,27 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
     on: link.events.on,
     logger: () => link.logger,
     // KafkaJS's types declare a boolean result, but it returns undefined.
-    createPartitions: bound(createPartitions) as never,
-    createTopics: bound(createTopics),
-    deleteTopics: bound(deleteTopics),
-    listTopics: bound(listTopics),
-    fetchTopicMetadata: bound(fetchTopicMetadata),
-    fetchTopicOffsets: bound(fetchTopicOffsets),
-    fetchTopicOffsetsByTimestamp: bound(fetchTopicOffsetsByTimestamp),
-    deleteTopicRecords: bound(deleteTopicRecords),
-    alterPartitionReassignments: bound(alterPartitionReassignments),
-    listPartitionReassignments: bound(listPartitionReassignments),
-    describeCluster: bound(describeCluster),
-    listGroups: bound(listGroups),
-    describeGroups: bound(describeGroups),
-    deleteGroups: bound(deleteGroups),
-    fetchOffsets: bound(fetchOffsets),
-    setOffsets: bound(setOffsets),
-    resetOffsets: bound(resetOffsets),
-    describeConfigs: bound(describeConfigs),
-    alterConfigs: bound(alterConfigs),
-    createAcls: bound(createAcls),
-    describeAcls: bound(describeAcls),
-    deleteAcls: bound(deleteAcls),
+    createPartitions: bindToLink(createPartitions) as never,
+    createTopics: bindToLink(createTopics),
+    deleteTopics: bindToLink(deleteTopics),
+    listTopics: bindToLink(listTopics),
+    fetchTopicMetadata: bindToLink(fetchTopicMetadata),
+    fetchTopicOffsets: bindToLink(fetchTopicOffsets),
+    fetchTopicOffsetsByTimestamp: bindToLink(fetchTopicOffsetsByTimestamp),
+    deleteTopicRecords: bindToLink(deleteTopicRecords),
+    alterPartitionReassignments: bindToLink(alterPartitionReassignments),
+    listPartitionReassignments: bindToLink(listPartitionReassignments),
+    describeCluster: bindToLink(describeCluster),
+    listGroups: bindToLink(listGroups),
+    describeGroups: bindToLink(describeGroups),
+    deleteGroups: bindToLink(deleteGroups),
+    fetchOffsets: bindToLink(fetchOffsets),
+    setOffsets: bindToLink(setOffsets),
+    resetOffsets: bindToLink(resetOffsets),
+    describeConfigs: bindToLink(describeConfigs),
+    alterConfigs: bindToLink(alterConfigs),
+    createAcls: bindToLink(createAcls),
+    describeAcls: bindToLink(describeAcls),
+    deleteAcls: bindToLink(deleteAcls),
   };
 }

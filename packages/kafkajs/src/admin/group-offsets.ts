@@ -4,7 +4,7 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { validatedOffset, type OffsetList } from "../consumer/offset-lists.ts";
 import { check } from "../errors/check.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
-import { atCoordinator, type ArgumentOf } from "./brokers.ts";
+import { withCoordinator, type ArgumentOf } from "./brokers.ts";
 import { describeGroup } from "./groups.ts";
 import { fetchTopicOffsets, partitionsOf } from "./topic-offsets.ts";
 
@@ -16,7 +16,7 @@ export async function fetchOffsets(
   const names = requested ?? [];
   check(Array.isArray(names), "Expected topics array to be set");
 
-  const lists = await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
+  const lists = await withCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const topics = await Promise.all(
       names.map(async (topic) =>
         (await partitionsOf(cluster, topic)).map((partition) => ({ topic, partition })),
@@ -37,7 +37,7 @@ export async function fetchOffsets(
     }));
   });
 
-  if (resolveOffsets) await Promise.all(lists.map((list) => resolve(link, groupId, list)));
+  if (resolveOffsets) await Promise.all(lists.map((list) => resolveAndCommit(link, groupId, list)));
   return lists;
 }
 
@@ -82,19 +82,23 @@ export async function setOffsets(
     generationIdOrMemberEpoch: -1,
     topics: [{ name: topic, partitions }],
   };
-  await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
+  await withCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const { topics } = await cluster.requestNode(nodeId, offsetCommitCall, request);
     throwFirstError(topics.flatMap((each) => each.partitions));
   });
 }
 
 /** Replaces "-2" (earliest) and "-1" (latest) with actual offsets in the list, and commits them. */
-async function resolve(link: ClusterLink, groupId: string, list: OffsetList): Promise<void> {
-  const ends = new Map(
+async function resolveAndCommit(
+  link: ClusterLink,
+  groupId: string,
+  list: OffsetList,
+): Promise<void> {
+  const watermarks = new Map(
     (await fetchTopicOffsets(link, list.topic)).map((each) => [each.partition, each]),
   );
   for (const entry of list.partitions) {
-    const { low, high } = ends.get(entry.partition)!;
+    const { low, high } = watermarks.get(entry.partition)!;
     entry.offset = { [EARLIEST]: low, [LATEST]: high }[entry.offset] ?? entry.offset;
   }
   await setOffsets(link, { groupId, ...list });

@@ -19,7 +19,7 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { checkArray, checkEach, isText } from "../errors/check.ts";
 import { KafkaJSDeleteGroupsError } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
-import { atCoordinator, COORDINATOR_MOVES } from "./brokers.ts";
+import { withCoordinator, COORDINATOR_ERRORS } from "./brokers.ts";
 
 // From version 6, an unknown group is reported as an error instead of with the state Dead.
 const describeCall = {
@@ -45,7 +45,7 @@ export function listGroups(link: ClusterLink): ReturnType<Admin["listGroups"]> {
         groups.map(({ groupId, protocolType }) => ({ groupId, protocolType })),
       ),
     };
-  }, COORDINATOR_MOVES);
+  }, COORDINATOR_ERRORS);
 }
 
 export async function describeGroups(
@@ -56,7 +56,7 @@ export async function describeGroups(
 }
 
 export function describeGroup(link: ClusterLink, groupId: string): Promise<GroupDescription> {
-  return atCoordinator(link, groupId, async (cluster, coordinator) => {
+  return withCoordinator(link, groupId, async (cluster, coordinator) => {
     const { groups } = await cluster.requestNode(coordinator.nodeId, describeCall, {
       groups: [groupId],
     });
@@ -94,12 +94,12 @@ export async function deleteGroups(
 
   const results = await Promise.all(
     groupIds.map((groupId) =>
-      atCoordinator(link, groupId, async (cluster, { nodeId }) => {
+      withCoordinator(link, groupId, async (cluster, { nodeId }) => {
         const response = await cluster.requestNode(nodeId, deleteGroupsCall, {
           groupsNames: [groupId],
         });
         const { errorCode } = response.results[0]!;
-        if (COORDINATOR_MOVES.includes(protocolError(errorCode).type))
+        if (COORDINATOR_ERRORS.includes(protocolError(errorCode).type))
           throw protocolError(errorCode);
         return { groupId, errorCode };
       }),

@@ -14,7 +14,7 @@ import {
   KafkaJSAlterPartitionReassignmentsError,
 } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
-import { requestController, CONTROLLER_MS, type ArgumentOf } from "./brokers.ts";
+import { requestController, CONTROLLER_TIMEOUT_MS, type ArgumentOf } from "./brokers.ts";
 import { checkTopicList } from "./topics.ts";
 
 export async function alterPartitionReassignments(
@@ -35,7 +35,7 @@ export async function alterPartitionReassignments(
   const [response] = await requestController(
     link,
     alterPartitionReassignmentsCall,
-    { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
+    { topics, timeoutMs: numberOf(timeout, CONTROLLER_TIMEOUT_MS) },
     (result) => [result],
   );
   const { errorCode, responses } = response!;
@@ -63,12 +63,12 @@ export async function listPartitionReassignments(
 ): Promise<ListPartitionReassignmentsResponse> {
   checkTopicList(requested ?? []);
   const topics = requested?.map(({ topic, partitions }) => {
-    const invalid = `Invalid partition array: ${String(partitions)} for topic: ${topic}`;
-    check(Array.isArray(partitions), invalid);
+    const errorPrefix = `Invalid partition array: ${String(partitions)} for topic: ${topic}`;
+    check(Array.isArray(partitions), errorPrefix);
     checkEach(
       partitions,
       isIndex,
-      `${invalid}. The partition indices have to be a valid number greater than 0.`,
+      `${errorPrefix}. The partition indices have to be a valid number greater than 0.`,
     );
     return { name: topic, partitionIndexes: partitions };
   });
@@ -76,7 +76,7 @@ export async function listPartitionReassignments(
   const responses = await requestController(
     link,
     listPartitionReassignmentsCall,
-    { topics: topics ?? null, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
+    { topics: topics ?? null, timeoutMs: numberOf(timeout, CONTROLLER_TIMEOUT_MS) },
     (result) => [result],
   );
   throwFirstError(responses);
@@ -125,9 +125,9 @@ function checkReassignment({ topic, partitionAssignment }: PartitionReassignment
   );
   for (const { partition, replicas } of partitionAssignment) {
     check(isIndex(partition), `Invalid partitions index: ${partition} for topic: ${topic}`);
-    const invalid = `Invalid replica assignment: ${String(replicas)} for topic: ${topic} on partition: ${partition}`;
-    check(Array.isArray(replicas), invalid);
-    checkEach(replicas, isIndex, `${invalid}. Replicas must be a non negative number`);
+    const errorPrefix = `Invalid replica assignment: ${String(replicas)} for topic: ${topic} on partition: ${partition}`;
+    check(Array.isArray(replicas), errorPrefix);
+    checkEach(replicas, isIndex, `${errorPrefix}. Replicas must be a non negative number`);
   }
 }
 

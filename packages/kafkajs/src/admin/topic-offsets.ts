@@ -11,7 +11,7 @@ import {
   KafkaJSNonRetriableError,
 } from "../errors/error-classes.ts";
 import { protocolError } from "../errors/translate.ts";
-import { CONTROLLER_MS } from "./brokers.ts";
+import { CONTROLLER_TIMEOUT_MS } from "./brokers.ts";
 import { checkTopic } from "./topics.ts";
 
 /** Refreshes a topic's metadata and returns its partition numbers. */
@@ -69,24 +69,24 @@ export async function deleteTopicRecords(
   }
 
   // Retry only the failed partitions, because repeating "-1" would also delete newer records.
-  const open = new Map(partitions.map(({ partition, offset }) => [partition, offset]));
+  const remaining = new Map(partitions.map(({ partition, offset }) => [partition, offset]));
   await link.call(
     async (cluster, retryCount) => {
       if (retryCount > 0) await refreshTopics(cluster, [topic]);
-      await deleteAtLeaders(cluster, topic, open);
+      await deleteAtLeaders(cluster, topic, remaining);
     },
     ["KafkaJSDeleteTopicRecordsError"],
   );
 }
 
-/** Sends DeleteRecords to each leader, and removes the successful partitions from `open`. */
+/** Sends DeleteRecords to each leader, and removes the successful partitions from `remaining`. */
 async function deleteAtLeaders(
   cluster: Cluster,
   topic: string,
-  open: Map<number, string>,
+  remaining: Map<number, string>,
 ): Promise<void> {
   const byLeader = groupBy(
-    [...open],
+    [...remaining],
     ([partition]) => cluster.metadata.leaderOf(topic, partition) ?? -1,
   );
 
@@ -98,14 +98,19 @@ async function deleteAtLeaders(
     }));
     const { topics } = await cluster.requestNode(leaderId, deleteRecordsCall, {
       topics: [{ name: topic, partitions }],
-      timeoutMs: CONTROLLER_MS,
+      timeoutMs: CONTROLLER_TIMEOUT_MS,
     });
 
     for (const { partitionIndex: partition, errorCode } of topics.flatMap(
       (each) => each.partitions,
     )) {
-      if (errorCode === 0) open.delete(partition);
-      else failed.push({ partition, offset: open.get(partition), error: protocolError(errorCode) });
+      if (errorCode === 0) remaining.delete(partition);
+      else
+        failed.push({
+          partition,
+          offset: remaining.get(partition),
+          error: protocolError(errorCode),
+        });
     }
   }
   if (failed.length === 0) return;

@@ -14,14 +14,14 @@ import {
 import { protocolError, throwFirstError } from "../errors/translate.ts";
 import {
   requestController,
-  CONTROLLER_MS,
+  CONTROLLER_TIMEOUT_MS,
   PROPAGATION_MS,
   waitUntilVisible,
   type ArgumentOf,
 } from "./brokers.ts";
 
 /** KafkaJS's default for `waitForLeaders`. */
-const LEADERS_MS = 10_000;
+const LEADER_WAIT_MS = 10_000;
 
 export async function listTopics(link: ClusterLink): Promise<string[]> {
   return (await describeTopics(link)).topicMetadata.map(({ topic }) => topic);
@@ -50,7 +50,7 @@ export async function createTopics(
 
   const request = {
     validateOnly,
-    timeoutMs: numberOf(timeout, CONTROLLER_MS),
+    timeoutMs: numberOf(timeout, CONTROLLER_TIMEOUT_MS),
     topics: topics.map(
       ({ topic, numPartitions, replicationFactor, replicaAssignment = [], configEntries }) => ({
         name: topic,
@@ -88,7 +88,7 @@ export async function createTopics(
     .map(({ name }) => name);
   if (
     waitForLeaders &&
-    !(await waitForAllBrokers(link, created, numberOf(timeout, LEADERS_MS), hasLeaders))
+    !(await waitForAllBrokers(link, created, numberOf(timeout, LEADER_WAIT_MS), hasLeaders))
   ) {
     throw new KafkaJSTimeout("Timed out while waiting for topic leaders");
   }
@@ -111,7 +111,7 @@ export async function createPartitions(
     await requestController(
       link,
       createPartitionsCall,
-      { topics, validateOnly, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
+      { topics, validateOnly, timeoutMs: numberOf(timeout, CONTROLLER_TIMEOUT_MS) },
       ({ results }) => results,
     ),
   );
@@ -136,7 +136,7 @@ export async function deleteTopics(
   const results = await requestController(
     link,
     deleteTopicsCall,
-    { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
+    { topics, timeoutMs: numberOf(timeout, CONTROLLER_TIMEOUT_MS) },
     ({ responses }) => responses,
   );
   // KafkaJS throws this after its retries. Retrying cannot help, as the controller knows all
@@ -145,7 +145,7 @@ export async function deleteTopics(
     results.find(({ errorCode }) => errorCode !== 0)?.errorCode ===
     codeOf("UNKNOWN_TOPIC_OR_PARTITION")
   ) {
-    throw link.retry.exceeded(protocolError("UNKNOWN_TOPIC_OR_PARTITION"));
+    throw link.retry.retriesExceededError(protocolError("UNKNOWN_TOPIC_OR_PARTITION"));
   }
   throwFirstError(results);
 
@@ -158,26 +158,26 @@ export function checkTopic(topic: string): void {
 
 /** Throws unless the list is an array that names each topic once. */
 export function checkTopicList(list: readonly { topic: string }[], description = "topics"): void {
-  const invalid = `Invalid ${description} array`;
-  checkArray(list, invalid);
+  const errorPrefix = `Invalid ${description} array`;
+  checkArray(list, errorPrefix);
   const names = list.map(({ topic }) => topic);
-  checkEach(names, isText, `${invalid}, the topic names have to be a valid string`);
+  checkEach(names, isText, `${errorPrefix}, the topic names have to be a valid string`);
   check(
     new Set(names).size === names.length,
-    `${invalid}, it cannot have multiple entries for the same topic`,
+    `${errorPrefix}, it cannot have multiple entries for the same topic`,
   );
 }
 
 function checkConfigEntries({ topic, configEntries }: ITopicConfig): void {
-  const invalid = `Invalid configEntries for topic "${topic}"`;
+  const errorPrefix = `Invalid configEntries for topic "${topic}"`;
   const entries = configEntries ?? [];
-  check(Array.isArray(entries), `${invalid}, must be an array`);
+  check(Array.isArray(entries), `${errorPrefix}, must be an array`);
   for (const [index, entry] of entries.entries()) {
-    check(entry && typeof entry === "object", `${invalid}. Entry ${index} must be an object`);
+    check(entry && typeof entry === "object", `${errorPrefix}. Entry ${index} must be an object`);
     checkEach(
       ["name", "value"] as const,
       (field) => isText(entry[field]),
-      (field) => `${invalid}. Entry ${index} must have a valid "${field}" property`,
+      (field) => `${errorPrefix}. Entry ${index} must have a valid "${field}" property`,
     );
   }
 }
@@ -203,9 +203,11 @@ async function waitForAllBrokers(
   const { cluster } = link;
   if (cluster === undefined || names.length === 0) return true;
   const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
-  const agrees = (nodeId: number) =>
+  const waitForBroker = (nodeId: number) =>
     waitUntilVisible(link, timeoutMs, async () =>
       (await cluster.requestNode(nodeId, metadataCall, request)).topics.every(isReady),
     );
-  return (await Promise.all(Array.from(cluster.metadata.brokers.keys(), agrees))).every(Boolean);
+  return (await Promise.all(Array.from(cluster.metadata.brokers.keys(), waitForBroker))).every(
+    Boolean,
+  );
 }

@@ -1,7 +1,7 @@
 import { EARLIEST, LATEST } from "@naru/client/parts";
 import { groupBy } from "@naru/runtime";
 import type { Cluster, PartitionMetadata } from "../../types/index.js";
-import { atCoordinator } from "../admin/brokers.ts";
+import { withCoordinator } from "../admin/brokers.ts";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import {
   describeTopics,
@@ -49,7 +49,7 @@ export function assignerCluster(
       return Object.fromEntries(groupBy(known, (partition) => leaders.get(partition)!));
     },
     findGroupCoordinatorMetadata: ({ groupId }) =>
-      atCoordinator(link, groupId, async (_, coordinator) => ({ errorCode: 0, coordinator })),
+      withCoordinator(link, groupId, async (_, coordinator) => ({ errorCode: 0, coordinator })),
     defaultOffset,
     fetchTopicsOffset: (topics) =>
       link.call((cluster) =>
@@ -69,13 +69,13 @@ export function assignerCluster(
           }),
         ),
       ),
-    findBroker: () => noBroker("findBroker"),
-    findControllerBroker: () => noBroker("findControllerBroker"),
-    findGroupCoordinator: () => noBroker("findGroupCoordinator"),
+    findBroker: () => throwNotImplemented("findBroker"),
+    findControllerBroker: () => throwNotImplemented("findControllerBroker"),
+    findGroupCoordinator: () => throwNotImplemented("findGroupCoordinator"),
   };
 }
 
-async function noBroker(method: string): Promise<never> {
+async function throwNotImplemented(method: string): Promise<never> {
   throw new KafkaJSNotImplemented(
     `cluster.${method} returns an inner object of KafkaJS, which this package does not have. Use kafka.admin()`,
   );

@@ -67,24 +67,25 @@ function assignRoundRobin(
   partitions: readonly TopicPartition[],
   members: readonly GroupMember[],
 ): { memberId: string; partitions: TopicPartition[] }[] {
-  const seats = members
+  const assignees = members
     .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))
     .map(({ memberId, memberMetadata }) => ({
       memberId,
       topics: new Set(subscribedTopics(memberMetadata)),
       partitions: [] as TopicPartition[],
     }));
-  const subscribed = new Set(seats.flatMap(({ topics }) => [...topics]));
+  const subscribed = new Set(assignees.flatMap(({ topics }) => [...topics]));
 
-  let turn = 0;
-  for (const partition of seats.length === 0 ? [] : partitions) {
+  let index = 0;
+  for (const partition of assignees.length === 0 ? [] : partitions) {
     const { topic } = partition;
-    while (subscribed.has(topic) && !seats[turn % seats.length]!.topics.has(topic)) turn += 1;
-    seats[turn % seats.length]!.partitions.push(partition);
-    turn += 1;
+    while (subscribed.has(topic) && !assignees[index % assignees.length]!.topics.has(topic))
+      index += 1;
+    assignees[index % assignees.length]!.partitions.push(partition);
+    index += 1;
   }
 
-  return seats.filter((share) => share.partitions.length > 0);
+  return assignees.filter((assignee) => assignee.partitions.length > 0);
 }
 
 /** Returns a member's topics, or an empty list if its subscription has a custom format. */
@@ -116,13 +117,13 @@ export function assignorOf(
     name: assigner.name,
     topicsOf,
     protocol: () => assigner.protocol({ topics }),
-    async assignBytes(joined) {
-      const members = joined.map(({ metadata, ...ids }) => ({
+    async assignBytes(joinedMembers) {
+      const members = joinedMembers.map(({ metadata, ...ids }) => ({
         ...ids,
         memberMetadata: asBuffer(metadata),
       }));
-      const shares = await assigner.assign({ members, topics: topicsOf(joined) });
-      return shares.map(({ memberId, memberAssignment }) => ({
+      const assignments = await assigner.assign({ members, topics: topicsOf(joinedMembers) });
+      return assignments.map(({ memberId, memberAssignment }) => ({
         memberId,
         assignment: memberAssignment,
       }));

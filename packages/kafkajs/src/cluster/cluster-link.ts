@@ -69,9 +69,9 @@ export class ClusterLink {
   /** Waits until a step of a disconnect has settled, for at most `timeoutMs`. */
   async drain(timeoutMs: number, step: Promise<unknown>): Promise<void> {
     const clock = this.cluster?.testHooks.closeClock ?? this.clock;
-    const alive = this.clock.keepAlive();
+    const keepAlive = this.clock.keepAlive();
     await waitAtMost(clock, timeoutMs, step).catch(() => {});
-    alive.cancel();
+    keepAlive.cancel();
   }
 
   /** Closes the connections. Calls in progress reject. */

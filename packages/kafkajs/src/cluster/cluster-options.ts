@@ -37,7 +37,7 @@ export async function clusterOptions(
     connectionsMaxIdleMs: -1,
     // Short, because it adds to the backoff of `retry`.
     reconnectBackoffMaxMs: 200,
-    watch: watchOf(events, runtime.clock, clientId),
+    watch: requestObserverOf(events, runtime.clock, clientId),
   };
 }
 
@@ -65,7 +65,7 @@ async function seedsOf(brokers: KafkaConfig["brokers"]): Promise<string[]> {
   return seeds.flatMap((seed) => seed.split(","));
 }
 
-function watchOf(events: Events, clock: Clock, clientId: string): RequestWatch {
+function requestObserverOf(events: Events, clock: Clock, clientId: string): RequestWatch {
   return {
     answered(request, size) {
       if (!events.hasListeners("REQUEST")) return;

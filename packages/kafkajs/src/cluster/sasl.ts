@@ -41,12 +41,12 @@ const tokenLogins = new WeakMap<TokenProvider, TokenLogin>();
 export function loginOf(
   sasl: NonNullable<KafkaConfig["sasl"]>,
   runtime: Runtime,
-  root: Logger,
+  rootLogger: Logger,
 ): CustomLogin {
   const credentials: Credentials = sasl;
   requireValue(credentials.mechanism, "SASL: Missing mechanism");
   const mechanism = sasl.mechanism.toUpperCase();
-  const logger = root.namespace(`SaslAuthenticator-${mechanism}`);
+  const logger = rootLogger.namespace(`SaslAuthenticator-${mechanism}`);
 
   return {
     mechanism,
@@ -116,13 +116,13 @@ async function customLogin(
   exchange: Exchange,
   authenticate: (saslAuthenticate: SaslAuthenticate) => Promise<void>,
 ): Promise<void> {
-  let last: Promise<Uint8Array> | undefined;
+  let lastExchange: Promise<Uint8Array> | undefined;
   try {
-    await authenticate(withLengths((message) => (last = exchange(message))));
+    await authenticate(withLengthPrefix((message) => (lastExchange = exchange(message))));
   } catch (cause) {
-    if (last === undefined && !isMarkedPermanent(cause))
+    if (lastExchange === undefined && !isMarkedPermanent(cause))
       throw new ConnectionError(`authenticationProvider failed: ${messageOf(cause)}`, { cause });
-    const failure = await last?.catch((error: unknown) => error);
+    const failure = await lastExchange?.catch((error: unknown) => error);
     throw isConnectionError(failure) ? failure : cause;
   }
 }
@@ -133,10 +133,10 @@ function isMarkedPermanent(error: unknown): boolean {
 
 function scram(bits: 256 | 512): BuiltIn {
   const name = `SCRAM SHA${bits}`;
-  const missing = `SASL ${name} authentication: Invalid username or password`;
+  const missingMessage = `SASL ${name} authentication: Invalid username or password`;
   return async ({ username, password }, exchange, runtime) => {
-    requireValue(username, missing);
-    requireValue(password, missing);
+    requireValue(username, missingMessage);
+    requireValue(password, missingMessage);
     await withMechanismErrors(
       name,
       scramLogin({ mechanism: `SCRAM-SHA-${bits}`, username, password }, runtime, exchange),
@@ -145,7 +145,7 @@ function scram(bits: 256 | 512): BuiltIn {
 }
 
 /** KafkaJS's mechanisms write and expect a length prefix on each message. */
-function withLengths(exchange: Exchange): SaslAuthenticate {
+function withLengthPrefix(exchange: Exchange): SaslAuthenticate {
   return async ({ request, response }) => {
     const message = (await request.encode()).subarray(LENGTH_BYTES);
     const result = await exchange(message).catch((error: unknown) => {

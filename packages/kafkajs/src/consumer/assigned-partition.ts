@@ -17,7 +17,7 @@ export class HeldPartition {
   #currentBatch: FetchedChunk | undefined;
   #resolvedInBatch = -1;
   #committed: number | undefined;
-  #failedAt = -1;
+  #failedOffset = -1;
   #failureCount = 0;
 
   constructor(assigned: AssignedPartition) {
@@ -64,25 +64,25 @@ export class HeldPartition {
     this.assigned.isChunkInProcess = false;
   }
 
-  committed(offset: number): void {
+  markCommitted(offset: number): void {
     this.#committed = offset;
     this.assigned.committed = offset;
   }
 
   /** Includes `resolved` in the next commit, even if it is still the first position. */
-  needsCommit(): void {
+  forceNextCommit(): void {
     this.#committed = -1;
     this.assigned.changed();
   }
 
   /** Counts a failure at `resolved`. Returns the number of earlier failures at the same offset. */
-  failed(): number {
-    this.#failureCount = this.#failedAt === this.resolved ? this.#failureCount + 1 : 0;
-    this.#failedAt = this.resolved;
+  recordFailure(): number {
+    this.#failureCount = this.#failedOffset === this.resolved ? this.#failureCount + 1 : 0;
+    this.#failedOffset = this.resolved;
     return this.#failureCount;
   }
 
-  succeeded(): void {
-    this.#failedAt = -1;
+  resetFailures(): void {
+    this.#failedOffset = -1;
   }
 }

@@ -12,7 +12,7 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { offsetOf } from "../errors/check.ts";
 import { KafkaJSError } from "../errors/error-classes.ts";
 import { protocolError } from "../errors/translate.ts";
-import { within } from "../within.ts";
+import { settleWithin } from "../settle-within.ts";
 import { batchEventOf, batchOf } from "./batch-of.ts";
 import type { Commits } from "./commits.ts";
 import { failureOf } from "./failures.ts";
@@ -21,7 +21,7 @@ import { MessageReader } from "./message-reader.ts";
 import type { FlowControl } from "./flow-control.ts";
 
 /** The parts of a consumer run that handler calls use. */
-export interface RunParts {
+export interface RunContext {
   readonly link: ClusterLink;
   readonly config: ConsumerRunConfig;
   readonly flowControl: FlowControl;
@@ -37,7 +37,7 @@ interface HandlerCall {
   /** When the call began, or last called `heartbeat`. */
   activeMs: number;
   /** The longest time without a `heartbeat` call that exceeded the session timeout, or 0. */
-  silentMs: number;
+  heartbeatGapMs: number;
 }
 
 /** The batch that started the running code. A context for each record would be too expensive. */
@@ -46,17 +46,17 @@ export const currentCall = asyncContext<object>("kafkajs.handler");
 /**
  * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
  */
-const OWN_HANDLER_MS = 1_000;
+const CALLING_HANDLER_WAIT_MS = 1_000;
 
-/** For each consumer, the longest `silentMs` of a slow call that has returned. */
-const longestSilencesMs = new WeakMap<ClusterLink, number>();
+/** For each consumer, the longest `heartbeatGapMs` of a slow call that has returned. */
+const longestGapsMs = new WeakMap<ClusterLink, number>();
 
 /** Passes one batch to the application's handler. */
 export class BatchCall {
   readonly held: HeldPartition;
   /** Resolves when `stop` and rebalances no longer need to wait for this call. */
   readonly released = deferred<void>();
-  readonly #parts: RunParts;
+  readonly #context: RunContext;
   #running: HandlerCall | undefined;
   #isAbandoned = false;
   #hasReportedStale = false;
@@ -64,8 +64,8 @@ export class BatchCall {
   #hasReportedRebalance = false;
   #hasEnded = false;
 
-  constructor(parts: RunParts, held: HeldPartition) {
-    this.#parts = parts;
+  constructor(context: RunContext, held: HeldPartition) {
+    this.#context = context;
     this.held = held;
   }
 
@@ -76,7 +76,7 @@ export class BatchCall {
     try {
       await reader.prepare();
       await this.#yieldIfDue();
-      if (this.#mayDeliver(this.#parts.link.clock.monotonicMs()))
+      if (this.#mayDeliver(this.#context.link.clock.monotonicMs()))
         await currentCall.run(this, () => this.#handle(reader));
     } finally {
       held.endBatch(reader.endOffset);
@@ -87,7 +87,7 @@ export class BatchCall {
 
   /** Limits how long `stop` waits for this batch, whose handler has called it. */
   async limitWaitForCaller(): Promise<void> {
-    await within(this.#parts.link.clock, OWN_HANDLER_MS, this.released.promise);
+    await settleWithin(this.#context.link.clock, CALLING_HANDLER_WAIT_MS, this.released.promise);
     this.released.resolve();
     this.warnIfAbandoned("a handler of its batch, or its timer, called stop() or disconnect()");
   }
@@ -107,16 +107,16 @@ export class BatchCall {
    * known to be normal, so only a call that takes twice as long is reported.
    */
   warnIfStuck(sessionTimeoutMs: number): void {
-    const { link } = this.#parts;
+    const { link } = this.#context;
     const call = this.#running;
     if (call === undefined) return;
 
-    const silentMs = link.clock.monotonicMs() - call.activeMs;
-    if (silentMs < sessionTimeoutMs) return;
-    call.silentMs = Math.max(call.silentMs, silentMs);
+    const heartbeatGapMs = link.clock.monotonicMs() - call.activeMs;
+    if (heartbeatGapMs < sessionTimeoutMs) return;
+    call.heartbeatGapMs = Math.max(call.heartbeatGapMs, heartbeatGapMs);
 
-    const limitMs = 2 * (longestSilencesMs.get(link) ?? 0);
-    if (silentMs < limitMs) return;
+    const limitMs = 2 * (longestGapsMs.get(link) ?? 0);
+    if (heartbeatGapMs < limitMs) return;
 
     advise(
       link,
@@ -129,8 +129,8 @@ export class BatchCall {
   }
 
   async #handle(reader: MessageReader): Promise<void> {
-    const { eachMessage, eachBatch } = this.#parts.config;
-    const { events, clock } = this.#parts.link;
+    const { eachMessage, eachBatch } = this.#context.config;
+    const { events, clock } = this.#context.link;
     if (
       eachMessage &&
       !events.hasListeners("START_BATCH_PROCESS") &&
@@ -156,7 +156,7 @@ export class BatchCall {
       commits,
       slice,
       link: { clock },
-    } = this.#parts;
+    } = this.#context;
     const { topic, partition } = this.held.assigned;
 
     let nowMs = clock.monotonicMs();
@@ -191,15 +191,15 @@ export class BatchCall {
       config,
       isRunning,
       link: { clock },
-    } = this.#parts;
-    const lastMessage = Number(batch.messages.at(-1)!.offset);
+    } = this.#context;
+    const lastMessageOffset = Number(batch.messages.at(-1)!.offset);
     const endOffset = Number(batch.lastOffset()) + 1;
     const payload: EachBatchPayload = {
       batch,
       // Resolving the last message also covers trailing markers, or the lag would never reach 0.
       resolveOffset: (rawOffset) => {
         const offset = offsetOf(rawOffset);
-        this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
+        this.#resolve(offset === lastMessageOffset ? endOffset : Math.max(0, offset + 1));
       },
       heartbeat: this.#heartbeat,
       pause: this.#pause,
@@ -228,18 +228,18 @@ export class BatchCall {
     // After either report, the handler is expected to have skipped the rest of the batch.
     if (this.#hasReportedStale || this.#hasReportedStop) return;
     if (!(config.eachBatchAutoResolve ?? true)) return;
-    this.#warnIfInterrupted(lastMessage);
+    this.#warnIfInterrupted(lastMessageOffset);
     this.#resolve(endOffset);
   }
 
   /** Only warns, because a handler may also finish its batch after a pause or a revocation. */
   #warnIfInterrupted(lastOffset: number): void {
     const { assigned, resolved } = this.held;
-    if (resolved > lastOffset || this.#isStale(this.#parts.link.clock.monotonicMs())) return;
-    if (!this.#hasReportedRebalance && !this.#parts.flowControl.isPaused(assigned)) return;
+    if (resolved > lastOffset || this.#isStale(this.#context.link.clock.monotonicMs())) return;
+    if (!this.#hasReportedRebalance && !this.#context.flowControl.isPaused(assigned)) return;
 
     advise(
-      this.#parts.link,
+      this.#context.link,
       "NARU_BATCH_AUTO_RESOLVED",
       `eachBatch returned during a pause or rebalance without resolving offsets ${resolved} to ` +
         `${lastOffset}, so they were resolved automatically. If the handler can return early, ` +
@@ -249,14 +249,14 @@ export class BatchCall {
   }
 
   #begin(offset: number, nowMs: number): void {
-    this.#running = { offset, activeMs: nowMs, silentMs: 0 };
+    this.#running = { offset, activeMs: nowMs, heartbeatGapMs: 0 };
   }
 
   #end(): void {
-    const { link } = this.#parts;
-    const { silentMs } = this.#running!;
-    if (silentMs > 0 && silentMs > (longestSilencesMs.get(link) ?? 0))
-      longestSilencesMs.set(link, silentMs);
+    const { link } = this.#context;
+    const { heartbeatGapMs } = this.#running!;
+    if (heartbeatGapMs > 0 && heartbeatGapMs > (longestGapsMs.get(link) ?? 0))
+      longestGapsMs.set(link, heartbeatGapMs);
     this.#running = undefined;
   }
 
@@ -266,7 +266,7 @@ export class BatchCall {
   }
 
   #isStale(nowMs: number): boolean {
-    const { flowControl, lease } = this.#parts;
+    const { flowControl, lease } = this.#context;
     return (
       this.held.assigned.isGone || flowControl.seeks.has(this.held.name) || lease.hasLapsed(nowMs)
     );
@@ -275,20 +275,20 @@ export class BatchCall {
   #mayDeliver(nowMs: number): boolean {
     const { assigned } = this.held;
     return (
-      this.#parts.isRunning() &&
+      this.#context.isRunning() &&
       !assigned.isRevoked &&
-      !this.#parts.flowControl.isPaused(assigned) &&
-      !this.#parts.lease.blocksRecords(nowMs) &&
+      !this.#context.flowControl.isPaused(assigned) &&
+      !this.#context.lease.blocksRecords(nowMs) &&
       !this.#isStale(nowMs)
     );
   }
 
   /** Heartbeats run on their own timer. This yields to it, and throws if a rebalance has begun. */
   readonly #heartbeat = async (): Promise<void> => {
-    const nowMs = this.#parts.link.clock.monotonicMs();
+    const nowMs = this.#context.link.clock.monotonicMs();
     if (this.#running !== undefined) this.#running.activeMs = nowMs;
 
-    const { slice, lease } = this.#parts;
+    const { slice, lease } = this.#context;
     if (slice.isSpent(nowMs) || lease.blocksRecords(nowMs)) await this.#yieldIfDue();
     const mustEnd = this.held.assigned.isRevoked || lease.blocksRecords();
     if (!mustEnd || this.#hasEnded) return;
@@ -299,21 +299,21 @@ export class BatchCall {
 
   readonly #pause = (): (() => void) => {
     const { topic, partition } = this.held.assigned;
-    const choice = [{ topic, partitions: [partition] }];
-    this.#parts.flowControl.set(choice, { isPaused: true });
-    return () => this.#parts.flowControl.set(choice, { isPaused: false });
+    const selection = [{ topic, partitions: [partition] }];
+    this.#context.flowControl.setPaused(selection, { isPaused: true });
+    return () => this.#context.flowControl.setPaused(selection, { isPaused: false });
   };
 
   /** Yields to the event loop after a time slice, and waits for an overdue heartbeat. */
   async #yieldIfDue(): Promise<void> {
-    const { slice, lease } = this.#parts;
+    const { slice, lease } = this.#context;
     await lease.awaitOverdueHeartbeat();
     while (slice.isSpent()) await slice.pause();
   }
 
   #loggerAt(offset: number): Pick<Logger, "warn"> {
     const { topic, partition } = this.held.assigned;
-    const logger = this.#parts.link.logger.namespace("Runner");
+    const logger = this.#context.link.logger.namespace("Runner");
     return {
       warn: (message) => logger.warn(message, { topic, partition, offset: String(offset) }),
     };
@@ -323,7 +323,7 @@ export class BatchCall {
     if (error instanceof KafkaJSError) return error;
     const { topic, partition } = this.held.assigned;
     const { stack } = failureOf(error);
-    this.#parts.link.logger
+    this.#context.link.logger
       .namespace("Runner")
       .error(`Error when calling ${handler}`, { topic, partition, offset, stack, error });
     return error;

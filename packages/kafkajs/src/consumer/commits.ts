@@ -35,8 +35,8 @@ export class Commits {
   readonly #neverCommitted: Iterable<AssignedPartition>;
   readonly #intervalMs: number;
   readonly #threshold: number;
-  readonly #ending = new AbortController();
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #abortController = new AbortController();
+  #commitChain: Promise<unknown> = Promise.resolve();
   #committedMs: number;
 
   constructor(
@@ -69,7 +69,7 @@ export class Commits {
 
   /** Returns the uncommitted offsets. As in KafkaJS, partitions are strings despite the types. */
   readonly uncommitted = (): Offsets => {
-    const open = [...this.#active]
+    const pending = [...this.#active]
       .flatMap(({ name }) => this.#held.get(name) ?? [])
       .filter(
         ({ uncommittedCount, assigned }) => uncommittedCount !== 0 && !this.#isDeleted(assigned),
@@ -77,7 +77,7 @@ export class Commits {
       .toSorted((a, b) => a.assigned.partition - b.assigned.partition || a.ordinal - b.ordinal);
     return {
       topics: offsetLists(
-        open.map(({ assigned: { topic, partition }, resolved }) => ({
+        pending.map(({ assigned: { topic, partition }, resolved }) => ({
           topic,
           partition: String(partition) as never,
           offset: String(resolved),
@@ -125,7 +125,7 @@ export class Commits {
   }
 
   /** With `autoCommit`, commits offsets for the partitions' next owner. Emits no event. */
-  async handOver(offsets: readonly OffsetToCommit[]): Promise<void> {
+  async commitForNextOwner(offsets: readonly OffsetToCommit[]): Promise<void> {
     if (offsets.length > 0) await this.#autoCommit(() => this.#request(offsets));
   }
 
@@ -147,24 +147,24 @@ export class Commits {
   }
 
   /** Resolves when all commits requested so far have completed. */
-  async settled(): Promise<void> {
-    await this.#last;
+  async waitForPending(): Promise<void> {
+    await this.#commitChain;
   }
 
   /** Records offsets that a transaction has committed. */
-  readonly note = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
+  readonly onTransactionCommit = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
     if (groupId !== this.#member.metadata.groupId) return;
-    for (const entry of offsets) this.#held.get(nameOf(entry))?.committed(entry.offset);
+    for (const entry of offsets) this.#held.get(nameOf(entry))?.markCommitted(entry.offset);
   };
 
   /** Cancels the commits that are still being retried. */
-  end(): void {
-    this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
+  cancelRetries(): void {
+    this.#abortController.abort(protocolError("REQUEST_TIMED_OUT"));
   }
 
   #enqueue(send: () => Promise<void>): Promise<void> {
-    const commit = this.#last.then(send);
-    this.#last = commit.catch(() => {});
+    const commit = this.#commitChain.then(send);
+    this.#commitChain = commit.catch(() => {});
     return commit;
   }
 
@@ -184,10 +184,10 @@ export class Commits {
     // A partition may be replaced while the request is in flight.
     const held = offsets.map((entry) => this.#held.get(nameOf(entry)));
     await this.#member
-      .commit(offsets, this.#ending)
+      .commit(offsets, this.#abortController)
       .catch((error: unknown) => Promise.reject(commitError(error)));
     this.#outages.recovered(SUBJECT);
-    for (const [index, { offset }] of offsets.entries()) held[index]?.committed(offset);
+    for (const [index, { offset }] of offsets.entries()) held[index]?.markCommitted(offset);
   }
 
   /** A commit for a deleted topic would be retried until it times out, blocking later commits. */

@@ -11,7 +11,7 @@ const HEARTBEAT_MS_MIN = 10;
 /** The broker's default session timeout under the consumer protocol. */
 const BROKER_SESSION_MS = 45_000;
 /** How long a commit or offset lookup is retried: as long as KafkaJS's five retries take. */
-const CALL_MS = 10_000;
+const API_TIMEOUT_MS = 10_000;
 
 /** Converts KafkaJS's consumer options, with its defaults, to the settings of Naru's client. */
 export function settingsOf(config: ConsumerConfig): ConsumerSettings {
@@ -57,7 +57,7 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
     isolationLevel: config.readUncommitted ? "read_uncommitted" : "read_committed",
     clientRack: config.rackId ?? "",
     allowAutoCreateTopics: config.allowAutoTopicCreation ?? true,
-    defaultApiTimeoutMs: CALL_MS,
+    defaultApiTimeoutMs: API_TIMEOUT_MS,
     growsFetches: false,
     fetchesAhead: false,
     alignsHeartbeats: false,

@@ -19,7 +19,7 @@ import { ConsumerLifecycle } from "./lifecycle.ts";
 import { nonRetriable } from "./failures.ts";
 import { nameOf, offsetLists, validatedOffset } from "./offset-lists.ts";
 import { settingsOf } from "./consumer-settings.ts";
-import type { PartitionChoice } from "./flow-control.ts";
+import type { PartitionSelection } from "./flow-control.ts";
 
 /** Creates a KafkaJS consumer. As in KafkaJS, its methods do not depend on `this`. */
 export function createConsumer(context: KafkaContext, config: ConsumerConfig): Consumer {
@@ -42,10 +42,10 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
 
   const pauseOrResume =
     (verb: "pause" | "resume") =>
-    (topicPartitions: PartitionChoice[] = []): void => {
-      checkChoices(topicPartitions, verb);
+    (topicPartitions: PartitionSelection[] = []): void => {
+      checkSelections(topicPartitions, verb);
       const isPaused = verb === "pause";
-      requireInitialized(lifecycle.flowControl).set(topicPartitions, { isPaused });
+      requireInitialized(lifecycle.flowControl).setPaused(topicPartitions, { isPaused });
       logger
         .namespace("ConsumerGroup")
         .info(
@@ -71,9 +71,9 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     describeGroup: () => describeGroup(link, groupId),
     pause: pauseOrResume("pause"),
     paused() {
-      const start = lifecycle.current;
+      const currentRun = lifecycle.current;
       const paused =
-        start?.group?.assignment.filter((each) => start.flowControl.isPaused(each)) ?? [];
+        currentRun?.group?.assignment.filter((each) => currentRun.flowControl.isPaused(each)) ?? [];
       return Object.entries(byTopic(paused)).map(([topic, partitions]) => ({ topic, partitions }));
     },
     resume: pauseOrResume("resume"),
@@ -141,25 +141,28 @@ async function commitOffsets(
     return { ...entry, offset: String(entry.offset), metadata };
   });
 
-  const start = requireInitialized(lifecycle.current);
-  await start.joined;
+  const currentRun = requireInitialized(lifecycle.current);
+  await currentRun.joined;
   try {
     // Reject it here. The coordinator would accept it, because the member has since rejoined.
-    if (offsets.some((entry) => start.group?.dispatcher.isCallerStale(nameOf(entry))))
+    if (offsets.some((entry) => currentRun.group?.dispatcher.isCallerStale(nameOf(entry))))
       throw protocolError("REBALANCE_IN_PROGRESS");
-    await start.group?.commits.commit(offsetLists(offsets));
+    await currentRun.group?.commits.commit(offsetLists(offsets));
   } catch (thrown) {
     const error = translate(thrown);
-    if (isRetriable(error)) throw link.retry.exceeded(error);
+    if (isRetriable(error)) throw link.retry.retriesExceededError(error);
     // Keep the `type`, so that a commit rejected by a rebalance does not crash the consumer.
     throw Object.assign(nonRetriable(error), "type" in error && { type: error.type });
   }
 }
 
-function checkChoices(choices: readonly (PartitionChoice | undefined)[], verb: string): void {
-  for (const choice of choices) {
-    check(choice?.topic, `Invalid topic ${formatArgument(choice)}`);
-    const { partitions = [] } = choice;
+function checkSelections(
+  selections: readonly (PartitionSelection | undefined)[],
+  verb: string,
+): void {
+  for (const selection of selections) {
+    check(selection?.topic, `Invalid topic ${formatArgument(selection)}`);
+    const { partitions = [] } = selection;
     const isValid = Array.isArray(partitions) && !partitions.map(Number).some(Number.isNaN);
     check(
       isValid,

@@ -1,11 +1,11 @@
 import type { AssignmentReader } from "@naru/client/parts";
 import { numberOf } from "../cluster/cluster-options.ts";
 import { offsetsAt, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
-import { BatchCall, currentCall, type RunParts } from "./batch-call.ts";
+import { BatchCall, currentCall, type RunContext } from "./batch-call.ts";
 import { failureOf, meansRejoin, nonRetriable, type Failure } from "./failures.ts";
 import type { HeldPartition } from "./assigned-partition.ts";
 
-export interface DispatcherOptions extends RunParts {
+export interface DispatcherOptions extends RunContext {
   readonly reader: AssignmentReader;
   readonly held: ReadonlyMap<string, HeldPartition>;
   readonly isCommittedOnly: boolean;
@@ -48,28 +48,28 @@ export class Dispatcher {
     const { lease, reader } = this.#options;
     for (const name of this.#changed) {
       this.#changed.delete(name);
-      const held = this.#available(name);
+      const held = this.#findIdlePartition(name);
       if (held !== undefined) this.#applyFlowControl(held);
     }
 
     const isBlocked = lease.blocksRecords();
     for (const assigned of reader.assignment.buffered) {
-      const held = this.#available(assigned.name);
+      const held = this.#findIdlePartition(assigned.name);
       if (held === undefined) continue;
       this.#applyFlowControl(held);
       if (isBlocked || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
         continue;
       reader.assignment.served(assigned);
-      this.#call(held).catch(this.#crash);
+      this.#runHandler(held).catch(this.#crash);
     }
   }
 
   /** Resolves when the handlers of these partitions, or of all partitions, have returned. */
-  async released(partitions?: readonly HeldPartition[]): Promise<void> {
+  async waitForHandlers(partitions?: readonly HeldPartition[]): Promise<void> {
     const calls = [...this.#calls.values()].filter(
       ({ held }) => partitions?.includes(held) ?? true,
     );
-    await Promise.all(calls.map(({ released }) => released.promise));
+    await Promise.all(calls.map(({ released: waitForHandlers }) => waitForHandlers.promise));
   }
 
   /** If called from inside a handler, limits how long `stop` waits for that handler. */
@@ -90,7 +90,7 @@ export class Dispatcher {
   }
 
   /** Cleans up after a removed partition, including a pending seek that no longer applies. */
-  dropped(held: HeldPartition): void {
+  onPartitionRemoved(held: HeldPartition): void {
     held.backoff?.cancel();
     this.#calls.get(held.name)?.warnIfAbandoned("its partition was revoked or lost");
     if (this.#calls.has(held.name) || held.assigned.isRecreated)
@@ -102,7 +102,7 @@ export class Dispatcher {
   }
 
   /** Returns undefined during a handler call or a seek, whose end revisits the partition. */
-  #available(name: string): HeldPartition | undefined {
+  #findIdlePartition(name: string): HeldPartition | undefined {
     const held = this.#options.held.get(name);
     if (held === undefined || held.assigned.isRevoked || held.isSeeking) return undefined;
     return this.#calls.has(name) ? undefined : held;
@@ -131,19 +131,19 @@ export class Dispatcher {
     const [end] =
       offset < 0 ? await link.call((cluster) => offsetsAt(cluster, query), NEW_TOPIC_ERRORS) : [];
     held.resolve(Number(end?.offset ?? offset));
-    if (commits.isAutomatic) held.needsCommit();
+    if (commits.isAutomatic) held.forceNextCommit();
     await commits.commitAutomatically();
     held.isSeeking = false;
     this.revisit([held.name]);
   }
 
-  async #call(held: HeldPartition): Promise<void> {
+  async #runHandler(held: HeldPartition): Promise<void> {
     const { commits, reader } = this.#options;
     const call = new BatchCall(this.#options, held);
     this.#calls.set(held.name, call);
     try {
       await call.run();
-      held.succeeded();
+      held.resetFailures();
     } catch (error) {
       this.#onFailed(held, failureOf(error));
     }
@@ -158,10 +158,10 @@ export class Dispatcher {
   #onFailed(held: HeldPartition, error: Failure): void {
     const { link, onCrash } = this.#options;
     const isFailure = !meansRejoin(error);
-    const attempt = isFailure ? held.failed() : 0;
+    const attempt = isFailure ? held.recordFailure() : 0;
     if (isFailure && error.retriable === false) onCrash(nonRetriable(error));
     else if (isFailure && attempt >= link.retry.options.retries)
-      onCrash(link.retry.exceeded(error));
+      onCrash(link.retry.retriesExceededError(error));
     else {
       held.backoff = link.clock.schedule(link.retry.backoffMsAfter(attempt), () => {
         held.backoff = undefined;

@@ -1,7 +1,7 @@
 import type { TopicPartition } from "../../types/index.js";
 import { nameOf } from "./offset-lists.ts";
 
-export interface PartitionChoice {
+export interface PartitionSelection {
   readonly topic: string;
   /** Default: all partitions of the topic. */
   readonly partitions?: readonly number[];
@@ -21,8 +21,8 @@ export class FlowControl {
     this.onChange([name]);
   }
 
-  set(choices: readonly PartitionChoice[], { isPaused }: { isPaused: boolean }): void {
-    for (const { topic, partitions } of choices) {
+  setPaused(selections: readonly PartitionSelection[], { isPaused }: { isPaused: boolean }): void {
+    for (const { topic, partitions } of selections) {
       const topicState = {
         isPaused: isPaused && partitions === undefined,
         exceptions: new Set<number>(),

@@ -26,7 +26,7 @@ export class GroupEvents implements FetchWatch {
   }
 
   /** Emits REBALANCING once per rebalance, except for the first join. */
-  rebalancing({ groupId, memberId }: GroupMetadata): void {
+  emitRebalancing({ groupId, memberId }: GroupMetadata): void {
     if (this.#joiningSinceMs !== undefined) return;
     this.#joiningSinceMs = this.#link.clock.nowMs();
     this.#logger
@@ -35,8 +35,8 @@ export class GroupEvents implements FetchWatch {
     this.#link.events.emit("REBALANCING", { groupId, memberId });
   }
 
-  joined(member: GroupMetadata, partitions: readonly TopicPartition[]): void {
-    this.rebalancing(member);
+  emitGroupJoin(member: GroupMetadata, partitions: readonly TopicPartition[]): void {
+    this.emitRebalancing(member);
     const { groupId, memberId } = member;
     const { leader: leaderId, protocolName } = this.generation;
     const duration = this.#link.clock.nowMs() - this.#joiningSinceMs!;
@@ -55,7 +55,7 @@ export class GroupEvents implements FetchWatch {
   }
 
   /** Emits RECEIVED_UNSUBSCRIBED_TOPICS if the assignment has topics outside the subscription. */
-  assigned(
+  reportUnsubscribedTopics(
     { groupId, generationId, memberId }: GroupMetadata,
     partitions: readonly TopicPartition[],
     topicsSubscribed: string[],
@@ -77,7 +77,7 @@ export class GroupEvents implements FetchWatch {
     this.#logger.warn("Consumer group received unsubscribed topics", payload);
   }
 
-  heartbeat({ groupId, memberId, generationId: groupGenerationId }: GroupMetadata): void {
+  emitHeartbeat({ groupId, memberId, generationId: groupGenerationId }: GroupMetadata): void {
     if (memberId !== "")
       this.#link.events.emit("HEARTBEAT", { groupId, memberId, groupGenerationId });
   }

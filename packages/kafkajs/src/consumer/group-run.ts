@@ -26,8 +26,8 @@ import type { ErrorName } from "@naru/protocol";
 import { deferred } from "@naru/runtime";
 import type { TopicPartition } from "../../types/index.js";
 import { translate } from "../errors/translate.ts";
-import { within } from "../within.ts";
-import type { RunParts } from "./batch-call.ts";
+import { settleWithin } from "../settle-within.ts";
+import type { RunContext } from "./batch-call.ts";
 import { Commits } from "./commits.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { nonRetriable, type Failure } from "./failures.ts";
@@ -36,7 +36,7 @@ import { HeldPartition } from "./assigned-partition.ts";
 import { nameOf } from "./offset-lists.ts";
 import type { SkippedOffsets } from "./skipped-offsets.ts";
 
-export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flowControl"> {
+export interface GroupRunOptions extends Pick<RunContext, "link" | "config" | "flowControl"> {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly topics: string[];
@@ -48,9 +48,9 @@ export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flo
 /**
  * Maximum wait for starting positions before GROUP_JOIN, because a partition may have no leader.
  */
-const POSITIONS_MS = 5_000;
+const POSITIONS_WAIT_MS = 5_000;
 /** Timeout for the final commit and LeaveGroup, split evenly between them. */
-const LEAVE_MS = 8_000;
+const LEAVE_TIMEOUT_MS = 8_000;
 /** The part of that timeout for LeaveGroup, if the coordinator is unreachable. */
 const LEAVE_REQUEST_MS = 500;
 const IDLE_FETCH_MS_MIN = 10;
@@ -116,33 +116,33 @@ export class GroupRun implements PartitionOwner {
     const isIdle = (): boolean =>
       this.assignment.every((partition) => flowControl.isPaused(partition));
     flowControl.onChange = (names) => this.dispatcher.revisit(names ?? this.#held.keys());
-    link.context.offsetListeners.add(this.commits.note);
+    link.context.offsetListeners.add(this.commits.onTransactionCommit);
     this.#events.emitWhileIdle(Math.max(IDLE_FETCH_MS_MIN, settings.fetchMaxWaitMs), isIdle);
     this.#member.subscribe({ kind: "topics", topics });
     this.#member.start();
-    this.#read().catch((error: unknown) => this.membershipFailed(error));
+    this.#dispatchLoop().catch((error: unknown) => this.membershipFailed(error));
     return this.#started.promise;
   }
 
   /**
-   * Waits for handlers without a timeout, and for brokers up to `LEAVE_MS`. Never rejects. Returns
-   * the member if it may still be in the group.
+   * Waits for handlers without a timeout, and for brokers up to `LEAVE_TIMEOUT_MS`. Never rejects.
+   * Returns the member if it may still be in the group.
    */
   async stop(): Promise<InterruptedMember | undefined> {
     const { clock, context } = this.#options.link;
-    const alive = clock.keepAlive();
+    const keepAlive = clock.keepAlive();
     this.#isRunning = false;
 
     this.#reader.close();
-    await this.#options.link.drain(Infinity, this.dispatcher.released());
+    await this.#options.link.drain(Infinity, this.dispatcher.waitForHandlers());
     this.#events.stop();
     const interrupted = await this.#leave();
 
-    this.commits.end();
+    this.commits.cancelRetries();
     this.#drop(this.assignment);
-    context.offsetListeners.delete(this.commits.note);
+    context.offsetListeners.delete(this.commits.onTransactionCommit);
     this.#started.resolve();
-    alive.cancel();
+    keepAlive.cancel();
     return interrupted;
   }
 
@@ -151,18 +151,18 @@ export class GroupRun implements PartitionOwner {
     const held = this.commits.isAutomatic && this.#needsCommit ? [...this.#held.values()] : [];
 
     const uncommitted = (): HeldPartition[] => held.filter((each) => each.uncommittedCount !== 0);
-    const isCutOff = (): boolean =>
+    const isCommitBlocked = (): boolean =>
       this.#isCoordinatorUnreachable && this.lease.hasLapsed() && uncommitted().length > 0;
 
     // Leaving before the commit would discard progress that a restart can still commit.
     const { link } = this.#options;
-    const deadlineMs = link.clock.monotonicMs() + LEAVE_MS;
-    if (isCutOff()) await link.drain(LEAVE_MS - LEAVE_REQUEST_MS, this.#commit());
+    const deadlineMs = link.clock.monotonicMs() + LEAVE_TIMEOUT_MS;
+    if (isCommitBlocked()) await link.drain(LEAVE_TIMEOUT_MS - LEAVE_REQUEST_MS, this.#commit());
 
     await this.#member.leave({
       timeoutMs: Math.max(LEAVE_REQUEST_MS, deadlineMs - link.clock.monotonicMs()),
       reason: "the consumer is being stopped",
-      staysInGroup: isCutOff(),
+      staysInGroup: isCommitBlocked(),
     });
     if (metadata.memberId === "" || this.#member.mayRemainInGroup !== true) return undefined;
 
@@ -183,16 +183,16 @@ export class GroupRun implements PartitionOwner {
   async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
     if (!this.#isRunning) return;
     const { link, topics } = this.#options;
-    this.#events.assigned(this.#member.metadata, partitions, topics);
+    this.#events.reportUnsubscribedTopics(this.#member.metadata, partitions, topics);
     const subscribed = new Set(topics);
     const added = this.#reader.add(partitions.filter(({ topic }) => subscribed.has(topic)));
     // Resolve the positions before GROUP_JOIN. Applications send right after that event, and expect
     // to receive those records even without `fromBeginning`.
     for (const assigned of added) assigned.isPaused = true;
-    await within(link.clock, POSITIONS_MS, this.#reader.waitForPositions(added));
+    await settleWithin(link.clock, POSITIONS_WAIT_MS, this.#reader.waitForPositions(added));
     if (!this.#isRunning) return;
     this.#hasJoined = true;
-    this.#hold(added);
+    this.#trackPartitions(added);
     this.#replaceRecreated();
     this.#reportAssignment();
     this.#started.resolve();
@@ -201,7 +201,7 @@ export class GroupRun implements PartitionOwner {
   #reportAssignment(): void {
     const { skipped, flowControl } = this.#options;
     // A GROUP_JOIN listener may seek, so the event comes first.
-    this.#events.joined(this.#member.metadata, this.assignment);
+    this.#events.emitGroupJoin(this.#member.metadata, this.assignment);
     skipped.report(this.#held, flowControl.seeks);
   }
 
@@ -219,7 +219,7 @@ export class GroupRun implements PartitionOwner {
     return committed;
   }
 
-  #hold(added: readonly AssignedPartition[]): void {
+  #trackPartitions(added: readonly AssignedPartition[]): void {
     for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
     this.commits.commitStartingOffsets().catch((error: unknown) => this.membershipFailed(error));
     this.dispatcher.revisit(added.map(({ name }) => name));
@@ -234,7 +234,7 @@ export class GroupRun implements PartitionOwner {
 
     this.#drop(partitions);
     const added = this.#reader.add(partitions);
-    this.#hold(added);
+    this.#trackPartitions(added);
 
     // After a change of cluster, the starting offsets are known only later.
     this.#reader
@@ -247,14 +247,18 @@ export class GroupRun implements PartitionOwner {
     const { link, cluster, settings } = this.#options;
     const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
     for (const { assigned } of revoked) assigned.isRevoked = true;
-    await within(link.clock, this.lease.rebalanceLeftMs, this.dispatcher.released(revoked));
+    await settleWithin(
+      link.clock,
+      this.lease.rebalanceLeftMs,
+      this.dispatcher.waitForHandlers(revoked),
+    );
     if (this.#needsCommit) await this.#commit();
-    await this.commits.settled();
+    await this.commits.waitForPending();
     this.#drop(partitions);
 
     const dropped = revoked.map(({ assigned }) => assigned);
     await restartOffsets(cluster, settings, dropped)
-      .then((restarts) => this.commits.handOver(restarts))
+      .then((restarts) => this.commits.commitForNextOwner(restarts))
       .catch((error: unknown) => this.membershipFailed(error));
 
     // With the consumer protocol no join follows a revocation, so emit GROUP_JOIN here.
@@ -270,12 +274,14 @@ export class GroupRun implements PartitionOwner {
     if (!this.#hasJoined) this.#crash(error);
     else
       this.#crash(
-        error.retriable === false ? nonRetriable(error) : this.#options.link.retry.exceeded(error),
+        error.retriable === false
+          ? nonRetriable(error)
+          : this.#options.link.retry.retriesExceededError(error),
       );
   }
 
   joining(): void {
-    if (this.#isRunning) this.#events.rebalancing(this.#member.metadata);
+    if (this.#isRunning) this.#events.emitRebalancing(this.#member.metadata);
   }
 
   joined(generation: GroupEvents["generation"]): void {
@@ -286,7 +292,7 @@ export class GroupRun implements PartitionOwner {
     if (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS") return;
     this.dispatcher.warnOfStuckHandlers(this.#options.settings.sessionTimeoutMs);
     if (error !== "NONE") return;
-    this.#events.heartbeat(this.#member.metadata);
+    this.#events.emitHeartbeat(this.#member.metadata);
     // Retry the failed commit here, because no further batch may arrive to trigger one.
     if (this.commits.hasFailed) void this.#commit();
   }
@@ -307,7 +313,7 @@ export class GroupRun implements PartitionOwner {
       .catch((error: unknown) => this.membershipFailed(error));
   }
 
-  async #read(): Promise<void> {
+  async #dispatchLoop(): Promise<void> {
     while (this.#isRunning) {
       const woken = this.#reader.wait({});
       this.#reader.throwIfFailed();
@@ -325,7 +331,7 @@ export class GroupRun implements PartitionOwner {
       if (held === undefined) continue;
 
       if (!settings.earliestTopics?.has(held.assigned.topic)) skipped.released(held);
-      this.dispatcher.dropped(held);
+      this.dispatcher.onPartitionRemoved(held);
       this.#held.delete(name);
     }
   }

@@ -15,7 +15,7 @@ import { FlowControl } from "./flow-control.ts";
 import { SkippedOffsets } from "./skipped-offsets.ts";
 
 /** The state of one `run` call or restart. `group` is set once the consumer is connected. */
-export interface Start {
+export interface RunState {
   readonly flowControl: FlowControl;
   readonly stopping: AbortController;
   group?: GroupRun;
@@ -29,16 +29,16 @@ export class ConsumerLifecycle {
   /** `fromBeginning` by topic. */
   readonly subscriptions = new Map<string, boolean>();
   /** undefined while the consumer is not running. */
-  current: Start | undefined;
+  current: RunState | undefined;
   readonly #link: ClusterLink;
   readonly #settings: ConsumerSettings;
   readonly #groupId: string;
   readonly #skipped: SkippedOffsets;
   readonly #assigners: readonly Assigner[];
   /** Aborts when the application stops or runs the consumer, which cancels any pending restart. */
-  #restarts = new AbortController();
+  #restartAbort = new AbortController();
   /** The restart that a CRASH event has announced. Cleared when the consumer starts again. */
-  #announced: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
+  #pendingRestart: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
   /** Collects the pauses and seeks between a crash and its restart. */
   #nextFlowControl: FlowControl | undefined;
   /** The member of the previous run, if it could not leave. The next run continues as it. */
@@ -56,7 +56,7 @@ export class ConsumerLifecycle {
   /** The flow control of the current run or of a pending restart, if there is either. */
   get flowControl(): FlowControl | undefined {
     if (this.current !== undefined) return this.current.flowControl;
-    return this.#restarts.signal.aborted ? undefined : this.#nextFlowControl;
+    return this.#restartAbort.signal.aborted ? undefined : this.#nextFlowControl;
   }
 
   /** Applications disconnect and connect in a CRASH listener, and still expect the restart. */
@@ -78,15 +78,15 @@ export class ConsumerLifecycle {
       return;
     }
 
-    if (this.#restarts.signal.aborted) this.#nextFlowControl = undefined;
-    this.#restarts.abort();
-    this.#restarts = new AbortController();
-    await this.#start({ ...config }, this.#restarts.signal);
+    if (this.#restartAbort.signal.aborted) this.#nextFlowControl = undefined;
+    this.#restartAbort.abort();
+    this.#restartAbort = new AbortController();
+    await this.#start({ ...config }, this.#restartAbort.signal);
   }
 
   async stop(): Promise<void> {
     this.#stopCount += 1;
-    this.#restarts.abort();
+    this.#restartAbort.abort();
     this.current?.group?.dispatcher.limitWaitForCaller();
     await this.#stopCurrent();
   }
@@ -96,33 +96,33 @@ export class ConsumerLifecycle {
     this.#close();
   }
 
-  async #start(config: ConsumerRunConfig, restarts: AbortSignal): Promise<void> {
+  async #start(config: ConsumerRunConfig, restartSignal: AbortSignal): Promise<void> {
     const flowControl = this.#nextFlowControl ?? new FlowControl();
     this.#nextFlowControl = undefined;
-    this.#announced = undefined;
+    this.#pendingRestart = undefined;
 
-    const start: Start = (this.current = { flowControl, stopping: new AbortController() });
-    let crashed: Promise<void> | undefined;
+    const runState: RunState = (this.current = { flowControl, stopping: new AbortController() });
+    let crashHandling: Promise<void> | undefined;
     const onCrash = (error: Error): void => {
-      if (start.stopped === undefined) crashed = this.#crash(error, config, restarts);
+      if (runState.stopped === undefined) crashHandling = this.#crash(error, config, restartSignal);
     };
     this.#link.logger.info("Starting", { groupId: this.#groupId });
-    start.joined = this.#join(start, config, onCrash).catch((error: unknown) =>
+    runState.joined = this.#join(runState, config, onCrash).catch((error: unknown) =>
       onCrash(translate(error)),
     );
-    await start.joined;
-    await crashed;
+    await runState.joined;
+    await crashHandling;
   }
 
   async #join(
-    start: Start,
+    runState: RunState,
     config: ConsumerRunConfig,
     onCrash: (error: Error) => void,
   ): Promise<void> {
     const link = this.#link;
     const cluster = await link.open();
-    if (this.#interrupted !== undefined) await this.#commitInterrupted(cluster, start);
-    if (start.stopped !== undefined) return;
+    if (this.#interrupted !== undefined) await this.#commitInterrupted(cluster, runState);
+    if (runState.stopped !== undefined) return;
 
     const topics = [...this.subscriptions.keys()];
     const settings = {
@@ -131,23 +131,23 @@ export class ConsumerLifecycle {
       assignors: this.#assigners.map((assigner) => assignorOf(assigner, topics)),
       earliestTopics: new Set(topics.filter((topic) => this.subscriptions.get(topic))),
     };
-    start.group = new GroupRun({
+    runState.group = new GroupRun({
       link,
       cluster,
       settings,
       topics,
       config,
-      flowControl: start.flowControl,
+      flowControl: runState.flowControl,
       skipped: this.#skipped,
       onCrash,
     });
-    const joined = start.group.start();
+    const joined = runState.group.start();
     link.events.emit("CONNECT");
     await joined;
   }
 
-  async #commitInterrupted(cluster: Cluster, { stopping: { signal } }: Start): Promise<void> {
-    const alive = this.#link.clock.keepAlive();
+  async #commitInterrupted(cluster: Cluster, { stopping: { signal } }: RunState): Promise<void> {
+    const keepAlive = this.#link.clock.keepAlive();
     try {
       await commitInterrupted(cluster, this.#settings, this.#interrupted!, signal);
     } catch (error) {
@@ -157,22 +157,22 @@ export class ConsumerLifecycle {
         error: messageOf(error),
       });
     } finally {
-      alive.cancel();
+      keepAlive.cancel();
     }
   }
 
   async #stopCurrent(): Promise<void> {
-    const start = this.current;
-    if (start === undefined) return;
+    const runState = this.current;
+    if (runState === undefined) return;
 
-    start.stopping.abort();
-    start.stopped ??= Promise.resolve(start.group?.stop()).then((interrupted) => {
-      if (start.group !== undefined) this.#interrupted = interrupted;
+    runState.stopping.abort();
+    runState.stopped ??= Promise.resolve(runState.group?.stop()).then((interrupted) => {
+      if (runState.group !== undefined) this.#interrupted = interrupted;
       this.current = undefined;
       this.#link.events.emit("STOP");
       this.#link.logger.info("Stopped", { groupId: this.#groupId });
     });
-    await start.stopped;
+    await runState.stopped;
   }
 
   #close(): void {
@@ -184,7 +184,7 @@ export class ConsumerLifecycle {
   async #crash(
     error: Error & { retryCount?: number; retryTime?: number },
     config: ConsumerRunConfig,
-    restarts: AbortSignal,
+    restartSignal: AbortSignal,
   ): Promise<void> {
     const { logger, events, retry } = this.#link;
     const { retryCount, retryTime = retry.options.initialRetryTime, stack } = error;
@@ -195,29 +195,30 @@ export class ConsumerLifecycle {
     await this.#stopCurrent();
     this.#close();
 
-    const restart = mayRestart(error) && (await this.#wantsRestart(error)) && !restarts.aborted;
-    if (restart) this.#announced = { delayMs: retryTime, config };
+    const restart =
+      mayRestart(error) && (await this.#wantsRestart(error)) && !restartSignal.aborted;
+    if (restart) this.#pendingRestart = { delayMs: retryTime, config };
     else if (this.#nextFlowControl === next) this.#nextFlowControl = undefined;
     events.emit("CRASH", { error, groupId, restart });
     if (!restart) return;
     logger.error(`Restarting the consumer in ${retryTime}ms`, { retryCount, retryTime, groupId });
-    void this.#startAfter(retryTime, config, restarts);
+    void this.#startAfter(retryTime, config, restartSignal);
   }
 
   #rescheduleRestart(): void {
-    if (this.#announced === undefined || !this.#restarts.signal.aborted) return;
-    const { delayMs, config } = this.#announced;
-    this.#restarts = new AbortController();
-    void this.#startAfter(delayMs, config, this.#restarts.signal);
+    if (this.#pendingRestart === undefined || !this.#restartAbort.signal.aborted) return;
+    const { delayMs, config } = this.#pendingRestart;
+    this.#restartAbort = new AbortController();
+    void this.#startAfter(delayMs, config, this.#restartAbort.signal);
   }
 
   async #startAfter(
     delayMs: number,
     config: ConsumerRunConfig,
-    restarts: AbortSignal,
+    restartSignal: AbortSignal,
   ): Promise<void> {
-    await this.#link.clock.after(delayMs, restarts).catch(() => {});
-    if (!restarts.aborted) await this.#start(config, restarts);
+    await this.#link.clock.after(delayMs, restartSignal).catch(() => {});
+    if (!restartSignal.aborted) await this.#start(config, restartSignal);
   }
 
   async #wantsRestart(error: Error): Promise<boolean> {

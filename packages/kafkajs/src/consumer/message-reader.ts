@@ -23,7 +23,7 @@ export class MessageReader {
   readonly #chunk: FetchedChunk;
   /** Remaining batches in reverse order. `records` is set if a custom codec decompressed them. */
   readonly #batches: { batch: RecordBatch; records: Uint8Array | undefined }[] = [];
-  #open: OpenBatch | undefined;
+  #currentBatch: OpenBatch | undefined;
 
   constructor(chunk: FetchedChunk) {
     this.#chunk = chunk;
@@ -55,13 +55,13 @@ export class MessageReader {
   next(): KafkaMessage | undefined {
     try {
       for (;;) {
-        while (this.#open?.advance() === true) {
-          this.offset = this.#open.offset;
-          if (this.offset >= this.fetchOffset) return this.#open.message();
+        while (this.#currentBatch?.advance() === true) {
+          this.offset = this.#currentBatch.offset;
+          if (this.offset >= this.fetchOffset) return this.#currentBatch.message();
         }
         const next = this.#batches.pop();
         if (next === undefined) return undefined;
-        this.#open = new OpenBatch(
+        this.#currentBatch = new OpenBatch(
           next.batch,
           asBuffer(next.records ?? this.#chunk.recordsOf(next.batch)),
         );
@@ -79,7 +79,7 @@ class OpenBatch {
   readonly #context: ReturnType<typeof contextOf>;
   readonly #baseOffset: number;
   readonly #baseTimestamp: number;
-  #leftCount: number;
+  #remainingCount: number;
   /** Caches the timestamp string, which is expensive and usually shared by adjacent records. */
   #timestampDelta = 0;
   #timestamp: string;
@@ -90,19 +90,19 @@ class OpenBatch {
     this.#context = contextOf(batch);
     this.#baseOffset = batch.baseOffset;
     this.#baseTimestamp = batch.baseTimestamp;
-    this.#leftCount = batch.count;
+    this.#remainingCount = batch.count;
     this.#timestamp = this.#context.firstTimestamp;
   }
 
   advance(): boolean {
-    if (this.#leftCount <= 0) return false;
+    if (this.#remainingCount <= 0) return false;
     if (!this.#cursor.next()) {
       throw new ProtocolError(
         "CORRUPT_MESSAGE",
         `a record of the batch at offset ${this.#baseOffset} cannot be read, ${this.#cursor.fault ?? "it is missing"}.`,
       );
     }
-    this.#leftCount -= 1;
+    this.#remainingCount -= 1;
     this.offset = this.#baseOffset + this.#cursor.offsetDelta;
     return true;
   }
@@ -152,12 +152,12 @@ class OpenBatch {
       const value = this.#view(varints.position, length)!;
       varints.skip(Math.max(0, length));
 
-      const before = headers[name];
-      if (before === undefined) headers[name] = value;
+      const existing = headers[name];
+      if (existing === undefined) headers[name] = value;
       // An inherited name such as "__proto__" must be defined, not assigned.
       else if (!Object.hasOwn(headers, name)) headers = { ...headers, [name]: value };
-      else if (Array.isArray(before)) before.push(value);
-      else headers[name] = [before, value];
+      else if (Array.isArray(existing)) existing.push(value);
+      else headers[name] = [existing, value];
     }
     return headers;
   }

@@ -76,9 +76,10 @@ export function requestFields(
   request: SentRequest,
 ): Omit<SentRequest, "createdAtMs" | "sentAtMs"> &
   Record<"createdAt" | "sentAt" | "pendingDuration", number> {
-  const { createdAtMs: createdAt, sentAtMs: sentAt, ...same } = request;
-  const apiName = same.apiName === "FindCoordinator" ? "GroupCoordinator" : same.apiName;
-  return { ...same, apiName, createdAt, sentAt, pendingDuration: sentAt - createdAt };
+  const { createdAtMs: createdAt, sentAtMs: sentAt, ...unchangedFields } = request;
+  const apiName =
+    unchangedFields.apiName === "FindCoordinator" ? "GroupCoordinator" : unchangedFields.apiName;
+  return { ...unchangedFields, apiName, createdAt, sentAt, pendingDuration: sentAt - createdAt };
 }
 
 function protocolErrorOf(error: ProtocolError): Error {

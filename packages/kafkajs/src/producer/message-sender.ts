@@ -41,10 +41,10 @@ export class MessageSender {
   readonly #loading = new Map<string, Promise<void>>();
   /** By topic, the last send that waits for metadata. Later sends wait behind it. */
   readonly #lastWaiting = new Map<string, Promise<void>>();
-  #openCount = 0;
-  #alive: Timer | undefined;
+  #pendingCount = 0;
+  #keepAlive: Timer | undefined;
   #idle: Deferred<void> | undefined;
-  #closedBy: Error | undefined;
+  #closeError: Error | undefined;
 
   constructor(
     link: ClusterLink,
@@ -68,12 +68,12 @@ export class MessageSender {
     return new Promise((resolve, reject) => {
       const outcome = new SendOutcome((error, results) => {
         if (error === undefined) resolve(writeSettings.acks === 0 ? [] : results);
-        else reject(sendError(this.#failure(error), outcome.mayHaveBeenWritten));
-        this.#onEnded();
+        else reject(sendError(this.#toKafkaJsError(error), outcome.mayHaveBeenWritten));
+        this.#onSendSettled();
       });
       // A send that waits for a retry may have no socket to keep the process alive.
-      if (this.#openCount === 0) this.#alive = this.#link.clock.keepAlive();
-      this.#openCount += 1;
+      if (this.#pendingCount === 0) this.#keepAlive = this.#link.clock.keepAlive();
+      this.#pendingCount += 1;
       if (topics.every(this.#isReady)) this.#write(topics, writeSettings, outcome);
       else this.#writeLater(topics, writeSettings, outcome);
     });
@@ -81,24 +81,24 @@ export class MessageSender {
 
   /** Resolves when no send is pending. */
   async flush(): Promise<void> {
-    if (this.#openCount > 0) await (this.#idle ??= deferred()).promise;
+    if (this.#pendingCount > 0) await (this.#idle ??= deferred()).promise;
   }
 
   /** Waits for pending sends to complete, and rejects those that make no progress. */
   async close(): Promise<void> {
     await this.#flushUntilStalled();
 
-    this.#closedBy = new KafkaJSNonRetriableError(
+    this.#closeError = new KafkaJSNonRetriableError(
       "The producer was disconnected before the messages were acknowledged",
     );
-    void this.producer.abort(this.#closedBy);
-    await this.#link.drain(CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
+    void this.producer.abort(this.#closeError);
+    await this.#link.drain(CLOSING_RETRIES_MS, this.producer.close(this.#closeError));
   }
 
   /** Terminates because a disconnecting producer accepts no new sends. */
   async #flushUntilStalled(): Promise<void> {
     let stalledMs = 0;
-    while (this.#openCount > 0 && stalledMs <= CLOSING_RESPONSE_MS) {
+    while (this.#pendingCount > 0 && stalledMs <= CLOSING_RESPONSE_MS) {
       const before = this.producer.progress;
       await this.#link.drain(CLOSING_RETRIES_MS, this.flush());
 
@@ -132,15 +132,15 @@ export class MessageSender {
     const names = topics.map(({ topic }) => topic);
     const before = names.flatMap((name) => this.#lastWaiting.get(name) ?? []);
 
-    const turn = Promise.allSettled([...before, ...loads]).then((waits) => {
+    const queuedSend = Promise.allSettled([...before, ...loads]).then((waits) => {
       for (const name of names)
-        if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
+        if (this.#lastWaiting.get(name) === queuedSend) this.#lastWaiting.delete(name);
       const error: unknown =
-        waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closedBy;
+        waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closeError;
       if (error === undefined) this.#write(topics, writeSettings, outcome);
       else outcome.failed(toError(error));
     });
-    for (const name of names) this.#lastWaiting.set(name, turn);
+    for (const name of names) this.#lastWaiting.set(name, queuedSend);
   }
 
   async #load(topic: string): Promise<void> {
@@ -175,8 +175,8 @@ export class MessageSender {
       return;
     }
     for (const write of writes)
-      this.producer.write(write, write.records, writeSettings, outcome.expect());
-    outcome.done();
+      this.producer.write(write, write.records, writeSettings, outcome.addPendingWrite());
+    outcome.countCompletion();
   }
 
   #partitionMessages({ topic, messages }: TopicMessages, writes: Write[]): void {
@@ -205,7 +205,7 @@ export class MessageSender {
   }
 
   /** A retriable error reaches this point only after the retries are exhausted. */
-  #failure(thrown: Error): Error {
+  #toKafkaJsError(thrown: Error): Error {
     if (isProtocolError(thrown) && thrown.code === "INVALID_PRODUCER_ID_MAPPING") {
       this.#link.logger.warn(
         "The coordinator rejected the producer id. The id may have expired, or the cluster's data " +
@@ -216,7 +216,7 @@ export class MessageSender {
 
     const error = translate(thrown);
     if (isProtocolError(thrown)) error.message += this.#partitionCountAdvice(thrown);
-    return isRetriable(error) ? this.#link.retry.exceeded(error) : error;
+    return isRetriable(error) ? this.#link.retry.retriesExceededError(error) : error;
   }
 
   /** Returns advice if the error is for a partition that its topic no longer has, or else "". */
@@ -230,10 +230,10 @@ export class MessageSender {
     );
   }
 
-  #onEnded(): void {
-    this.#openCount -= 1;
-    if (this.#openCount > 0) return;
-    this.#alive?.cancel();
+  #onSendSettled(): void {
+    this.#pendingCount -= 1;
+    if (this.#pendingCount > 0) return;
+    this.#keepAlive?.cancel();
     this.#idle?.resolve();
     this.#idle = undefined;
   }

@@ -6,7 +6,7 @@ import { formatArgument } from "../errors/check.ts";
 
 export type Partitioner = ReturnType<ICustomPartitioner>;
 
-const POSITIVE = 0x7fff_ffff;
+const POSITIVE_MASK = 0x7fff_ffff;
 
 /**
  * Uses the explicit partition, else the key's hash, else round-robin over partitions with a leader.
@@ -15,14 +15,16 @@ export function partitionerOf(
   random: Random,
   hash: (key: Uint8Array | string) => number = keyHash,
 ): Partitioner {
-  const turns = new Map<string, number>();
+  const roundRobinCounters = new Map<string, number>();
   return ({ topic, partitionMetadata: all, message: { partition = null, key = null } }) => {
     if (partition !== null) return partition;
     if (key !== null) return hash(ArrayBuffer.isView(key) ? key : formatArgument(key)) % all.length;
-    const turn = turns.get(topic) ?? Math.floor(random.next() * all.length);
-    turns.set(topic, (turn + 1) & POSITIVE);
-    const led = all.every(hasLeader) ? all : all.filter(hasLeader);
-    return led[turn % led.length]?.partitionId ?? turn % all.length;
+    const counter = roundRobinCounters.get(topic) ?? Math.floor(random.next() * all.length);
+    roundRobinCounters.set(topic, (counter + 1) & POSITIVE_MASK);
+    const availablePartitions = all.every(hasLeader) ? all : all.filter(hasLeader);
+    return (
+      availablePartitions[counter % availablePartitions.length]?.partitionId ?? counter % all.length
+    );
   };
 }
 
@@ -57,5 +59,5 @@ function legacyHash(key: Uint8Array | string): number {
   }
   if (bytes.length % 4 !== 0) hash = (hash ^ word) * multiplier;
   hash = (hash ^ (hash >>> 13)) * multiplier;
-  return (hash ^ (hash >>> 15)) & POSITIVE;
+  return (hash ^ (hash >>> 15)) & POSITIVE_MASK;
 }

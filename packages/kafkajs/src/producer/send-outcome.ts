@@ -9,15 +9,15 @@ export class SendOutcome implements WriteOutcome {
   readonly #onEnd: (error: Error | undefined, results: RecordMetadata[]) => void;
   #error: Error | undefined;
   /** Number of pending writes, plus one until all writes have been started. */
-  #openCount = 1;
+  #pendingCount = 1;
 
   constructor(onEnd: (error: Error | undefined, results: RecordMetadata[]) => void) {
     this.#onEnd = onEnd;
   }
 
   /** Registers another pending write. */
-  expect(): this {
-    this.#openCount += 1;
+  addPendingWrite(): this {
+    this.#pendingCount += 1;
     return this;
   }
 
@@ -31,20 +31,22 @@ export class SendOutcome implements WriteOutcome {
       logAppendTime: String(logAppendTimeMs),
       logStartOffset: String(logStartOffset),
     });
-    this.done();
+    this.countCompletion();
   }
 
-  /** Records a failed write. Also called instead of `done` if no write could be started. */
+  /**
+   * Records a failed write. Also called instead of `countCompletion` if no write could be started.
+   */
   failed(error: Error, mayHaveBeenWritten = false): void {
     this.mayHaveBeenWritten ||= mayHaveBeenWritten;
     this.#error ??= error;
-    this.done();
+    this.countCompletion();
   }
 
   /** Counts one completion. The sender also calls it once after starting all writes. */
-  done(): void {
-    this.#openCount -= 1;
-    if (this.#openCount > 0) return;
+  countCompletion(): void {
+    this.#pendingCount -= 1;
+    if (this.#pendingCount > 0) return;
     if (this.#results.length > 1)
       this.#results.sort((a, b) =>
         a.topicName === b.topicName

@@ -8,11 +8,11 @@ import { check } from "../errors/check.ts";
 import { protocolError } from "../errors/translate.ts";
 
 /** Bounds the cache, because an application may compute a new `timeout` for each send. */
-const KEPT_COUNT_MAX = 16;
+const CACHE_SIZE_MAX = 16;
 
 /** Returns the same `WriteSettings` for sends with equal options, so they can share batches. */
 export class WriteSettingsCache {
-  readonly #kept: (WriteSettings & { readonly codec: unknown })[] = [];
+  readonly #entries: (WriteSettings & { readonly codec: unknown })[] = [];
 
   of(options: ProducerBatch): WriteSettings {
     const acks = numberOf(options.acks, -1);
@@ -21,22 +21,22 @@ export class WriteSettingsCache {
     const compression = compressionTypeOf(type);
     const codec = customCodec(type);
 
-    const kept = this.#kept.find(
+    const cached = this.#entries.find(
       (each) =>
         each.acks === acks &&
         each.timeoutMs === timeoutMs &&
         each.compression === compression &&
         each.codec === codec,
     );
-    if (kept !== undefined) return kept;
+    if (cached !== undefined) return cached;
 
     if (acks !== -1 && acks !== 0 && acks !== 1) throw protocolError("INVALID_REQUIRED_ACKS");
     check(compression, `Invalid compression ${type}, expected one of CompressionTypes`);
 
     const compress =
       codec && (async (records: Uint8Array) => codec().compress({ buffer: asBuffer(records) }));
-    if (this.#kept.unshift({ acks, timeoutMs, compression, codec, compress }) > KEPT_COUNT_MAX)
-      this.#kept.pop();
-    return this.#kept[0]!;
+    if (this.#entries.unshift({ acks, timeoutMs, compression, codec, compress }) > CACHE_SIZE_MAX)
+      this.#entries.pop();
+    return this.#entries[0]!;
   }
 }

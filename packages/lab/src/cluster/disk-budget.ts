@@ -12,27 +12,34 @@ export interface DiskLimits {
 export class DiskBudget {
   readonly #clock: Clock;
   readonly #limits: DiskLimits;
-  #deleted: { readonly bytes: number; readonly goneAtMs: number }[] = [];
+  #deleted: { readonly bytes: number; readonly freedAtMs: number }[] = [];
 
   constructor(clock: Clock, limits: DiskLimits) {
     this.#clock = clock;
     this.#limits = limits;
   }
 
-  /** Waits until there is space for a measurement of `turnMs`, and returns its byte allowance. */
-  async reserve(turnMs: number, signal: AbortSignal): Promise<number> {
+  /**
+   * Waits until there is space for a measurement of `measurementMs`, and returns its byte
+   * allowance.
+   */
+  async reserve(measurementMs: number, signal: AbortSignal): Promise<number> {
     const { bytesMax, deleteDelayMs } = this.#limits;
-    const share = Math.floor(bytesMax / (1 + Math.ceil(deleteDelayMs / turnMs)));
+    const allowanceBytes = Math.floor(bytesMax / (1 + Math.ceil(deleteDelayMs / measurementMs)));
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
-      this.#deleted = this.#deleted.filter(({ goneAtMs }) => goneAtMs > nowMs);
-      if (share + sum(this.#deleted.map(({ bytes }) => bytes)) <= bytesMax) return share;
-      await this.#clock.after(this.#deleted[0]!.goneAtMs - nowMs + 1, signal);
+      this.#deleted = this.#deleted.filter(({ freedAtMs }) => freedAtMs > nowMs);
+      if (allowanceBytes + sum(this.#deleted.map(({ bytes }) => bytes)) <= bytesMax)
+        return allowanceBytes;
+      await this.#clock.after(this.#deleted[0]!.freedAtMs - nowMs + 1, signal);
     }
   }
 
   /** Records the deletion of a topic. Its bytes count until the delete delay has passed. */
   release(bytes: number): void {
-    this.#deleted.push({ bytes, goneAtMs: this.#clock.monotonicMs() + this.#limits.deleteDelayMs });
+    this.#deleted.push({
+      bytes,
+      freedAtMs: this.#clock.monotonicMs() + this.#limits.deleteDelayMs,
+    });
   }
 }

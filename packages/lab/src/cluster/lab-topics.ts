@@ -50,7 +50,7 @@ export class LabTopics {
 
     // Tracks the name first, because a request that times out may still create the topic.
     this.#topics.push(name);
-    await this.#createWith({ name, ...placement }, topicConfigs);
+    await this.#createWithConfigs({ name, ...placement }, topicConfigs);
     return name;
   }
 
@@ -69,7 +69,7 @@ export class LabTopics {
    * Writes a marker, a record without a value, to each partition with acks=all. Afterwards the
    * followers are fetching, and consumers can see all earlier records.
    */
-  async mark(topic: string, settings: Settings, signal: AbortSignal): Promise<void> {
+  async writeMarkers(topic: string, settings: Settings, signal: AbortSignal): Promise<void> {
     const producer = this.#kafka.producer({ enableIdempotence: false });
     const close = (): void => void producer.close({ timeoutMs: 0 });
     signal.throwIfAborted();
@@ -89,24 +89,29 @@ export class LabTopics {
       this.#managedBrokers?.checkAlive();
       await this.#deleteAll();
     } finally {
-      await this.abandon();
+      await this.closeWithoutDeleting();
     }
   }
 
   /** Cleans up after a failure. Rejects with the cause, and names any topics that remain. */
-  async closeAfter(cause: unknown): Promise<never> {
-    const left = await this.close().catch(messageOf);
+  async closeAndRethrow(cause: unknown): Promise<never> {
+    const cleanupError = await this.close().catch(messageOf);
     this.#managedBrokers?.checkAlive();
-    throw left === undefined ? cause : new Error(`${messageOf(cause)} Then ${left}`, { cause });
+    throw cleanupError === undefined
+      ? cause
+      : new Error(`${messageOf(cause)} Then ${cleanupError}`, { cause });
   }
 
   /** Closes the connections without deleting anything. */
-  abandon(): Promise<void> {
+  closeWithoutDeleting(): Promise<void> {
     return this.#kafka.close({ timeoutMs: 0 });
   }
 
   /** A cluster that rejects the settings can still be measured if they are its defaults. */
-  async #createWith(topic: NewTopic, settings: Readonly<Record<string, string>>): Promise<void> {
+  async #createWithConfigs(
+    topic: NewTopic,
+    settings: Readonly<Record<string, string>>,
+  ): Promise<void> {
     // Latency is measured from the record timestamp, so the broker must not overwrite it.
     const required = { "message.timestamp.type": "CreateTime" };
     const configs = { ...settings, ...required };
@@ -137,9 +142,11 @@ export class LabTopics {
       if (topics.length > 0) await this.admin.deleteTopics(topics, options);
     } catch (error) {
       const listed = await this.admin.listTopics(options).catch(() => undefined);
-      const left = topics.filter((topic) => listed?.some(({ name }) => name === topic) ?? true);
-      if (left.length > 0) {
-        const advice = `Delete with: naru topic delete ${left.join(" ")}`;
+      const remaining = topics.filter(
+        (topic) => listed?.some(({ name }) => name === topic) ?? true,
+      );
+      if (remaining.length > 0) {
+        const advice = `Delete with: naru topic delete ${remaining.join(" ")}`;
         throw new Error(`the lab could not delete its topics: ${messageOf(error)} ${advice}`, {
           cause: error,
         });

@@ -7,7 +7,7 @@ import type { LabCluster } from "./lab-cluster.ts";
 import { LAB_PREFIX } from "./lab-topics.ts";
 
 const WATCH_MS = 2_000;
-const REACH_LIMIT_MS = 20_000;
+const CONNECT_TIMEOUT_MS = 20_000;
 
 /** The state of a cluster before the lab writes to it. */
 export interface Survey {
@@ -47,7 +47,7 @@ export async function reachBrokers(
   signal: AbortSignal,
 ): Promise<readonly ClusterNode[]> {
   try {
-    return (await admin.describeCluster({ signal, timeoutMs: REACH_LIMIT_MS })).nodes;
+    return (await admin.describeCluster({ signal, timeoutMs: CONNECT_TIMEOUT_MS })).nodes;
   } catch (error) {
     signal.throwIfAborted();
     const advice = "Is it running? Check --bootstrap-server and --command-config.";

@@ -43,12 +43,12 @@ export interface Baseline {
  */
 export function goalLineup(
   baseline: Baseline,
-  orders: readonly (readonly Goal[])[],
+  goalLists: readonly (readonly Goal[])[],
   { why }: { readonly why: boolean },
 ): Lineup {
-  const { first, on } = baselineOf(baseline);
-  const combined = orders.map((order) => ({ name: order.join(","), ...combineGoals(order) }));
-  const { consumer } = first.settings;
+  const { baselineCandidate, settingsWith } = baselineOf(baseline);
+  const combined = goalLists.map((order) => ({ name: order.join(","), ...combineGoals(order) }));
+  const { consumer } = baselineCandidate.settings;
 
   const skipReasonOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
     if (setting.key === "session.timeout.ms" && consumer["group.protocol"] === "consumer") {
@@ -63,12 +63,13 @@ export function goalLineup(
     return { name, changes: settings.filter((setting) => skipReasonOf(setting) === undefined) };
   });
 
-  const reduced = applied.flatMap(({ name, changes }) =>
+  const revertedCandidates = applied.flatMap(({ name, changes }) =>
     changes.flatMap((setting): Candidate[] => {
-      const baselineValue = first.settings[setting.scope][setting.key] ?? setting.default;
+      const baselineValue =
+        baselineCandidate.settings[setting.scope][setting.key] ?? setting.default;
       if (baselineValue === String(setting.value)) return [];
       // Applies the baseline's value last, so that settings that depend on it are reverted too.
-      const settings = on(changes, [{ ...setting, value: baselineValue }]);
+      const settings = settingsWith(changes, [{ ...setting, value: baselineValue }]);
       return [
         {
           name: `${name} without ${setting.key}`,
@@ -81,11 +82,11 @@ export function goalLineup(
 
   return {
     contestants: [
-      first,
-      ...applied.map(({ name, changes }) => ({ name, settings: on(changes) })),
-      ...(why ? reduced : []),
+      baselineCandidate,
+      ...applied.map(({ name, changes }) => ({ name, settings: settingsWith(changes) })),
+      ...(why ? revertedCandidates : []),
     ],
-    notMeasured: reasons(
+    notMeasured: skipReasonLines(
       [...baseline.changes, ...combined.flatMap(({ settings }) => settings)],
       skipReasonOf,
     ),
@@ -95,16 +96,21 @@ export function goalLineup(
 
 /** Returns the baseline and one candidate per value of a key. Throws if they cannot differ. */
 export function sweepLineup(baseline: Baseline, values: readonly (readonly Setting[])[]): Lineup {
-  const { first, on } = baselineOf(baseline);
+  const { baselineCandidate, settingsWith } = baselineOf(baseline);
   const swept = values[0]![0]!;
   const reason = unsupportedReason(swept, baseline);
   if (reason !== undefined) throw new Error(`${swept.key} cannot be measured: ${reason}.`);
   return {
     contestants: [
-      first,
-      ...values.map((changes) => ({ name: settingText(changes[0]!), settings: on(changes) })),
+      baselineCandidate,
+      ...values.map((changes) => ({
+        name: settingText(changes[0]!),
+        settings: settingsWith(changes),
+      })),
     ],
-    notMeasured: reasons(baseline.changes, (setting) => unsupportedReason(setting, baseline)),
+    notMeasured: skipReasonLines(baseline.changes, (setting) =>
+      unsupportedReason(setting, baseline),
+    ),
     contradictions: [],
     sweptKey: swept.key,
   };
@@ -114,8 +120,9 @@ function baselineOf(baseline: Baseline) {
   const changes = baseline.changes.filter(
     (setting) => unsupportedReason(setting, baseline) === undefined,
   );
-  const on = (...layers: (readonly Setting[])[]): Settings => layeredSettings(changes, ...layers);
-  return { first: { name: baseline.name, settings: on() }, on };
+  const settingsWith = (...layers: (readonly Setting[])[]): Settings =>
+    layeredSettings(changes, ...layers);
+  return { baselineCandidate: { name: baseline.name, settings: settingsWith() }, settingsWith };
 }
 
 function unsupportedReason(
@@ -126,7 +133,7 @@ function unsupportedReason(
   return row?.notMeasured ?? (scope === "broker" ? brokerObstacle(key) : undefined);
 }
 
-function reasons(
+function skipReasonLines(
   settings: readonly Setting[],
   skipReasonOf: (setting: Setting) => string | undefined,
 ): string[] {

@@ -11,7 +11,7 @@ import { MB } from "../units.ts";
 import { compare } from "./comparison.ts";
 import { goalLineup } from "./candidates.ts";
 import { planOf, type Plan } from "./plan.ts";
-import { runPlan, type Findings } from "./run-plan.ts";
+import { runPlan, type RunResults } from "./run-plan.ts";
 import { rules, verdictOf } from "./verdict.ts";
 
 const stage = { isSimulated: false, impossible: { "power cut": "no switch" } };
@@ -45,7 +45,7 @@ const outcome = (lostSeconds: number): TrialOutcome => ({
 });
 
 /** `speeds` has the MB/s of each candidate, followed by the baseline's second measurement. */
-function findingsOf(speeds: readonly number[], noise = () => 1): Findings {
+function findingsOf(speeds: readonly number[], noise = () => 1): RunResults {
   return {
     throughput: indexes(6).map(() => speeds.map((speed) => throughputTurn(speed * noise()))),
     latency: indexes(6).map(() => speeds.map(() => latencyTurn(3 * noise()))),

@@ -1,7 +1,7 @@
 import { explain } from "./explain.ts";
 import type { Plan } from "./plan.ts";
 import { rowsOf, type Row } from "./rows.ts";
-import type { Findings } from "./run-plan.ts";
+import type { RunResults } from "./run-plan.ts";
 import { isDifference, ROUND_COUNT, rules, verdictOf, type Rule } from "./verdict.ts";
 
 /** The results of a run, as shown in the terminal and the report. */
@@ -19,7 +19,7 @@ export interface Comparison {
 }
 
 /** Compares each candidate with the baseline. */
-export function compare(plan: Plan, findings: Findings): Comparison {
+export function compare(plan: Plan, findings: RunResults): Comparison {
   const withheld = noVerdictsReason(plan, findings);
   const rows = rowsOf(plan, findings).map((row) =>
     withheld === undefined ? withVerdicts(row) : row,
@@ -48,25 +48,25 @@ function withVerdicts(row: Row): Row {
 
 function noVerdictsReason(
   { isQuick }: Plan,
-  { throughput, latency }: Findings,
+  { throughput, latency }: RunResults,
 ): string | undefined {
   if (isQuick) return "No verdicts: --quick has too few rounds to tell a difference from noise.";
   if (latency.length < ROUND_COUNT) return "No verdicts: not all rounds were run.";
 
-  const differs = <Turn>(
+  const baselinesDiffer = <Measurement>(
     rule: Rule,
-    rounds: readonly Turn[][],
-    of: (turn: Turn) => number,
+    rounds: readonly Measurement[][],
+    metricOf: (measurement: Measurement) => number,
   ): boolean =>
     isDifference(
       rule(
-        rounds.map((round) => of(round[0]!)),
-        rounds.map((round) => of(round.at(-1)!)),
+        rounds.map((round) => metricOf(round[0]!)),
+        rounds.map((round) => metricOf(round.at(-1)!)),
       ),
     );
   const isNoisy =
-    differs(rules.throughput, throughput, (turn) => turn.bytesPerSecond) ||
-    differs(rules.latency, latency, (turn) => turn.p99Ms);
+    baselinesDiffer(rules.throughput, throughput, (measurement) => measurement.bytesPerSecond) ||
+    baselinesDiffer(rules.latency, latency, (measurement) => measurement.p99Ms);
   if (!isNoisy) return undefined;
 
   return "No verdicts: this machine is too noisy. Two measurements of the baseline differ. Stop other work, or raise --time.";
@@ -75,18 +75,18 @@ function noVerdictsReason(
 const INCONCLUSIVE =
   '"Inconclusive": the results show neither a difference nor equality. If rounds vary, stop other work or raise --time.';
 
-const atLeastReasons = {
+const lowerBoundReasons = {
   throughput: "a load generator thread was always busy, so the brokers' limit may be higher",
   latency: "records had still not arrived 10 s after the measurement. Lower --rate",
   durability: "the cluster did not recover from some failures, so their losses are unknown",
   availability: "service had not resumed 2 minutes after the failure",
 };
 
-function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
+function caveats(rows: readonly Row[], { throughput }: RunResults): string[] {
   const notes = new Set<string>();
   for (const { goal, figures } of rows) {
     if (figures.some((figure) => figure?.isAtLeast))
-      notes.add(`"At least" in ${goal}: ${atLeastReasons[goal]}.`);
+      notes.add(`"At least" in ${goal}: ${lowerBoundReasons[goal]}.`);
     if (figures.some((figure) => figure?.verdict?.kind === "inconclusive")) notes.add(INCONCLUSIVE);
     const count = figures.find((figure) => figure?.remark !== undefined && figure.value === 0)
       ?.values.length;

@@ -10,7 +10,7 @@ interface Effect extends NonNullable<Candidate["without"]> {
   readonly differences: readonly { readonly row: Row; readonly verdict: Verdict }[];
 }
 
-const harms: Readonly<Record<Goal, string>> = {
+const harmTexts: Readonly<Record<Goal, string>> = {
   throughput: "costs throughput",
   latency: "adds latency",
   durability: "loses records",
@@ -22,21 +22,21 @@ export function explain(candidates: readonly Candidate[], rows: readonly Row[]):
   const effects = candidates.flatMap(({ without }, candidateIndex): Effect[] => {
     if (without === undefined) return [];
 
-    const whole = candidates.findIndex(({ name }) => name === without.goal);
+    const goalIndex = candidates.findIndex(({ name }) => name === without.goal);
     // If both candidates have acks=1, it is random which one loses records when a leader is killed.
     const isRandomOutcome = ({ goal, failure }: Row): boolean =>
       goal === "durability" &&
       failure === "leader killed" &&
-      [whole, candidateIndex].every(
+      [goalIndex, candidateIndex].every(
         (each) => candidates[each]!.settings.producer["acks"] !== "all",
       );
 
     const differences = rows
       .filter((row) => !isRandomOutcome(row))
       .flatMap((row) => {
-        const [present, absent] = [row.figures[whole], row.figures[candidateIndex]];
-        if (row.isDetail || present === undefined || absent === undefined) return [];
-        const verdict = verdictOf(row.goal, present, absent);
+        const [withSetting, withoutSetting] = [row.figures[goalIndex], row.figures[candidateIndex]];
+        if (row.isDetail || withSetting === undefined || withoutSetting === undefined) return [];
+        const verdict = verdictOf(row.goal, withSetting, withoutSetting);
         return verdict.kind === "same" ? [] : { row, verdict };
       });
     return [{ ...without, differences }];
@@ -65,20 +65,23 @@ function conclusion(effects: readonly Effect[]): string {
     goalsWithVerdict("better", effect).some((goal) => effect.goal.split(",").includes(goal)),
   );
   const others = effects.filter((effect) => !useful.includes(effect));
-  const idle = others.filter(({ differences }) => differences.length === 0);
-  const unclear = others.filter((effect) => !idle.includes(effect) && isUnclear(effect));
+  const withoutEffect = others.filter(({ differences }) => differences.length === 0);
+  const inconclusive = others.filter(
+    (effect) => !withoutEffect.includes(effect) && isInconclusive(effect),
+  );
 
   const sentences = others
-    .filter((effect) => !idle.includes(effect) && !unclear.includes(effect))
-    .map(uselessSentence);
-  if (unclear.length > 0) sentences.push(`The effect of ${keysOf(unclear)} is inconclusive.`);
-  if (idle.length > 0)
-    sentences.push(`${keysOf(idle)} made no difference when omitted individually.`);
+    .filter((effect) => !withoutEffect.includes(effect) && !inconclusive.includes(effect))
+    .map(describeUnhelpfulSetting);
+  if (inconclusive.length > 0)
+    sentences.push(`The effect of ${keysOf(inconclusive)} is inconclusive.`);
+  if (withoutEffect.length > 0)
+    sentences.push(`${keysOf(withoutEffect)} made no difference when omitted individually.`);
   if (useful.length > 0) sentences.push(`${keysOf(useful)} helped.`);
   return sentences.join(" ");
 }
 
-function isUnclear(effect: Effect): boolean {
+function isInconclusive(effect: Effect): boolean {
   return (
     goalsWithVerdict("inconclusive", effect).some((goal) =>
       effect.goal.split(",").includes(goal),
@@ -87,10 +90,10 @@ function isUnclear(effect: Effect): boolean {
 }
 
 /** Describes a setting that has an effect, but does not help its own goal. */
-function uselessSentence(effect: Effect): string {
+function describeUnhelpfulSetting(effect: Effect): string {
   const helped = goalsWithVerdict("better", effect).join(" and ");
   const harm = goalsWithVerdict("worse", effect)
-    .map((goal) => ` and ${harms[goal]}`)
+    .map((goal) => ` and ${harmTexts[goal]}`)
     .join("");
   return helped === ""
     ? `${settingText(effect.setting)} has no benefit${harm}: leave it at ${effect.baselineValue}.`

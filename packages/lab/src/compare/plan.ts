@@ -8,8 +8,8 @@ import { ROUND_COUNT } from "./verdict.ts";
 const QUICK_ROUND_COUNT = 2;
 const SIMULATION_SHARE = 0.3;
 /** Approximate time to create and delete the topic of one measurement. */
-const TURN_SET_UP_MS = 700;
-const TURN_MS_MIN = 300;
+const MEASUREMENT_SETUP_MS = 700;
+const MEASUREMENT_MS_MIN = 300;
 
 export interface PlanOptions {
   /** Time budget for speed measurements and simulated failures. Real failures take extra time. */
@@ -54,9 +54,12 @@ export function planOf(
 
   const roundCount = options.isQuick ? QUICK_ROUND_COUNT : ROUND_COUNT;
   // Throughput and latency have separate rounds, and each round measures the baseline twice.
-  const turnCount = 2 * (1 + roundCount) * (1 + candidateSet.contestants.length);
-  const turnMs = Math.max(TURN_MS_MIN, (timeMs - simulationMs) / turnCount - TURN_SET_UP_MS);
-  const totalMs = turnCount * (turnMs + TURN_SET_UP_MS) + failuresMs;
+  const measurementCount = 2 * (1 + roundCount) * (1 + candidateSet.contestants.length);
+  const turnMs = Math.max(
+    MEASUREMENT_MS_MIN,
+    (timeMs - simulationMs) / measurementCount - MEASUREMENT_SETUP_MS,
+  );
+  const totalMs = measurementCount * (turnMs + MEASUREMENT_SETUP_MS) + failuresMs;
 
   return {
     ...candidateSet,
@@ -76,7 +79,7 @@ export function planOf(
 export function planFacts(plan: Plan): [subject: string, text: string][] {
   const [baseline, ...others] = plan.contestants.map(({ name }) => name);
   const { failureCount, rate } = plan;
-  const often =
+  const repetitionsText =
     failureCount === undefined
       ? "repeated as time allows"
       : `${countText(failureCount, "time")} each`;
@@ -95,7 +98,7 @@ export function planFacts(plan: Plan): [subject: string, text: string][] {
       "failures",
       plan.failures.length === 0
         ? "none"
-        : `${plan.failures.join(", ")}: ${plan.isSimulated ? "simulated" : "real"}, ${often}`,
+        : `${plan.failures.join(", ")}: ${plan.isSimulated ? "simulated" : "real"}, ${repetitionsText}`,
     ],
     ["time", `about ${durationText(plan.totalMs)}`],
   ];

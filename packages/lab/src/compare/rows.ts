@@ -4,11 +4,11 @@ import type { Goal } from "../goals/goal-settings.ts";
 import { median } from "../statistics.ts";
 import { bytesText, MB } from "../units.ts";
 import type { Plan } from "./plan.ts";
-import type { Findings } from "./run-plan.ts";
+import type { RunResults } from "./run-plan.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** One candidate's result in one row. */
-export interface Figure {
+export interface CandidateResult {
   /** The median of the rounds, or the worst result of the failure trials. */
   readonly value: number;
   /** One value per round or failure trial. */
@@ -30,7 +30,7 @@ export interface Row {
   /** Whether the row is a secondary metric of its goal, which gets no verdict. */
   readonly isDetail: boolean;
   /** Indexed by candidate. An entry is undefined if it was not measured. */
-  readonly figures: readonly (Figure | undefined)[];
+  readonly figures: readonly (CandidateResult | undefined)[];
   /** The reason why results are missing, or undefined if the row is complete. */
   readonly notMeasured: string | undefined;
 }
@@ -38,75 +38,77 @@ export interface Row {
 const ENDED_EARLY = "the run ended early";
 
 /** Converts the raw measurements to table rows, without verdicts. */
-export function rowsOf(plan: Plan, findings: Findings): Row[] {
+export function rowsOf(plan: Plan, findings: RunResults): Row[] {
   const { throughput, latency, latencyBytesPerSecond: rate } = findings;
   const brokerFailures = failureNames.filter((name) => failures[name].script !== undefined);
   const consumerFailures = failureNames.filter((name) => !brokerFailures.includes(name));
-  const failed = (names: readonly FailureName[], line: Line<TrialOutcome>): Row[] =>
-    names.map((name) => failureRow(name, line, plan, findings));
+  const failureRows = (
+    names: readonly FailureName[],
+    definition: RowDefinition<TrialOutcome>,
+  ): Row[] => names.map((name) => failureRow(name, definition, plan, findings));
 
   const gap = {
     goal: "availability",
     of: (each) => each.gapSeconds,
     isAtLeast: (each) => each.audit === undefined,
-  } as const satisfies Partial<Line<TrialOutcome>>;
-  const counted = { goal: "durability", isDetail: true } as const;
+  } as const satisfies Partial<RowDefinition<TrialOutcome>>;
+  const durabilityDetail = { goal: "durability", isDetail: true } as const;
   const cpu = {
     goal: "throughput",
     isDetail: true,
     missing: "the lab cannot measure those processes",
   } as const;
-  const spread = { goal: "latency", isDetail: true } as const;
+  const latencyDetail = { goal: "latency", isDetail: true } as const;
 
   return [
     ...speedRows(plan, throughput, [
       {
         goal: "throughput",
         unit: "MB/s",
-        of: (turn) => turn.bytesPerSecond / MB,
-        isAtLeast: (turn) => turn.isLoadBound,
+        of: (run) => run.bytesPerSecond / MB,
+        isAtLeast: (run) => run.isLoadBound,
       },
-      { ...cpu, unit: "CPU seconds per GB, load", of: (turn) => turn.loadCpuSecondsPerGb },
-      { ...cpu, unit: "CPU seconds per GB, brokers", of: (turn) => turn.brokerCpuSecondsPerGb },
+      { ...cpu, unit: "CPU seconds per GB, load", of: (run) => run.loadCpuSecondsPerGb },
+      { ...cpu, unit: "CPU seconds per GB, brokers", of: (run) => run.brokerCpuSecondsPerGb },
     ]),
     ...speedRows(plan, latency, [
       {
         goal: "latency",
         unit: `p99 in ms${rate === undefined ? "" : `, at ${bytesText(rate)}/s`}`,
-        of: (turn) => turn.p99Ms,
-        isAtLeast: (turn) => turn.isOverloaded,
+        of: (run) => run.p99Ms,
+        isAtLeast: (run) => run.isOverloaded,
       },
-      { ...spread, unit: "p50 in ms", of: (turn) => turn.p50Ms },
-      { ...spread, unit: "load sent late, p99 in ms", of: (turn) => turn.lateP99Ms },
+      { ...latencyDetail, unit: "p50 in ms", of: (run) => run.p50Ms },
+      { ...latencyDetail, unit: "load sent late, p99 in ms", of: (run) => run.lateP99Ms },
     ]),
-    ...failed(brokerFailures, {
+    ...failureRows(brokerFailures, {
       goal: "durability",
       unit: "seconds of records lost",
       of: ({ audit }) => audit?.lostSeconds,
       remark: lossRemark,
     }),
-    ...failed(brokerFailures, {
-      ...counted,
+    ...failureRows(brokerFailures, {
+      ...durabilityDetail,
       unit: "records doubled",
       of: ({ audit }) => audit?.doubledCount,
     }),
-    ...failed(brokerFailures, {
-      ...counted,
+    ...failureRows(brokerFailures, {
+      ...durabilityDetail,
       unit: "records reordered",
       of: ({ audit }) => audit?.reorderedCount,
     }),
-    ...failed(consumerFailures, {
-      ...counted,
+    ...failureRows(consumerFailures, {
+      ...durabilityDetail,
       unit: "records processed twice",
       of: ({ audit }) => audit?.doubledCount,
     }),
-    ...failed(brokerFailures, { ...gap, unit: "seconds without a write" }),
-    ...failed(consumerFailures, { ...gap, unit: "seconds without a read" }),
+    ...failureRows(brokerFailures, { ...gap, unit: "seconds without a write" }),
+    ...failureRows(consumerFailures, { ...gap, unit: "seconds without a read" }),
   ];
 }
 
 /** Defines how a row is computed from speed measurements or failure trials. */
-interface Line<Result> extends Pick<Row, "goal" | "unit"> {
+interface RowDefinition<Result> extends Pick<Row, "goal" | "unit"> {
   readonly isDetail?: boolean;
   readonly of: (result: Result) => number | undefined;
   readonly isAtLeast?: (result: Result) => boolean;
@@ -115,61 +117,63 @@ interface Line<Result> extends Pick<Row, "goal" | "unit"> {
   readonly missing?: string;
 }
 
-function speedRows<Turn>(
+function speedRows<Measurement>(
   { contestants }: Plan,
-  rounds: readonly Turn[][],
-  lines: readonly Line<Turn>[],
+  rounds: readonly Measurement[][],
+  definitions: readonly RowDefinition<Measurement>[],
 ): Row[] {
-  return lines.map((line) => {
+  return definitions.map((definition) => {
     const valuesAt = (candidateIndex: number): number[] =>
-      rounds.flatMap((round) => line.of(round.at(candidateIndex)!) ?? []);
-    const second = valuesAt(-1);
+      rounds.flatMap((round) => definition.of(round.at(candidateIndex)!) ?? []);
+    const secondBaseline = valuesAt(-1);
 
     const figures = contestants.map((_, candidateIndex) => {
       // The baseline's value for a round is the geometric mean of its two measurements.
       const values = valuesAt(candidateIndex).map((value, round) =>
-        candidateIndex === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
+        candidateIndex === 0 ? Math.sqrt(value * (secondBaseline[round] ?? value)) : value,
       );
-      const boundCount = rounds.filter((round) => line.isAtLeast?.(round[candidateIndex]!)).length;
+      const lowerBoundCount = rounds.filter((round) =>
+        definition.isAtLeast?.(round[candidateIndex]!),
+      ).length;
       const interval = [Math.min(...values), Math.max(...values)] as const;
 
       return {
         value: median(values),
         values,
         interval,
-        isAtLeast: boundCount >= rounds.length / 2,
+        isAtLeast: lowerBoundCount >= rounds.length / 2,
       };
     });
 
-    return rowOf(line, figures, rounds.length === 0 ? ENDED_EARLY : line.missing);
+    return rowOf(definition, figures, rounds.length === 0 ? ENDED_EARLY : definition.missing);
   });
 }
 
 function failureRow(
   failure: FailureName,
-  line: Line<TrialOutcome>,
+  definition: RowDefinition<TrialOutcome>,
   plan: Plan,
-  { trials }: Findings,
+  { trials }: RunResults,
 ): Row {
   const repetitions = trials[failure] ?? [];
   const figures = plan.contestants.map((_, candidateIndex) => {
     const outcomes = repetitions.flatMap((repetition) => repetition[candidateIndex] ?? []);
-    const values = outcomes.flatMap((outcome) => line.of(outcome) ?? []);
+    const values = outcomes.flatMap((outcome) => definition.of(outcome) ?? []);
     const isAtLeast =
-      values.length < outcomes.length || outcomes.some((each) => line.isAtLeast?.(each));
-    return { value: Math.max(...values), values, isAtLeast, remark: line.remark?.(values) };
+      values.length < outcomes.length || outcomes.some((each) => definition.isAtLeast?.(each));
+    return { value: Math.max(...values), values, isAtLeast, remark: definition.remark?.(values) };
   });
 
   const isStuck = repetitions.flat().some(({ audit }) => audit === undefined);
   const reason =
     plan.skipped[failure] ??
     (isStuck ? "the cluster did not recover within 2 minutes" : ENDED_EARLY);
-  return { ...rowOf(line, figures, reason), failure };
+  return { ...rowOf(definition, figures, reason), failure };
 }
 
 function rowOf(
-  { goal, unit, isDetail = false }: Line<never>,
-  all: readonly Figure[],
+  { goal, unit, isDetail = false }: RowDefinition<never>,
+  all: readonly CandidateResult[],
   reason: string | undefined,
 ): Row {
   const figures = all.map((figure) => (figure.values.length === 0 ? undefined : figure));

@@ -5,18 +5,18 @@ import { failures, type FailureName } from "../failures/failures.ts";
 import { runTrial } from "../failures/run-trial.ts";
 import type { TrialOutcome } from "../failures/trial.ts";
 import type { Settings } from "../goals/settings.ts";
-import type { LatencyTurn } from "../speed/measure-latency.ts";
-import type { ThroughputTurn } from "../speed/measure-throughput.ts";
+import type { LatencyResult } from "../speed/measure-latency.ts";
+import type { ThroughputResult } from "../speed/measure-throughput.ts";
 import type { SpeedBench } from "../speed/speed-bench.ts";
 import { indexes, median } from "../statistics.ts";
 import type { Candidate } from "./candidates.ts";
 import type { Plan } from "./plan.ts";
 
 /** The raw measurements of a run. */
-export interface Findings {
+export interface RunResults {
   /** Indexed by round, then by candidate. A round's last entry is the baseline's second result. */
-  readonly throughput: ThroughputTurn[][];
-  readonly latency: LatencyTurn[][];
+  readonly throughput: ThroughputResult[][];
+  readonly latency: LatencyResult[][];
   latencyBytesPerSecond?: number;
   /** Indexed by repetition, then by candidate. The last repetition may be incomplete. */
   readonly trials: Partial<Record<FailureName, TrialOutcome[][]>>;
@@ -24,7 +24,7 @@ export interface Findings {
   readonly troubles: string[];
 }
 
-export interface Laboratory {
+export interface RunContext {
   readonly bench: Pick<SpeedBench, "check" | "throughput" | "latency" | "recordBytes">;
   readonly stage: FailureStage;
   readonly clock: Clock;
@@ -36,7 +36,7 @@ export interface Laboratory {
  * Measures all candidates. Rejects if a candidate fails its initial check, or if the signal aborts.
  * Any later error ends the run and returns partial results.
  */
-export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
+export async function runPlan(plan: Plan, lab: RunContext): Promise<RunResults> {
   const { bench, signal } = lab;
   for (const { name, settings } of plan.contestants) {
     lab.onProgress(`checking ${name}`);
@@ -45,16 +45,16 @@ export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
     });
   }
 
-  const findings: Findings = { throughput: [], latency: [], trials: {}, troubles: [] };
+  const findings: RunResults = { throughput: [], latency: [], trials: {}, troubles: [] };
   try {
-    const throughput = rounds("throughput", plan, lab, (settings) =>
+    const throughput = runRounds("throughput", plan, lab, (settings) =>
       bench.throughput(settings, plan.turnMs),
     );
     for await (const round of throughput) findings.throughput.push(round);
 
     const rate = latencyRate(plan, findings, bench.recordBytes);
     findings.latencyBytesPerSecond = rate;
-    const latency = rounds("latency", plan, lab, (settings) =>
+    const latency = runRounds("latency", plan, lab, (settings) =>
       bench.latency(settings, plan.turnMs, rate),
     );
     for await (const round of latency) findings.latency.push(round);
@@ -72,28 +72,28 @@ export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
  * Yields each round after the warm-up. The order of candidates rotates and reverses, so that drift
  * in the machine's speed favours none of them.
  */
-async function* rounds<Turn>(
-  measure: string,
+async function* runRounds<Measurement>(
+  metricName: string,
   { contestants, roundCount }: Plan,
-  { onProgress }: Laboratory,
-  run: (settings: Settings) => Promise<Turn>,
-): AsyncGenerator<Turn[]> {
+  { onProgress }: RunContext,
+  run: (settings: Settings) => Promise<Measurement>,
+): AsyncGenerator<Measurement[]> {
   const entries = [...contestants, contestants[0]!];
   for (let round = 0; round <= roundCount; round += 1) {
-    onProgress(`${measure}: ${round === 0 ? "warming up" : `round ${round} of ${roundCount}`}`);
+    onProgress(`${metricName}: ${round === 0 ? "warming up" : `round ${round} of ${roundCount}`}`);
     const order = indexes(entries.length).map(
       (step) => (step + Math.ceil(round / 2)) % entries.length,
     );
-    const turns: Turn[] = [];
+    const measurements: Measurement[] = [];
     for (const candidateIndex of round % 2 === 0 ? order : order.reverse())
-      turns[candidateIndex] = await run(entries[candidateIndex]!.settings);
-    if (round > 0) yield turns;
+      measurements[candidateIndex] = await run(entries[candidateIndex]!.settings);
+    if (round > 0) yield measurements;
   }
 }
 
 function latencyRate(
   { rate, contestants }: Plan,
-  { throughput }: Findings,
+  { throughput }: RunResults,
   recordBytes: number,
 ): number {
   if (rate !== undefined) return rate.perSecond * (rate.unit === "bytes" ? 1 : recordBytes);
@@ -103,7 +103,7 @@ function latencyRate(
   return Math.min(...medians) / 2;
 }
 
-async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Promise<void> {
+async function runFailures(plan: Plan, lab: RunContext, findings: RunResults): Promise<void> {
   const { clock } = lab;
   const deadlineMs = clock.monotonicMs() + plan.failuresMs;
   const queue = plan.failures.map((name) => ({ name, spentMs: 0, count: 0 }));
@@ -121,7 +121,7 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
 
     for (const candidate of plan.contestants) {
       lab.onProgress(plan.isSimulated ? "simulated failures" : `${name}: ${candidate.name}`);
-      const outcome = await trial({ name, contestant: candidate, seed: next.count }, lab, findings);
+      const outcome = await runCandidateTrial({ name, candidate, seed: next.count }, lab, findings);
       outcomes.push(outcome);
       if (outcome.audit === undefined && !plan.isSimulated) {
         throw new Error(
@@ -135,21 +135,21 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
   }
 }
 
-function trial(
+function runCandidateTrial(
   {
     name,
-    contestant: { settings },
+    candidate: { settings },
     seed,
-  }: { name: FailureName; contestant: Candidate; seed: number },
-  { stage, signal }: Laboratory,
-  { troubles }: Findings,
+  }: { name: FailureName; candidate: Candidate; seed: number },
+  { stage, signal }: RunContext,
+  { troubles }: RunResults,
 ): Promise<TrialOutcome> {
-  const roll = new SimulatedRandom(seed).next();
+  const randomFraction = new SimulatedRandom(seed).next();
   const onLeftover = (error: unknown): void => {
     if (signal.aborted) throw error;
     troubles.push(`After "${name}" ${messageOf(error)}`);
   };
   return stage.run({ seed, brokerSettings: settings.broker }, (cluster) =>
-    runTrial(failures[name], { cluster, settings, chance: roll, signal, onLeftover }),
+    runTrial(failures[name], { cluster, settings, chance: randomFraction, signal, onLeftover }),
   );
 }

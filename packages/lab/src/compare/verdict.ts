@@ -19,12 +19,12 @@ export interface Verdict {
 export type Rule = (figures: readonly number[], baseline: readonly number[]) => Verdict;
 
 export const rules = {
-  throughput: (figures, baseline) => lowerInAllRounds(baseline, figures),
-  latency: lowerInAllRounds,
+  throughput: (figures, baseline) => compareRounds(baseline, figures),
+  latency: compareRounds,
   durability: (figures, baseline) =>
-    lower(Math.max(...figures), Math.max(...baseline), FAILURE_FACTOR_MIN),
+    compareLowerIsBetter(Math.max(...figures), Math.max(...baseline), FAILURE_FACTOR_MIN),
   availability: (figures, baseline) =>
-    lower(
+    compareLowerIsBetter(
       Math.max(GAP_SECONDS_MIN, ...figures),
       Math.max(GAP_SECONDS_MIN, ...baseline),
       FAILURE_FACTOR_MIN,
@@ -53,20 +53,20 @@ export function isDifference({ kind }: Verdict): boolean {
   return kind === "better" || kind === "worse";
 }
 
-function lowerInAllRounds(figures: readonly number[], baseline: readonly number[]): Verdict {
-  const verdict = lower(median(figures), median(baseline), SPEED_FACTOR_MIN);
-  const rounds = figures.map((figure, round) => lower(figure, baseline[round]!, 1));
+function compareRounds(figures: readonly number[], baseline: readonly number[]): Verdict {
+  const verdict = compareLowerIsBetter(median(figures), median(baseline), SPEED_FACTOR_MIN);
+  const rounds = figures.map((figure, round) => compareLowerIsBetter(figure, baseline[round]!, 1));
   // Requires a 5% difference both between the displayed medians and in the median round.
-  const isSteady =
+  const isConsistent =
     rounds.every(({ kind }) => kind === verdict.kind) &&
     median(rounds.map(({ factor }) => factor)) >= SPEED_FACTOR_MIN;
-  if (isSteady) return verdict;
+  if (isConsistent) return verdict;
 
   const isClose = rounds.every(({ factor }) => factor <= SAME_FACTOR_MAX);
   return { ...verdict, kind: isClose ? "same" : "inconclusive" };
 }
 
-function lower(figure: number, baseline: number, factorMin: number): Verdict {
+function compareLowerIsBetter(figure: number, baseline: number, factorMin: number): Verdict {
   if (figure === baseline) return { kind: "same", factor: 1 };
   const factor = Math.max(figure, baseline) / Math.min(figure, baseline);
   if (factor < factorMin)

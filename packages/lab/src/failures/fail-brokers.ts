@@ -32,7 +32,7 @@ export async function failBrokers(
 
   await writer.close(REQUEST_LIMIT_MS);
   // With acks=1 the newest records may still be above the high watermark, and would count as lost.
-  await topics.mark(topic, settings, signal);
+  await topics.writeMarkers(topic, settings, signal);
 
   await using kafka = connect(cluster);
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });

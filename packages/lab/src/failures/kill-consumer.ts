@@ -24,7 +24,7 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
   const { ledger } = writer;
   const partitionCount = partitionCountOf(settings);
   const groupId = await trial.topics.createGroup(settings);
-  const watch: { gaps?: GapTracker; failure?: Error } = {};
+  const observed: { gaps?: GapTracker; failure?: Error } = {};
 
   let members = indexes(MEMBER_COUNT).map((index) => {
     const machine = cluster.clientMachine(`consumer-${index}`);
@@ -35,15 +35,18 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     const consumer = kafka.consumer({ groupId, topics: [topic], autoOffsetReset: "earliest" });
     consume(consumer, { settings, clock }, (records) => {
       recordConsumed(trial, records);
-      watch.gaps?.record(records[0]!.partition);
-    }).catch((error: unknown) => (watch.failure ??= toError(error)));
-    return { machine, kafka, shareCount: () => consumer.assignment().length };
+      observed.gaps?.record(records[0]!.partition);
+    }).catch((error: unknown) => (observed.failure ??= toError(error)));
+    return { machine, kafka, assignedCount: () => consumer.assignment().length };
   });
 
   const isBalanced = (): boolean => {
-    if (watch.failure !== undefined) throw watch.failure;
-    const shares = members.map(({ shareCount }) => shareCount());
-    return sum(shares) === partitionCount && Math.max(...shares) - Math.min(...shares) <= 1;
+    if (observed.failure !== undefined) throw observed.failure;
+    const assignedCounts = members.map(({ assignedCount }) => assignedCount());
+    return (
+      sum(assignedCounts) === partitionCount &&
+      Math.max(...assignedCounts) - Math.min(...assignedCounts) <= 1
+    );
   };
 
   const catchUp = (tick: number): Promise<boolean> => {
@@ -65,21 +68,21 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     }
 
     await clock.after((1 + trial.chance) * COMMIT_INTERVAL_MS, signal);
-    const doubledBefore = ledger.audit().doubledCount;
+    const duplicatesBefore = ledger.audit().doubledCount;
 
-    const victim = members.find(({ shareCount }) => shareCount() > 0) ?? members[0]!;
+    const victim = members.find(({ assignedCount }) => assignedCount() > 0) ?? members[0]!;
     members = members.filter((member) => member !== victim);
-    watch.gaps = new GapTracker(clock, partitionCount);
+    observed.gaps = new GapTracker(clock, partitionCount);
     victim.machine.kill();
 
     const hasRecovered = await catchUp(ledger.tickCount);
-    const gapSeconds = watch.gaps.longestSeconds;
+    const gapSeconds = observed.gaps.longestSeconds;
     await writer.close(CLOSE_LIMIT_MS);
     if (!hasRecovered || !(await catchUp(ledger.tickCount - 1)))
       return { gapSeconds, audit: undefined };
 
     const audit = ledger.audit();
-    return { gapSeconds, audit: { ...audit, doubledCount: audit.doubledCount - doubledBefore } };
+    return { gapSeconds, audit: { ...audit, doubledCount: audit.doubledCount - duplicatesBefore } };
   } finally {
     await Promise.all(members.map(({ kafka }) => kafka.close({ timeoutMs: CLOSE_LIMIT_MS })));
   }

@@ -30,7 +30,7 @@ export async function runTrial(
       .sort((a, b) => a - b)
       .slice(0, Math.max(BROKER_COUNT, replicaCountOf(settings)));
     const topic = await topics.create(settings, brokerIds);
-    await topics.mark(topic, settings, signal);
+    await topics.writeMarkers(topic, settings, signal);
 
     writer = new SteadyWriter(cluster, topic, settings);
     const trial = { ...plan, topics, topic, brokerIds, writer };
@@ -43,6 +43,8 @@ export async function runTrial(
   } finally {
     await writer?.close(0);
     const isClusterDiscarded = cluster.own !== undefined && signal.aborted;
-    await (isClusterDiscarded ? topics.abandon() : topics.close().catch(plan.onLeftover));
+    await (isClusterDiscarded
+      ? topics.closeWithoutDeleting()
+      : topics.close().catch(plan.onLeftover));
   }
 }

@@ -30,7 +30,7 @@ export function combineGoals(order: readonly Goal[]): CombinedGoals {
   const contradictions: string[] = [];
   for (const goal of order) {
     for (const setting of goalSettings[goal]) {
-      const winner = settings.find((earlier) => excludes(earlier, setting));
+      const winner = settings.find((earlier) => overrides(earlier, setting));
       if (winner === undefined) settings.push({ ...setting, goal });
       else if (winner.value !== setting.value) {
         contradictions.push(
@@ -50,7 +50,7 @@ export function settingText({ key, value }: Pick<GoalSetting, "key" | "value">):
   return `${key}=${value}`;
 }
 
-function excludes(earlier: GoalSetting, later: GoalSetting): boolean {
+function overrides(earlier: GoalSetting, later: GoalSetting): boolean {
   if (earlier.scope === later.scope && earlier.key === later.key) return true;
   // The producer rejects acks=1 combined with enable.idempotence=true.
   return settingText(earlier) === "acks=1" && later.key === "enable.idempotence";

@@ -31,9 +31,9 @@ export interface GoalSetting {
   readonly notMeasured?: string;
 }
 
-const paper = "Confluent, Optimizing Your Apache Kafka Deployment";
+const whitePaper = "Confluent, Optimizing Your Apache Kafka Deployment";
 const NEVER = "9223372036854775807";
-const noStreams = "the lab runs no streams application";
+const noStreamsReason = "the lab runs no streams application";
 
 const acksOne = {
   scope: "producer",
@@ -44,7 +44,7 @@ const acksOne = {
     durability: "Unreplicated records are lost if the leader fails.",
   },
   dragsAlong: "It silently disables idempotence, so retries can duplicate and reorder records.",
-  source: `${paper}; KIP-679`,
+  source: `${whitePaper}; KIP-679`,
 } as const;
 
 const throughput = [
@@ -57,7 +57,7 @@ const throughput = [
     price: {
       latency: "A batch takes longer to fill, so records more often wait for all of linger.ms.",
     },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "producer",
@@ -66,7 +66,7 @@ const throughput = [
     default: "5",
     reason: "The producer gives a batch time to fill.",
     price: { latency: "A record waits up to 20 ms at low rates." },
-    source: `${paper}; KIP-1030`,
+    source: `${whitePaper}; KIP-1030`,
   },
   {
     scope: "producer",
@@ -75,7 +75,7 @@ const throughput = [
     default: "none",
     reason: "Network, replicas and disks carry fewer bytes, and lz4 is the cheapest codec.",
     price: { latency: "Producers and consumers spend CPU time on every batch." },
-    source: paper,
+    source: whitePaper,
   },
   {
     ...acksOne,
@@ -89,7 +89,7 @@ const throughput = [
     when: "a producer writes to 100 partitions or more",
     reason: "Each partition buffers one open batch and several in-flight batches.",
     price: { durability: "More unacknowledged records are lost if the producer crashes." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "consumer",
@@ -98,7 +98,7 @@ const throughput = [
     default: "1",
     reason: "The broker waits for more data, so there are fewer fetch requests.",
     price: { latency: "On a quiet topic a record waits for up to fetch.max.wait.ms." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "consumer",
@@ -107,7 +107,7 @@ const throughput = [
     default: "500",
     reason: "It bounds the wait for fetch.min.bytes.",
     price: {},
-    source: paper,
+    source: whitePaper,
   },
 ] as const satisfies readonly GoalSetting[];
 
@@ -121,7 +121,7 @@ const latency = [
     price: {
       throughput: "Batches are smaller. Under high load the many requests add latency, too.",
     },
-    source: `${paper}; KIP-1030`,
+    source: `${whitePaper}; KIP-1030`,
   },
   {
     scope: "producer",
@@ -130,7 +130,7 @@ const latency = [
     default: "none",
     reason: "No time is spent on compressing and decompressing.",
     price: { throughput: "Network and disks carry every byte." },
-    source: paper,
+    source: whitePaper,
   },
   {
     ...acksOne,
@@ -143,7 +143,7 @@ const latency = [
     default: "1",
     reason: "The broker responds as soon as there is one record.",
     price: { throughput: "Brokers serve more and smaller fetches." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "broker",
@@ -153,7 +153,7 @@ const latency = [
     reason:
       "Consumers see a record when the followers have it, and two fetchers replicate in parallel.",
     price: { throughput: "Brokers send each other more and smaller fetches." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "streams",
@@ -163,8 +163,8 @@ const latency = [
     reason: "Records pass through fewer repartition topics.",
     price: {},
     dragsAlong: "Internal topics change, so an application that has run before needs a reset.",
-    notMeasured: noStreams,
-    source: `${paper}; KIP-295`,
+    notMeasured: noStreamsReason,
+    source: `${whitePaper}; KIP-295`,
   },
 ] as const satisfies readonly GoalSetting[];
 
@@ -174,7 +174,7 @@ const threeReplicas = {
     throughput: "Every byte is written three times.",
     latency: "Consumers wait for the slowest in-sync replica.",
   },
-  source: paper,
+  source: whitePaper,
 } as const;
 
 const durability = [
@@ -188,7 +188,7 @@ const durability = [
       throughput: "Each request stays in flight for longer.",
       latency: "The acknowledgement waits for the followers.",
     },
-    source: `${paper}; KIP-679`,
+    source: `${whitePaper}; KIP-679`,
   },
   {
     scope: "producer",
@@ -197,7 +197,7 @@ const durability = [
     default: "true",
     reason: "Retries do not duplicate or reorder records. If set explicitly, acks=1 is an error.",
     price: { throughput: "At most five requests are in flight to each broker." },
-    source: `${paper}; KIP-98`,
+    source: `${whitePaper}; KIP-98`,
   },
   {
     scope: "producer",
@@ -206,7 +206,7 @@ const durability = [
     default: "2147483647",
     reason: "The producer retries through a leader change, until delivery.timeout.ms.",
     price: {},
-    source: `${paper}; KIP-91`,
+    source: `${whitePaper}; KIP-91`,
   },
   {
     scope: "consumer",
@@ -217,7 +217,7 @@ const durability = [
     price: { throughput: "Commits are more frequent than every five seconds." },
     dragsAlong:
       "The application must commit manually, or it reprocesses everything after a restart.",
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "consumer",
@@ -226,7 +226,7 @@ const durability = [
     default: "read_uncommitted",
     reason: "Records of aborted transactions are never seen.",
     price: { latency: "An open transaction holds back all later records of its partition." },
-    source: `${paper}; KIP-98`,
+    source: `${whitePaper}; KIP-98`,
   },
   {
     ...threeReplicas,
@@ -242,7 +242,7 @@ const durability = [
     default: "1",
     reason: "With acks=all, a record is acknowledged only when two brokers have it.",
     price: { availability: "Writes are rejected while two of three replicas are down." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "topic",
@@ -251,7 +251,7 @@ const durability = [
     default: "false",
     reason: "A replica that lacks acknowledged records never becomes the leader.",
     price: { availability: "A partition waits for its last in-sync replica to come back." },
-    source: `${paper}; KIP-106`,
+    source: `${whitePaper}; KIP-106`,
   },
   {
     scope: "topic",
@@ -265,7 +265,7 @@ const durability = [
       throughput: "Throughput is limited by the disk's sync rate.",
       latency: "Every record waits for a sync.",
     },
-    source: paper,
+    source: whitePaper,
   },
   {
     ...threeReplicas,
@@ -283,7 +283,7 @@ const durability = [
     reason: "A misspelled topic name is an error instead of a new topic.",
     price: { availability: "Producers fail until their topic is created." },
     notMeasured: "the lab creates its topics itself",
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "broker",
@@ -294,7 +294,7 @@ const durability = [
     reason: "Replicas are spread over racks, so that one power cut does not reach all of them.",
     price: { latency: "Replication crosses racks." },
     notMeasured: "none of the lab's failures takes a single rack",
-    source: `${paper}; KIP-36`,
+    source: `${whitePaper}; KIP-36`,
   },
   {
     ...threeReplicas,
@@ -303,7 +303,7 @@ const durability = [
     default: "-1",
     reason:
       "Changelog and repartition topics get three replicas, whatever the brokers' default is.",
-    notMeasured: noStreams,
+    notMeasured: noStreamsReason,
   },
   {
     scope: "streams",
@@ -316,8 +316,8 @@ const durability = [
       latency: "Output is visible after the commit.",
     },
     dragsAlong: "commit.interval.ms falls from 30000 to 100.",
-    notMeasured: noStreams,
-    source: `${paper}; KIP-447`,
+    notMeasured: noStreamsReason,
+    source: `${whitePaper}; KIP-447`,
   },
 ] as const satisfies readonly GoalSetting[];
 
@@ -343,7 +343,7 @@ const availability = [
     reason:
       "A failed consumer's partitions are reassigned after 10 s. It applies only to group.protocol=classic.",
     price: needlessRebalance,
-    source: `${paper}; KIP-735`,
+    source: `${whitePaper}; KIP-735`,
   },
   {
     scope: "consumer",
@@ -352,7 +352,7 @@ const availability = [
     default: "3000",
     reason: "Three heartbeats fit into a session, so one may be late.",
     price: {},
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "topic",
@@ -361,7 +361,7 @@ const availability = [
     default: "1",
     reason: "A partition accepts writes as long as one replica is running.",
     price: { durability: "An acknowledged record may be on one broker only." },
-    source: paper,
+    source: whitePaper,
   },
   {
     scope: "topic",
@@ -370,7 +370,7 @@ const availability = [
     default: "false",
     reason: "Any replica may lead when no in-sync replica is left.",
     price: { durability: "All records that the new leader had not copied are lost." },
-    source: `${paper}; KIP-106`,
+    source: `${whitePaper}; KIP-106`,
   },
   {
     scope: "broker",
@@ -381,7 +381,7 @@ const availability = [
     reason: "A broker checks its logs sooner after a crash.",
     price: {},
     notMeasured: "the lab's logs are too small for their recovery to take time",
-    source: `${paper}; KIP-1030`,
+    source: `${whitePaper}; KIP-1030`,
   },
   {
     scope: "group",
@@ -402,8 +402,8 @@ const availability = [
     default: "0",
     reason: "Another instance has a copy of the state, and takes over without restoring it.",
     price: { throughput: "Every changelog is read and stored once more." },
-    notMeasured: noStreams,
-    source: paper,
+    notMeasured: noStreamsReason,
+    source: whitePaper,
   },
 ] as const satisfies readonly GoalSetting[];
 

@@ -9,7 +9,7 @@ export function goalLines(order: readonly Goal[]): string[] {
     ...settings.flatMap((setting) => [
       "",
       `${setting.scope.padEnd(10)}${settingText(setting)}   (Kafka's default: ${setting.default || "none"})`,
-      ...[...reasons(setting), ...prices(setting), `Source: ${setting.source}.`].map(
+      ...[...reasonLines(setting), ...costLines(setting), `Source: ${setting.source}.`].map(
         (line) => `${"".padEnd(10)}${line}`,
       ),
     ]),
@@ -24,9 +24,9 @@ export function goalLines(order: readonly Goal[]): string[] {
 /** Generates docs/reference/goals.md. */
 export function goalsPage(): string {
   const row = (setting: GoalSetting): string => {
-    const fallback = setting.default === "" ? "none" : `\`${setting.default}\``;
-    const texts = [reasons(setting).join(" "), prices(setting).join(" "), setting.source];
-    return `| ${setting.scope} | \`${settingText(setting)}\` | ${fallback} | ${texts.join(" | ")} |`;
+    const defaultText = setting.default === "" ? "none" : `\`${setting.default}\``;
+    const texts = [reasonLines(setting).join(" "), costLines(setting).join(" "), setting.source];
+    return `| ${setting.scope} | \`${settingText(setting)}\` | ${defaultText} | ${texts.join(" | ")} |`;
   };
 
   return [
@@ -47,12 +47,12 @@ export function goalsPage(): string {
   ].join("\n");
 }
 
-function reasons({ when, reason, dragsAlong }: GoalSetting): string[] {
+function reasonLines({ when, reason, dragsAlong }: GoalSetting): string[] {
   const condition = when === undefined ? undefined : `Only if ${when}.`;
   return [condition, reason, dragsAlong].filter((line) => line !== undefined);
 }
 
-function prices({ price }: GoalSetting): string[] {
+function costLines({ price }: GoalSetting): string[] {
   const lines = Object.entries(price).map(([goal, text]) => `Cost to ${goal}: ${text}`);
   return lines.length === 0 ? ["No cost to the other goals."] : lines;
 }

@@ -20,14 +20,14 @@ export function profileFile(
       .trimEnd();
   }
 
-  const sides: readonly Scope[] = ["producer", "consumer", "streams"];
+  const clientScopes: readonly Scope[] = ["producer", "consumer", "streams"];
   const kafka = Object.fromEntries(
-    sides
-      .filter((side) => Object.keys(values[side]).length > 0)
-      .map((side) => [side, { properties: values[side] }]),
+    clientScopes
+      .filter((clientScope) => Object.keys(values[clientScope]).length > 0)
+      .map((clientScope) => [clientScope, { properties: values[clientScope] }]),
   );
   const comments = settings
-    .filter(({ scope, when }) => !sides.includes(scope) || when !== undefined)
+    .filter(({ scope, when }) => !clientScopes.includes(scope) || when !== undefined)
     .map((setting) => `# ${setting.scope}: ${withCondition(setting)}`);
 
   return [stringify({ spring: { kafka } }).trimEnd(), ...comments].join("\n");
@@ -38,9 +38,9 @@ export function propertyLine(setting: GoalSetting): string {
   return `${setting.when === undefined ? "" : "# "}${withCondition(setting)}`;
 }
 
-function section(settings: readonly GoalSetting[], wanted: Scope): string[] {
-  const lines = settings.filter(({ scope }) => scope === wanted).map(propertyLine);
-  return lines.length === 0 ? [] : [`# ${wanted}`, ...lines, ""];
+function section(settings: readonly GoalSetting[], targetScope: Scope): string[] {
+  const lines = settings.filter(({ scope }) => scope === targetScope).map(propertyLine);
+  return lines.length === 0 ? [] : [`# ${targetScope}`, ...lines, ""];
 }
 
 function withCondition(setting: GoalSetting): string {

@@ -38,20 +38,20 @@ export function profile<const Order extends readonly [Goal, ...Goal[]]>(
   ...order: Order
 ): Profile<Order[number]> {
   const { settings, contradictions } = combineGoals(order.flatMap(parseGoals));
-  const settingsIn = (wanted: Scope) =>
-    settings.filter(({ scope, when }) => scope === wanted && when === undefined);
+  const settingsIn = (targetScope: Scope) =>
+    settings.filter(({ scope, when }) => scope === targetScope && when === undefined);
   const options = (scope: Scope): object =>
     Object.fromEntries(settingsIn(scope).map(({ key, value }) => [camelCase(key), value]));
-  const texts = (scope: Scope): Record<string, string> =>
+  const stringConfigs = (scope: Scope): Record<string, string> =>
     Object.fromEntries(settingsIn(scope).map(({ key, value }) => [key, String(value)]));
-  const { "replication.factor": replicas, ...configs } = texts("topic");
+  const { "replication.factor": replicas, ...configs } = stringConfigs("topic");
 
   return {
     producer: options("producer"),
     consumer: options("consumer"),
     streams: options("streams"),
     topic: replicas === undefined ? { configs } : { replicationFactor: Number(replicas), configs },
-    broker: texts("broker"),
+    broker: stringConfigs("broker"),
     contradictions,
   };
 }

@@ -23,17 +23,17 @@ export interface ServerKeys {
 }
 
 /** Identity, connection and serialization keys. The lab uses its own values for these. */
-const IDENTITY = [
+const IDENTITY_KEY_PATTERNS = [
   /^(bootstrap\.servers|client\.id|group\.(instance\.)?id|transactional\.id|auto\.offset\.reset)$/,
   /^(ssl|sasl|security|spring|controller)\.|serializer$|^interceptor\.classes$/,
   /^((node|broker)\.id|process\.roles|(metadata\.)?log\.dirs?)$|listener/,
 ];
 
 export function isIdentityKey(key: string): boolean {
-  return IDENTITY.some((pattern) => pattern.test(key));
+  return IDENTITY_KEY_PATTERNS.some((pattern) => pattern.test(key));
 }
 
-const count = {
+const countDefinition = {
   type: "int",
   default: null,
   valid: { kind: "range", min: 1 },
@@ -56,7 +56,7 @@ export class SettingKeys {
     this.#tables = [
       ["producer", { ...commonConfigs, ...producerConfigs }],
       ["consumer", { ...commonConfigs, ...consumerConfigs }],
-      ["topic", { ...topic, "replication.factor": count, partitions: count }],
+      ["topic", { ...topic, "replication.factor": countDefinition, partitions: countDefinition }],
       ["group", group],
       ["broker", broker],
     ];
@@ -97,38 +97,41 @@ export class SettingKeys {
    * share, and none for a key that is unknown or has no effect in Naru's client. A prefix selects
    * the scope, as in `topic/compression.type`. Throws a ConfigError for an invalid value or a typo.
    */
-  resolve({ key: written, value, source }: ConfigEntry): Setting[] {
+  resolve({ key: rawKey, value, source }: ConfigEntry): Setting[] {
     // Producers and topics both have compression.type, and only topics have these values.
-    const implied = /^(producer|uncompressed)$/.test(value) ? "topic" : undefined;
-    const [name = "", wanted = implied] = written.split("/").reverse();
-    const key = wanted === "broker" ? name : (this.#topicKeys.get(name) ?? name);
-    const tables = this.#tables.filter(([scope]) => wanted === undefined || scope === wanted);
+    const impliedScope = /^(producer|uncompressed)$/.test(value) ? "topic" : undefined;
+    const [name = "", targetScope = impliedScope] = rawKey.split("/").reverse();
+    const key = targetScope === "broker" ? name : (this.#topicKeys.get(name) ?? name);
+    const tables = this.#tables.filter(
+      ([scope]) => targetScope === undefined || scope === targetScope,
+    );
     const found = tables
       .filter(([, table]) => Object.hasOwn(table, key))
       .filter(([scope], index) => index === 0 || scope === "consumer");
 
-    const refuse = (problem: string): never => {
+    const throwConfigError = (problem: string): never => {
       throw new ConfigError([{ key, source, problem }]);
     };
     if (found.length === 0) {
-      if (isStreamsKey(key) && (wanted ?? "streams") === "streams")
+      if (isStreamsKey(key) && (targetScope ?? "streams") === "streams")
         return [{ scope: "streams", key, value: value.trim() }];
       const nearest = nearestKey(
         key,
         tables.flatMap(([, table]) => Object.keys(table)),
       );
       if (nearest === undefined || this.has(key)) return [];
-      refuse(`${key} is not a configuration of Apache Kafka 4. Did you mean ${nearest}?`);
+      throwConfigError(`${key} is not a configuration of Apache Kafka 4. Did you mean ${nearest}?`);
     }
 
     return found.flatMap(([scope, table]) => {
       const definition = table[key]!;
-      const isOfClient = scope === "producer" || scope === "consumer";
-      if (isOfClient && definition.state !== "has-effect") return [];
-      if (value === "" && scope === "topic" && definition !== count) return { scope, key, value };
+      const isClientScope = scope === "producer" || scope === "consumer";
+      if (isClientScope && definition.state !== "has-effect") return [];
+      if (value === "" && scope === "topic" && definition !== countDefinition)
+        return { scope, key, value };
 
       const { problem } = parseConfigValue(key, definition, value);
-      if (problem !== undefined) refuse(problem);
+      if (problem !== undefined) throwConfigError(problem);
       return { scope, key, value: normalizeValue(key, value.trim()) };
     });
   }

@@ -29,8 +29,8 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
   const idempotenceLayer = layers.findLastIndex((layer) =>
     layer.some(({ key }) => key === IDEMPOTENCE),
   );
-  const endedAt = layers.findLastIndex((layer) => layer.some(disablesIdempotence));
-  if (endedAt > idempotenceLayer && listSettings(settings).some(disablesIdempotence)) {
+  const disablingLayer = layers.findLastIndex((layer) => layer.some(disablesIdempotence));
+  if (disablingLayer > idempotenceLayer && listSettings(settings).some(disablesIdempotence)) {
     settings.producer[IDEMPOTENCE] = "false";
   }
   if (settings.consumer["group.protocol"] === "consumer") {

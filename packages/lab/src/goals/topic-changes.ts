@@ -18,7 +18,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
   const brokerIds = (await reachBrokers(admin, goal.signal)).map(({ nodeId }) => nodeId);
   const description = await admin.describeTopic(topic);
 
-  const differing = async (
+  const findDifferingSettings = async (
     type: ConfigResource["type"],
     names: string[],
   ): Promise<GoalSetting[]> => {
@@ -30,12 +30,14 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
       );
   };
 
-  const wanted = settings.find(
+  const replicationSetting = settings.find(
     ({ scope, key }) => scope === "topic" && key === "replication.factor",
   );
-  const replicaCount = Number(wanted?.value ?? 1);
-  const configs = (await differing("topic", [topic])).filter(({ when }) => when === undefined);
-  const commands = reassignment(description, { brokerIds, replicaCount, flags });
+  const replicaCount = Number(replicationSetting?.value ?? 1);
+  const configs = (await findDifferingSettings("topic", [topic])).filter(
+    ({ when }) => when === undefined,
+  );
+  const commands = reassignmentCommands(description, { brokerIds, replicaCount, flags });
   if (configs.length > 0) {
     const entity = `--entity-type topics --entity-name ${topic}`;
     commands.push(
@@ -54,7 +56,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
     ...(lines.length === 0 ? [`# The topic ${topic} needs no change.`] : lines),
     ...comments(
       "In server.properties of each broker",
-      await differing("broker", brokerIds.map(String)),
+      await findDifferingSettings("broker", brokerIds.map(String)),
     ),
     ...comments(
       "In its producers",
@@ -73,8 +75,8 @@ function comments(title: string, settings: readonly GoalSetting[]): string[] {
 }
 
 /** Returns commands that add replicas on the brokers with the fewest replicas of this topic. */
-function reassignment(
-  { name: topic, partitions: present }: TopicDescription,
+function reassignmentCommands(
+  { name: topic, partitions: currentPartitions }: TopicDescription,
   target: {
     readonly brokerIds: readonly number[];
     readonly replicaCount: number;
@@ -82,18 +84,21 @@ function reassignment(
   },
 ): string[] {
   const { brokerIds, replicaCount, flags } = target;
-  const load = new Map(
-    brokerIds.map((id) => [id, present.filter(({ replicas }) => replicas.includes(id)).length]),
+  const replicaCounts = new Map(
+    brokerIds.map((id) => [
+      id,
+      currentPartitions.filter(({ replicas }) => replicas.includes(id)).length,
+    ]),
   );
 
-  const partitions = present
+  const partitions = currentPartitions
     .filter(({ replicas }) => replicas.length < replicaCount)
     .map(({ partition, replicas }) => {
       const added = brokerIds
         .filter((id) => !replicas.includes(id))
-        .sort((a, b) => load.get(a)! - load.get(b)!)
+        .sort((a, b) => replicaCounts.get(a)! - replicaCounts.get(b)!)
         .slice(0, replicaCount - replicas.length);
-      for (const id of added) load.set(id, load.get(id)! + 1);
+      for (const id of added) replicaCounts.set(id, replicaCounts.get(id)! + 1);
       return { topic, partition, replicas: [...replicas, ...added] };
     });
   if (partitions.length === 0) return [];

@@ -28,11 +28,11 @@ export function heapLines(
   results: readonly HeapResult[],
   session: { readonly key: string; readonly timeoutMs: number },
 ): string[] {
-  const failed = results.flatMap(({ heap, failure }) =>
+  const failureLines = results.flatMap(({ heap, failure }) =>
     failure === undefined ? [] : `With ${heap.options}: ${failure}`,
   );
   const rows = results.filter(({ failure }) => failure === undefined).map(summary);
-  if (rows.length === 0) return failed;
+  if (rows.length === 0) return failureLines;
 
   const titles = (Object.keys(rows[0]!.figures) as Title[]).filter(
     (title) => !Number.isNaN(rows[0]!.figures[title]),
@@ -56,10 +56,16 @@ export function heapLines(
     ? ["No garbage was collected, so no heap is better than another. Run the program under load."]
     : [
         "Among the best-performing heap settings, this one uses the least memory:",
-        `  ${heapLine(choose(rows))}`,
+        `  ${heapLine(chooseBestHeap(rows))}`,
       ];
 
-  return [...alignColumns(table, (column) => column > 0), "", ...failed, ...warnings, ...advice];
+  return [
+    ...alignColumns(table, (column) => column > 0),
+    "",
+    ...failureLines,
+    ...warnings,
+    ...advice,
+  ];
 }
 
 type Summary = ReturnType<typeof summary>;
@@ -67,15 +73,15 @@ type Title = keyof Summary["figures"];
 
 /** Aggregates the runs of one heap configuration. A metric that was not measured is NaN. */
 function summary({ heap, runs }: HeapResult) {
-  const typical = (of: (run: HeapRun) => number | undefined): number =>
-    median(runs.flatMap((run) => of(run) ?? []));
+  const medianOf = (metricOf: (run: HeapRun) => number | undefined): number =>
+    median(runs.flatMap((run) => metricOf(run) ?? []));
   const figures = {
-    pauses: typical(({ pausesMs }) => pausesMs.length),
-    "% paused": typical(({ pausesMs, elapsedMs }) => (100 * sum(pausesMs)) / elapsedMs),
+    pauses: medianOf(({ pausesMs }) => pausesMs.length),
+    "% paused": medianOf(({ pausesMs, elapsedMs }) => (100 * sum(pausesMs)) / elapsedMs),
     "longest ms": runs.flatMap(({ pausesMs }) => pausesMs).reduce((a, b) => Math.max(a, b), 0),
-    "MB/s": typical(({ speed }) => speed?.bytesPerSecond) / MB,
-    "p99 ms": typical(({ speed }) => speed?.p99Ms),
-    "memory MB": typical(({ memoryBytes }) => memoryBytes) / MB,
+    "MB/s": medianOf(({ speed }) => speed?.bytesPerSecond) / MB,
+    "p99 ms": medianOf(({ speed }) => speed?.p99Ms),
+    "memory MB": medianOf(({ memoryBytes }) => memoryBytes) / MB,
   };
   return { heap, figures };
 }
@@ -89,12 +95,12 @@ const criteria: readonly (readonly [Title, (value: number, all: number[]) => boo
   ["memory MB", (value, all) => value === Math.min(...all)],
 ];
 
-function choose(rows: readonly Summary[]): Heap {
-  let left = rows;
+function chooseBestHeap(rows: readonly Summary[]): Heap {
+  let remaining = rows;
   for (const [title, isNearBest] of criteria) {
-    const all = left.map(({ figures }) => figures[title]);
+    const all = remaining.map(({ figures }) => figures[title]);
     if (!all.some(Number.isNaN))
-      left = left.filter(({ figures }) => isNearBest(figures[title], all));
+      remaining = remaining.filter(({ figures }) => isNearBest(figures[title], all));
   }
-  return left[0]!.heap;
+  return remaining[0]!.heap;
 }

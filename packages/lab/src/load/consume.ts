@@ -13,13 +13,13 @@ export async function consume(
 ): Promise<void> {
   let commitAtMs = settings.consumer["enable.auto.commit"] === "false" ? 0 : Infinity;
   // A commit that fails during a rebalance is not retried, because the next commit covers it.
-  const committed = (): void => {
+  const scheduleNextCommit = (): void => {
     commitAtMs = clock.monotonicMs() + MANUAL_COMMIT_MS;
   };
   for await (const { records } of consumer.batches()) {
     onRecords(records);
     if (clock.monotonicMs() < commitAtMs) continue;
     commitAtMs = Infinity;
-    consumer.commit().then(committed, committed);
+    consumer.commit().then(scheduleNextCommit, scheduleNextCommit);
   }
 }

@@ -12,10 +12,10 @@ export class LoadMeter {
     markers: 0,
   };
   latencies = emptyLatencies();
-  counted: Span = { fromMs: -Infinity, untilMs: Infinity };
+  countedSpan: Span = { fromMs: -Infinity, untilMs: Infinity };
 
   isCounted(dueMs: number): boolean {
-    return dueMs >= this.counted.fromMs && dueMs < this.counted.untilMs;
+    return dueMs >= this.countedSpan.fromMs && dueMs < this.countedSpan.untilMs;
   }
 
   takeLatencies(): Latencies<Histogram> {

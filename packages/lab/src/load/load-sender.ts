@@ -17,7 +17,7 @@ const BATCHES_PER_PARTITION = 32;
 /** Approximate size of a record in a batch, excluding its value. */
 const RECORD_OVERHEAD_BYTES = 16;
 
-export interface LoadSenderParts {
+export interface LoadSenderOptions {
   readonly spec: LoadSpec;
   /** One producer per entry of `spec.producers`. */
   readonly producers: readonly Producer[];
@@ -30,33 +30,33 @@ export interface LoadSenderParts {
 export class LoadSender {
   isPaused = false;
   recordCountMax: number;
-  readonly #parts: LoadSenderParts;
+  readonly #options: LoadSenderOptions;
   readonly #recordsPerSecond: number;
   readonly #startMs: number;
-  readonly #sliceCount: number;
+  readonly #recordsPerSlice: number;
   readonly #unacknowledgedMax: number;
   #callCount = 0;
   #onResponse: (() => void) | undefined;
 
-  constructor(parts: LoadSenderParts, pace: Pace) {
-    const recordBytes = meanBytes(parts.spec.payloads) + RECORD_OVERHEAD_BYTES;
-    this.#parts = parts;
+  constructor(options: LoadSenderOptions, pace: Pace) {
+    const recordBytes = meanBytes(options.spec.payloads) + RECORD_OVERHEAD_BYTES;
+    this.#options = options;
     this.#recordsPerSecond = pace.recordsPerSecond;
     this.recordCountMax = pace.recordCountMax;
-    this.#startMs = pace.startMs ?? Math.ceil(parts.nowMs());
-    this.#sliceCount = Math.min(SLICE_RECORDS, Math.ceil(SLICE_BYTES / recordBytes));
-    this.#unacknowledgedMax = unacknowledgedMax(parts.spec, pace, recordBytes);
+    this.#startMs = pace.startMs ?? Math.ceil(options.nowMs());
+    this.#recordsPerSlice = Math.min(SLICE_RECORDS, Math.ceil(SLICE_BYTES / recordBytes));
+    this.#unacknowledgedMax = unacknowledgedMax(options.spec, pace, recordBytes);
   }
 
   /** Sends until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, meter, nowMs } = this.#parts;
+    const { clock, meter, nowMs } = this.#options;
     while (!signal.aborted) {
       const count = this.#sendableCount();
       this.#send(count);
       if (this.#freeSlotCount === 0) {
         await new Promise<void>((resolve) => (this.#onResponse = resolve));
-      } else if (count === this.#sliceCount) {
+      } else if (count === this.#recordsPerSlice) {
         await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
       } else {
         const untilDueMs = this.#dueMs(meter.counts.sent) - nowMs();
@@ -66,7 +66,7 @@ export class LoadSender {
   }
 
   get #freeSlotCount(): number {
-    const { sent, acknowledged, failed } = this.#parts.meter.counts;
+    const { sent, acknowledged, failed } = this.#options.meter.counts;
     return this.#unacknowledgedMax - (sent - acknowledged - failed);
   }
 
@@ -75,7 +75,7 @@ export class LoadSender {
    * processed first and immediate failures cannot cause a busy loop.
    */
   #resumeSending(): void {
-    if (this.#onResponse !== undefined) this.#parts.clock.atEndOfTurn(this.#onResponse);
+    if (this.#onResponse !== undefined) this.#options.clock.atEndOfTurn(this.#onResponse);
     this.#onResponse = undefined;
   }
 
@@ -85,21 +85,25 @@ export class LoadSender {
 
   #sendableCount(): number {
     if (this.isPaused) return 0;
-    const { sent } = this.#parts.meter.counts;
-    const countMax = Math.min(this.#freeSlotCount, this.#sliceCount, this.recordCountMax - sent);
-    const nowMs = this.#parts.nowMs();
+    const { sent } = this.#options.meter.counts;
+    const countMax = Math.min(
+      this.#freeSlotCount,
+      this.#recordsPerSlice,
+      this.recordCountMax - sent,
+    );
+    const nowMs = this.#options.nowMs();
     let count = 0;
     while (count < countMax && this.#dueMs(sent + count) <= nowMs) count += 1;
     return count;
   }
 
   #send(count: number): void {
-    const perCall = this.#parts.spec.timestamps === "due" ? RECORDS_PER_CALL : 1;
-    for (let left = count; left > 0; left -= perCall) this.#call(Math.min(left, perCall));
+    const perCall = this.#options.spec.timestamps === "due" ? RECORDS_PER_CALL : 1;
+    for (let left = count; left > 0; left -= perCall) this.#sendOneCall(Math.min(left, perCall));
   }
 
-  #call(count: number): void {
-    const { spec, producers, meter, nowMs } = this.#parts;
+  #sendOneCall(count: number): void {
+    const { spec, producers, meter, nowMs } = this.#options;
     const { payloads, keys } = spec;
     const { counts } = meter;
     const producerIndex = this.#callCount++ % producers.length;

@@ -69,8 +69,8 @@ export class Load implements AsyncDisposable {
 
   /** Starts the producers. `pace` is the total across all of them. */
   async begin(pace: Pace): Promise<void> {
-    const shares = this.#shares(pace);
-    await Promise.all(this.#agents.producing.map((agent, index) => agent.begin(shares[index]!)));
+    const paces = this.#splitPace(pace);
+    await Promise.all(this.#agents.producing.map((agent, index) => agent.begin(paces[index]!)));
   }
 
   /**
@@ -78,17 +78,19 @@ export class Load implements AsyncDisposable {
    * relative to now. Resolves to the number of those records.
    */
   async beginCounting(pace: Pace, { fromMs, untilMs }: Span): Promise<number> {
-    const startMs = Math.ceil(await this.#all[0]!.nowMs());
+    const startMs = Math.ceil(await this.#allAgents[0]!.nowMs());
     const span = { fromMs: startMs + fromMs, untilMs: startMs + untilMs };
-    await Promise.all(this.#all.map((agent) => agent.countOnly(span)));
+    await Promise.all(this.#allAgents.map((agent) => agent.countOnly(span)));
     await this.begin({ ...pace, startMs });
-    return sum(this.#shares(pace).map((each) => dueCount(each, untilMs) - dueCount(each, fromMs)));
+    return sum(
+      this.#splitPace(pace).map((each) => dueCount(each, untilMs) - dueCount(each, fromMs)),
+    );
   }
 
-  async allow(recordCountMax: number): Promise<void> {
-    const shares = this.#shares({ recordsPerSecond: 0, recordCountMax });
+  async setRecordLimit(recordCountMax: number): Promise<void> {
+    const paces = this.#splitPace({ recordsPerSecond: 0, recordCountMax });
     await Promise.all(
-      this.#agents.producing.map((agent, index) => agent.allow(shares[index]!.recordCountMax)),
+      this.#agents.producing.map((agent, index) => agent.allow(paces[index]!.recordCountMax)),
     );
   }
 
@@ -101,7 +103,7 @@ export class Load implements AsyncDisposable {
   }
 
   async sample(): Promise<LoadSample> {
-    const all = await Promise.all(this.#all.map((agent) => agent.counts()));
+    const all = await Promise.all(this.#allAgents.map((agent) => agent.counts()));
     const total = (name: Exclude<keyof RecordCounts, "failure">): number =>
       sum(all.map((counts) => counts[name]));
     return {
@@ -119,7 +121,7 @@ export class Load implements AsyncDisposable {
 
   /** Returns the merged latencies recorded since the previous call. */
   async takeLatencies(): Promise<Latencies<Histogram>> {
-    const all = await Promise.all(this.#all.map((agent) => agent.takeLatencies()));
+    const all = await Promise.all(this.#allAgents.map((agent) => agent.takeLatencies()));
     return {
       delay: Histogram.merge(all.map(({ delay }) => delay)),
       publish: Histogram.merge(all.map(({ publish }) => publish)),
@@ -129,11 +131,11 @@ export class Load implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     // Errors are ignored, because an earlier call has already reported a dead agent process.
-    await Promise.allSettled(this.#all.map((agent) => agent.close()));
+    await Promise.allSettled(this.#allAgents.map((agent) => agent.close()));
   }
 
   /** Divides `pace` between the producing agents, in proportion to their producer counts. */
-  #shares(pace: Pace): Pace[] {
+  #splitPace(pace: Pace): Pace[] {
     const count = this.producerCount;
     return splitRoundRobin(indexes(count), this.#agents.producing.length).map((share) => ({
       ...pace,
@@ -142,7 +144,7 @@ export class Load implements AsyncDisposable {
     }));
   }
 
-  get #all(): LoadAgent[] {
+  get #allAgents(): LoadAgent[] {
     return [...this.#agents.producing, ...this.#agents.consuming];
   }
 }

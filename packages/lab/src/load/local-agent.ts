@@ -29,9 +29,9 @@ export interface AgentHost {
 interface Session {
   readonly spec: LoadSpec;
   readonly meter: LoadMeter;
-  readonly closed: AbortController;
-  readonly producing: Kafka;
-  readonly consuming: Kafka;
+  readonly closeAbort: AbortController;
+  readonly producerClient: Kafka;
+  readonly consumerClient: Kafka;
   readonly producers: Producer[];
   readonly consumers: Consumer[];
   sender?: LoadSender;
@@ -50,19 +50,21 @@ export class LocalAgent implements LoadAgent {
   async open(spec: LoadSpec): Promise<void> {
     const { access, settings } = spec;
     const cluster = { access, runtime: this.#host.runtime };
-    const producing = connect(cluster, { side: "producer", settings });
+    const producerClient = connect(cluster, { side: "producer", settings });
     const session: Session = {
       spec,
       meter: new LoadMeter(),
-      closed: new AbortController(),
-      producing,
-      consuming: connect(cluster, { side: "consumer", settings }),
-      producers: spec.producers.map(() => producing.producer()),
+      closeAbort: new AbortController(),
+      producerClient,
+      consumerClient: connect(cluster, { side: "consumer", settings }),
+      producers: spec.producers.map(() => producerClient.producer()),
       consumers: [],
     };
     this.#session = session;
     for (const consumer of spec.consumers) {
-      this.#read(session, consumer).catch((error: unknown) => (session.failure ??= toError(error)));
+      this.#runConsumer(session, consumer).catch(
+        (error: unknown) => (session.failure ??= toError(error)),
+      );
     }
   }
 
@@ -71,58 +73,61 @@ export class LocalAgent implements LoadAgent {
   }
 
   async countOnly(span: Span): Promise<void> {
-    this.#open.meter.counted = span;
+    this.#openSession.meter.countedSpan = span;
   }
 
   async begin(pace: Pace): Promise<void> {
-    const session = this.#open;
+    const session = this.#openSession;
     const { runtime, nowMs } = this.#host;
     session.sender = new LoadSender({ ...session, clock: runtime.clock, nowMs }, pace);
-    void session.sender.run(session.closed.signal);
+    void session.sender.run(session.closeAbort.signal);
   }
 
   async allow(recordCountMax: number): Promise<void> {
-    const { sender } = this.#open;
+    const { sender } = this.#openSession;
     if (sender !== undefined) sender.recordCountMax = recordCountMax;
   }
 
   async pause(): Promise<void> {
-    const { sender, consumers } = this.#open;
+    const { sender, consumers } = this.#openSession;
     if (sender !== undefined) sender.isPaused = true;
     for (const consumer of consumers) consumer.pause(...consumer.assignment());
   }
 
   async resume(): Promise<void> {
-    const { sender, consumers } = this.#open;
+    const { sender, consumers } = this.#openSession;
     if (sender !== undefined) sender.isPaused = false;
     for (const consumer of consumers) consumer.resume(...consumer.paused());
   }
 
   async counts(): Promise<LoadCounts> {
-    const { meter, failure } = this.#open;
+    const { meter, failure } = this.#openSession;
     if (failure !== undefined) throw failure;
     return { ...meter.counts, usage: this.#host.usage?.() };
   }
 
   async takeLatencies(): Promise<Latencies<Histogram>> {
-    return this.#open.meter.takeLatencies();
+    return this.#openSession.meter.takeLatencies();
   }
 
   async close(): Promise<void> {
     const session = this.#session;
     this.#session = undefined;
-    session?.closed.abort();
-    await session?.producing.close({ timeoutMs: 0 });
-    await session?.consuming.close({ timeoutMs: LEAVE_TIMEOUT_MS });
+    session?.closeAbort.abort();
+    await session?.producerClient.close({ timeoutMs: 0 });
+    await session?.consumerClient.close({ timeoutMs: LEAVE_TIMEOUT_MS });
   }
 
-  get #open(): Session {
+  get #openSession(): Session {
     if (this.#session === undefined) throw new TypeError("the load agent is not open.");
     return this.#session;
   }
 
-  async #read(session: Session, { topic, groupId, partitions }: ConsumerSpec): Promise<void> {
-    const consumer = session.consuming.consumer({
+  async #runConsumer(
+    session: Session,
+    { topic, groupId, partitions }: ConsumerSpec,
+  ): Promise<void> {
+    const consumer = session.consumerClient.consumer({
       groupId,
       autoOffsetReset: "earliest",
       allowAutoCreateTopics: false,

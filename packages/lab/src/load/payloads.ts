@@ -11,7 +11,7 @@ const goods = ["kettle", "notebook", "desk lamp", "rain jacket", "backpack", "te
 /** Returns deterministic JSON orders of exactly 1 KB each. */
 export function jsonOrders(): Uint8Array[] {
   const random = new SimulatedRandom("orders");
-  const pick = (words: readonly string[]): string => words[random.integer(words.length)]!;
+  const pick = (choices: readonly string[]): string => choices[random.integer(choices.length)]!;
   const hex = (length: number): string =>
     Buffer.from(random.bytes(new Uint8Array(length)))
       .toString("hex")

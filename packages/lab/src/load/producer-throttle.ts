@@ -1,14 +1,14 @@
 import type { Load, LoadSample } from "./load.ts";
 
-const BEHIND_MS_MAX = 1_000;
+const LAG_MS_MAX = 1_000;
 /** If consumers receive nothing for this long, the missing records count as lost, not as lag. */
-const WRITE_OFF_MS = 5_000;
+const LOST_AFTER_MS = 5_000;
 
 /** Pauses producers while consumers lag more than a second behind the acknowledged records. */
 export class ProducerThrottle {
   readonly #load: Pick<Load, "pause" | "resume">;
   readonly #groupCount: number;
-  #recent: LoadSample[] = [];
+  #recentSamples: LoadSample[] = [];
   #lostCount = 0;
 
   /** `groupCount` is the number of consumer groups, each of which receives every record. */
@@ -18,11 +18,16 @@ export class ProducerThrottle {
   }
 
   /** Applies the latest sample. Call it several times a second. */
-  async apply(now: LoadSample): Promise<void> {
-    this.#recent = [...this.#recent.filter(({ atMs }) => atMs > now.atMs - 2 * WRITE_OFF_MS), now];
-    const ago = (ms: number) => this.#recent.findLast(({ atMs }) => atMs <= now.atMs - ms);
-    const missing = (ago(BEHIND_MS_MAX)?.acknowledged ?? 0) * this.#groupCount - now.received;
-    if (ago(WRITE_OFF_MS)?.received === now.received) this.#lostCount = Math.max(0, missing);
+  async apply(sample: LoadSample): Promise<void> {
+    this.#recentSamples = [
+      ...this.#recentSamples.filter(({ atMs }) => atMs > sample.atMs - 2 * LOST_AFTER_MS),
+      sample,
+    ];
+    const sampleAgo = (ms: number) =>
+      this.#recentSamples.findLast(({ atMs }) => atMs <= sample.atMs - ms);
+    const missing = (sampleAgo(LAG_MS_MAX)?.acknowledged ?? 0) * this.#groupCount - sample.received;
+    if (sampleAgo(LOST_AFTER_MS)?.received === sample.received)
+      this.#lostCount = Math.max(0, missing);
     await (missing > this.#lostCount
       ? this.#load.pause("producing")
       : this.#load.resume("producing"));

@@ -8,14 +8,14 @@ import type { Agents } from "../load/load.ts";
 import { indexes } from "../statistics.ts";
 import { systemMs, type AgentRequest, type AgentResponse } from "./agent-messages.ts";
 
-const PROCESSORS_OF_BROKERS = 3;
+const CPUS_RESERVED_FOR_BROKERS = 3;
 const PROCESSES_PER_SIDE_MAX = 4;
 
 /**
  * Returns the default number of producer processes, and of consumer processes, for the CPU count.
  */
 export function defaultProcessCount(): number {
-  const spare = Math.floor((os.availableParallelism() - PROCESSORS_OF_BROKERS) / 2);
+  const spare = Math.floor((os.availableParallelism() - CPUS_RESERVED_FOR_BROKERS) / 2);
   return Math.max(1, Math.min(PROCESSES_PER_SIDE_MAX, spare));
 }
 
@@ -63,7 +63,7 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
     pending.delete(id);
   });
 
-  const remote = <Method extends keyof LoadAgent>(method: Method) =>
+  const remoteMethod = <Method extends keyof LoadAgent>(method: Method) =>
     ((input: unknown) => {
       const call = deferred<unknown>();
       lastId += 1;
@@ -73,16 +73,16 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
     }) as LoadAgent[Method];
 
   return {
-    open: remote("open"),
-    nowMs: remote("nowMs"),
-    countOnly: remote("countOnly"),
-    begin: remote("begin"),
-    allow: remote("allow"),
-    pause: remote("pause"),
-    resume: remote("resume"),
-    counts: remote("counts"),
-    takeLatencies: remote("takeLatencies"),
-    close: remote("close"),
+    open: remoteMethod("open"),
+    nowMs: remoteMethod("nowMs"),
+    countOnly: remoteMethod("countOnly"),
+    begin: remoteMethod("begin"),
+    allow: remoteMethod("allow"),
+    pause: remoteMethod("pause"),
+    resume: remoteMethod("resume"),
+    counts: remoteMethod("counts"),
+    takeLatencies: remoteMethod("takeLatencies"),
+    close: remoteMethod("close"),
     kill: () => void child.kill("SIGKILL"),
   };
 }

@@ -44,12 +44,12 @@ export class GcLog implements Disposable {
 
   /** Returns the durations of all pauses logged so far. */
   pausesMs(): number[] {
-    return this.#numbers(/Pause .*?([\d.,]+)ms$/gm);
+    return this.#readNumbers(/Pause .*?([\d.,]+)ms$/gm);
   }
 
   /** Returns the peak resident memory of a Node.js process, or undefined if none was logged. */
   memoryBytes(): number | undefined {
-    const sizes = this.#numbers(/^Memory (\d+)kB$/gm);
+    const sizes = this.#readNumbers(/^Memory (\d+)kB$/gm);
     return sizes.length === 0 ? undefined : sizes.reduce((a, b) => Math.max(a, b)) * 1_024;
   }
 
@@ -57,7 +57,7 @@ export class GcLog implements Disposable {
     fs.rmSync(this.#directory, { recursive: true, force: true });
   }
 
-  #numbers(pattern: RegExp): number[] {
+  #readNumbers(pattern: RegExp): number[] {
     const text = fs.existsSync(this.#file) ? fs.readFileSync(this.#file, "utf8") : "";
     // The JVM uses the decimal separator of its locale.
     return Array.from(text.matchAll(pattern), ([, number = ""]) =>

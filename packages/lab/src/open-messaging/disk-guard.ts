@@ -4,33 +4,33 @@ import type { ConsumerSpec } from "../load/load-agent.ts";
 import { ledPartitions } from "../cluster/survey.ts";
 import { sum } from "../statistics.ts";
 
-export interface DiskGuardParts {
+export interface DiskGuardOptions {
   readonly admin: Admin;
   readonly topics: readonly string[];
   readonly groups: readonly ConsumerSpec[];
   readonly bytesMax: number;
   /** Maximum disk usage of one record across all replicas. */
-  readonly diskBytes: number;
+  readonly diskBytesPerRecord: number;
 }
 
 /** Keeps a long run within the disk budget, by deleting records that every group has committed. */
 export class DiskGuard {
-  readonly #parts: DiskGuardParts;
+  readonly #options: DiskGuardOptions;
   /** Total number of records that can be sent without exceeding the disk budget. */
   recordCountMax: number;
 
-  constructor(parts: DiskGuardParts) {
-    this.#parts = parts;
-    this.recordCountMax = Math.floor(parts.bytesMax / parts.diskBytes);
+  constructor(options: DiskGuardOptions) {
+    this.#options = options;
+    this.recordCountMax = Math.floor(options.bytesMax / options.diskBytesPerRecord);
   }
 
   /** Once a quarter of the budget is used, deletes consumed records and raises `recordCountMax`. */
   async reclaimSpace(acknowledged: number): Promise<void> {
-    const { bytesMax, diskBytes } = this.#parts;
-    if ((this.recordCountMax - acknowledged) * diskBytes > bytesMax * 0.75) return;
+    const { bytesMax, diskBytesPerRecord } = this.#options;
+    if ((this.recordCountMax - acknowledged) * diskBytesPerRecord > bytesMax * 0.75) return;
     try {
       await this.#deleteConsumed();
-      const fittingCount = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytes);
+      const fittingCount = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytesPerRecord);
       this.recordCountMax = Math.max(this.recordCountMax, acknowledged + fittingCount);
     } catch {
       // The limit stays unchanged if authorization fails or a broker is unavailable.
@@ -38,7 +38,7 @@ export class DiskGuard {
   }
 
   async #deleteConsumed(): Promise<void> {
-    const { admin, topics, groups } = this.#parts;
+    const { admin, topics, groups } = this.#options;
     const offsets =
       groups.length === 0
         ? await admin.listOffsets(await ledPartitions(admin, topics))
@@ -57,8 +57,8 @@ export class DiskGuard {
   }
 
   async #usedBytes(): Promise<number> {
-    const { admin } = this.#parts;
-    const topics = new Set(this.#parts.topics);
+    const { admin } = this.#options;
+    const topics = new Set(this.#options.topics);
     const { nodes } = await admin.describeCluster();
     const brokers = await admin.describeLogDirs(nodes.map(({ nodeId }) => nodeId));
     const replicas = brokers

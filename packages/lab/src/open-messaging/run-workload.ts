@@ -70,15 +70,18 @@ export interface WorkloadRun extends SpeedBenchParts {
 export async function runWorkload(workload: Workload, run: WorkloadRun): Promise<WorkloadOutcome> {
   await run.cluster.own?.configure(run.settings.broker);
   const topics = new LabTopics(run.cluster);
-  const outcome = await runOn(topics, workload, run).catch((error: unknown) =>
-    topics.closeAfter(error),
+  const outcome = await runOnTopics(topics, workload, run).catch((error: unknown) =>
+    topics.closeAndRethrow(error),
   );
-  const left = await topics.close().catch(messageOf);
-  if (left === undefined) return outcome;
-  return { ...outcome, trouble: `${outcome.trouble ?? "The run was complete."} Then ${left}` };
+  const cleanupError = await topics.close().catch(messageOf);
+  if (cleanupError === undefined) return outcome;
+  return {
+    ...outcome,
+    trouble: `${outcome.trouble ?? "The run was complete."} Then ${cleanupError}`,
+  };
 }
 
-async function runOn(
+async function runOnTopics(
   labTopics: LabTopics,
   workload: Workload,
   run: WorkloadRun,
@@ -98,7 +101,7 @@ async function runOn(
     for (const _ of indexes(workload.subscriptionsPerTopic))
       groups.push({ topic, groupId: await labTopics.createGroup(settings) });
   }
-  for (const topic of topics) await labTopics.mark(topic, settings, signal);
+  for (const topic of topics) await labTopics.writeMarkers(topic, settings, signal);
   await using load = new Load(clock, run.agents, {
     access: cluster.access,
     settings,
@@ -109,8 +112,15 @@ async function runOn(
     timestamps: "sent",
   });
   await load.open(groups.length * workload.partitionsPerTopic, signal);
-  const diskBytes = (workload.messageSize + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
-  const guard = new DiskGuard({ admin: labTopics.admin, topics, groups, bytesMax, diskBytes });
+  const diskBytesPerRecord =
+    (workload.messageSize + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
+  const guard = new DiskGuard({
+    admin: labTopics.admin,
+    topics,
+    groups,
+    bytesMax,
+    diskBytesPerRecord,
+  });
   using space = watchFreeSpace(labTopics.admin, clock, free);
   return await new WorkloadPhases({
     workload,

@@ -25,7 +25,7 @@ export interface WorkloadOutcome {
   readonly trouble: string | undefined;
 }
 
-export interface WorkloadParts {
+export interface WorkloadPhasesOptions {
   readonly workload: Workload;
   readonly load: Load;
   readonly guard: DiskGuard;
@@ -38,21 +38,21 @@ export interface WorkloadParts {
 
 /** Runs the warm-up, backlog and test phases on an opened load, and reports every 10 s. */
 export class WorkloadPhases {
-  readonly #parts: WorkloadParts;
+  readonly #options: WorkloadPhasesOptions;
   readonly #throttle: ProducerThrottle | undefined;
   readonly #periods: Period[] = [];
   #periodStart: LoadSample | undefined;
   #reclaimAtMs = 0;
 
-  constructor(parts: WorkloadParts) {
-    const { producerRate, subscriptionsPerTopic } = parts.workload;
-    this.#parts = parts;
+  constructor(options: WorkloadPhasesOptions) {
+    const { producerRate, subscriptionsPerTopic } = options.workload;
+    this.#options = options;
     this.#throttle =
-      producerRate === 0 ? new ProducerThrottle(parts.load, subscriptionsPerTopic) : undefined;
+      producerRate === 0 ? new ProducerThrottle(options.load, subscriptionsPerTopic) : undefined;
   }
 
   async run(): Promise<WorkloadOutcome> {
-    const { workload, load, guard, signal } = this.#parts;
+    const { workload, load, guard, signal } = this.#options;
     const periods = this.#periods;
     this.#periodStart = await load.sample();
     await load.begin({
@@ -73,20 +73,20 @@ export class WorkloadPhases {
 
   async #runPhase(phase: Phase, ms: number): Promise<void> {
     if (ms === 0) return;
-    const untilMs = this.#parts.clock.monotonicMs() + ms;
+    const untilMs = this.#options.clock.monotonicMs() + ms;
     let sample = await this.#step(phase);
     while (sample.atMs < untilMs) sample = await this.#step(phase);
     if (sample !== this.#periodStart) await this.#endPeriod(phase, sample);
   }
 
   async #buildAndDrain(): Promise<void> {
-    const { workload, load } = this.#parts;
-    const full = (workload.consumerBacklogSizeGB * GB) / workload.messageSize;
-    const drained = Math.max(DRAINED_COUNT, full * (1 - workload.backlogDrainRatio));
+    const { workload, load } = this.#options;
+    const fullBacklog = (workload.consumerBacklogSizeGB * GB) / workload.messageSize;
+    const drainedBacklog = Math.max(DRAINED_COUNT, fullBacklog * (1 - workload.backlogDrainRatio));
     await load.pause("consuming");
-    await this.#waitForBacklog("building backlog", (backlog) => full - backlog);
+    await this.#waitForBacklog("building backlog", (backlog) => fullBacklog - backlog);
     await load.resume("consuming");
-    await this.#waitForBacklog("draining backlog", (backlog) => backlog - drained);
+    await this.#waitForBacklog("draining backlog", (backlog) => backlog - drainedBacklog);
   }
 
   async #waitForBacklog(phase: Phase, distanceOf: (backlog: number) => number): Promise<void> {
@@ -103,7 +103,7 @@ export class WorkloadPhases {
   }
 
   async #step(phase: Phase): Promise<LoadSample> {
-    const { load, guard, lowSpace, clock, signal } = this.#parts;
+    const { load, guard, lowSpace, clock, signal } = this.#options;
     await clock.after(SAMPLE_MS, signal);
     lowSpace.throwIfAborted();
 
@@ -120,7 +120,7 @@ export class WorkloadPhases {
     if (sample.atMs >= this.#reclaimAtMs) {
       this.#reclaimAtMs = sample.atMs + RECLAIM_INTERVAL_MS;
       await guard.reclaimSpace(sample.acknowledged);
-      await load.allow(guard.recordCountMax);
+      await load.setRecordLimit(guard.recordCountMax);
     }
     return sample;
   }
@@ -130,7 +130,7 @@ export class WorkloadPhases {
     const rateOf = (name: "acknowledged" | "failed" | "received"): number =>
       ((end[name] - start[name]) * 1_000) / (end.atMs - start.atMs);
     const period = {
-      ...(await this.#parts.load.takeLatencies()),
+      ...(await this.#options.load.takeLatencies()),
       publishRate: rateOf("acknowledged"),
       publishErrorRate: rateOf("failed"),
       consumeRate: rateOf("received"),
@@ -138,10 +138,10 @@ export class WorkloadPhases {
     };
     this.#periodStart = end;
     if (phase !== "warm-up") this.#periods.push(period);
-    this.#parts.onPeriod(phase, period);
+    this.#options.onPeriod(phase, period);
   }
 
   #backlog({ acknowledged, received }: LoadSample): number {
-    return Math.max(0, acknowledged * this.#parts.workload.subscriptionsPerTopic - received);
+    return Math.max(0, acknowledged * this.#options.workload.subscriptionsPerTopic - received);
   }
 }

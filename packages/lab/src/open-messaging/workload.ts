@@ -56,12 +56,12 @@ export interface Driver {
 }
 
 /** Lists the unused fields of a file. Forks of the benchmark define additional fields. */
-interface Unknown {
+interface WithUnknownFields {
   readonly unknownFields: readonly string[];
 }
 
 /** Parses and validates a workload file. Reports all violated rules in one error. */
-export function readWorkload(file: SettingsFile): Workload & Unknown {
+export function readWorkload(file: SettingsFile): Workload & WithUnknownFields {
   const workload = readFields(file, workloadDefaults);
   const counts: (keyof Workload)[] = [
     "topics",
@@ -121,7 +121,7 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
 }
 
 /** Parses a driver file. Throws if it is not a Kafka driver, or if a setting is invalid. */
-export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unknown {
+export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & WithUnknownFields {
   const driver = readFields(file, driverDefaults);
   if (!/(Kafka|Redpanda)BenchmarkDriver$/.test(driver.driverClass)) {
     throw new Error(
@@ -157,7 +157,7 @@ export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unkn
 function readFields<Fields extends Record<string, unknown>>(
   { name, text }: SettingsFile,
   defaults: Fields,
-): Fields & Unknown {
+): Fields & WithUnknownFields {
   let document: unknown;
   try {
     document = parse(text, { uniqueKeys: false, version: "1.1" });

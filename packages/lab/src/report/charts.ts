@@ -1,4 +1,4 @@
-import type { Figure, Row } from "../compare/rows.ts";
+import type { CandidateResult, Row } from "../compare/rows.ts";
 import { valueText } from "./comparison-lines.ts";
 import { markup, type Markup } from "./markup.ts";
 
@@ -14,7 +14,7 @@ export function barChart(row: Row, names: readonly string[]): Markup {
     const y = index * BAR_PITCH;
     return markup`<text y="${y + 14}">${names[index]}: <tspan>${valueText(figure)}</tspan></text>
       <rect class="track" y="${y + 20}" height="14" width="100%"/>
-      <rect class="${toneOf(figure)}" y="${y + 20}" height="14" width="${x(figure?.value ?? 0)}"/>
+      <rect class="${classOf(figure)}" y="${y + 20}" height="14" width="${x(figure?.value ?? 0)}"/>
       ${figure?.values.map((value) => markup`<circle cx="${x(value)}" cy="${y + 27}" r="2"/>`)}`;
   });
   return chartFrame(row, names.length * BAR_PITCH, bars);
@@ -26,7 +26,7 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
   const [baseline, ...figures] = row.figures;
   const x = (index: number): Markup => markup`${((index + 0.5) * 100) / figures.length}%`;
   const y = (value: number): number => BOTTOM - scale(value) * (BOTTOM - TOP);
-  const level = (kind: string, value: number): Markup =>
+  const horizontalLine = (kind: string, value: number): Markup =>
     markup`<line class="${kind}" x2="100%" y1="${y(value)}" y2="${y(value)}"/>`;
 
   const segments = figures.map((from, index) => {
@@ -42,18 +42,21 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
     const top = y(Math.max(0, ...(figure?.values ?? [])));
     return markup`<g text-anchor="middle">
       ${figure?.values.map((value) => dot(value, "", 2))}
-      ${figure && dot(figure.value, toneOf(figure), 5)}
+      ${figure && dot(figure.value, classOf(figure), 5)}
       <text x="${x(index)}" y="${top - 9}"><tspan>${valueText(figure)}</tspan></text>
       <text x="${x(index)}" y="${BOTTOM + 20}">${names[index + 1]?.split("=")[1]}</text></g>`;
   });
 
   const key = names[1]?.split("=")[0];
   const legend = markup`<text x="50%" y="${BOTTOM + 40}" text-anchor="middle">${key} (dashed: ${names[0]})</text>`;
-  const levels = [level("axis", 0), baseline && level("baseline", baseline.value)];
-  return chartFrame(row, BOTTOM + 46, [markup`${levels}${segments}${points}${legend}`]);
+  const horizontalLines = [
+    horizontalLine("axis", 0),
+    baseline && horizontalLine("baseline", baseline.value),
+  ];
+  return chartFrame(row, BOTTOM + 46, [markup`${horizontalLines}${segments}${points}${legend}`]);
 }
 
-export function toneOf(figure: Figure | undefined): string {
+export function classOf(figure: CandidateResult | undefined): string {
   const kind = figure?.verdict?.kind ?? "same";
   return kind === "inconclusive" ? "same" : kind;
 }

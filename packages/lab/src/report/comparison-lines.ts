@@ -1,5 +1,5 @@
 import type { Comparison } from "../compare/comparison.ts";
-import type { Figure, Row } from "../compare/rows.ts";
+import type { CandidateResult, Row } from "../compare/rows.ts";
 import { verdictText } from "../compare/verdict.ts";
 import { figureText } from "../units.ts";
 import { alignColumns } from "./align-columns.ts";
@@ -33,7 +33,7 @@ export function comparisonLines(comparison: Comparison): string[] {
 }
 
 /** Formats a result, such as `41`, `at least 162` or `not measured`. */
-export function valueText(figure: Figure | undefined): string {
+export function valueText(figure: CandidateResult | undefined): string {
   if (figure === undefined) return "not measured";
   return `${figure.isAtLeast ? "at least " : ""}${figureText(figure.value)}`;
 }

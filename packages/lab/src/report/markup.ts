@@ -14,6 +14,6 @@ function render(part: Part): string {
   if (part === undefined) return "";
   if (typeof part === "number") return String(Number(part.toFixed(2)));
   if (typeof part === "string")
-    return part.replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+    return part.replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
   return "text" in part ? part.text : part.map(render).join("");
 }

@@ -1,21 +1,21 @@
 import type { Comparison } from "../compare/comparison.ts";
 import type { Candidate } from "../compare/candidates.ts";
 import { planFacts } from "../compare/plan.ts";
-import type { Figure, Row } from "../compare/rows.ts";
+import type { CandidateResult, Row } from "../compare/rows.ts";
 import { verdictText } from "../compare/verdict.ts";
 import { failures } from "../failures/failures.ts";
 import { goals, scopes, type Goal } from "../goals/goal-settings.ts";
 import { figureText } from "../units.ts";
-import { barChart, curveChart, rowTitle, toneOf } from "./charts.ts";
+import { barChart, curveChart, rowTitle, classOf } from "./charts.ts";
 import { valueText } from "./comparison-lines.ts";
 import { markup, type Markup } from "./markup.ts";
-import { definitions, method } from "./method.ts";
+import { goalDefinitions, methodology } from "./methodology.ts";
 import { reportStyle } from "./report-style.ts";
 
 type Facts = readonly (readonly [subject: string, text: string])[];
 
 /** The environment of a run, as shown in the report. */
-export interface Circumstances {
+export interface RunEnvironment {
   /** The command line that reproduces the run. */
   readonly command: string;
   /** The date, software versions, machine and cluster. */
@@ -27,17 +27,17 @@ export interface Circumstances {
 /** Renders the report as one self-contained HTML file without scripts. */
 export function reportPage(
   comparison: Comparison,
-  { command, facts, limits }: Circumstances,
+  { command, facts, limits }: RunEnvironment,
 ): string {
   const { plan, rows, withheld } = comparison;
-  const main = plan.contestants.filter(({ without }) => without === undefined);
-  const [baseline, ...others] = main.map(({ name }) => name);
+  const mainCandidates = plan.contestants.filter(({ without }) => without === undefined);
+  const [baseline, ...others] = mainCandidates.map(({ name }) => name);
   const title = `Naru lab: ${plan.sweptKey ?? others.join(" and ")} against ${baseline}`;
   const summary = rows
     .filter(({ isDetail }) => !isDetail)
     .map((row) => ({
       title: markup`<b>${row.goal}</b> ${rowTitle(row)}`,
-      cells: main.map((_, candidateIndex) =>
+      cells: mainCandidates.map((_, candidateIndex) =>
         cell(row.figures[candidateIndex], row.figures[candidateIndex]?.remark),
       ),
     }));
@@ -48,14 +48,14 @@ export function reportPage(
 <style>${{ text: reportStyle }}</style></head>
 <body><main><h1>${title}</h1>
 ${withheld && markup`<p class="notice">${withheld}</p>`}
-${table(main, summary)}
+${table(mainCandidates, summary)}
 ${list(undefined, comparison.notes)}
 ${list("Effect of each setting", comparison.explanation)}
 ${goals.map((goal) => section(goal, comparison))}
 ${list("Not measured", comparison.notMeasured)}
 ${list("Limits", limits)}
 <h2>Settings</h2>${settingsTable(plan.contestants)}
-${list("Method", method)}
+${list("Method", methodology)}
 ${factList(plan.failures.map((name) => [name, failures[name].description]))}
 <h2>This run</h2>${factList([...facts, ...planFacts(plan)])}
 <p>To repeat it:</p><pre>${command}</pre>
@@ -73,21 +73,21 @@ function section(goal: Goal, { plan, rows: all }: Comparison): Markup {
     title: markup`${rowTitle(row)}`,
     cells: row.figures.map((figure) => cell(figure, figure?.remark ?? rangeText(figure))),
   }));
-  return markup`<h2>${goal}</h2><p>${definitions[goal]}</p>
+  return markup`<h2>${goal}</h2><p>${goalDefinitions[goal]}</p>
 <div class="charts">${rows.filter(isDrawn).map((row) => chart(row, names))}</div>
 ${table(plan.contestants, lines)}`;
 }
 
-function cell(figure: Figure | undefined, remark: string | undefined): Markup {
+function cell(figure: CandidateResult | undefined, remark: string | undefined): Markup {
   if (figure === undefined) return markup`<td class="faint">${valueText(figure)}</td>`;
   const verdict =
     figure.verdict &&
-    markup`<small class="${toneOf(figure)}">${verdictText(figure.verdict)}</small>`;
-  const below = remark && markup`<small>${remark}</small>`;
-  return markup`<td><b>${valueText(figure)}</b>${verdict}${below}</td>`;
+    markup`<small class="${classOf(figure)}">${verdictText(figure.verdict)}</small>`;
+  const remarkMarkup = remark && markup`<small>${remark}</small>`;
+  return markup`<td><b>${valueText(figure)}</b>${verdict}${remarkMarkup}</td>`;
 }
 
-function rangeText(figure: Figure | undefined): string | undefined {
+function rangeText(figure: CandidateResult | undefined): string | undefined {
   if (figure === undefined) return undefined;
   const [low, high] = [Math.min(...figure.values), Math.max(...figure.values)].map(figureText);
   return low === high ? undefined : `${low} to ${high}`;

@@ -1,53 +1,53 @@
-import { IDEMPOTENCE, IN_FLIGHT, JAVA, type Rule } from "./rule.ts";
+import { IDEMPOTENCE, IN_FLIGHT, JAVA_CLIENT_KINDS, type Rule } from "./rule.ts";
 
-const NO_PRODUCER = "The producer fails to start.";
-const NO_CONSUMER = "The consumer fails to start.";
+const PRODUCER_START_FAILURE = "The producer fails to start.";
+const CONSUMER_START_FAILURE = "The consumer fails to start.";
 
 /** The requirements of an idempotent producer. */
 const idempotenceLimits = [
-  { key: "acks", isBroken: (acks: string) => acks !== "all", fix: "Set acks=all." },
-  { key: "retries", isBroken: (count: string) => count === "0", fix: "Remove retries." },
+  { key: "acks", isViolated: (acks: string) => acks !== "all", fix: "Set acks=all." },
+  { key: "retries", isViolated: (count: string) => count === "0", fix: "Remove retries." },
   {
     key: IN_FLIGHT,
-    isBroken: (count: string) => Number(count) > 5,
+    isViolated: (count: string) => Number(count) > 5,
     fix: "Allow at most 5 requests in flight.",
   },
 ];
 
 /** The combinations that a client rejects at startup. */
 export const startupRules: readonly Rule[] = [
-  ...idempotenceLimits.map(({ key, isBroken, fix }): Rule => ({
+  ...idempotenceLimits.map(({ key, isViolated, fix }): Rule => ({
     keys: [key, IDEMPOTENCE],
     // The default of idempotence yields to acks and retries, but not to the in-flight limit.
     explicit: key === IN_FLIGHT ? [key] : [key, IDEMPOTENCE],
-    applies: (value, isIdempotent) => isIdempotent === "true" && isBroken(value),
-    effect: NO_PRODUCER,
+    applies: (value, isIdempotent) => isIdempotent === "true" && isViolated(value),
+    effect: PRODUCER_START_FAILURE,
     fix,
   })),
   {
     keys: ["transactional.id", IDEMPOTENCE],
     applies: (_, isIdempotent) => isIdempotent === "false",
-    effect: NO_PRODUCER,
+    effect: PRODUCER_START_FAILURE,
     fix: `Set ${IDEMPOTENCE}=true.`,
   },
   {
     keys: ["delivery.timeout.ms", "linger.ms", "request.timeout.ms"],
-    kinds: JAVA,
+    kinds: JAVA_CLIENT_KINDS,
     applies: (delivery, linger, request) =>
       Number(delivery) < Math.min(2 ** 31 - 1, Number(linger) + Number(request)),
-    effect: NO_PRODUCER,
+    effect: PRODUCER_START_FAILURE,
     fix: "Raise delivery.timeout.ms to at least the sum of the other two.",
   },
   ...["session.timeout.ms", "heartbeat.interval.ms"].map((key): Rule => ({
     keys: ["group.protocol", key],
     explicit: [key],
     applies: (protocol) => protocol === "consumer",
-    effect: NO_CONSUMER,
+    effect: CONSUMER_START_FAILURE,
     fix: `Set consumer.${key} on the group instead.`,
   })),
   {
     keys: ["heartbeat.interval.ms", "session.timeout.ms"],
-    kinds: JAVA,
+    kinds: JAVA_CLIENT_KINDS,
     applies: (heartbeat, session) => Number(heartbeat) >= Number(session),
     effect: "A consumer in a group fails to start.",
     fix: "Lower heartbeat.interval.ms to a third of the session timeout.",

@@ -3,21 +3,21 @@ import { everyGoalSetting } from "../goals/settings.ts";
 /** Configuration values by key. */
 export type Values = Readonly<Record<string, string>>;
 
-const defaultsOf = (...wanted: readonly string[]): Values =>
+const defaultsOf = (...targetScopes: readonly string[]): Values =>
   Object.fromEntries(
     everyGoalSetting
-      .filter(({ scope, key }) => wanted.includes(scope) && key !== "replication.factor")
+      .filter(({ scope, key }) => targetScopes.includes(scope) && key !== "replication.factor")
       .map((setting) => [setting.key, setting.default]),
   );
 
-const java = {
+const javaDefaults = {
   ...defaultsOf("producer", "consumer"),
   "max.in.flight.requests.per.connection": "5",
   "request.timeout.ms": "30000",
   "group.protocol": "classic",
 };
 /** Frameworks commit offsets themselves. */
-const framework = { ...java, "enable.auto.commit": "false" };
+const frameworkDefaults = { ...javaDefaults, "enable.auto.commit": "false" };
 const broker = {
   "offsets.topic.replication.factor": "3",
   "transaction.state.log.replication.factor": "3",
@@ -28,17 +28,20 @@ const broker = {
 export const fileKinds = {
   client: {
     title: "client properties, with the defaults of Kafka 4's Java client",
-    defaults: java,
+    defaults: javaDefaults,
   },
-  spring: { title: "a Spring Boot file, with the defaults of Kafka 4", defaults: framework },
+  spring: {
+    title: "a Spring Boot file, with the defaults of Kafka 4",
+    defaults: frameworkDefaults,
+  },
   streams: {
     title: "Kafka Streams properties, with the defaults of Kafka 4",
-    defaults: { ...framework, ...defaultsOf("streams"), "linger.ms": "100" },
+    defaults: { ...frameworkDefaults, ...defaultsOf("streams"), "linger.ms": "100" },
   },
   connect: {
     title: "Kafka Connect properties, with the defaults of Kafka 4",
     defaults: {
-      ...framework,
+      ...frameworkDefaults,
       "enable.idempotence": "false",
       "max.in.flight.requests.per.connection": "1",
     },
@@ -46,7 +49,7 @@ export const fileKinds = {
   librdkafka: {
     title: "librdkafka properties, with the defaults of librdkafka 2",
     defaults: {
-      ...java,
+      ...javaDefaults,
       "enable.idempotence": "false",
       "max.in.flight.requests.per.connection": "1000000",
       "batch.size": "1000000",

@@ -12,7 +12,7 @@ import { isYaml, springEntries } from "./spring-entries.ts";
 
 const PLACEHOLDER = /\$\{|\{\{|<%|^\s*[$@%]\w/;
 /** The lab has no table of these programs' keys, so it cannot identify a typo. */
-const OPEN_KINDS: ReadonlySet<FileKind> = new Set([
+const KINDS_WITHOUT_KEY_TABLE: ReadonlySet<FileKind> = new Set([
   "streams",
   "connect",
   "connector",
@@ -111,7 +111,7 @@ function suggestionsFor(entries: readonly FileEntry[], keys: SettingKeys): strin
 function settingsOf(entry: FileEntry, kind: FileKind, keys: SettingKeys): Setting[] {
   const { key, value, source, scopes } = entry;
   if (isIdentityKey(key) || scopes?.length === 0) return [];
-  if (!keys.has(key) && OPEN_KINDS.has(kind)) return [];
+  if (!keys.has(key) && KINDS_WITHOUT_KEY_TABLE.has(kind)) return [];
   if (keys.has(key) && PLACEHOLDER.test(value)) {
     const problem = `${key} has an unresolved placeholder. Replace it with the value.`;
     throw new ConfigError([{ key, source, problem }]);

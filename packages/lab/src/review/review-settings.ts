@@ -4,7 +4,7 @@ import { conflictRules, startupRules } from "./conflict-rules.ts";
 import { effectiveValues, valueOf, type EffectiveValues } from "./effective-values.ts";
 import { fileKinds, type FileKind } from "./file-kinds.ts";
 import type { Configuration, ResolvedEntry } from "./read-settings.ts";
-import { quorumRules, riskRules } from "./risk-rules.ts";
+import { minIsrRules, riskRules } from "./risk-rules.ts";
 import { IDEMPOTENCE, type Rule } from "./rule.ts";
 import { tradeOff, type ReviewedSetting } from "./trade-offs.ts";
 
@@ -46,7 +46,7 @@ export function reviewSettings(file: Configuration): Review {
   const origin = values.get(IDEMPOTENCE)?.origin;
   const conflicts = [
     ...(origin?.startsWith("implied") ? [`${IDEMPOTENCE}=false is ${origin}.`] : []),
-    ...[...failures, ...quorumRules.flatMap(check), ...conflictRules.flatMap(check)].map(
+    ...[...failures, ...minIsrRules.flatMap(check), ...conflictRules.flatMap(check)].map(
       ({ evidence, effect, fix }) => `${evidence}: ${effect} ${fix}`,
     ),
   ];

@@ -1,7 +1,7 @@
-import { IDEMPOTENCE, IN_FLIGHT, JAVA, type RiskRule } from "./rule.ts";
+import { IDEMPOTENCE, IN_FLIGHT, JAVA_CLIENT_KINDS, type RiskRule } from "./rule.ts";
 
 const MIN_ISR = "min.insync.replicas";
-const REPLICAS = ["default.replication.factor", "replication.factor"];
+const REPLICATION_FACTOR_KEYS = ["default.replication.factor", "replication.factor"];
 /** With the default backoff, ten retries take about 7 s, and a failover takes about 9 s. */
 const FEW_RETRIES = 10;
 
@@ -29,14 +29,14 @@ const singleReplica = Object.entries(replicatedData).flatMap(([key, data]): Risk
   ];
 });
 
-const quorums = [
-  ...REPLICAS.map((key) => [MIN_ISR, key, "writes with acks=all"] as const),
+const minIsrKeyPairs = [
+  ...REPLICATION_FACTOR_KEYS.map((key) => [MIN_ISR, key, "writes with acks=all"] as const),
   ["transaction.state.log.min.isr", "transaction.state.log.replication.factor", "transactions"],
   [MIN_ISR, "offsets.topic.replication.factor", "offset commits"],
 ] as const;
 
 /** The minimum ISR sizes that leave no spare replica. */
-export const quorumRules = quorums.map(([minIsr, replicas, writes]): RiskRule => ({
+export const minIsrRules = minIsrKeyPairs.map(([minIsr, replicas, writes]): RiskRule => ({
   goal: "availability",
   keys: [minIsr, replicas],
   applies: (minInSync, count) => Number(count) > 1 && Number(minInSync) >= Number(count),
@@ -46,7 +46,7 @@ export const quorumRules = quorums.map(([minIsr, replicas, writes]): RiskRule =>
 
 const replication: readonly RiskRule[] = [
   ...singleReplica,
-  ...quorumRules,
+  ...minIsrRules,
   {
     goal: "durability",
     keys: [MIN_ISR],
@@ -153,7 +153,7 @@ const consumer: readonly RiskRule[] = [
     goal: "durability",
     keys: ["enable.auto.commit"],
     explicit: ["enable.auto.commit"],
-    kinds: JAVA,
+    kinds: JAVA_CLIENT_KINDS,
     applies: (isEnabled) => isEnabled === "true",
     effect: "If records are still being processed at the next poll, a crash can skip them.",
     fix: "Set enable.auto.commit=false, and commit after processing.",

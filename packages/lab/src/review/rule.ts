@@ -20,7 +20,7 @@ export interface RiskRule extends Rule {
 }
 
 /** The kinds of file that configure the Java client. */
-export const JAVA = ["client", "spring", "streams", "connect"] as const;
+export const JAVA_CLIENT_KINDS = ["client", "spring", "streams", "connect"] as const;
 /** The key that enables the idempotent producer. */
 export const IDEMPOTENCE = "enable.idempotence";
 /** The key that limits a producer's unacknowledged requests. */

@@ -21,27 +21,27 @@ export function isYaml(name: string): boolean {
 
 /** Reads `spring.kafka` from a file, its imports and the files of its active profiles. */
 export function springEntries(file: SettingsFile, keys: SettingKeys): FileEntries {
-  const { read, notes } = readWithImports(file);
+  const { settings, notes } = readWithImports(file);
   const entries = [
     ...(["common", ...CLIENTS] as const).flatMap((part) =>
-      read[part].map((entry) => ({
+      settings[part].map((entry) => ({
         ...entry,
         name: nameIn(entry.source) ?? entry.source,
         scopes: part === "common" ? CLIENTS : [part],
       })),
     ),
-    ...Object.entries(read.handedOn)
+    ...Object.entries(settings.handedOn)
       .toSorted(([a], [b]) => Number(a.startsWith("streams.")) - Number(b.startsWith("streams.")))
       .map(([path, value]) => frameworkEntry(path, value, file.name)),
   ];
 
   // Naru's client explains why it ignores these keys, but its reasons may not apply to Spring.
   const ignored = [
-    ...read.notes,
-    ...[...read.streams, ...read.problems].map(({ source }) => source),
+    ...settings.notes,
+    ...[...settings.streams, ...settings.problems].map(({ source }) => source),
   ];
   const misplaced = namesOf(file).filter((name) => keys.resembles(name));
-  const unread = [
+  const unusedEntries = [
     ...misplaced,
     ...ignored.flatMap((source) => nameIn(source ?? "") ?? []),
     ...namesOf(file).filter(
@@ -51,11 +51,11 @@ export function springEntries(file: SettingsFile, keys: SettingKeys): FileEntrie
 
   return {
     kind: "spring",
-    entries: [...entries, ...unread],
-    problems: problemsOf(read, entries, file.name),
+    entries: [...entries, ...unusedEntries],
+    problems: problemsOf(settings, entries, file.name),
     notes: [
       ...notes,
-      ...(read.unboundSources ?? [])
+      ...(settings.unboundSources ?? [])
         .flatMap((source) => nameIn(source) ?? [])
         .map((name) => unboundNote(name, keys)),
       ...misplaced.map(
@@ -77,16 +77,16 @@ function unboundNote(name: string, keys: SettingKeys): string {
 }
 
 function readWithImports({ name: path, text, env }: SettingsFile): {
-  read: SpringSettings;
+  settings: SpringSettings;
   notes: string[];
 } {
   try {
-    return { read: readSpringFile(text, { env, path }), notes: [] };
+    return { settings: readSpringFile(text, { env, path }), notes: [] };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    const read = readSpringFile(text, { env, path, skipImports: [""] });
+    const settings = readSpringFile(text, { env, path, skipImports: [""] });
     return {
-      read,
+      settings,
       notes: ["All of spring.config.import was skipped, because an import cannot be read."],
     };
   }
@@ -105,11 +105,11 @@ function frameworkEntry(path: string, value: string, source: string): FileEntry 
 }
 
 function problemsOf(
-  read: SpringSettings,
+  settings: SpringSettings,
   entries: readonly FileEntry[],
   source: string,
 ): ConfigProblem[] {
-  if (entries.length === 0 && read.problems.every(({ key }) => key.startsWith("spring."))) {
+  if (entries.length === 0 && settings.problems.every(({ key }) => key.startsWith("spring."))) {
     return [
       {
         key: "",
@@ -118,7 +118,7 @@ function problemsOf(
       },
     ];
   }
-  return read.problems
+  return settings.problems
     .filter(({ key }) => !NOT_TUNING.test(key))
     .map((problem) => ({ ...problem, key: kafkaKeyOf(problem.key) }));
 }

@@ -26,26 +26,26 @@ export function tradeOff(setting: Setting, defaults: Values): ReviewedSetting {
 
   const isDefault = value === (defaults[setting.key] ?? rows[0]?.default);
   const served = rows.filter(({ direction }) => direction > 0);
-  const pays = (goal: Goal): boolean =>
+  const hasCostTo = (goal: Goal): boolean =>
     served.some(({ price }) => goal in price) ||
     rows.some((row) => row.goal === goal && row.direction < 0);
   return {
     ...setting,
     isDefault,
     serves: served.map(({ goal }) => goal),
-    costs: isDefault ? [] : goals.filter(pays),
+    costs: isDefault ? [] : goals.filter(hasCostTo),
   };
 }
 
 /** Returns 1 if a value favours the row's goal, -1 if it opposes it, and 0 if that is unknown. */
-function directionOf(row: GoalSetting, value: string, fallback: string): number {
+function directionOf(row: GoalSetting, value: string, defaultValue: string): number {
   // A replication factor of -1 selects the brokers' default, which is unknown.
-  if (value === fallback || fallback === "-1") return Number(value === String(row.value));
+  if (value === defaultValue || defaultValue === "-1") return Number(value === String(row.value));
   if (!/^\d+$/.test(row.default)) {
     return (value === row.default) === (String(row.value) === row.default) ? 1 : -1;
   }
 
   // A placeholder, such as the processor count, stands for a larger number.
-  const wanted = typeof row.value === "number" ? row.value - Number(row.default) : 1;
-  return Math.sign(wanted * (Number(value) - Number(fallback)));
+  const recommendedChange = typeof row.value === "number" ? row.value - Number(row.default) : 1;
+  return Math.sign(recommendedChange * (Number(value) - Number(defaultValue)));
 }

@@ -21,7 +21,7 @@ export async function busiestHour(
   partitions: readonly TopicPartition[],
   { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
 ): Promise<BusiestHour | undefined> {
-  const firstAt = (timestamp: number) =>
+  const offsetsForTime = (timestamp: number) =>
     admin.listOffsets(
       partitions.map((each) => ({ ...each, spec: { timestamp } })),
       { signal },
@@ -30,7 +30,7 @@ export async function busiestHour(
   const timeOf = (step: number): number => nowMs - (step * HOUR_MS) / STEPS_PER_HOUR;
   const positions = [ends];
   for (const step of indexes(24 * STEPS_PER_HOUR)) {
-    const found = await firstAt(timeOf(step + 1));
+    const found = await offsetsForTime(timeOf(step + 1));
     positions.push(found.map(({ offset }, index) => (offset < 0 ? ends[index]! : offset)));
   }
   const counts = positions
@@ -39,7 +39,7 @@ export async function busiestHour(
   const count = Math.max(...counts);
   if (count <= 0) return undefined;
   const oldestMs = Math.min(
-    ...(await firstAt(0)).map(({ timestamp }) => (timestamp < 0 ? nowMs : timestamp)),
+    ...(await offsetsForTime(0)).map(({ timestamp }) => (timestamp < 0 ? nowMs : timestamp)),
   );
   const spanMs = Math.min(HOUR_MS, Math.max(SPAN_MS_MIN, nowMs - oldestMs));
 

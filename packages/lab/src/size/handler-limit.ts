@@ -51,9 +51,9 @@ async function step(
   const count = await callConcurrently(
     call,
     threads,
-    (begun) =>
+    (startedCount) =>
       !signal.aborted &&
-      (begun < threads * CALLS_PER_THREAD_MIN || clock.monotonicMs() - fromMs < stepMs),
+      (startedCount < threads * CALLS_PER_THREAD_MIN || clock.monotonicMs() - fromMs < stepMs),
   );
   signal.throwIfAborted();
   const result = { threads, callsPerSecond: (count * 1_000) / (clock.monotonicMs() - fromMs) };
@@ -65,7 +65,7 @@ async function step(
 async function callConcurrently(
   call: () => unknown,
   threads: number,
-  shouldContinue: (begun: number) => boolean,
+  shouldContinue: (startedCount: number) => boolean,
 ): Promise<number> {
   const errors: unknown[] = [];
   let count = 0;

@@ -46,9 +46,9 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
     const seen = await pollMembers(admin, watch);
     if (seen.length > 0) members = seen.map(({ member }) => member);
     for (const { key, commit } of seen) {
-      const before = commits.get(key) ?? [];
-      commits.set(key, before);
-      if (before.length === 0 || progress(before.at(-1)!, commit) !== 0) before.push(commit);
+      const history = commits.get(key) ?? [];
+      commits.set(key, history);
+      if (history.length === 0 || progress(history.at(-1)!, commit) !== 0) history.push(commit);
     }
     await clock.after(POLL_INTERVAL_MS, signal);
   }

@@ -1,12 +1,12 @@
 import { waitUntil } from "../cluster/wait-until.ts";
-import { checkedSample, WARM_UP_SHARE, type Turn } from "./turn.ts";
+import { checkedSample, WARM_UP_SHARE, type Measurement } from "./measurement.ts";
 
 /** Maximum time to wait for outstanding records after a measurement ends. */
 const DRAIN_LIMIT_MS = 10_000;
 const TAIL_SHARE = 0.01;
 
 /** One latency measurement, from each record's scheduled send time to its receipt. */
-export interface LatencyTurn {
+export interface LatencyResult {
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly maxMs: number;
@@ -17,20 +17,24 @@ export interface LatencyTurn {
 }
 
 /** Sends at a fixed rate, and waits for every record that was scheduled after the warm-up. */
-export async function measureLatency(turn: Turn, recordsPerSecond: number): Promise<LatencyTurn> {
-  const { load, clock, signal, turnMs, recordCountMax } = turn;
+export async function measureLatency(
+  measurement: Measurement,
+  recordsPerSecond: number,
+): Promise<LatencyResult> {
+  const { load, clock, signal, turnMs, recordCountMax } = measurement;
   // The load continues after the measured records. Otherwise the last records would wait for all of
   // linger.ms and fetch.max.wait.ms, and would determine the p99.
   const count = Math.min((recordsPerSecond * turnMs) / 1_000, recordCountMax * 0.8);
   // Each producer needs time for two records, because its first one is part of the warm-up.
   const untilMs = Math.ceil((Math.max(count, 2 * load.producerCount) * 1_000) / recordsPerSecond);
-  const counted = await load.beginCounting(
+  const expectedCount = await load.beginCounting(
     { recordsPerSecond, recordCountMax },
     { fromMs: Math.floor(untilMs * WARM_UP_SHARE), untilMs },
   );
   await clock.after(untilMs, signal);
 
-  const missingCount = async (): Promise<number> => counted - (await checkedSample(turn)).received;
+  const missingCount = async (): Promise<number> =>
+    expectedCount - (await checkedSample(measurement)).received;
   await waitUntil(async () => (await missingCount()) <= 0, {
     clock,
     signal,
@@ -39,7 +43,7 @@ export async function measureLatency(turn: Turn, recordsPerSecond: number): Prom
   });
 
   const { endToEnd, delay } = await load.takeLatencies();
-  const missing = counted - endToEnd.count;
+  const missing = expectedCount - endToEnd.count;
   if (missing > 0) endToEnd.record(DRAIN_LIMIT_MS, missing);
 
   return {
@@ -47,6 +51,6 @@ export async function measureLatency(turn: Turn, recordsPerSecond: number): Prom
     p99Ms: endToEnd.quantile(1 - TAIL_SHARE),
     maxMs: endToEnd.maxMs,
     lateP99Ms: delay.quantile(1 - TAIL_SHARE),
-    isOverloaded: missing > counted * TAIL_SHARE,
+    isOverloaded: missing > expectedCount * TAIL_SHARE,
   };
 }

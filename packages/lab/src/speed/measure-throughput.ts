@@ -2,7 +2,7 @@ import { ProducerThrottle } from "../load/producer-throttle.ts";
 import type { LoadSample } from "../load/load.ts";
 import { sum } from "../statistics.ts";
 import { GB } from "../units.ts";
-import { checkedSample, WARM_UP_SHARE, type Turn } from "./turn.ts";
+import { checkedSample, WARM_UP_SHARE, type Measurement } from "./measurement.ts";
 
 const SAMPLE_MS = 50;
 /** A load thread that is idle for less than this share of the time counts as saturated. */
@@ -10,7 +10,7 @@ const IDLE_SHARE_MIN = 0.05;
 /** Maximum extension of a measurement in which no record has arrived since the warm-up. */
 const OVERTIME_MS_MAX = 30_000;
 
-export interface ThroughputTurn {
+export interface ThroughputResult {
   /** Rate of key and value bytes that consumers received, before compression. */
   readonly bytesPerSecond: number;
   /** Whether a load thread was saturated, so that the cluster's limit may be higher. */
@@ -27,16 +27,16 @@ interface Sample extends LoadSample {
 }
 
 /** Measures the maximum throughput at which consumers lag by at most one second. */
-export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
-  const { load, clock, signal, turnMs, recordCountMax, isRead } = turn;
-  const throttle = new ProducerThrottle(load, isRead ? 1 : 0);
-  const start = await sampleOf(turn);
+export async function measureThroughput(measurement: Measurement): Promise<ThroughputResult> {
+  const { load, clock, signal, turnMs, recordCountMax, hasConsumers } = measurement;
+  const throttle = new ProducerThrottle(load, hasConsumers ? 1 : 0);
+  const start = await sampleOf(measurement);
   const samples = [start];
   await load.begin({ recordsPerSecond: Infinity, recordCountMax });
 
   for (;;) {
     await clock.after(SAMPLE_MS, signal);
-    const last = await sampleOf(turn);
+    const last = await sampleOf(measurement);
     const elapsedMs = last.atMs - start.atMs;
     const first = samples.findLast(({ atMs }) => atMs <= start.atMs + elapsedMs * WARM_UP_SHARE)!;
     const isCutShort = last.acknowledged >= recordCountMax;
@@ -53,13 +53,15 @@ export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
   }
 }
 
-async function sampleOf(turn: Turn): Promise<Sample> {
-  const sample = await checkedSample(turn);
-  const bytes = turn.isRead ? sample.receivedBytes : sample.acknowledged * turn.recordBytes;
-  return { ...sample, bytes, brokerCpuSeconds: turn.brokerCpuSeconds() };
+async function sampleOf(measurement: Measurement): Promise<Sample> {
+  const sample = await checkedSample(measurement);
+  const bytes = measurement.hasConsumers
+    ? sample.receivedBytes
+    : sample.acknowledged * measurement.recordBytes;
+  return { ...sample, bytes, brokerCpuSeconds: measurement.brokerCpuSeconds() };
 }
 
-function throughputBetween(first: Sample, last: Sample): Omit<ThroughputTurn, "isCutShort"> {
+function throughputBetween(first: Sample, last: Sample): Omit<ThroughputResult, "isCutShort"> {
   const elapsedMs = last.atMs - first.atMs;
   const bytes = last.bytes - first.bytes;
   const perGb = (secondsOf: (sample: Sample) => number | undefined): number | undefined => {

@@ -15,16 +15,16 @@ import { splitRoundRobin, Load, type Agents } from "../load/load.ts";
 import { meanBytes } from "../load/payloads.ts";
 import { indexes } from "../statistics.ts";
 import { bytesText, countText } from "../units.ts";
-import { measureLatency, type LatencyTurn } from "./measure-latency.ts";
-import { measureThroughput, type ThroughputTurn } from "./measure-throughput.ts";
-import { checkedSample, type Turn } from "./turn.ts";
+import { measureLatency, type LatencyResult } from "./measure-latency.ts";
+import { measureThroughput, type ThroughputResult } from "./measure-throughput.ts";
+import { checkedSample, type Measurement } from "./measurement.ts";
 
 /** Upper bound of a record's on-disk overhead, assuming one batch header per record. */
 export const DISK_OVERHEAD_BYTES = 80;
 const KAFKA_DELETE_DELAY_MS = 60_000;
 /** Brokers delete files slightly later than the configured delay. */
 const DELETE_SLACK_MS = 1_000;
-const TURN_RECORDS_MIN = 100;
+const RECORDS_MIN = 100;
 const CHECK_LIMIT_MS = 30_000;
 
 export interface SpeedBenchParts {
@@ -43,55 +43,61 @@ type ConsumeMode = "assigned" | "in a group" | "not at all";
 export class SpeedBench {
   /** Mean size of a record value. */
   readonly recordBytes: number;
-  readonly #parts: SpeedBenchParts;
+  readonly #options: SpeedBenchParts;
   #budget: DiskBudget | undefined;
   #initialSpace: FreeSpace | undefined;
 
   constructor(parts: SpeedBenchParts) {
-    this.#parts = parts;
+    this.#options = parts;
     this.recordBytes = meanBytes(parts.payloads);
   }
 
   /** Sends one record end to end. Throws on a missing broker or ACL, or on a rejected setting. */
   check(settings: Settings): Promise<void> {
-    return this.#turn(settings, CHECK_LIMIT_MS, "in a group", async (turn) => {
-      await turn.load.begin({ recordsPerSecond: Infinity, recordCountMax: 1 });
-      const hasArrived = async (): Promise<boolean> => (await checkedSample(turn)).received > 0;
-      if (await waitUntil(hasArrived, { ...turn, limitMs: CHECK_LIMIT_MS, everyMs: 20 })) return;
+    return this.#runMeasurement(settings, CHECK_LIMIT_MS, "in a group", async (measurement) => {
+      await measurement.load.begin({ recordsPerSecond: Infinity, recordCountMax: 1 });
+      const hasArrived = async (): Promise<boolean> =>
+        (await checkedSample(measurement)).received > 0;
+      if (await waitUntil(hasArrived, { ...measurement, limitMs: CHECK_LIMIT_MS, everyMs: 20 }))
+        return;
       throw new Error(`a first record did not arrive within ${CHECK_LIMIT_MS} ms.`);
     });
   }
 
   /** Runs an unmeasured load if the brokers had to be restarted for these settings. */
   async warmUp(settings: Settings, turnMs: number): Promise<void> {
-    if ((await this.#parts.cluster.own?.configure(settings.broker)) !== "started") return;
-    await this.#turn(settings, turnMs, "assigned", measureThroughput);
+    if ((await this.#options.cluster.own?.configure(settings.broker)) !== "started") return;
+    await this.#runMeasurement(settings, turnMs, "assigned", measureThroughput);
   }
 
-  async throughput(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
+  async throughput(settings: Settings, turnMs: number): Promise<ThroughputResult> {
     await this.warmUp(settings, turnMs);
-    return this.#turn(settings, turnMs, "assigned", measureThroughput);
+    return this.#runMeasurement(settings, turnMs, "assigned", measureThroughput);
   }
 
   /** Like `throughput`, but without consumers. Measures the acknowledged bytes. */
-  intake(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
-    return this.#turn(settings, turnMs, "not at all", measureThroughput);
+  intake(settings: Settings, turnMs: number): Promise<ThroughputResult> {
+    return this.#runMeasurement(settings, turnMs, "not at all", measureThroughput);
   }
 
-  async latency(settings: Settings, turnMs: number, bytesPerSecond: number): Promise<LatencyTurn> {
+  async latency(
+    settings: Settings,
+    turnMs: number,
+    bytesPerSecond: number,
+  ): Promise<LatencyResult> {
     await this.warmUp(settings, turnMs);
-    return this.#turn(settings, turnMs, "assigned", (turn) =>
-      measureLatency(turn, bytesPerSecond / this.recordBytes),
+    return this.#runMeasurement(settings, turnMs, "assigned", (measurement) =>
+      measureLatency(measurement, bytesPerSecond / this.recordBytes),
     );
   }
 
-  async #turn<Result>(
+  async #runMeasurement<Result>(
     settings: Settings,
     turnMs: number,
-    reading: ConsumeMode,
-    measure: (turn: Turn) => Promise<Result>,
+    consumeMode: ConsumeMode,
+    measure: (measurement: Measurement) => Promise<Result>,
   ): Promise<Result> {
-    const { cluster, signal } = this.#parts;
+    const { cluster, signal } = this.#options;
     signal.throwIfAborted();
     await cluster.own?.configure(settings.broker);
     const topics = new LabTopics(cluster);
@@ -101,9 +107,9 @@ export class SpeedBench {
       await checkBrokerCount(topics, settings);
       const recordCountMax = await this.#reserve(topics, { turnMs, diskBytes });
       using space = watchFreeSpace(topics.admin, cluster.runtime.clock, this.#initialSpace);
-      await using load = await this.#load(topics, settings, reading);
-      const isRead = reading !== "not at all";
-      await load.open(isRead ? partitionCountOf(settings) : 0, signal);
+      await using load = await this.#createLoad(topics, settings, consumeMode);
+      const hasConsumers = consumeMode !== "not at all";
+      await load.open(hasConsumers ? partitionCountOf(settings) : 0, signal);
 
       const stop = new LinkedAbortController(signal, space.signal);
       const result = await measure({
@@ -111,7 +117,7 @@ export class SpeedBench {
         signal: stop.signal,
         turnMs,
         recordCountMax,
-        isRead,
+        hasConsumers,
         clock: cluster.runtime.clock,
         recordBytes: this.recordBytes,
         brokerCpuSeconds: () => cluster.own?.cpuSeconds(),
@@ -120,7 +126,7 @@ export class SpeedBench {
       return { result, sent: (await load.sample()).sent };
     };
 
-    const { result, sent } = await run().catch((error: unknown) => topics.closeAfter(error));
+    const { result, sent } = await run().catch((error: unknown) => topics.closeAndRethrow(error));
     await topics.close();
     this.#budget?.release(sent * diskBytes);
     return result;
@@ -131,36 +137,43 @@ export class SpeedBench {
     { admin }: LabTopics,
     { turnMs, diskBytes }: Record<"turnMs" | "diskBytes", number>,
   ): Promise<number> {
-    const { cluster, signal } = this.#parts;
+    const { cluster, signal } = this.#options;
     if (this.#budget === undefined) this.#initialSpace = await leastFreeSpace(admin);
-    const bytesMax = fitDiskLimit(this.#parts.bytesMax, this.#initialSpace);
+    const bytesMax = fitDiskLimit(this.#options.bytesMax, this.#initialSpace);
     if (this.#budget === undefined) {
       const delay = await brokerConfig(admin, "log.segment.delete.delay.ms");
       const deleteDelayMs = Number(delay ?? KAFKA_DELETE_DELAY_MS) + DELETE_SLACK_MS;
       this.#budget = new DiskBudget(cluster.runtime.clock, { bytesMax, deleteDelayMs });
     }
     const count = Math.floor((await this.#budget.reserve(turnMs, signal)) / diskBytes);
-    if (count >= TURN_RECORDS_MIN) return count;
+    if (count >= RECORDS_MIN) return count;
 
-    const advice = bytesMax < this.#parts.bytesMax ? "Free some disk space" : "Raise --max-bytes";
+    const advice = bytesMax < this.#options.bytesMax ? "Free some disk space" : "Raise --max-bytes";
     throw new Error(
-      `${bytesText(bytesMax)} of disk space allows ${count} records per measurement, expected at least ${TURN_RECORDS_MIN}. ${advice}.`,
+      `${bytesText(bytesMax)} of disk space allows ${count} records per measurement, expected at least ${RECORDS_MIN}. ${advice}.`,
     );
   }
 
-  async #load(topics: LabTopics, settings: Settings, reading: ConsumeMode): Promise<Load> {
-    const { cluster, agents, payloads, signal } = this.#parts;
+  async #createLoad(
+    topics: LabTopics,
+    settings: Settings,
+    consumeMode: ConsumeMode,
+  ): Promise<Load> {
+    const { cluster, agents, payloads, signal } = this.#options;
     const topic = await topics.create(settings);
-    await topics.mark(topic, settings, signal);
+    await topics.writeMarkers(topic, settings, signal);
 
     const member = { topic, groupId: await topics.createGroup(settings) };
-    const shares = splitRoundRobin(indexes(partitionCountOf(settings)), agents.consuming.length);
+    const assignments = splitRoundRobin(
+      indexes(partitionCountOf(settings)),
+      agents.consuming.length,
+    );
     const consumers = {
-      assigned: shares.map((partitions) => ({ ...member, partitions })),
+      assigned: assignments.map((partitions) => ({ ...member, partitions })),
       "in a group": [member],
       "not at all": [],
-    }[reading];
-    const producers = reading === "assigned" ? agents.producing.map(() => topic) : [topic];
+    }[consumeMode];
+    const producers = consumeMode === "assigned" ? agents.producing.map(() => topic) : [topic];
 
     const { access, runtime } = cluster;
     return new Load(runtime.clock, agents, {

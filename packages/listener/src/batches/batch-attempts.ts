@@ -1,6 +1,6 @@
 import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
 import {
-  failuresOf,
+  callAndCollectFailures,
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
@@ -12,21 +12,21 @@ import type { PlainProcess, Verdict } from "../delivery/work-queue.ts";
  * Processes a batch. After a full or partial failure, each failed record is handled separately.
  * Records that are retried in place are redelivered one at a time.
  */
-export function batchAttempts(
+export function createBatchProcessor(
   call: RecordsCall,
   policy: FailurePolicy,
-  copies: ForwardingWriter,
+  forwarder: ForwardingWriter,
 ): PlainProcess {
   const decide = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
     const failureOutcome = await policy.failed(delivery, thrown);
-    return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
+    return isCopy(failureOutcome) ? forwarder.write(delivery, failureOutcome) : failureOutcome;
   };
 
   return async (delivery) => {
-    if (isCopy(delivery.failureOutcome)) return copies.write(delivery, delivery.failureOutcome);
+    if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
 
     delivery.beginAttempt();
-    const failed = await failuresOf(call, delivery);
+    const failed = await callAndCollectFailures(call, delivery);
     if (delivery.isAbandoned) return "stop";
 
     const decisions = failed.map(async (each) => {

@@ -1,6 +1,6 @@
 import type { Topic } from "@naru/client";
 import { advise, type Logger, type WarningOwner } from "@naru/runtime";
-import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
+import { recordsOf, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
 import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
@@ -29,7 +29,7 @@ export class BatchCall {
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
     const { transaction } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
-    const refusals: { readonly offset: number; readonly thrown: unknown }[] = [];
+    const serdeFailures: { readonly offset: number; readonly thrown: unknown }[] = [];
     const messages: unknown[] = [];
     const records: HandledRecord[] = [];
     for (const raw of recordsOf(delivery)) {
@@ -45,7 +45,7 @@ export class BatchCall {
         const thrown = serdeFailure(raw, error);
         // The whole batch is retried, so that later records do not overtake this one.
         if (isSerdeUnavailable(thrown)) throw thrown;
-        refusals.push({ offset: raw.offset, thrown });
+        serdeFailures.push({ offset: raw.offset, thrown });
       }
     }
     const batch = new HandledBatch(delivery, records, messages);
@@ -57,7 +57,7 @@ export class BatchCall {
     const failures = Array.from(batch.failures, ([index, thrown]) => {
       return { offset: records[index]!.offset, thrown };
     });
-    return failedRecords(delivery, [...refusals, ...failures]);
+    return failedRecords(delivery, [...serdeFailures, ...failures]);
   }
 
   /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
@@ -81,7 +81,7 @@ function failedRecords(
 ): readonly FailedRecord[] {
   if (failures.length === 0) return [];
   const thrown = new Map(failures.map((each) => [each.offset, each.thrown]));
-  return singlesOf(delivery)
+  return splitByRecord(delivery)
     .filter(({ record }) => thrown.has(record.offset))
     .map((single) => ({ delivery: single, thrown: thrown.get(single.record.offset) }));
 }

@@ -24,7 +24,7 @@ export class DeadLetter {
 
   /** The original location, or undefined if the headers are missing. */
   get origin(): Origin | undefined {
-    return this.#read().origin;
+    return this.#parsedHeaders().origin;
   }
 
   /**
@@ -32,27 +32,29 @@ export class DeadLetter {
    * `java.lang.IllegalStateException`. If a framework wrapped the error, this is the cause's class.
    */
   get failure(): Failure | undefined {
-    return this.#read().failure;
+    return this.#parsedHeaders().failure;
   }
 
   /** Whether the dead letter has only the location of the original record, without its content. */
   get isPlaceAlone(): boolean {
     const { key, value } = this.record;
-    return key === null && value === null && this.#read().family.isPlaceAlone === true;
+    return key === null && value === null && this.#parsedHeaders().family.isPlaceAlone === true;
   }
 
   /** The number of attempts, or undefined if the header is missing, as without retry topics. */
   get tries(): number | undefined {
-    const next = attemptOf(this.record);
-    return next === 1 ? undefined : next - 1;
+    const nextAttempt = attemptOf(this.record);
+    return nextAttempt === 1 ? undefined : nextAttempt - 1;
   }
 
   /** Returns whether the last error or its wrapper has this name, with or without a package. */
   hasError(name: string): boolean {
-    return this.#read().errorNames.some((each) => each === name || simpleNameOf(each) === name);
+    return this.#parsedHeaders().errorNames.some(
+      (each) => each === name || simpleNameOf(each) === name,
+    );
   }
 
-  #read(): DeadLetterHeaders {
+  #parsedHeaders(): DeadLetterHeaders {
     return (this.#headers ??= new DeadLetterHeaders(this.record.headers));
   }
 }

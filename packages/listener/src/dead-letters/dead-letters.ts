@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { Matches, type DeadLetterFilter } from "./select.ts";
+import { FilterMatcher, type DeadLetterFilter } from "./select.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { redrive, type Redriven, type RedriveOptions } from "./redrive.ts";
 import { settle, type SettleOptions } from "./settle.ts";
@@ -33,15 +33,15 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
   async *letters(
     filter: DeadLetterFilter & { readonly signal?: AbortSignal | undefined } = {},
   ): AsyncGenerator<DeadLetter> {
-    const matches = new Matches(filter);
+    const matcher = new FilterMatcher(filter);
     const reader = new UnhandledReader(this.#kafka);
     try {
       for (const partition of await unhandledPartitions(this.#kafka, this.topic)) {
         for await (const records of reader.read(partition, filter.signal)) {
           for (const record of records) {
             const letter = new DeadLetter(record);
-            if (matches.has(letter)) yield letter;
-            if (matches.isOver) return;
+            if (matcher.accept(letter)) yield letter;
+            if (matcher.isLimitReached) return;
           }
         }
       }

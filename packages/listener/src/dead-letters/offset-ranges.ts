@@ -40,16 +40,16 @@ export function progressOf(offset: number, done: readonly OffsetRange[]): Progre
 }
 
 /** Tests whether offsets are in one of the sorted ranges. Offsets must be passed in order. */
-export class RangeWalk {
+export class RangeCursor {
   readonly #ranges: readonly OffsetRange[];
-  #at = 0;
+  #index = 0;
 
   constructor(ranges: readonly OffsetRange[]) {
     this.#ranges = ranges;
   }
 
   has(offset: number): boolean {
-    while ((this.#ranges[this.#at]?.to ?? Infinity) <= offset) this.#at += 1;
-    return (this.#ranges[this.#at]?.from ?? Infinity) <= offset;
+    while ((this.#ranges[this.#index]?.to ?? Infinity) <= offset) this.#index += 1;
+    return (this.#ranges[this.#index]?.from ?? Infinity) <= offset;
   }
 }

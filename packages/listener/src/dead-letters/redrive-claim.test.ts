@@ -46,7 +46,7 @@ async function take(describeError: ErrorName = "GROUP_ID_NOT_FOUND") {
   };
 
   const claim = await sim.run(
-    RedriveClaim.take(kafka as unknown as Kafka, partitions as UnhandledPartition[]),
+    RedriveClaim.acquire(kafka as unknown as Kafka, partitions as UnhandledPartition[]),
   );
   return { claim, group, poll, commits, pass: (ms: number) => sim.run(sim.clock.after(ms)) };
 }

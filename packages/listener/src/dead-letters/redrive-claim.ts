@@ -22,21 +22,21 @@ export class RedriveClaim {
   readonly #groupId: string;
   readonly #consumer: Consumer;
   /** Resolves when all partitions are assigned. Replaced when a rebalance revokes them. */
-  #granted = grant();
+  #granted = createGrantDeferred();
   #isGranted = false;
-  #lost: Error | undefined;
+  #lostError: Error | undefined;
   #usesDefaultRetention = false;
 
   /** Acquires the claim. Rejects with IN_USE if another process holds it. */
-  static async take(
+  static async acquire(
     kafka: Kafka,
     partitions: readonly UnhandledPartition[],
   ): Promise<RedriveClaim> {
     const claim = new RedriveClaim(kafka, partitions);
     try {
-      if (await claim.#hasMembers()) throw claim.#inUse();
+      if (await claim.#hasMembers()) throw claim.#inUseError();
       void claim.#keepPolling();
-      await claim.#grant();
+      await claim.#waitForGrant();
     } catch (error) {
       await claim.release();
       throw error;
@@ -64,19 +64,20 @@ export class RedriveClaim {
         this.#consumer.pause(...assigned);
         this.#isGranted = assigned.length >= partitions.length;
         if (this.#isGranted) this.#granted.resolve();
-        else if (!assigned.some(({ partition }) => partition === 0)) this.#lose(this.#inUse());
+        else if (!assigned.some(({ partition }) => partition === 0))
+          this.#markLost(this.#inUseError());
       },
       onPartitionsRevoked: () => {
-        if (this.#isGranted) this.#granted = grant();
+        if (this.#isGranted) this.#granted = createGrantDeferred();
         this.#isGranted = false;
       },
-      onPartitionsLost: () => this.#lose(this.#inUse()),
+      onPartitionsLost: () => this.#markLost(this.#inUseError()),
     });
   }
 
   /** Commits the progress of partitions. Rejects if the claim has been lost. */
   async commit(offsets: readonly OffsetToAlter[]): Promise<void> {
-    await this.#grant();
+    await this.#waitForGrant();
     if (offsets.length === 0) return;
 
     const admin = this.#kafka.admin();
@@ -85,8 +86,9 @@ export class RedriveClaim {
     try {
       await admin.alterConsumerGroupOffsets(this.#groupId, offsets, { member, retentionMs });
     } catch (error) {
-      const isTooNew = isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION";
-      if (!isTooNew || this.#usesDefaultRetention) throw error;
+      const isUnsupported =
+        isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION";
+      if (!isUnsupported || this.#usesDefaultRetention) throw error;
 
       this.#usesDefaultRetention = true;
       advise(
@@ -104,15 +106,15 @@ export class RedriveClaim {
     return this.#consumer.close();
   }
 
-  async #grant(): Promise<void> {
+  async #waitForGrant(): Promise<void> {
     const { clock } = this.#kafka.runtime;
-    const timer = clock.schedule(GRANT_TIMEOUT_MS, () => this.#lose(this.#inUse()));
+    const timer = clock.schedule(GRANT_TIMEOUT_MS, () => this.#markLost(this.#inUseError()));
     try {
       await this.#granted.promise;
     } finally {
       timer.cancel();
     }
-    if (this.#lost !== undefined) throw this.#lost;
+    if (this.#lostError !== undefined) throw this.#lostError;
   }
 
   async #hasMembers(): Promise<boolean> {
@@ -130,16 +132,16 @@ export class RedriveClaim {
     try {
       for await (const _ of this.#consumer.batches());
     } catch (error) {
-      this.#lose(toError(error));
+      this.#markLost(toError(error));
     }
   }
 
-  #lose(error: Error): void {
-    this.#lost ??= error;
+  #markLost(error: Error): void {
+    this.#lostError ??= error;
     this.#granted.reject(error);
   }
 
-  #inUse(): DeadLettersError {
+  #inUseError(): DeadLettersError {
     return new DeadLettersError(
       "IN_USE",
       `dead letters of ${this.#topic}: another redrive or discard is in progress in group ` +
@@ -150,7 +152,7 @@ export class RedriveClaim {
 }
 
 /** Creates a deferred whose rejection is never unhandled. The next commit reports the error. */
-function grant(): Deferred<void> {
+function createGrantDeferred(): Deferred<void> {
   const granted = deferred<void>();
   granted.promise.catch(() => {});
   return granted;

@@ -7,7 +7,7 @@ import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redrivenRecord } from "./redriven-record.ts";
 import { Routes } from "./routes.ts";
-import { settle, type SettleOptions, type UseFailure } from "./settle.ts";
+import { settle, type SettleOptions, type BatchFailure } from "./settle.ts";
 import { BATCH_RECORDS_MAX } from "./unhandled-reader.ts";
 
 /** Options for sending dead letters back for processing. */
@@ -37,18 +37,18 @@ export async function redrive(
 
   const { clock } = kafka.runtime;
   const routes = new Routes(kafka, to);
-  const chosen = new Tally();
-  const sent = new Tally();
+  const chosen = new TopicCounts();
+  const sent = new TopicCounts();
   let hasBegun = false;
   const producer = new ForwardingProducer(kafka);
 
   try {
     await settle(kafka, topic, options, {
-      chosen: async (letter) => {
-        if (letter.isPlaceAlone) throw noRecord(letter);
+      onSelected: async (letter) => {
+        if (letter.isPlaceAlone) throw noRecordError(letter);
         chosen.add((await routes.of(letter)).topic);
       },
-      use: async (records) => {
+      processBatch: async (records) => {
         hasBegun = true;
         const copies = records.map(async (record) => {
           const letter = new DeadLetter(record);
@@ -72,7 +72,7 @@ export async function redrive(
 }
 
 /** Counts records by topic. */
-class Tally implements Redriven {
+class TopicCounts implements Redriven {
   readonly topics: Record<string, number> = {};
   count = 0;
 
@@ -87,7 +87,7 @@ async function send(
   producer: ForwardingProducer,
   records: readonly RawRecord[],
   copies: readonly ProducerRecord[],
-): Promise<UseFailure | undefined> {
+): Promise<BatchFailure | undefined> {
   const failures = await producer
     .producer()
     .send(copies)
@@ -114,7 +114,7 @@ async function send(
   return undefined;
 }
 
-function noRecord({ record, origin }: DeadLetter): DeadLettersError {
+function noRecordError({ record, origin }: DeadLetter): DeadLettersError {
   const { topic, partition, offset } = record;
   return new DeadLettersError(
     "NO_RECORD",

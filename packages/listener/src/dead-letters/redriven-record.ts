@@ -4,7 +4,7 @@ import type { DeadLetter } from "./dead-letter.ts";
 import type { Route } from "./routes.ts";
 
 /** Matches the headers that frameworks add when they retry or dead-letter a record. */
-const ADDED = new RegExp(
+const FRAMEWORK_HEADER = new RegExp(
   `^(?:${[
     "kafka_(?:original|dlt|exception|key-exception)-",
     "retry_topic-",
@@ -17,8 +17,8 @@ const ADDED = new RegExp(
 );
 
 /** Matches the origin headers. Without retry topics, Spring adds `dlt-` to each name. */
-const ORIGIN = /^kafka_(?:dlt-)?original-/;
-const GROUP = "kafka_dlt-original-consumer-group";
+const ORIGIN_HEADER = /^kafka_(?:dlt-)?original-/;
+const ORIGINAL_GROUP_HEADER = "kafka_dlt-original-consumer-group";
 
 /**
  * Builds the record to send for a dead letter. For a retry topic, it gets the headers of a first
@@ -26,36 +26,37 @@ const GROUP = "kafka_dlt-original-consumer-group";
  */
 export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number): ProducerRecord {
   const { key, value, headers } = letter.record;
-  const originalHeaders = headers.filter(([name]) => !ADDED.test(name));
+  const originalHeaders = headers.filter(([name]) => !FRAMEWORK_HEADER.test(name));
   const { topic } = route;
-  const isChain = route.isRetry || topic === letter.origin?.topic;
+  const keepsPartition = route.isRetry || topic === letter.origin?.topic;
   const partition = letter.origin?.partition ?? -1;
   return {
     topic,
     // Source and retry topics keep the original partition. Other topics partition by key.
     partition:
-      isChain && partition >= 0 && partition < route.partitionCount ? partition : undefined,
+      keepsPartition && partition >= 0 && partition < route.partitionCount ? partition : undefined,
     key,
     value,
     headers: route.isRetry
-      ? [...originalHeaders, ...originOf(headers), ...failedOnce(route, nowMs)]
+      ? [...originalHeaders, ...originHeadersOf(headers), ...firstFailureHeaders(route, nowMs)]
       : originalHeaders,
   };
 }
 
 /** Returns the first value of each origin header, which refers to the original record. */
-function originOf(headers: readonly Header[]): Header[] {
+function originHeadersOf(headers: readonly Header[]): Header[] {
   const origin = new Map<string, Header>();
   for (const [name, value] of headers) {
-    if (!ORIGIN.test(name)) continue;
-    const kept = name === GROUP ? name : name.replace(ORIGIN, "kafka_original-");
-    if (!origin.has(kept)) origin.set(kept, [kept, value]);
+    if (!ORIGIN_HEADER.test(name)) continue;
+    const normalizedName =
+      name === ORIGINAL_GROUP_HEADER ? name : name.replace(ORIGIN_HEADER, "kafka_original-");
+    if (!origin.has(normalizedName)) origin.set(normalizedName, [normalizedName, value]);
   }
   return [...origin.values()];
 }
 
 /** Returns the retry headers of a first failure, with the next attempt due immediately. */
-function failedOnce({ topic, groupId }: Route, nowMs: number): Header[] {
+function firstFailureHeaders({ topic, groupId }: Route, nowMs: number): Header[] {
   const next = nextAttemptHeaders({ firstWrittenMs: nowMs, attempt: 2, dueMs: nowMs });
   return groupId === undefined ? next : [...next, groupHeader(topic, groupId)];
 }

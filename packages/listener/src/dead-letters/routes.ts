@@ -14,7 +14,7 @@ export interface Route {
   readonly groupId: string | undefined;
 }
 
-interface Names {
+interface TopicsAndGroups {
   readonly topics: readonly string[];
   /** Whether each group has members, by group ID. */
   readonly groups: ReadonlyMap<string, boolean>;
@@ -28,7 +28,7 @@ export class Routes {
   readonly #kafka: Kafka;
   readonly #to: string | undefined;
   readonly #routes = new Map<string, Promise<Route>>();
-  #names: Promise<Names> | undefined;
+  #topicsAndGroups: Promise<TopicsAndGroups> | undefined;
 
   constructor(kafka: Kafka, to: string | undefined) {
     this.#kafka = kafka;
@@ -52,15 +52,16 @@ export class Routes {
 
   async #find(letter: DeadLetter): Promise<Route> {
     const { topic: source, groupId } = letter.origin ?? {};
-    const sourceRoute = source === undefined ? undefined : await this.#firstOf(source, groupId);
-    const topic = this.#to ?? sourceRoute?.name;
-    if (topic === undefined) throw noRetryTopic(letter);
+    const retryTopic =
+      source === undefined ? undefined : await this.#firstRetryTopicOf(source, groupId);
+    const topic = this.#to ?? retryTopic?.name;
+    if (topic === undefined) throw noRetryTopicError(letter);
     const { partitions } = await this.#kafka.admin().describeTopic(topic);
     return {
       topic,
       partitionCount: partitions.length,
       isRetry: source !== undefined && retryTopicsOf(source, [topic]).length > 0,
-      groupId: sourceRoute === undefined ? undefined : groupId,
+      groupId: retryTopic === undefined ? undefined : groupId,
     };
   }
 
@@ -69,34 +70,37 @@ export class Routes {
    * considered. The group is checked because other listeners of the same source, or an earlier
    * configuration, may have retry topics too.
    */
-  async #firstOf(
+  async #firstRetryTopicOf(
     source: string,
     groupId: string | undefined,
   ): Promise<NamedRetryTopic | undefined> {
-    const isNamed = this.#to !== undefined;
-    if (groupId === undefined || (isNamed && retryTopicsOf(source, [this.#to]).length === 0)) {
+    const hasExplicitTarget = this.#to !== undefined;
+    if (
+      groupId === undefined ||
+      (hasExplicitTarget && retryTopicsOf(source, [this.#to]).length === 0)
+    ) {
       return undefined;
     }
 
-    this.#names ??= this.#listNames();
-    const { topics, groups } = await this.#names;
-    const known = retryTopicsOf(source, isNamed ? [this.#to] : topics).filter(({ suffix }) =>
-      groups.has(groupId + suffix),
+    this.#topicsAndGroups ??= this.#listTopicsAndGroups();
+    const { topics, groups } = await this.#topicsAndGroups;
+    const candidates = retryTopicsOf(source, hasExplicitTarget ? [this.#to] : topics).filter(
+      ({ suffix }) => groups.has(groupId + suffix),
     );
-    const read = known.find(({ suffix }) => groups.get(groupId + suffix));
-    if (read !== undefined || known[0] === undefined) return read;
+    const activeTopic = candidates.find(({ suffix }) => groups.get(groupId + suffix));
+    if (activeTopic !== undefined || candidates[0] === undefined) return activeTopic;
 
-    const { name, suffix } = known[0];
+    const { name, suffix } = candidates[0];
     advise(
       this.#kafka,
       "NARU_RETRY_TOPIC_UNREAD",
       `dead letters of ${source}: ${name} has no active consumer. The records stay there ` +
         `until a member of group ${groupId}${suffix} consumes them.`,
     );
-    return known[0];
+    return candidates[0];
   }
 
-  async #listNames(): Promise<Names> {
+  async #listTopicsAndGroups(): Promise<TopicsAndGroups> {
     const admin = this.#kafka.admin();
     const [topics, groups] = await Promise.all([admin.listTopics(), admin.listGroups()]);
     return {
@@ -108,13 +112,13 @@ export class Routes {
   }
 }
 
-function noRetryTopic({ record, origin }: DeadLetter): DeadLettersError {
+function noRetryTopicError({ record, origin }: DeadLetter): DeadLettersError {
   const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
   const source = origin === undefined ? "an unknown topic" : origin.topic;
-  const of = origin?.groupId === undefined ? "" : ` of group ${origin.groupId}`;
+  const groupText = origin?.groupId === undefined ? "" : ` of group ${origin.groupId}`;
   return new DeadLettersError(
     "NO_RETRY_TOPIC",
-    `${location}: the record came from ${source}, and the first retry topic${of} cannot be ` +
+    `${location}: the record came from ${source}, and the first retry topic${groupText} cannot be ` +
       "determined. Nothing was sent. A destination topic is required.",
   );
 }

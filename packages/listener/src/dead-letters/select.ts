@@ -16,28 +16,28 @@ export interface DeadLetterFilter {
 }
 
 /** Tests dead letters against a filter, one at a time. */
-export class Matches {
+export class FilterMatcher {
   readonly #filter: DeadLetterFilter;
-  #left: number;
+  #remainingCount: number;
 
   constructor(filter: DeadLetterFilter) {
     this.#filter = filter;
-    this.#left = filter.limit ?? Infinity;
+    this.#remainingCount = filter.limit ?? Infinity;
   }
 
   /** Whether the filter's limit has been reached. */
-  get isOver(): boolean {
-    return this.#left <= 0;
+  get isLimitReached(): boolean {
+    return this.#remainingCount <= 0;
   }
 
-  has(letter: DeadLetter): boolean {
+  accept(letter: DeadLetter): boolean {
     const { key, error, where } = this.#filter;
     const isSelected =
-      !this.isOver &&
+      !this.isLimitReached &&
       (key === undefined || letter.record.key?.toString() === key) &&
       (error === undefined || letter.hasError(error)) &&
       (where === undefined || where(letter));
-    if (isSelected) this.#left -= 1;
+    if (isSelected) this.#remainingCount -= 1;
     return isSelected;
   }
 }
@@ -46,7 +46,7 @@ export interface SelectOptions {
   readonly filter: DeadLetterFilter;
   readonly signal: AbortSignal | undefined;
   /** Called with each matching dead letter. */
-  readonly chosen: ((letter: DeadLetter) => Promise<void>) | undefined;
+  readonly onSelected: ((letter: DeadLetter) => Promise<void>) | undefined;
 }
 
 /**
@@ -56,40 +56,40 @@ export interface SelectOptions {
 export async function select(
   reader: UnhandledReader,
   partitions: readonly UnhandledPartition[],
-  choosing: SelectOptions,
+  options: SelectOptions,
 ): Promise<Selection[]> {
-  const matches = new Matches(choosing.filter);
-  const choices: Selection[] = [];
+  const matcher = new FilterMatcher(options.filter);
+  const selections: Selection[] = [];
   for (const partition of partitions) {
-    if (matches.isOver) break;
-    const choice = new Selection(partition);
-    await selectFromPartition(choice, reader, matches, choosing);
-    choosing.signal?.throwIfAborted();
-    if (choice.progressUpTo(partition.end, partition) === undefined)
-      throw tooScatteredError(choice);
-    if (choice.count > 0) choices.push(choice);
+    if (matcher.isLimitReached) break;
+    const selection = new Selection(partition);
+    await selectFromPartition(selection, reader, matcher, options);
+    options.signal?.throwIfAborted();
+    if (selection.progressUpTo(partition.end, partition) === undefined)
+      throw tooScatteredError(selection);
+    if (selection.count > 0) selections.push(selection);
   }
-  return choices;
+  return selections;
 }
 
 async function selectFromPartition(
-  choice: Selection,
+  selection: Selection,
   reader: UnhandledReader,
-  matches: Matches,
-  { signal, chosen }: SelectOptions,
+  matcher: FilterMatcher,
+  { signal, onSelected }: SelectOptions,
 ): Promise<void> {
-  for await (const records of reader.read(choice.partition, signal)) {
+  for await (const records of reader.read(selection.partition, signal)) {
     for (const record of records) {
       const letter = new DeadLetter(record);
-      if (matches.has(letter)) {
-        await chosen?.(letter);
-        choice.take(record.offset);
-      } else choice.leave(record.offset);
+      if (matcher.accept(letter)) {
+        await onSelected?.(letter);
+        selection.include(record.offset);
+      } else selection.skip(record.offset);
     }
-    if (choice.isTooScattered) throw tooScatteredError(choice);
-    if (matches.isOver) return;
+    if (selection.isTooScattered) throw tooScatteredError(selection);
+    if (matcher.isLimitReached) return;
   }
-  choice.finish();
+  selection.finish();
 }
 
 export function tooScatteredError({

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { Selection } from "./selection.ts";
-import { progressOf, RangeWalk } from "./offset-ranges.ts";
+import { progressOf, RangeCursor } from "./offset-ranges.ts";
 
 type State = "gap" | "done" | "left" | "chosen";
 
@@ -27,21 +27,21 @@ test("a commit marks exactly the handled dead letters", () => {
         topic: "t-dlt",
         partition: 0,
         offset: before.offset,
-        done: decodeOffsetMetadata(before.offset, before.metadata),
+        handledRanges: decodeOffsetMetadata(before.offset, before.metadata),
         end: offset + offsets.length,
-        isKnown: true,
+        hasCommittedOffset: true,
       };
       const choice = new Selection(partition);
       for (const [index, state] of offsets.entries()) {
-        if (state === "chosen") choice.take(offset + index);
-        if (state === "left") choice.leave(offset + index);
+        if (state === "chosen") choice.include(offset + index);
+        if (state === "left") choice.skip(offset + index);
       }
       choice.finish();
       assert.equal(choice.count, offsets.filter((state) => state === "chosen").length);
 
       const end = offset + Math.min(length, offsets.length);
       const after = choice.progressUpTo(end, partition)!;
-      const done = new RangeWalk(decodeOffsetMetadata(after.offset, after.metadata));
+      const done = new RangeCursor(decodeOffsetMetadata(after.offset, after.metadata));
       for (const [index, state] of offsets.entries()) {
         const at = offset + index;
         const isDone = at < after.offset || done.has(at);

@@ -16,7 +16,7 @@ export class Selection {
   readonly #ranges: { from: number; to: number }[] = [];
   /** Where the next range begins: after the last dead letter that was not selected. */
   #from: number;
-  #isOpen = false;
+  #isRangeOpen = false;
   count = 0;
 
   constructor(partition: UnhandledPartition) {
@@ -29,22 +29,22 @@ export class Selection {
   }
 
   /** Selects an offset. Offsets must be passed in order. */
-  take(offset: number): void {
+  include(offset: number): void {
     this.count += 1;
-    if (this.#isOpen) this.#ranges.at(-1)!.to = offset + 1;
+    if (this.#isRangeOpen) this.#ranges.at(-1)!.to = offset + 1;
     else this.#ranges.push({ from: this.#from, to: offset + 1 });
-    this.#isOpen = true;
+    this.#isRangeOpen = true;
   }
 
-  leave(offset: number): void {
+  skip(offset: number): void {
     this.#from = offset + 1;
-    this.#isOpen = false;
+    this.#isRangeOpen = false;
   }
 
   /** Called when the partition has been read to its end. */
   finish(): void {
     const last = this.#ranges.at(-1);
-    if (this.#isOpen && last !== undefined) last.to = Math.max(last.to, this.partition.end);
+    if (this.#isRangeOpen && last !== undefined) last.to = Math.max(last.to, this.partition.end);
   }
 
   /** Whether the ranges can never fit into offset metadata. This is known before the end. */
@@ -55,7 +55,7 @@ export class Selection {
   /**
    * Returns the progress once the selected offsets before `end` are handled, if it fits a commit.
    */
-  progressUpTo(end: number, { offset, done }: UnhandledPartition): Progress | undefined {
-    return progressOf(offset, unionOf(done, rangesBelow(end, this.#ranges)));
+  progressUpTo(end: number, { offset, handledRanges }: UnhandledPartition): Progress | undefined {
+    return progressOf(offset, unionOf(handledRanges, rangesBelow(end, this.#ranges)));
   }
 }

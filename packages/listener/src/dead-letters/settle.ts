@@ -3,7 +3,7 @@ import type { RawRecord } from "../delivery/delivery.ts";
 import type { Selection } from "./selection.ts";
 import { select, tooScatteredError, type DeadLetterFilter } from "./select.ts";
 import type { DeadLetter } from "./dead-letter.ts";
-import { RangeWalk } from "./offset-ranges.ts";
+import { RangeCursor } from "./offset-ranges.ts";
 import { RedriveClaim } from "./redrive-claim.ts";
 import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
 import { UnhandledReader } from "./unhandled-reader.ts";
@@ -21,13 +21,13 @@ export interface SettleOptions extends DeadLetterFilter {
 /** Callbacks that run on the selected dead letters before they are committed as handled. */
 interface SettleCallbacks {
   /** Called with each selected dead letter, before anything is changed. */
-  readonly chosen?: (letter: DeadLetter) => Promise<void>;
+  readonly onSelected?: (letter: DeadLetter) => Promise<void>;
   /** Processes one batch, which is then committed. Without it, a partition is committed at once. */
-  readonly use?: (records: readonly RawRecord[]) => Promise<UseFailure | undefined>;
+  readonly processBatch?: (records: readonly RawRecord[]) => Promise<BatchFailure | undefined>;
 }
 
 /** The first record of a batch that failed. The records before it are still committed. */
-export interface UseFailure {
+export interface BatchFailure {
   readonly index: number;
   readonly error: Error;
 }
@@ -43,30 +43,32 @@ export async function settle(
   kafka: Kafka,
   topic: string,
   { dryRun = false, confirm, signal, ...filter }: SettleOptions,
-  { chosen, use }: SettleCallbacks,
+  { onSelected, processBatch }: SettleCallbacks,
 ): Promise<number> {
   const reader = new UnhandledReader(kafka);
   try {
     const partitions = await unhandledPartitions(kafka, topic);
-    const choices = await select(reader, partitions, { filter, signal, chosen });
+    const selections = await select(reader, partitions, { filter, signal, onSelected });
 
-    const count = choices.reduce((sum, choice) => sum + choice.count, 0);
+    const count = selections.reduce((sum, selection) => sum + selection.count, 0);
     if (dryRun || count === 0) return count;
     if (confirm !== undefined && !(await confirm(count))) return 0;
 
-    const claim = await RedriveClaim.take(kafka, partitions);
+    const claim = await RedriveClaim.acquire(kafka, partitions);
     try {
       // Another process may have handled some of the dead letters since they were selected.
-      const now = await unhandledPartitions(kafka, topic);
-      await claim.commit(now.filter(({ isKnown }) => !isKnown));
+      const currentPartitions = await unhandledPartitions(kafka, topic);
+      await claim.commit(currentPartitions.filter(({ hasCommittedOffset }) => !hasCommittedOffset));
 
-      const steps = choices.map((choice) => {
-        const partition = now[choice.partition.partition]!;
-        if (choice.progressUpTo(Infinity, partition) === undefined) throw tooScatteredError(choice);
-        return { choice, partition };
+      const steps = selections.map((selection) => {
+        const partition = currentPartitions[selection.partition.partition]!;
+        if (selection.progressUpTo(Infinity, partition) === undefined)
+          throw tooScatteredError(selection);
+        return { selection, partition };
       });
       for (const step of steps) {
-        if (use !== undefined) await useAll({ ...step, reader, claim, signal }, use);
+        if (processBatch !== undefined)
+          await processSelection({ ...step, reader, claim, signal }, processBatch);
         await commit(claim, step);
       }
     } finally {
@@ -80,31 +82,32 @@ export async function settle(
 }
 
 interface Step {
-  readonly choice: Selection;
+  readonly selection: Selection;
   /** The partition's state, read again after the claim was acquired. */
   readonly partition: UnhandledPartition;
 }
 
-interface UseStep extends Step {
+interface ProcessStep extends Step {
   readonly reader: UnhandledReader;
   readonly claim: RedriveClaim;
   readonly signal: AbortSignal | undefined;
 }
 
-async function useAll(
-  { choice, partition, reader, claim, signal }: UseStep,
-  use: NonNullable<SettleCallbacks["use"]>,
+async function processSelection(
+  { selection, partition, reader, claim, signal }: ProcessStep,
+  processBatch: NonNullable<SettleCallbacks["processBatch"]>,
 ): Promise<void> {
-  const { ranges } = choice;
-  const isChosen = new RangeWalk(ranges);
+  const { ranges } = selection;
+  const selectedOffsets = new RangeCursor(ranges);
   const offset = Math.max(partition.offset, ranges[0]!.from);
-  const stretch = { ...partition, offset, end: ranges.at(-1)!.to };
-  for await (const records of reader.read(stretch, signal)) {
-    const chosen = records.filter((record) => isChosen.has(record.offset));
-    if (chosen.length === 0) continue;
-    const failure = await use(chosen);
-    const next = failure === undefined ? chosen.at(-1)!.offset + 1 : chosen[failure.index]!.offset;
-    await commit(claim, { choice, partition }, next);
+  const readRange = { ...partition, offset, end: ranges.at(-1)!.to };
+  for await (const records of reader.read(readRange, signal)) {
+    const selected = records.filter((record) => selectedOffsets.has(record.offset));
+    if (selected.length === 0) continue;
+    const failure = await processBatch(selected);
+    const next =
+      failure === undefined ? selected.at(-1)!.offset + 1 : selected[failure.index]!.offset;
+    await commit(claim, { selection, partition }, next);
     if (failure !== undefined) throw failure.error;
   }
   signal?.throwIfAborted();
@@ -113,10 +116,10 @@ async function useAll(
 /** Commits progress up to `end`. Skipped if the metadata does not fit: a later commit covers it. */
 async function commit(
   claim: RedriveClaim,
-  { choice, partition }: Step,
+  { selection, partition }: Step,
   end = Infinity,
 ): Promise<void> {
-  const progress = choice.progressUpTo(end, partition);
+  const progress = selection.progressUpTo(end, partition);
   if (progress === undefined) return;
   await claim.commit([{ topic: partition.topic, partition: partition.partition, ...progress }]);
 }

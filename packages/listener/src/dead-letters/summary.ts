@@ -35,7 +35,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
   const reader = new UnhandledReader(kafka);
   try {
     for (const partition of partitions) {
-      const share = Math.ceil(READ_COUNT_MAX / partitions.length);
+      const partitionLimit = Math.ceil(READ_COUNT_MAX / partitions.length);
       let readCount = 0;
       for await (const records of reader.read(partition)) {
         for (const record of records) {
@@ -44,11 +44,11 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
           oldest = Math.min(oldest, record.timestamp);
         }
         readCount += records.length;
-        if (readCount < share) continue;
+        if (readCount < partitionLimit) continue;
 
-        const rest = countFrom(records.at(-1)!.offset + 1, partition);
-        count += rest;
-        isExact &&= rest === 0;
+        const unreadCount = countUnhandledFrom(records.at(-1)!.offset + 1, partition);
+        count += unreadCount;
+        isExact &&= unreadCount === 0;
         break;
       }
       count += readCount;
@@ -69,10 +69,10 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
 }
 
 /** Counts unhandled offsets from `offset` on. Without transactions, each is one dead letter. */
-function countFrom(offset: number, { done, end }: UnhandledPartition): number {
-  const isDone = done.reduce(
+function countUnhandledFrom(offset: number, { handledRanges, end }: UnhandledPartition): number {
+  const handledCount = handledRanges.reduce(
     (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, offset)),
     0,
   );
-  return Math.max(0, end - offset - isDone);
+  return Math.max(0, end - offset - handledCount);
 }

@@ -6,11 +6,11 @@ export interface UnhandledPartition extends TopicPartition {
   /** All dead letters before this offset are handled. */
   readonly offset: number;
   /** The handled ranges after `offset`. */
-  readonly done: readonly OffsetRange[];
+  readonly handledRanges: readonly OffsetRange[];
   /** Records from this offset on are new, or not yet committed. */
   readonly end: number;
   /** Whether the redrive group has an offset here. Its lag shows monitors the unhandled records. */
-  readonly isKnown: boolean;
+  readonly hasCommittedOffset: boolean;
 }
 
 /** Returns the group whose offsets record the redriven and discarded dead letters of a topic. */
@@ -33,19 +33,19 @@ export async function unhandledPartitions(
     admin.listConsumerGroupOffsets({ groupId: redriveGroupOf(topic), partitions }),
   ]);
   return partitions.map((topicPartition, index) => {
-    const group = committed[index]!;
+    const groupOffset = committed[index]!;
     // Retention may have deleted more than was redriven.
-    const offset = Math.max(group.offset, starts[index]!.offset);
-    const done = decodeOffsetMetadata(group.offset, group.metadata)
+    const offset = Math.max(groupOffset.offset, starts[index]!.offset);
+    const handledRanges = decodeOffsetMetadata(groupOffset.offset, groupOffset.metadata)
       .filter(({ to }) => to > offset)
       .map(({ from, to }) => ({ from: Math.max(from, offset), to }));
 
     return {
       ...topicPartition,
       offset,
-      done,
+      handledRanges,
       end: ends[index]!.offset,
-      isKnown: group.offset >= 0,
+      hasCommittedOffset: groupOffset.offset >= 0,
     };
   });
 }

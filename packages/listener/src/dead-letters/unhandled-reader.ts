@@ -1,7 +1,7 @@
 import type { Consumer, Kafka } from "@naru/client";
 import { LinkedAbortController } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
-import { RangeWalk } from "./offset-ranges.ts";
+import { RangeCursor } from "./offset-ranges.ts";
 import type { UnhandledPartition } from "./unhandled-partitions.ts";
 
 /** Maximum records in memory. A crash during a redrive can repeat at most this many. */
@@ -33,7 +33,7 @@ export class UnhandledReader {
   ): AsyncGenerator<readonly RawRecord[]> {
     const { clock } = this.#kafka.runtime;
     const { topic, end } = partition;
-    const done = new RangeWalk(partition.done);
+    const handled = new RangeCursor(partition.handledRanges);
     await this.#consumer.assign([partition]);
 
     for (let { offset } = partition; offset < end;) {
@@ -48,8 +48,10 @@ export class UnhandledReader {
         })) {
           timer.cancel();
           offset = records.at(-1)!.offset + 1;
-          const waiting = records.filter((each) => each.offset < end && !done.has(each.offset));
-          if (waiting.length > 0) yield waiting;
+          const unhandled = records.filter(
+            (each) => each.offset < end && !handled.has(each.offset),
+          );
+          if (unhandled.length > 0) yield unhandled;
           if (offset >= end) return;
           timer = clock.schedule(IDLE_MS, () => idle.abort());
         }

@@ -1,6 +1,6 @@
 import type { Topic } from "@naru/client";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
-import { marksOf } from "./method-decorator.ts";
+import { decoratorMetadataOf } from "./method-decorator.ts";
 
 /** The arguments of a `listen` call, derived from the decorators of one method. */
 export type DeclaredListener = readonly [
@@ -16,7 +16,7 @@ export type HandlerOf = (method: string | symbol) => AnyMethod;
 
 /** Returns whether any method of this object or prototype has a listener decorator. */
 export function isDecorated(consumer: object): boolean {
-  return marksOf(consumer).size > 0;
+  return decoratorMetadataOf(consumer).size > 0;
 }
 
 /** Reads the listener decorators of an object. Throws a TypeError for an invalid combination. */
@@ -24,24 +24,24 @@ export function declaredListeners(
   consumer: object,
   handlerOf: HandlerOf = methodsOf(consumer),
 ): DeclaredListener[] {
-  const methods = [...marksOf(consumer)];
+  const methods = [...decoratorMetadataOf(consumer)];
   const errors: string[] = [];
 
-  const dltHandlers = methods.filter(([, marks]) => marks.DltHandler).map(([name]) => name);
+  const dltHandlers = methods.filter(([, metadata]) => metadata.DltHandler).map(([name]) => name);
   if (dltHandlers.length > 1) {
     errors.push(`@DltHandler is on ${dltHandlers.map(String).join(" and ")}, expected one method.`);
   }
   const [dltHandler] = dltHandlers;
-  const dead = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
+  const dltOptions = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
   // If no method has @RetryableTopic, the shared configuration may enable retry topics for all.
-  const isDeadForAll = !methods.some(([, marks]) => marks.RetryableTopic);
+  const appliesDltToAll = !methods.some(([, metadata]) => metadata.RetryableTopic);
 
   const listeners: DeclaredListener[] = [];
   for (const [name, { KafkaListener, RetryableTopic }] of methods) {
     if (KafkaListener !== undefined) {
       const { topics, ...options } = KafkaListener;
       const retry = RetryableTopic === undefined ? {} : { retryableTopic: RetryableTopic };
-      const listenerDltHandler = RetryableTopic !== undefined || isDeadForAll ? dead : {};
+      const listenerDltHandler = RetryableTopic !== undefined || appliesDltToAll ? dltOptions : {};
       listeners.push([topics, { ...options, ...retry, ...listenerDltHandler }, handlerOf(name)]);
     } else if (RetryableTopic !== undefined) {
       errors.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);

@@ -2,7 +2,7 @@ import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-opti
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 
 /** The decorator options of one method, by decorator name. */
-export interface MethodMarks {
+export interface MethodMetadata {
   readonly KafkaListener?: KafkaListenerOptions;
   readonly RetryableTopic?: RetryableTopicOptions;
   readonly DltHandler?: true;
@@ -24,22 +24,22 @@ export interface ListenerDecorator<Method> {
   ): void;
 }
 
-type Marks = Map<string | symbol, MethodMarks>;
+type MetadataByMethod = Map<string | symbol, MethodMetadata>;
 
 /**
  * The key of the decorator metadata. Legacy decorators store it on the prototype. Standard
  * decorators have no access to the prototype and store it on the instance. The symbol is global so
  * that several copies of this package share it.
  */
-const MARKS = Symbol.for("naru.listener.marks");
+const METADATA = Symbol.for("naru.listener.marks");
 /** The key of each method's functions before wrapping. `@naru/nestjs` reads their guards. */
 const ORIGINALS = Symbol.for("naru.listener.originals");
 /** The names of the decorators already applied to each method. */
 const decorated = new WeakMap<object, Set<string>>();
 
 /** Creates a decorator that attaches this metadata to a method. */
-export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<Method> {
-  const [decorator = ""] = Object.keys(marks);
+export function methodDecorator<Method>(metadata: MethodMetadata): ListenerDecorator<Method> {
+  const [decorator = ""] = Object.keys(metadata);
   return (target: unknown, descriptorOrContext?: unknown, descriptor?: unknown): void => {
     const { kind, name, method } =
       typeof descriptorOrContext === "object" && descriptorOrContext !== null
@@ -49,17 +49,17 @@ export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<M
     if (kind !== "method") {
       throw new TypeError(`${label}: expected a method that is neither static nor private.`);
     }
-    refuseSecond(method, decorator, label);
+    rejectDuplicateDecorator(method, decorator, label);
 
     if (typeof descriptorOrContext !== "object") {
       recordOriginals(target as object, name, method);
-      return mark(target as object, name, marks);
+      return addMetadata(target as object, name, metadata);
     }
-    (descriptorOrContext as ClassMethodDecoratorContext).addInitializer(function markObject(
-      this: unknown,
-    ) {
-      mark(this as object, name, marks);
-    });
+    (descriptorOrContext as ClassMethodDecoratorContext).addInitializer(
+      function addInstanceMetadata(this: unknown) {
+        addMetadata(this as object, name, metadata);
+      },
+    );
   };
 }
 
@@ -67,27 +67,27 @@ export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<M
  * Returns the decorator metadata of all methods of an object or prototype. A subclass overrides
  * inherited metadata per decorator.
  */
-export function marksOf(consumer: object): Marks {
-  const merged: Marks = new Map();
+export function decoratorMetadataOf(consumer: object): MetadataByMethod {
+  const merged: MetadataByMethod = new Map();
   const chain: object[] = [];
   for (let each: object | null = consumer; each !== null; each = Object.getPrototypeOf(each)) {
     chain.unshift(each);
   }
   for (const each of chain) {
-    for (const [name, marks] of ownMarks(each) ?? []) {
-      merged.set(name, { ...merged.get(name), ...marks });
+    for (const [name, metadata] of ownMetadata(each) ?? []) {
+      merged.set(name, { ...merged.get(name), ...metadata });
     }
   }
   return merged;
 }
 
-function mark(holder: object, name: string | symbol, marks: MethodMarks): void {
-  let all = ownMarks(holder);
+function addMetadata(holder: object, name: string | symbol, metadata: MethodMetadata): void {
+  let all = ownMetadata(holder);
   if (all === undefined) {
     all = new Map();
-    Object.defineProperty(holder, MARKS, { value: all });
+    Object.defineProperty(holder, METADATA, { value: all });
   }
-  all.set(name, { ...all.get(name), ...marks });
+  all.set(name, { ...all.get(name), ...metadata });
 }
 
 function recordOriginals(prototype: object, name: string | symbol, method: object): void {
@@ -100,11 +100,13 @@ function recordOriginals(prototype: object, name: string | symbol, method: objec
   originals.set(name, [method, ...(originals.get(name) ?? [Reflect.get(prototype, name)])]);
 }
 
-function ownMarks(holder: object): Marks | undefined {
-  return Object.hasOwn(holder, MARKS) ? (holder as { [MARKS]: Marks })[MARKS] : undefined;
+function ownMetadata(holder: object): MetadataByMethod | undefined {
+  return Object.hasOwn(holder, METADATA)
+    ? (holder as { [METADATA]: MetadataByMethod })[METADATA]
+    : undefined;
 }
 
-function refuseSecond(method: object, decorator: string, label: string): void {
+function rejectDuplicateDecorator(method: object, decorator: string, label: string): void {
   const decorators = decorated.get(method) ?? new Set();
   if (decorators.has(decorator)) {
     throw new TypeError(`${label}: the method already has this decorator. Apply it only once.`);
@@ -127,13 +129,14 @@ function standardTarget(target: unknown, context: ClassMethodDecoratorContext): 
 
 function legacyTarget(target: unknown, name: unknown, descriptor: unknown): DecoratorTarget {
   const method = (descriptor as PropertyDescriptor | undefined)?.value as unknown;
-  const of = (kind: string): DecoratorTarget => ({
+  const targetOfKind = (kind: string): DecoratorTarget => ({
     kind,
     name: name as string | symbol,
     method: method as object,
   });
-  if (name === undefined) return { ...of("class"), name: (target as { name: string }).name };
-  if (typeof descriptor === "number") return of("parameter of");
-  if (typeof method !== "function") return of("field");
-  return of(typeof target === "function" ? "static method" : "method");
+  if (name === undefined)
+    return { ...targetOfKind("class"), name: (target as { name: string }).name };
+  if (typeof descriptor === "number") return targetOfKind("parameter of");
+  if (typeof method !== "function") return targetOfKind("field");
+  return targetOfKind(typeof target === "function" ? "static method" : "method");
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProducerRecord } from "@naru/client";
-import { recordAttempts, type Call, type FailureOutcome } from "./attempts.ts";
+import { createRecordProcessor, type Call, type FailureOutcome } from "./attempts.ts";
 import { ForwardingWriter } from "./forwarding-writer.ts";
 import { deliveryOf, ListenerScene, recordOf } from "./listener-scene.fixture.ts";
 import { outcomeOf } from "./work-queue.ts";
@@ -21,7 +21,7 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
     },
   };
   const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }), scene.logger);
-  const process = recordAttempts(call, policy, copies);
+  const process = createRecordProcessor(call, policy, copies);
   return {
     seen,
     delivery: deliveryOf(recordOf()),

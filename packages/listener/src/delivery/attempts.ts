@@ -1,12 +1,12 @@
 import type { ForwardingWriter } from "./forwarding-writer.ts";
-import type { Copy, Delivery } from "./delivery.ts";
+import type { ForwardedCopy, Delivery } from "./delivery.ts";
 import { RunningAttempt, type PlainProcess, type Verdict } from "./work-queue.ts";
 
 /** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
 export type Call = (delivery: Delivery) => unknown;
 
 /** The outcome of a failed attempt: retry in place, forward, stop or skip. */
-export type FailureOutcome = Verdict | Copy;
+export type FailureOutcome = Verdict | ForwardedCopy;
 
 /**
  * Decides how failures are handled. It sends nothing itself: the caller writes a returned copy, in
@@ -17,7 +17,7 @@ export interface FailurePolicy {
 }
 
 /** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */
-export function recordAttempts(
+export function createRecordProcessor(
   call: Call,
   policy: FailurePolicy,
   forwarder: ForwardingWriter,
@@ -44,7 +44,9 @@ export function recordAttempts(
   };
 }
 
-export function isCopy(failureOutcome: FailureOutcome | undefined): failureOutcome is Copy {
+export function isCopy(
+  failureOutcome: FailureOutcome | undefined,
+): failureOutcome is ForwardedCopy {
   return typeof failureOutcome === "object" && "record" in failureOutcome;
 }
 

@@ -17,7 +17,7 @@ export interface Failure {
 }
 
 /** A failed record to forward to another topic. The original is done once the copy is written. */
-export interface Copy {
+export interface ForwardedCopy {
   readonly record: ProducerRecord;
   /** The forms to try, in order, when the record is too large for its topic. */
   readonly smaller?: readonly CopyForm[] | undefined;
@@ -54,7 +54,7 @@ export class Delivery {
   attempt = 0;
   failure: Failure | undefined;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
-  failureOutcome: Copy | "done" | undefined;
+  failureOutcome: ForwardedCopy | "done" | undefined;
   /** The transaction of the running attempt. Read it before any await, as attempts can overlap. */
   transaction: HandlerTransaction | undefined;
   /** With transactions: how many forms of its copy were rejected. */
@@ -114,7 +114,7 @@ export function recordsOf({ record, batch, nextOffset }: Delivery): readonly Raw
 }
 
 /** Splits a batch into one delivery per record, keeping the attempt count. */
-export function singlesOf(delivery: Delivery): readonly Delivery[] {
+export function splitByRecord(delivery: Delivery): readonly Delivery[] {
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Hold, isReject, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
-import { singlesOf } from "./delivery.ts";
-import { allFailed, combinedOutcome, failuresOf } from "./failed-records.ts";
+import { splitByRecord } from "./delivery.ts";
+import { failAllRecords, combinedOutcome, callAndCollectFailures } from "./failed-records.ts";
 import { deliveryOf, recordOf } from "./listener-scene.fixture.ts";
 
 const batchOf = (...offsets: number[]) =>
@@ -10,7 +10,7 @@ const batchOf = (...offsets: number[]) =>
 
 test("when a batch handler throws, each record fails with a retriable copy of the error", async () => {
   const rejection = new Reject("one of them is bad");
-  const failed = await failuresOf(() => Promise.reject(rejection), batchOf(1, 2));
+  const failed = await callAndCollectFailures(() => Promise.reject(rejection), batchOf(1, 2));
   assert.deepEqual(
     failed.map(({ delivery }) => delivery.record.offset),
     [1, 2],
@@ -22,18 +22,18 @@ test("when a batch handler throws, each record fails with a retriable copy of th
   );
 });
 
-test("allFailed does not wrap a Hold, a SerdeUnavailableError or the error of a one-record batch", () => {
+test("failAllRecords does not wrap a Hold, a SerdeUnavailableError or the error of a one-record batch", () => {
   for (const [delivery, thrown] of [
     [batchOf(1, 2), new Hold()],
     [batchOf(1, 2), new SerdeUnavailableError()],
     [batchOf(1), new Reject()],
   ] as const)
-    assert.equal(allFailed(delivery, thrown)[0]!.thrown, thrown);
+    assert.equal(failAllRecords(delivery, thrown)[0]!.thrown, thrown);
 });
 
 test("combinedOutcome returns a batch's unfinished records, with the verdict of the first one", () => {
   const batch = batchOf(1, 2, 3);
-  const singles = singlesOf(batch);
+  const singles = splitByRecord(batch);
   const judged = (["done", "stop", { retryAtMs: 5 }] as const).map((verdict, index) => ({
     delivery: singles[index]!,
     verdict,

@@ -1,5 +1,5 @@
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
-import { singlesOf, type Delivery } from "./delivery.ts";
+import { splitByRecord, type Delivery } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
 import type { Outcome, Verdict } from "./work-queue.ts";
 
@@ -16,14 +16,14 @@ export interface FailedRecord {
 export type RecordsCall = (delivery: Delivery) => Promise<readonly FailedRecord[]>;
 
 /** Invokes `call` and returns the failed records. A rejection is converted to failures. */
-export async function failuresOf(
+export async function callAndCollectFailures(
   call: RecordsCall,
   delivery: Delivery,
 ): Promise<readonly FailedRecord[]> {
   try {
     return await call(delivery);
   } catch (thrown) {
-    return allFailed(delivery, thrown);
+    return failAllRecords(delivery, thrown);
   }
 }
 
@@ -31,10 +31,10 @@ export async function failuresOf(
  * Fails every record of a delivery. A batch error does not identify the bad record, so it is made
  * retriable, and retrying the records individually isolates the bad one.
  */
-export function allFailed(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
-  const singles = singlesOf(delivery);
-  const isShared = singles.length > 1 && !isHold(thrown) && !isSerdeUnavailable(thrown);
-  const reason = isShared ? asRetriable(thrown) : thrown;
+export function failAllRecords(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
+  const singles = splitByRecord(delivery);
+  const isBatchError = singles.length > 1 && !isHold(thrown) && !isSerdeUnavailable(thrown);
+  const reason = isBatchError ? asRetriable(thrown) : thrown;
   return singles.map((single) => ({ delivery: single, thrown: reason }));
 }
 

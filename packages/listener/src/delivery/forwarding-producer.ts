@@ -35,17 +35,17 @@ export class ForwardingProducer {
 
   /** Writes the first form that is not too large for its topic. */
   async send(forms: readonly CopyForm[]): Promise<RecordMetadata> {
-    let tooLarge: unknown;
+    let tooLargeError: unknown;
     for (const { record, compression } of forms) {
       try {
         return await this.producer(compression).send(record);
       } catch (error) {
-        if (isTooLarge(error)) tooLarge = error;
+        if (isTooLarge(error)) tooLargeError = error;
         // Older versions of Node have no zstd.
         else if (compression !== "zstd" || hasCode(error, "CLOSED")) throw error;
       }
     }
-    throw tooLarge;
+    throw tooLargeError;
   }
 
   producer(compression?: CopyCompression): Producer {

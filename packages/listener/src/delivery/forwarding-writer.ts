@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import { messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
-import type { Copy, Delivery } from "./delivery.ts";
+import type { ForwardedCopy, Delivery } from "./delivery.ts";
 import type { Verdict } from "./work-queue.ts";
 
 /** The delay after the producer's own retries have expired (`delivery.timeout.ms`, two minutes). */
@@ -27,7 +27,7 @@ export class ForwardingWriter {
   /**
    * Returns "done" once all in-sync replicas have the copy. The handler is not called meanwhile.
    */
-  async write(delivery: Delivery, copy: Copy): Promise<Verdict> {
+  async write(delivery: Delivery, copy: ForwardedCopy): Promise<Verdict> {
     const { runtime } = this.#kafka;
     const { topic } = copy.record;
     const subject = `listener: writing to ${topic}`;

@@ -91,9 +91,9 @@ export class ListenerConsumer {
       ...consumerOptions,
       // Not awaited, so that looking up the start offsets does not delay the rebalance.
       onPartitionsAssigned: (partitions) => void this.#onAssigned(partitions),
-      onPartitionsRevoked: (partitions) => this.workers.revoked(partitions),
+      onPartitionsRevoked: (partitions) => this.workers.onRevoked(partitions),
       onPartitionsLost: (partitions) => {
-        this.workers.lost(partitions);
+        this.workers.onLost(partitions);
         this.#checkCaughtUp();
       },
     });
@@ -157,13 +157,13 @@ export class ListenerConsumer {
       recordOverheadBytes: DELIVERY_BYTES,
       batchConcurrency: isBatch ? concurrency : undefined,
       hasBacklog: () => this.#queue.hasBacklog,
-      onRefetching: (fittingBytes) => this.#warnOfRefetching(fittingBytes),
+      onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
     };
   }
 
-  #warnOfRefetching(fittingBytes: number): void {
+  #warnOfRefetching(requiredBytes: number): void {
     const { kafka, memoryShare } = this.#options;
-    const mebibytes = Math.ceil(fittingBytes / memoryShare / 2 ** 20);
+    const mebibytes = Math.ceil(requiredBytes / memoryShare / 2 ** 20);
     advise(
       this.#options,
       "NARU_RECORDS_REFETCHED",

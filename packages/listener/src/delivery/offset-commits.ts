@@ -95,8 +95,8 @@ export class OffsetCommits {
 
     // Retry per topic, so that a deleted topic does not block the commits of the others.
     const errors: (Error | undefined)[] = [];
-    for (const ofTopic of topics.values()) {
-      const current = ofTopic.flatMap(({ worker }) => this.#pendingCommitOf(worker));
+    for (const topicCommits of topics.values()) {
+      const current = topicCommits.flatMap(({ worker }) => this.#pendingCommitOf(worker));
       errors.push(await this.#commit(current));
     }
     return errors.find((each) => each !== undefined);

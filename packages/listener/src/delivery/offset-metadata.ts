@@ -16,10 +16,10 @@ export interface OffsetRange {
 /** The broker's default `offset.metadata.max.bytes`, which counts characters. */
 export const METADATA_LENGTH_MAX = 4_096;
 
-const RUNS = "naru1r";
-const BITS = "naru1b";
+const RUN_LENGTH_PREFIX = "naru1r";
+const BITMAP_PREFIX = "naru1b";
 /** base64url has four characters for three bytes. */
-const METADATA_BYTES_MAX = Math.floor(((METADATA_LENGTH_MAX - BITS.length) * 3) / 4);
+const METADATA_BYTES_MAX = Math.floor(((METADATA_LENGTH_MAX - BITMAP_PREFIX.length) * 3) / 4);
 /** The number of offsets that always fit, whichever of them are processed. */
 export const METADATA_SPAN_MIN = METADATA_BYTES_MAX * 8;
 /** The number of ranges that always fit. Five bytes hold a length of up to 2^35. */
@@ -29,16 +29,19 @@ export const METADATA_RANGES_MIN = Math.floor(METADATA_BYTES_MAX / 10);
  * Encodes sorted, non-adjacent ranges that start at or after `offset`. Returns "" for no ranges.
  * Trailing ranges that do not fit are omitted.
  */
-export function encodeOffsetMetadata(offset: number, done: readonly OffsetRange[]): string {
-  const last = done.at(-1);
+export function encodeOffsetMetadata(
+  offset: number,
+  processedRanges: readonly OffsetRange[],
+): string {
+  const last = processedRanges.at(-1);
   if (last === undefined) return "";
-  const runs = encodeRuns(offset, done);
+  const runs = encodeRuns(offset, processedRanges);
   const bitsLength = Math.ceil((last.to - offset) / 8);
   if (bitsLength < runs.length && bitsLength <= METADATA_BYTES_MAX) {
-    return BITS + encodeBits(offset, done).toString("base64url");
+    return BITMAP_PREFIX + encodeBits(offset, processedRanges).toString("base64url");
   }
-  if (runs.length <= METADATA_BYTES_MAX) return RUNS + runs.toString("base64url");
-  return encodeOffsetMetadata(offset, done.slice(0, done.length >> 1));
+  if (runs.length <= METADATA_BYTES_MAX) return RUN_LENGTH_PREFIX + runs.toString("base64url");
+  return encodeOffsetMetadata(offset, processedRanges.slice(0, processedRanges.length >> 1));
 }
 
 /** Decodes the processed ranges. Returns none for metadata in another format. */
@@ -46,16 +49,16 @@ export function decodeOffsetMetadata(
   offset: number,
   metadata: string | null | undefined,
 ): OffsetRange[] {
-  const kind = metadata?.slice(0, RUNS.length);
-  if (!metadata || (kind !== RUNS && kind !== BITS)) return [];
-  const bytes = Buffer.from(metadata.slice(RUNS.length), "base64url");
-  return kind === RUNS ? decodeRuns(offset, bytes) : decodeBits(offset, bytes);
+  const kind = metadata?.slice(0, RUN_LENGTH_PREFIX.length);
+  if (!metadata || (kind !== RUN_LENGTH_PREFIX && kind !== BITMAP_PREFIX)) return [];
+  const bytes = Buffer.from(metadata.slice(RUN_LENGTH_PREFIX.length), "base64url");
+  return kind === RUN_LENGTH_PREFIX ? decodeRuns(offset, bytes) : decodeBits(offset, bytes);
 }
 
-function encodeRuns(offset: number, done: readonly OffsetRange[]): Buffer {
+function encodeRuns(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
   const bytes: number[] = [];
   let at = offset;
-  for (const { from, to } of done) {
+  for (const { from, to } of processedRanges) {
     pushVarint(bytes, from - at);
     pushVarint(bytes, to - from);
     at = to;
@@ -92,9 +95,9 @@ function pushVarint(bytes: number[], value: number): void {
   bytes.push(rest);
 }
 
-function encodeBits(offset: number, done: readonly OffsetRange[]): Buffer {
-  const bits = Buffer.alloc(Math.ceil((done.at(-1)!.to - offset) / 8));
-  for (const { from, to } of done) {
+function encodeBits(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
+  const bits = Buffer.alloc(Math.ceil((processedRanges.at(-1)!.to - offset) / 8));
+  for (const { from, to } of processedRanges) {
     for (let bit = from - offset; bit < to - offset; bit += 1) bits[bit >> 3]! |= 1 << (bit & 7);
   }
   return bits;

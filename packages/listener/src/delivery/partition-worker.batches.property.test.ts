@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { singlesOf, type Delivery } from "./delivery.ts";
+import { splitByRecord, type Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { deliveriesOf } from "./example-deliveries.fixture.ts";
@@ -48,7 +48,7 @@ test("failed records of a batch are retried individually, and no record is proce
         if (delivery === undefined) return false;
         const isFailed = (): boolean => fails.next().value === true;
         const remaining: Delivery[] = [];
-        for (const single of singlesOf(delivery)) {
+        for (const single of splitByRecord(delivery)) {
           if (single !== delivery && isFailed()) remaining.push(single);
           else done.push(single.record.offset);
         }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { singlesOf, type Delivery } from "./delivery.ts";
+import { splitByRecord, type Delivery } from "./delivery.ts";
 import { deliveriesOf } from "./example-deliveries.fixture.ts";
 import {
   decodeOffsetMetadata,
@@ -72,7 +72,9 @@ test("the processed ranges between a batch's failed records also reserve offset 
       for (const deliveries of [keyless(0, 2), [batch!], keyless(6, 1)]) worker.add(deliveries);
       for (const each of takeAll(worker))
         if (done.includes(each.record.offset)) worker.finish(each);
-      const remaining = singlesOf(batch!).filter(({ record }) => failed.includes(record.offset));
+      const remaining = splitByRecord(batch!).filter(({ record }) =>
+        failed.includes(record.offset),
+      );
       worker.split(batch!, remaining);
       worker.park(remaining[0]!);
       worker.requeue(remaining[0]!);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { singlesOf, type Delivery } from "./delivery.ts";
+import { splitByRecord, type Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata, METADATA_SPAN_MIN, type OffsetRange } from "./offset-metadata.ts";
 import { DELIVERY_BYTES } from "./queued-batch.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
@@ -171,7 +171,7 @@ test("the failed records of a batch run one at a time, before the next batch", (
   addBatch(worker, [0, 1, 2]);
   addBatch(worker, [3, 4]);
   const batch = worker.take()!;
-  const remaining = singlesOf(batch).toSpliced(1, 1);
+  const remaining = splitByRecord(batch).toSpliced(1, 1);
   worker.split(batch, remaining);
   assert.deepEqual([remaining[0]!.isInProgress, worker.inProgress], [true, 1]);
   for (const [index, next] of [2, 3].entries()) {

@@ -153,8 +153,9 @@ export class PartitionWorker implements TopicPartition {
         ({ from, to }) => from <= record.offset && record.offset < to,
       );
       const run = runs.at(-1);
-      const isNear = run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN_MIN;
-      if (isNear && isDone === wasDone) run.push(record);
+      const fitsMetadataSpan =
+        run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN_MIN;
+      if (fitsMetadataSpan && isDone === wasDone) run.push(record);
       else runs.push([record]);
       wasDone = isDone;
     }
@@ -308,7 +309,8 @@ export class PartitionWorker implements TopicPartition {
     delivery.memory = memory;
 
     const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
-    if (isDone && this.#last !== undefined && !this.#isDoneAfter(this.#last)) this.#rangeCount += 1;
+    if (isDone && this.#last !== undefined && !this.#hasProcessedRangeAfter(this.#last))
+      this.#rangeCount += 1;
 
     this.#position = nextOffset;
     const isSingleRecord = nextOffset === record.offset + 1;
@@ -344,8 +346,8 @@ export class PartitionWorker implements TopicPartition {
 
   #remove(delivery: Delivery): void {
     const { previous, next } = delivery;
-    if (this.#isDoneAfter(delivery)) this.#rangeCount -= 1;
-    if (previous !== undefined && !this.#isDoneAfter(previous)) this.#rangeCount += 1;
+    if (this.#hasProcessedRangeAfter(delivery)) this.#rangeCount -= 1;
+    if (previous !== undefined && !this.#hasProcessedRangeAfter(previous)) this.#rangeCount += 1;
 
     this.#link(previous, next);
     // Unlink, so that a retained delivery does not keep its neighbours in memory.
@@ -361,15 +363,16 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #countRangesAfter(deliveries: readonly (Delivery | undefined)[]): number {
-    return deliveries.filter((each) => each !== undefined && this.#isDoneAfter(each)).length;
+    return deliveries.filter((each) => each !== undefined && this.#hasProcessedRangeAfter(each))
+      .length;
   }
 
   /** Whether processed records lie between this delivery and the next unprocessed one. */
-  #isDoneAfter(delivery: Delivery): boolean {
-    return this.#endOfDoneAfter(delivery) > delivery.nextOffset;
+  #hasProcessedRangeAfter(delivery: Delivery): boolean {
+    return this.#processedEndAfter(delivery) > delivery.nextOffset;
   }
 
-  #endOfDoneAfter({ next }: Delivery): number {
+  #processedEndAfter({ next }: Delivery): number {
     return next?.previousEnd ?? this.#position;
   }
 
@@ -430,11 +433,11 @@ export class PartitionWorker implements TopicPartition {
     return {
       offset,
       leaderEpoch: first?.previousEpoch ?? lastEpoch,
-      metadata: encodeOffsetMetadata(offset, this.#doneBeyond(offset, unprocessed)),
+      metadata: encodeOffsetMetadata(offset, this.#processedRangesAfter(offset, unprocessed)),
     };
   }
 
-  #doneBeyond(offset: number, unprocessed: readonly Delivery[]): OffsetRange[] {
+  #processedRangesAfter(offset: number, unprocessed: readonly Delivery[]): OffsetRange[] {
     const ranges: { from: number; to: number }[] = [];
     for (const [index, { nextOffset: from }] of unprocessed.entries()) {
       const to = unprocessed[index + 1]?.previousEnd ?? this.#position;

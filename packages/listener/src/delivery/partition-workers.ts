@@ -92,7 +92,7 @@ export class PartitionWorkers {
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
-  async revoked(partitions: readonly TopicPartition[]): Promise<void> {
+  async onRevoked(partitions: readonly TopicPartition[]): Promise<void> {
     const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
     await this.#drain(workers, this.#options.revokeTimeoutMs);
 
@@ -108,7 +108,7 @@ export class PartitionWorkers {
   }
 
   /** Drops partitions that another member already owns, or whose topic was recreated. */
-  lost(partitions: readonly TopicPartition[]): void {
+  onLost(partitions: readonly TopicPartition[]): void {
     const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
     for (const worker of workers) void worker.close();
 

@@ -15,7 +15,7 @@ export class PollPacer {
   #resume: (() => void) | undefined;
 
   /** Returns a promise if the poll after a batch of this size must wait. */
-  after(recordCount: number): Promise<void> | undefined {
+  waitAfterBatch(recordCount: number): Promise<void> | undefined {
     if (!this.#isPacing) return undefined;
 
     this.#remainingCount = DRAIN_RATIO * recordCount;
@@ -32,7 +32,7 @@ export class PollPacer {
   }
 
   /** Records that the handlers used a whole time slice, for this many deliveries. */
-  sliceSpent(deliveryCount: number): void {
+  onTimeSliceUsed(deliveryCount: number): void {
     if (deliveryCount >= FAST_DELIVERY_COUNT) this.#isPacing = true;
     else this.stop();
   }

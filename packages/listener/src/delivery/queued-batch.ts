@@ -5,7 +5,7 @@ import { Delivery, recordsOf, type BatchMemory, type RawRecord } from "./deliver
 export const DELIVERY_BYTES = 400;
 
 /** Only the consumer's own records have these members. Their size includes the headers. */
-type OwnRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
+type InternalRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
 
 /** A batch in a partition's queue. Its deliveries are created on demand. */
 export interface QueuedBatch {
@@ -22,7 +22,7 @@ type RecordStore = (records: RawRecord[]) => () => RawRecord | undefined;
 /** Drains a batch into a store, and creates a delivery for each record on demand. */
 export function queuedRecords(
   batch: ConsumerBatch<RawRecord>,
-  store: RecordStore = unpacked,
+  store: RecordStore = storeUnpacked,
 ): QueuedBatch {
   // The batch must not retain its records, because each delivery retains the batch.
   const records = (batch.records as RawRecord[]).splice(0);
@@ -37,7 +37,7 @@ export function queuedRecords(
   return { nextOffset, memory, next };
 }
 
-function unpacked(records: RawRecord[]): () => RawRecord | undefined {
+function storeUnpacked(records: RawRecord[]): () => RawRecord | undefined {
   const stack = records.toReversed();
   return () => stack.pop();
 }
@@ -47,12 +47,12 @@ export function dropCopies(delivery: Delivery): void {
   for (const record of recordsOf(delivery)) dropCopiesOf(record);
 }
 
-export function dropCopiesOf(record: OwnRecord): void {
+export function dropCopiesOf(record: InternalRecord): void {
   record.dropCopies?.();
 }
 
 /** Returns the memory that records count for, with their deliveries. */
-export function bytesOf(records: readonly OwnRecord[]): number {
+export function bytesOf(records: readonly InternalRecord[]): number {
   let bytes = records.length * DELIVERY_BYTES;
   for (const record of records)
     bytes += record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;

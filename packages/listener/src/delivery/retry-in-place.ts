@@ -1,5 +1,5 @@
 import { type Clock, type Logger, type Random } from "@naru/runtime";
-import { delayBefore, randomized, type Backoff } from "../backoff.ts";
+import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
 import { isHold, isReject } from "../hold-and-reject.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { RetryOptions } from "../listener-options.ts";
@@ -49,7 +49,7 @@ export class RetryInPlace implements FailurePolicy {
       return "stop";
     }
 
-    const delayMs = randomized(delayBefore(attempt + 1, backoff), backoff, random);
+    const delayMs = withJitter(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
       logger.warn(`listener: ${location} failed and will be retried in ${delayMs} ms: ${message}`);
     }

@@ -5,12 +5,12 @@ import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { Call, FailurePolicy } from "./attempts.ts";
 import { recordsOf, type Delivery, type RawRecord } from "./delivery.ts";
 
-const SUBJECT = "listener: serde";
+const OUTAGE_SUBJECT = "listener: serde";
 const RETRY_DELAY_MS = 500;
 /** Without a failure for this long, an outage is over, even if its record was never retried. */
 const OUTAGE_GAP_MS = 120_000;
 
-interface Handling {
+interface CallAndPolicy {
   readonly call: Call;
   readonly policy: FailurePolicy;
 }
@@ -20,10 +20,10 @@ interface Handling {
  * a registry outage would otherwise move valid records to the dead-letter topic.
  */
 export function withSerdeOutages(
-  { call, policy }: Handling,
+  { call, policy }: CallAndPolicy,
   { runtime }: Kafka,
   logger: Logger,
-): Handling {
+): CallAndPolicy {
   const outages = new OutageLog(logger);
   // Only this record shows a recovery, because the schemas of other records may be cached.
   let lastFailed: RawRecord | undefined;
@@ -32,9 +32,9 @@ export function withSerdeOutages(
   const failed: FailurePolicy["failed"] = (delivery, thrown) => {
     if (!isOutage(thrown)) return policy.failed(delivery, thrown);
     const nowMs = runtime.clock.monotonicMs();
-    if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(SUBJECT);
+    if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(OUTAGE_SUBJECT);
     outages.failed(
-      SUBJECT,
+      OUTAGE_SUBJECT,
       `listener: retrying until the serde is available. ${messageOf(thrown)}`,
     );
 
@@ -57,7 +57,7 @@ export function withSerdeOutages(
     } finally {
       if (isAvailable && hasLastFailed(delivery)) {
         lastFailed = undefined;
-        outages.recovered(SUBJECT);
+        outages.recovered(OUTAGE_SUBJECT);
       }
     }
   };

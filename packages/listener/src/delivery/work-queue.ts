@@ -89,7 +89,7 @@ export class WorkQueue {
 
   /** Returns a promise if the poll after a batch of this size must wait for the handlers. */
   pace(recordCount: number): Promise<void> | undefined {
-    return this.#isIdle() ? undefined : this.#pacer.after(recordCount);
+    return this.#isIdle() ? undefined : this.#pacer.waitAfterBatch(recordCount);
   }
 
   /** Starts the deliveries that `isBlocked` held back. */
@@ -214,7 +214,7 @@ export class WorkQueue {
 
   async #yieldToEventLoop(): Promise<void> {
     this.#isYielding = true;
-    this.#pacer.sliceSpent(this.#slice.stepCount);
+    this.#pacer.onTimeSliceUsed(this.#slice.stepCount);
     await this.#slice.pause();
 
     this.#isYielding = false;

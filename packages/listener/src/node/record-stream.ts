@@ -44,7 +44,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
   readonly #settings: StreamSettings;
   readonly #clock: Clock;
   readonly #container: ListenerContainer;
-  readonly #open: OpenRecords;
+  readonly #openRecords: OpenRecords;
   /** Replaces the Readable's buffer, from which a revocation could not remove records. */
   #unread = new Fifo<PendingRecord>();
   #deserializing: PendingRecord | undefined;
@@ -68,7 +68,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
 
     this.#settings = settings;
     this.#clock = clock;
-    this.#open = new OpenRecords({ clock, logger, drainTimeoutMs, stuckAfterMs });
+    this.#openRecords = new OpenRecords({ clock, logger, drainTimeoutMs, stuckAfterMs });
     this.#container = new ListenerContainer({
       name: id,
       kafka,
@@ -95,15 +95,15 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
 
   /** Ends the stream, waits for open records as a rebalance does, commits and leaves the group. */
   close(): Promise<void> {
-    const left = this.#leave();
+    const groupLeft = this.#leaveGroup();
     if (!this.destroyed) this.push(null);
-    return left;
+    return groupLeft;
   }
 
   /** Destroys the stream, and resolves when it has committed and left the group. */
   override async [Symbol.asyncDispose](): Promise<void> {
     this.destroy();
-    await this.#leave();
+    await this.#leaveGroup();
   }
 
   /** Iterates over the records. Leaving the loop early destroys the stream. */
@@ -121,8 +121,8 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
 
   /** Called by Node.js when the stream has ended or is destroyed. */
   override _destroy(cause: Error | null, callback: (error: Error | null) => void): void {
-    this.#leave().then(() => callback(cause), callback);
-    if (!this.readableEnded) this.#open.close();
+    this.#leaveGroup().then(() => callback(cause), callback);
+    if (!this.readableEnded) this.#openRecords.close();
   }
 
   #start(): void {
@@ -151,7 +151,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
 
   #recallOpenRecords(): void {
     const interrupted = this.#deserializing === undefined ? [] : [{ ...this.#deserializing }];
-    const records = [...this.#open.recall(), ...interrupted, ...this.#unread];
+    const records = [...this.#openRecords.recall(), ...interrupted, ...this.#unread];
 
     this.#deserializing = undefined;
     this.#unread = new Fifo();
@@ -161,11 +161,11 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     }
   }
 
-  #leave(): Promise<void> {
+  #leaveGroup(): Promise<void> {
     const timeoutMs = 2 * this.#settings.drainTimeoutMs + CLOSE_TIMEOUT_MS;
     this.#leaving ??= this.#container.close({ timeoutMs }).finally(() => {
       this.#leaseTimer?.cancel();
-      this.#open.close();
+      this.#openRecords.close();
     });
     return this.#leaving;
   }
@@ -180,7 +180,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
       else this.#unread.push(next);
     }
 
-    this.#open.drain();
+    this.#openRecords.drain();
   }
 
   /** Deserializes one record at a time, because an asynchronous serde could reorder them. */
@@ -200,7 +200,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
       if (record === undefined || next.worker.isClosed) continue;
 
       this.#isRecordRequested = false;
-      this.push({ record, done: this.#open.add(next) });
+      this.push({ record, done: this.#openRecords.add(next) });
     }
   }
 

@@ -6,7 +6,7 @@ import { hasCode } from "../delivery/forwarding-producer.ts";
 const POLL_INTERVAL_MS = 100;
 const POLL_COUNT_MAX = 300;
 
-export interface ReadTopics {
+export interface GroupTopics {
   readonly groupId: string;
   /** The partition count of each topic. */
   readonly topics: ReadonlyMap<string, number>;
@@ -18,7 +18,7 @@ export interface ReadTopics {
  */
 export async function commitPositions(
   kafka: Kafka,
-  group: ReadTopics,
+  group: GroupTopics,
   spec: "earliest" | "latest",
 ): Promise<boolean> {
   const admin = kafka.admin();
@@ -54,7 +54,7 @@ export async function commitPositions(
  */
 export async function awaitPositions(
   kafka: Kafka,
-  group: ReadTopics,
+  group: GroupTopics,
   isStopped: () => boolean,
 ): Promise<void> {
   const { groupId } = group;
@@ -76,7 +76,7 @@ export async function awaitPositions(
   );
 }
 
-function partitionsOf({ topics }: ReadTopics): TopicPartition[] {
+function partitionsOf({ topics }: GroupTopics): TopicPartition[] {
   return [...topics].flatMap(([topic, count]) =>
     Array.from({ length: count }, (_, partition) => ({ topic, partition })),
   );

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { recordHeaders, type RecordMetadata } from "@naru/client";
-import type { Copy, Delivery, RawRecord } from "../delivery/delivery.ts";
+import type { ForwardedCopy, Delivery, RawRecord } from "../delivery/delivery.ts";
 import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 import type { PartitionWorker } from "../delivery/partition-worker.ts";
 import { Hold, Reject } from "../hold-and-reject.ts";
 import { ForwardRecord } from "./forward-record.ts";
-import { deadLetterCopies, retriedCopies } from "./forwarded-records.ts";
+import { deadLetterProcessor, retryTopicProcessor } from "./forwarded-records.ts";
 import { attemptOf, dueMsOf, type Header } from "./retry-headers.ts";
 import { RetryTopics } from "./retry-topics.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
@@ -25,12 +25,12 @@ function setUp(scene: ListenerScene, options: RetryableTopicOptions = {}) {
     groupId: "g",
     retryableTopic,
   });
-  const fail = (record: RawRecord, attempt = 1, thrown = error): Copy => {
+  const fail = (record: RawRecord, attempt = 1, thrown = error): ForwardedCopy => {
     const from = topics.chain.retries.find(({ suffix }) => record.topic.endsWith(suffix));
     const delivery = Object.assign(deliveryOf(record), { attempt });
-    return new ForwardRecord(topics, from).failed(delivery, thrown) as Copy;
+    return new ForwardRecord(topics, from).failed(delivery, thrown) as ForwardedCopy;
   };
-  const consumed = ({ record: { topic, headers } }: Copy): RawRecord =>
+  const consumed = ({ record: { topic, headers } }: ForwardedCopy): RawRecord =>
     recordOf({
       topic,
       timestamp: scene.clock.nowMs(),
@@ -146,7 +146,12 @@ test("a forwarded record is retried after its due time, with its attempt number 
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
     const calls: unknown[] = [];
-    const process = retriedCopies({ clock, groupId: "g", delayMs: 500, process: handling(calls) });
+    const process = retryTopicProcessor({
+      clock,
+      groupId: "g",
+      delayMs: 500,
+      process: handling(calls),
+    });
     const delivery = deliveryOf(consumed(fail(recordOf())));
     await clock.after(100);
     assert.deepEqual(process(delivery, worker), { retryAtMs: 1_101 });
@@ -162,7 +167,12 @@ test("a retry topic's delay caps the due time, and a record without a due time i
   ListenerScene.run((scene) => {
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
-    const process = retriedCopies({ clock, groupId: "g", delayMs: 30, process: handling([]) });
+    const process = retryTopicProcessor({
+      clock,
+      groupId: "g",
+      delayMs: 30,
+      process: handling([]),
+    });
     assert.deepEqual(process(deliveryOf(consumed(fail(recordOf()))), worker), { retryAtMs: 1_031 });
     assert.equal(process(deliveryOf(recordOf({ timestamp: clock.nowMs() })), worker), "stop");
   }));
@@ -173,9 +183,9 @@ test("records forwarded by another group are skipped, and a dead letter's attemp
     const calls: unknown[] = [];
     const process = handling(calls);
     const verdicts = [
-      retriedCopies({ clock: scene.clock, groupId: "other", delayMs: 0, process }),
-      deadLetterCopies("other", process),
-      deadLetterCopies("g", process),
+      retryTopicProcessor({ clock: scene.clock, groupId: "other", delayMs: 0, process }),
+      deadLetterProcessor("other", process),
+      deadLetterProcessor("g", process),
     ].map((each) => each(deliveryOf(consumed(fail(recordOf(), 3))), worker));
     assert.deepEqual([verdicts, calls], [["done", "done", "stop"], [[1, "why"]]]);
   }));

@@ -1,6 +1,6 @@
 import { smallerCopyForms } from "@naru/client/parts";
 import type { CopyForm } from "../delivery/forwarding-producer.ts";
-import type { Copy, Delivery } from "../delivery/delivery.ts";
+import type { ForwardedCopy, Delivery } from "../delivery/delivery.ts";
 import type { FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
 import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
 import type { RetryTopics } from "./retry-topics.ts";
@@ -36,7 +36,7 @@ export class ForwardRecord implements FailurePolicy {
 }
 
 /** Returns smaller fallbacks: compressed, then without diagnostic headers. User data is kept. */
-function smallerForms(record: Copy["record"]): CopyForm[] {
+function smallerForms(record: ForwardedCopy["record"]): CopyForm[] {
   const all = record.headers as readonly Header[];
   const message = withoutHistory(all);
   const headers = { all, message, none: withoutMessage(message) };

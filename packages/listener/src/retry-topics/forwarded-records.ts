@@ -4,7 +4,7 @@ import type { Delivery, RawRecord } from "../delivery/delivery.ts";
 import type { Process } from "../delivery/work-queue.ts";
 import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
 
-export interface CopiesOptions {
+export interface RetryProcessorOptions {
   readonly clock: Clock;
   readonly groupId: string;
   /** The maximum delay of a record in this topic, counted from the forwarded record's timestamp. */
@@ -13,7 +13,12 @@ export interface CopiesOptions {
 }
 
 /** Processes the records of a retry topic, each at its due time and with its attempt number. */
-export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOptions): Process {
+export function retryTopicProcessor({
+  clock,
+  groupId,
+  delayMs,
+  process,
+}: RetryProcessorOptions): Process {
   return (delivery, worker) => {
     const { record } = delivery;
     if (isForOtherGroup(record, groupId)) return "done";
@@ -30,7 +35,7 @@ export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOption
 }
 
 /** Processes dead letters. The handler receives the original error, and attempts count from 1. */
-export function deadLetterCopies(groupId: string, process: Process): Process {
+export function deadLetterProcessor(groupId: string, process: Process): Process {
   return (delivery, worker) => {
     if (isForOtherGroup(delivery.record, groupId)) return "done";
     readFailure(delivery);

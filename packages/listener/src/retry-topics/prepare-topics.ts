@@ -6,7 +6,7 @@ import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 /** Poll interval while the metadata of a new topic propagates to the brokers. */
 const POLL_INTERVAL_MS = 100;
 const POLL_COUNT_MAX = 100;
-const SIZE_LIMIT = "max.message.bytes";
+const SIZE_LIMIT_KEY = "max.message.bytes";
 /** Space for the headers that a copy gains: the error, its stack trace and the origin. */
 const ADDED_HEADER_BYTES = 128 * 1024;
 
@@ -25,8 +25,10 @@ export interface TopicsToPrepare {
  * of each topic. If topics cannot be created, rejects with the commands that create them.
  */
 export function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, number>> {
-  const prepared = (lastChains.get(chain.kafka) ?? Promise.resolve()).then(() => prepare(chain));
-  lastChains.set(
+  const prepared = (lastPreparations.get(chain.kafka) ?? Promise.resolve()).then(() =>
+    prepare(chain),
+  );
+  lastPreparations.set(
     chain.kafka,
     prepared.catch(() => {}),
   );
@@ -37,25 +39,25 @@ export function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, numbe
  * Serializes the chains of one `Kafka`, whose requests share a connection anyway. Preparing twenty
  * concurrently makes V8 double its young generation, and an idle process keeps those 12 MB.
  */
-const lastChains = new WeakMap<Kafka, Promise<unknown>>();
+const lastPreparations = new WeakMap<Kafka, Promise<unknown>>();
 
 async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
   const { kafka, sources, suffixes, options } = chain;
   const { numPartitions, replicationFactor } = options;
-  const copies = sources.flatMap((source) =>
+  const derivedTopics = sources.flatMap((source) =>
     suffixes.map(({ suffix, configs }) => ({ source, name: source + suffix, configs })),
   );
-  const all = [...sources, ...copies.map(({ name }) => name)];
+  const all = [...sources, ...derivedTopics.map(({ name }) => name)];
   const counts = await partitionCounts(kafka, all);
   const create = async (topics: readonly NewTopic[]): Promise<void> => {
     const missing = topics.filter(({ name }) => !counts.has(name));
     if (missing.length === 0) return;
     await createTopics(chain, missing);
-    for (const [name, count] of await newPartitionCounts(kafka, missing)) counts.set(name, count);
+    for (const [name, count] of await awaitPartitionCounts(kafka, missing)) counts.set(name, count);
   };
   await create(sources.map((name) => ({ name, numPartitions, replicationFactor })));
   // Default to the source's partition count, so that retries have the same parallelism.
-  const missing = copies.filter(({ name }) => !counts.has(name));
+  const missing = derivedTopics.filter(({ name }) => !counts.has(name));
   const topicsWith = (limits?: SizeLimits): NewTopic[] =>
     missing.map(({ name, source, configs }) => ({
       name,
@@ -65,8 +67,8 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
     }));
   if (missing.length === 0) return counts;
 
-  const choices = [...(await sizeLimits(kafka, sources)), undefined];
-  await createWithFirstAccepted(choices, (limits) => create(topicsWith(limits)));
+  const limitCandidates = [...(await sizeLimits(kafka, sources)), undefined];
+  await createWithFirstAccepted(limitCandidates, (limits) => create(topicsWith(limits)));
   return counts;
 }
 
@@ -84,14 +86,17 @@ async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<Siz
     const limitsWith = (addedBytes: number): SizeLimits =>
       new Map(
         configs.map(({ name, entries }) => {
-          const bytes = Number(entries.get(SIZE_LIMIT)?.value) + addedBytes;
-          return [name, bytes > 0 ? { [SIZE_LIMIT]: String(Math.min(bytes, 2 ** 31 - 1)) } : {}];
+          const bytes = Number(entries.get(SIZE_LIMIT_KEY)?.value) + addedBytes;
+          return [
+            name,
+            bytes > 0 ? { [SIZE_LIMIT_KEY]: String(Math.min(bytes, 2 ** 31 - 1)) } : {},
+          ];
         }),
       );
     return [limitsWith(ADDED_HEADER_BYTES), limitsWith(0)];
   } catch (error) {
     kafka.logger.info(
-      `listener: new retry and dead-letter topics get the broker's default ${SIZE_LIMIT}, because ` +
+      `listener: new retry and dead-letter topics get the broker's default ${SIZE_LIMIT_KEY}, because ` +
         `that of ${sources.join(", ")} could not be read. ${messageOf(error)}`,
     );
     return [];
@@ -111,12 +116,12 @@ async function partitionCounts(
     if ([...failures.values()].some((each) => each.code !== "UNKNOWN_TOPIC_OR_PARTITION")) {
       throw error;
     }
-    const others = names.filter((_, index) => !failures.has(index));
-    return others.length === 0 ? new Map() : partitionCounts(kafka, others);
+    const existing = names.filter((_, index) => !failures.has(index));
+    return existing.length === 0 ? new Map() : partitionCounts(kafka, existing);
   }
 }
 
-async function newPartitionCounts(
+async function awaitPartitionCounts(
   kafka: Kafka,
   topics: readonly NewTopic[],
 ): Promise<Map<string, number>> {
@@ -130,20 +135,20 @@ async function newPartitionCounts(
 
 async function createTopics(chain: TopicsToPrepare, topics: readonly NewTopic[]): Promise<void> {
   if (chain.options.autoCreateTopics === false) {
-    throw missingTopics(chain, topics, new Error("autoCreateTopics is false."));
+    throw missingTopicsError(chain, topics, new Error("autoCreateTopics is false."));
   }
   try {
     await chain.kafka.admin().createTopics(topics);
   } catch (error) {
     // Another process may have created the topic concurrently.
-    const others = [...failuresOf(error).values()].filter(
+    const otherErrors = [...failuresOf(error).values()].filter(
       ({ code }) => code !== "TOPIC_ALREADY_EXISTS",
     );
-    if (others.length > 0) throw missingTopics(chain, topics, error);
+    if (otherErrors.length > 0) throw missingTopicsError(chain, topics, error);
   }
 }
 
-function missingTopics(
+function missingTopicsError(
   { listener }: TopicsToPrepare,
   topics: readonly NewTopic[],
   cause: unknown,

@@ -5,8 +5,8 @@ import type { Call, FailurePolicy } from "../delivery/attempts.ts";
 import type { ListenerOptions } from "../listener-options.ts";
 import type { RecordProcessing } from "../record-processing.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
-import { awaitPositions, commitPositions, type ReadTopics } from "./commit-positions.ts";
-import { deadLetterCopies, retriedCopies } from "./forwarded-records.ts";
+import { awaitPositions, commitPositions, type GroupTopics } from "./commit-positions.ts";
+import { deadLetterProcessor, retryTopicProcessor } from "./forwarded-records.ts";
 import { DeadLetterRetries } from "./dead-letter-retries.ts";
 import { findObsoleteTopics, type ObsoleteTopic } from "./obsolete-topics.ts";
 import { prepareTopics } from "./prepare-topics.ts";
@@ -41,9 +41,9 @@ export class RetryContainers {
   readonly #processing: RecordProcessing;
   readonly #call: Call;
   /** The containers that drain retry topics of an earlier backoff, by topic name. */
-  readonly #obsolete = new Map<string, ListenerContainer>();
+  readonly #obsoleteContainers = new Map<string, ListenerContainer>();
   /** Groups whose starting offsets `prepare` could not commit, because they have members. */
-  #uncommitted: readonly ReadTopics[] = [];
+  #uncommittedGroups: readonly GroupTopics[] = [];
 
   constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
     const { kafka, logger, events } = container;
@@ -66,7 +66,7 @@ export class RetryContainers {
   }
 
   get all(): readonly ListenerContainer[] {
-    return [...this.retries, ...this.#obsolete.values(), ...this.deadLetters];
+    return [...this.retries, ...this.#obsoleteContainers.values(), ...this.deadLetters];
   }
 
   /** Creates missing topics, and commits the starting offsets of the chain's groups. */
@@ -93,9 +93,11 @@ export class RetryContainers {
     const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
 
     // Members that start at the beginning skip nothing, and may commit much later.
-    const joinedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
-    this.#uncommitted =
-      spec === "earliest" ? [] : groups.slice(0, joinedCount).filter((_, at) => !committed[at]);
+    const autoStartedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
+    this.#uncommittedGroups =
+      spec === "earliest"
+        ? []
+        : groups.slice(0, autoStartedCount).filter((_, at) => !committed[at]);
   }
 
   /** Adds a container for each retry topic of an earlier backoff that needs draining. */
@@ -108,13 +110,13 @@ export class RetryContainers {
 
     for (const topic of await findObsoleteTopics(search)) {
       const name = topic.source + topic.suffix;
-      if (this.#obsolete.has(name)) continue;
+      if (this.#obsoleteContainers.has(name)) continue;
 
       kafka.logger.info(
         `listener ${listener}: draining ${name} (lag ${topic.lag}), a retry topic of an earlier backoff.`,
       );
       const container = this.#createRetryContainer(topic, [topic.source]);
-      this.#obsolete.set(name, container);
+      this.#obsoleteContainers.set(name, container);
       onAdded(topic, container);
     }
   }
@@ -122,13 +124,17 @@ export class RetryContainers {
   /** Starts the chain, then starts the source once no forwarded record can be skipped. */
   async start(source: Container, isStopped: () => boolean): Promise<void> {
     const startsDltHandler = this.#options.retryableTopic?.autoStartDltHandler !== false;
-    const containers = startsDltHandler ? this.all : [...this.retries, ...this.#obsolete.values()];
+    const containers = startsDltHandler
+      ? this.all
+      : [...this.retries, ...this.#obsoleteContainers.values()];
     const started = Promise.all(containers.map((each) => each.start()));
 
-    if (this.#uncommitted.length > 0) {
+    if (this.#uncommittedGroups.length > 0) {
       const { kafka } = this.#container;
       await started;
-      await Promise.all(this.#uncommitted.map((each) => awaitPositions(kafka, each, isStopped)));
+      await Promise.all(
+        this.#uncommittedGroups.map((each) => awaitPositions(kafka, each, isStopped)),
+      );
       if (isStopped()) return;
     }
 
@@ -142,7 +148,7 @@ export class RetryContainers {
   #createRetryContainer(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
     const { kafka, ordering, isBatch } = this.#container;
     const policy = new ForwardRecord(this.#topics, topic);
-    const process = retriedCopies({
+    const process = retryTopicProcessor({
       clock: kafka.runtime.clock,
       groupId: this.#groupId,
       delayMs: topic.delayMs,
@@ -175,7 +181,7 @@ export class RetryContainers {
         suffix,
         this.#sources,
         ordering,
-        deadLetterCopies(this.#groupId, process),
+        deadLetterProcessor(this.#groupId, process),
       ),
     );
   }

@@ -46,7 +46,7 @@ export interface Hop {
 
 export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
   const kept = [...record.headers].filter(([name]) =>
-    hop.isFirst ? !isOfChain(name) : !isRewritten(name),
+    hop.isFirst ? !isRetryChainHeader(name) : !isRewritten(name),
   );
   const { name, message, stack = "" } = hop.failure;
 
@@ -54,11 +54,13 @@ export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
     ...kept,
     // Spring writes its wrapper exception here and the cause in the next header. Naru has no
     // wrapper.
-    text(EXCEPTION_NAME, name),
-    text(EXCEPTION_CAUSE_NAME, name),
-    text(EXCEPTION_MESSAGE, message),
-    text(EXCEPTION_STACK_TRACE, stack),
-    ...(record.headers.get(ORIGINAL_TOPIC) && !hop.isFirst ? [] : originOf(record, hop.groupId)),
+    textHeader(EXCEPTION_NAME, name),
+    textHeader(EXCEPTION_CAUSE_NAME, name),
+    textHeader(EXCEPTION_MESSAGE, message),
+    textHeader(EXCEPTION_STACK_TRACE, stack),
+    ...(record.headers.get(ORIGINAL_TOPIC) && !hop.isFirst
+      ? []
+      : originHeadersOf(record, hop.groupId)),
     ...nextAttemptHeaders({
       firstWrittenMs: hop.isFirst ? record.timestamp : firstWrittenMs(record),
       attempt: hop.attempt,
@@ -123,18 +125,18 @@ export function isForOtherGroup({ topic, headers }: RawRecord, groupId: string):
 }
 
 export function groupHeader(topic: string, groupId: string): Header {
-  return text(NARU_GROUP, `${topic} ${groupId}`);
+  return textHeader(NARU_GROUP, `${topic} ${groupId}`);
 }
 
-function originOf(record: RawRecord, groupId: string): Header[] {
+function originHeadersOf(record: RawRecord, groupId: string): Header[] {
   const { topic, partition, offset, timestamp, timestampType } = record;
   return [
-    text(ORIGINAL_TOPIC, topic),
+    textHeader(ORIGINAL_TOPIC, topic),
     ["kafka_original-partition", int32(partition)],
     ["kafka_original-offset", int64(offset)],
     ["kafka_original-timestamp", int64(timestamp)],
-    text("kafka_original-timestamp-type", timestampType),
-    text(ORIGINAL_GROUP, groupId),
+    textHeader("kafka_original-timestamp-type", timestampType),
+    textHeader(ORIGINAL_GROUP, groupId),
   ];
 }
 
@@ -142,7 +144,7 @@ function isRewritten(name: string): boolean {
   return name.startsWith("kafka_exception-") || name === NARU_GROUP;
 }
 
-function isOfChain(name: string): boolean {
+function isRetryChainHeader(name: string): boolean {
   return (
     isRewritten(name) ||
     name.startsWith("kafka_original-") ||
@@ -151,7 +153,7 @@ function isOfChain(name: string): boolean {
   );
 }
 
-function text(name: string, value: string): Header {
+function textHeader(name: string, value: string): Header {
   return [name, Buffer.from(value)];
 }
 

@@ -1,6 +1,6 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
 import type { Logger } from "@naru/runtime";
-import { randomized } from "../backoff.ts";
+import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
@@ -45,10 +45,10 @@ export class RetryTopics {
   }
 
   /** Decides where a failed record goes and builds its copy, without sending it. */
-  decide(record: RawRecord, failed: Omit<FailedAttempt, "ageMs">): RoutingDecision {
+  decide(record: RawRecord, failedAttempt: Omit<FailedAttempt, "ageMs">): RoutingDecision {
     const { kafka, groupId, retryableTopic } = this.options;
     const { clock, random } = kafka.runtime;
-    const { from, attempt, thrown } = failed;
+    const { from, attempt, thrown } = failedAttempt;
 
     const nowMs = clock.nowMs();
     const ageMs = nowMs - (from === undefined ? record.timestamp : firstWrittenMs(record));
@@ -57,7 +57,7 @@ export class RetryTopics {
     const failure = failureOf(thrown);
     const delayMs =
       next.kind === "retry"
-        ? randomized(next.topic.delayMs, retryableTopic.backoff ?? {}, random)
+        ? withJitter(next.topic.delayMs, retryableTopic.backoff ?? {}, random)
         : 0;
     const isDead = next.kind === "dead";
     if (next.topic === undefined)
@@ -72,7 +72,7 @@ export class RetryTopics {
       dueMs: nowMs + delayMs,
       isFirst: from === undefined,
     });
-    const partition = this.#partition(topic, record.partition);
+    const partition = this.#targetPartition(topic, record.partition);
     const { key, value } = record.raw;
     const copy = { topic, partition, key, value, headers };
     return { record, failure, attempt, isDead, delayMs, copy };
@@ -100,7 +100,7 @@ export class RetryTopics {
   }
 
   /** Keeps the partition number, as Spring does. If it does not exist, the producer chooses one. */
-  #partition(topic: string, partition: number): number | undefined {
+  #targetPartition(topic: string, partition: number): number | undefined {
     return partition < (this.partitionCounts.get(topic) ?? 0) ? partition : undefined;
   }
 }

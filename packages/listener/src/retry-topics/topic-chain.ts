@@ -12,7 +12,7 @@ import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 //
 // The group of each topic has the same suffix as the topic.
 
-const ATTEMPTS = 3;
+const DEFAULT_ATTEMPTS = 3;
 /** The largest attempt number that the retry_topic-attempts header may hold. */
 export const ATTEMPTS_MAX = 32_767;
 
@@ -44,7 +44,7 @@ export interface TopicChain {
 }
 
 export function topicChain(options: RetryableTopicOptions): TopicChain {
-  const { attempts = ATTEMPTS, backoff = {} } = options;
+  const { attempts = DEFAULT_ATTEMPTS, backoff = {} } = options;
   const delays = delaysOf(backoff, attempts - 1);
   return {
     attempts,
@@ -60,41 +60,44 @@ function retrySuffixOf(options: RetryableTopicOptions): string {
 
 function retryTopics(delays: readonly number[], options: RetryableTopicOptions): RetryTopic[] {
   const suffix = retrySuffixOf(options);
-  const isShared = options.sameIntervalTopicReuseStrategy !== "MULTIPLE_TOPICS";
+  const reusesTopics = options.sameIntervalTopicReuseStrategy !== "MULTIPLE_TOPICS";
   const counts = new Map<number, number>();
   for (const delayMs of delays) counts.set(delayMs, (counts.get(delayMs) ?? 0) + 1);
   const countOf = (delayMs: number): number => counts.get(delayMs)!;
 
-  const reuses = isShared && delays.length > 1 ? countOf(delays.at(-1)!) - 1 : 0;
-  const topics = delays.slice(0, delays.length - reuses);
+  const reuseCount = reusesTopics && delays.length > 1 ? countOf(delays.at(-1)!) - 1 : 0;
+  const topicDelays = delays.slice(0, delays.length - reuseCount);
 
   const isByIndex =
     isRandomized(options.backoff ?? {}) ||
     options.topicSuffixingStrategy === "SUFFIX_WITH_INDEX_VALUE" ||
     (delays.length > 1 && countOf(delays[0]!) === delays.length);
 
-  return topics.map((delayMs, index) => {
+  return topicDelays.map((delayMs, index) => {
     const isRepeated = countOf(delayMs) > 1;
     const number = isByIndex ? index : delayMs;
     const repetition =
-      !isByIndex && !isShared && isRepeated ? `-${index - delays.indexOf(delayMs)}` : "";
+      !isByIndex && !reusesTopics && isRepeated ? `-${index - delays.indexOf(delayMs)}` : "";
     return {
-      suffix: isShared && topics.length === 1 ? suffix : `${suffix}-${number}${repetition}`,
+      suffix:
+        reusesTopics && topicDelays.length === 1 ? suffix : `${suffix}-${number}${repetition}`,
       delayMs,
-      isReused: isShared && isRepeated,
+      isReused: reusesTopics && isRepeated,
     };
   });
 }
 
 /** Returns why the options do not give a valid chain, or undefined if they do. */
 export function chainProblem(options: RetryableTopicOptions): string | undefined {
-  const { attempts = ATTEMPTS, backoff = {} } = options;
+  const { attempts = DEFAULT_ATTEMPTS, backoff = {} } = options;
   // Spring reads a larger attempt number as 1, and would restart the count.
   if (attempts > ATTEMPTS_MAX) return `attempts is ${attempts}, expected at most ${ATTEMPTS_MAX}.`;
   const { retries, deadLetters } = topicChain(options);
-  const tooLong = delaysOf(backoff, attempts - 1).findIndex((each) => !Number.isSafeInteger(each));
-  if (tooLong >= 0) {
-    return `the delay before attempt ${tooLong + 2} would be unbounded. Set backoff.maxDelay.`;
+  const unboundedIndex = delaysOf(backoff, attempts - 1).findIndex(
+    (each) => !Number.isSafeInteger(each),
+  );
+  if (unboundedIndex >= 0) {
+    return `the delay before attempt ${unboundedIndex + 2} would be unbounded. Set backoff.maxDelay.`;
   }
   const suffixes = new Set<string>();
   const duplicate = [...retries, ...deadLetters].find(({ suffix }) => {

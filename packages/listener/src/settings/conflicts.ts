@@ -6,13 +6,13 @@ import type { ListenerSettings } from "./listener-settings.ts";
 import { validateOptions } from "./option-rules.ts";
 import { isValidSubscription, sharedTopic } from "./subscription.ts";
 
-type Conflict = (
+type ConflictCheck = (
   listener: ListenerSettings,
   others: readonly ListenerSettings[],
 ) => ConfigProblem | undefined;
 
 /** Checks for settings that conflict with each other or with those of other listeners. */
-const conflicts: readonly Conflict[] = [
+const conflictChecks: readonly ConflictCheck[] = [
   ({ topics }) =>
     isValidSubscription(topics)
       ? undefined
@@ -28,11 +28,11 @@ const conflicts: readonly Conflict[] = [
     for (const other of others.filter((each) => each.groupId === groupId)) {
       const topic = sharedTopic(topics, other.topics);
       if (topic === undefined) continue;
-      const fact = `listener '${other.id}' already reads ${topic} in group ${groupId}`;
+      const overlapText = `listener '${other.id}' already reads ${topic} in group ${groupId}`;
       return {
         key: "groupId",
         problem:
-          `${fact}, so each listener would receive only some of the records. Use a different ` +
+          `${overlapText}, so each listener would receive only some of the records. Use a different ` +
           "group for one of them.",
       };
     }
@@ -41,14 +41,14 @@ const conflicts: readonly Conflict[] = [
 
   (listener) => {
     if (listener.retryableTopic === undefined) return undefined;
-    const blocker = noRetryTopics(listener);
+    const blocker = noRetryTopicsReason(listener);
     if (blocker === undefined) return undefined;
     return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${blocker}` };
   },
 
   ({ retryableTopic }) => {
-    const isReadable = validateOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
-    const problem = isReadable ? chainProblem(retryableTopic ?? {}) : undefined;
+    const isValid = validateOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
+    const problem = isValid ? chainProblem(retryableTopic ?? {}) : undefined;
     if (problem === undefined) return undefined;
     return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };
   },
@@ -116,7 +116,7 @@ const conflicts: readonly Conflict[] = [
 ];
 
 /** Returns why a listener cannot use retry topics, or undefined if it can. */
-export function noRetryTopics({
+export function noRetryTopicsReason({
   topics,
   groupId,
   retry,
@@ -162,5 +162,5 @@ export function findConflicts(
   listener: ListenerSettings,
   others: readonly ListenerSettings[],
 ): ConfigProblem[] {
-  return conflicts.flatMap((conflict) => conflict(listener, others) ?? []);
+  return conflictChecks.flatMap((check) => check(listener, others) ?? []);
 }

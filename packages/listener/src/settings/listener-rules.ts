@@ -7,13 +7,13 @@ import type {
 import {
   anyOptions,
   callback,
-  classes,
+  classList,
   flag,
-  numberFrom,
+  numberAtLeast,
   oneOf,
   optionsOf,
   text,
-  texts,
+  stringList,
   wholeNumber,
   type OptionRule,
   type OptionRules,
@@ -21,7 +21,7 @@ import {
 
 const backoffRules: OptionRules<Backoff> = {
   delay: wholeNumber(0),
-  multiplier: numberFrom(0),
+  multiplier: numberAtLeast(0),
   maxDelay: wholeNumber(0),
   random: flag,
   jitter: wholeNumber(0),
@@ -30,22 +30,22 @@ const backoffRules: OptionRules<Backoff> = {
 /** In Kafka and Spring, -1 selects the broker's default. */
 const replicas: OptionRule = {
   expected: "an integer of at least 1, or -1",
-  holds: (value) => value === -1 || wholeNumber(1).holds(value),
+  isValid: (value) => value === -1 || wholeNumber(1).isValid(value),
 };
 
 const topicConfigs: OptionRule = {
   expected: 'an object of strings, such as { "retention.ms": "86400000" }',
-  holds: (value) =>
-    anyOptions.holds(value) &&
+  isValid: (value) =>
+    anyOptions.isValid(value) &&
     Object.values(value as object).every((each) => typeof each === "string"),
 };
 
 const routes: OptionRule = {
   expected: "a list of { suffix, exceptions }",
-  holds: (value) =>
+  isValid: (value) =>
     Array.isArray(value) &&
     value.every((each: Partial<DeadLetterRoute> | null) => {
-      return text.holds(each?.suffix) && classes.holds(each?.exceptions);
+      return text.isValid(each?.suffix) && classList.isValid(each?.exceptions);
     }),
 };
 
@@ -58,10 +58,10 @@ export const retryableTopicRules: OptionRules<RetryableTopicOptions> = {
   replicationFactor: replicas,
   retryTopicConfigs: topicConfigs,
   dltTopicConfigs: topicConfigs,
-  include: classes,
-  includeNames: texts,
-  exclude: classes,
-  excludeNames: texts,
+  include: classList,
+  includeNames: stringList,
+  exclude: classList,
+  excludeNames: stringList,
   traversingCauses: flag,
   retryTopicSuffix: text,
   dltTopicSuffix: text,

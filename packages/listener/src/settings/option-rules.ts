@@ -4,9 +4,9 @@ import { suggestKey, type ConfigProblem } from "@naru/config";
 export interface OptionRule {
   /** The expected value, as worded in an error: "an integer of at least 1". */
   readonly expected: string;
-  readonly holds: (value: unknown) => boolean;
+  readonly isValid: (value: unknown) => boolean;
   /** The rules for the properties of an object option. */
-  readonly inner?: Readonly<Record<string, OptionRule>>;
+  readonly nestedRules?: Readonly<Record<string, OptionRule>>;
 }
 
 /** One rule for each option. A missing rule is a compile error. */
@@ -14,60 +14,60 @@ export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionR
 
 export const text: OptionRule = {
   expected: "a non-empty string",
-  holds: (value) => typeof value === "string" && value !== "",
+  isValid: (value) => typeof value === "string" && value !== "",
 };
 
 export const flag: OptionRule = {
   expected: "true or false",
-  holds: (value) => typeof value === "boolean",
+  isValid: (value) => typeof value === "boolean",
 };
 
 export const callback: OptionRule = {
   expected: "a function",
-  holds: (value) => typeof value === "function",
+  isValid: (value) => typeof value === "function",
 };
 
 /** A list of error classes. */
-export const classes: OptionRule = {
+export const classList: OptionRule = {
   expected: "a list of classes",
-  holds: (value) => Array.isArray(value) && value.every((each) => typeof each === "function"),
+  isValid: (value) => Array.isArray(value) && value.every((each) => typeof each === "function"),
 };
 
-export const texts: OptionRule = {
+export const stringList: OptionRule = {
   expected: "a list of names",
-  holds: (value) => Array.isArray(value) && value.every((each) => text.holds(each)),
+  isValid: (value) => Array.isArray(value) && value.every((each) => text.isValid(each)),
 };
 
 export function wholeNumber(min: number): OptionRule {
   return {
     expected: `an integer of at least ${min}`,
-    holds: (value) => Number.isSafeInteger(value) && (value as number) >= min,
+    isValid: (value) => Number.isSafeInteger(value) && (value as number) >= min,
   };
 }
 
-export function numberFrom(min: number): OptionRule {
+export function numberAtLeast(min: number): OptionRule {
   return {
     expected: `a number of at least ${min}`,
-    holds: (value) => typeof value === "number" && value >= min,
+    isValid: (value) => typeof value === "number" && value >= min,
   };
 }
 
 export function oneOf(...values: readonly string[]): OptionRule {
   return {
     expected: values.map((each) => `"${each}"`).join(" or "),
-    holds: (value) => values.includes(value as string),
+    isValid: (value) => values.includes(value as string),
   };
 }
 
 /** Returns a rule for an object with nested options. */
-export function optionsOf<Options>(inner: OptionRules<Options>): OptionRule {
-  return { ...anyOptions, inner };
+export function optionsOf<Options>(nestedRules: OptionRules<Options>): OptionRule {
+  return { ...anyOptions, nestedRules };
 }
 
 /** An object whose properties are validated elsewhere. */
 export const anyOptions: OptionRule = {
   expected: "an object",
-  holds: (value) => typeof value === "object" && value !== null && !Array.isArray(value),
+  isValid: (value) => typeof value === "object" && value !== null && !Array.isArray(value),
 };
 
 /** Validates each option against its rule. An undefined option counts as unset. */
@@ -76,9 +76,9 @@ export function validateOptions(
   rules: Readonly<Record<string, OptionRule>>,
   path = "",
 ): ConfigProblem[] {
-  const set = Object.entries(options).filter(([, value]) => value !== undefined);
+  const definedEntries = Object.entries(options).filter(([, value]) => value !== undefined);
 
-  return set.flatMap(([name, value]) => {
+  return definedEntries.flatMap(([name, value]) => {
     const key = path + name;
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
     if (rule === undefined) {
@@ -86,10 +86,12 @@ export function validateOptions(
       const hint = nearest === undefined ? "" : ` Did you mean ${path}${nearest}?`;
       return { key, problem: `${key} is not a known option.${hint}` };
     }
-    if (!rule.holds(value)) {
+    if (!rule.isValid(value)) {
       return { key, problem: `${key} is ${describeValue(value)}, expected ${rule.expected}.` };
     }
-    return rule.inner === undefined ? [] : validateOptions(value as object, rule.inner, `${key}.`);
+    return rule.nestedRules === undefined
+      ? []
+      : validateOptions(value as object, rule.nestedRules, `${key}.`);
   });
 }
 

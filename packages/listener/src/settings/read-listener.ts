@@ -4,7 +4,7 @@ import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
 import { shareConsumerOptions } from "../share/share-group-setup.ts";
-import { findConflicts, findShareConflicts, noRetryTopics } from "./conflicts.ts";
+import { findConflicts, findShareConflicts, noRetryTopicsReason } from "./conflicts.ts";
 import { listenerRules } from "./listener-rules.ts";
 import {
   defaultSettings,
@@ -26,7 +26,7 @@ export interface ListenCall {
 }
 
 /** Validates a `listen` call and applies defaults. Throws a ConfigError that lists all errors. */
-export function readListener(call: ListenCall): ListenerSettings {
+export function resolveListenerSettings(call: ListenCall): ListenerSettings {
   const { kafka, options, handler, common, others } = call;
   const topics = subscriptionOf(call.topics);
   const groupId = options.groupId ?? common.groupId ?? kafka.defaults.consumer?.groupId;
@@ -57,11 +57,12 @@ function defaultsFor(
   { common, handler }: Pick<ListenCall, "common" | "handler">,
 ): typeof defaultSettings & ListenerOptions {
   const shared = { ...definedOptions(common) };
-  if (noRetryTopics({ ...userOptions, groupId: userOptions.groupId }) !== undefined)
+  if (noRetryTopicsReason({ ...userOptions, groupId: userOptions.groupId }) !== undefined)
     delete shared.retryableTopic;
   const { groupId, ordering = "partition" } = userOptions;
-  const canCommit = groupId !== undefined && ordering === "partition" && !(handler instanceof URL);
-  if (!canCommit) delete shared.transactional;
+  const supportsTransactions =
+    groupId !== undefined && ordering === "partition" && !(handler instanceof URL);
+  if (!supportsTransactions) delete shared.transactional;
   const isTransactional = userOptions.transactional ?? shared.transactional;
   return { ...(isTransactional === true ? transactionalSettings : defaultSettings), ...shared };
 }

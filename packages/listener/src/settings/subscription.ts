@@ -28,11 +28,12 @@ export function isValidSubscription({ names, pattern }: Subscription): boolean {
 
 /** Returns a topic or pattern that both subscriptions read, or undefined if none is known. */
 export function sharedTopic(subscription: Subscription, other: Subscription): string | undefined {
-  const isRead = (name: string, by: Subscription): boolean =>
-    by.names.includes(name) || (by.pattern !== undefined && name.search(by.pattern) >= 0);
+  const isSubscribed = (name: string, candidate: Subscription): boolean =>
+    candidate.names.includes(name) ||
+    (candidate.pattern !== undefined && name.search(candidate.pattern) >= 0);
   const name =
-    subscription.names.find((each) => isRead(each, other)) ??
-    other.names.find((each) => isRead(each, subscription));
+    subscription.names.find((each) => isSubscribed(each, other)) ??
+    other.names.find((each) => isSubscribed(each, subscription));
   if (name !== undefined || subscription.pattern === undefined) return name;
   return String(subscription.pattern) === String(other.pattern)
     ? String(subscription.pattern)

@@ -40,7 +40,7 @@ export class BlockedPartitions {
       });
   }
 
-  delivered(topicPartition: TopicPartition): void {
+  onDelivered(topicPartition: TopicPartition): void {
     this.#active.add(nameOf(topicPartition));
     this.#schedule();
   }

@@ -32,13 +32,13 @@ export class FailureBackpressure {
   }
 
   /** Records the first failure of a job that stays locked. */
-  failed({ isLast, delivery }: Job): void {
+  recordFailure({ isLastDelivery, delivery }: Job): void {
     // A `Hold` is no sign of an outage.
-    if (delivery.failure?.name === "Hold" && !isLast) return;
+    if (delivery.failure?.name === "Hold" && !isLastDelivery) return;
 
     this.#failedCount += 1;
     const excess = Math.max(0, this.#failedCount - this.#toleratedCount);
-    this.#delayMs = isLast
+    this.#delayMs = isLastDelivery
       ? LAST_DELIVERY_DELAY_MS
       : Math.min(DELAY_MS_MAX, excess * DELAY_STEP_MS);
     this.restartDelay();

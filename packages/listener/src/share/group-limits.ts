@@ -5,7 +5,7 @@ import type { Call } from "../delivery/attempts.ts";
 import { Reject } from "../hold-and-reject.ts";
 import { deliveryCountOf } from "../listener-record.ts";
 
-const KEY = "share.delivery.count.limit";
+const DELIVERY_LIMIT_KEY = "share.delivery.count.limit";
 const MAX_AGE_MS = 60_000;
 
 /** The limits of a share group. They have Kafka's defaults until they are read. */
@@ -34,10 +34,10 @@ export class GroupLimits {
     if (nowMs < this.#readAtMs + MAX_AGE_MS) return;
     this.#readAtMs = nowMs;
 
-    const subject = `listener: reading ${KEY} of group ${name}`;
+    const subject = `listener: reading ${DELIVERY_LIMIT_KEY} of group ${name}`;
     try {
       const [config] = await this.#kafka.admin().describeConfigs([{ type: "group", name }]);
-      const limit = Number(config?.entries.get(KEY)?.value);
+      const limit = Number(config?.entries.get(DELIVERY_LIMIT_KEY)?.value);
       if (!(limit > 1)) throw new Error("The broker does not report it.");
       this.deliveryCountLimit = limit;
       this.lockWindow = Number(
@@ -49,7 +49,7 @@ export class GroupLimits {
       advise(
         { logger },
         "NARU_SHARE_LIMIT_UNKNOWN",
-        `listener: cannot read ${KEY} of group ${name}, assuming ${this.deliveryCountLimit}. With a lower limit, ` +
+        `listener: cannot read ${DELIVERY_LIMIT_KEY} of group ${name}, assuming ${this.deliveryCountLimit}. With a lower limit, ` +
           `a record can be archived without a dead letter or an event. ${messageOf(error)}`,
       );
     }
@@ -59,22 +59,22 @@ export class GroupLimits {
    * Returns whether this is a redelivery, and at most one later delivery can call the handler. A
    * job that waits behind a crashing job loses one late delivery, and runs first on the next.
    */
-  isLate(deliveryCount: number): boolean {
+  isNearDeliveryLimit(deliveryCount: number): boolean {
     const lastHandled = this.deliveryCountLimit - (this.hasDeadLetters ? 1 : 0);
     return deliveryCount >= Math.max(2, lastHandled - 1);
   }
 
   /** Returns whether the broker archives the record if this delivery ends without a result. */
-  isLast(deliveryCount: number): boolean {
+  isLastDelivery(deliveryCount: number): boolean {
     return deliveryCount >= this.deliveryCountLimit;
   }
 
   /** Wraps a handler call so that a record's last delivery only writes its dead letter. */
-  rejectingLast(call: Call): Call {
+  rejectOnLastDelivery(call: Call): Call {
     return (delivery) => {
-      if (!this.isLast(deliveryCountOf(delivery.record) ?? 0)) return call(delivery);
+      if (!this.isLastDelivery(deliveryCountOf(delivery.record) ?? 0)) return call(delivery);
       throw new Reject(
-        `the record has reached ${KEY} (${this.deliveryCountLimit}). Its earlier deliveries ended without ` +
+        `the record has reached ${DELIVERY_LIMIT_KEY} (${this.deliveryCountLimit}). Its earlier deliveries ended without ` +
           "a result, for example because the process crashed.",
       );
     };

@@ -34,7 +34,7 @@ export class HandlerQueue {
   readonly #waiting = new Set<Job>();
   readonly #running = new Set<Job>();
   readonly #firstAttempts = new Set<Job>();
-  readonly #suspects = new Set<Job>();
+  readonly #crashSuspects = new Set<Job>();
   #blockCount = 0;
   #isYielding = false;
 
@@ -46,7 +46,7 @@ export class HandlerQueue {
   get demand(): number {
     if (this.isPaused || this.#blockCount > 0) return 0;
     const freeCount = this.#options.concurrency - this.#running.size - this.#waiting.size;
-    if (freeCount > 0 && this.#suspects.size === 0) return freeCount;
+    if (freeCount > 0 && this.#crashSuspects.size === 0) return freeCount;
     // Retries that occupy every slot must not starve the records behind them.
     return this.#waiting.size > 0 && this.#firstAttempts.size === 0 ? 1 : 0;
   }
@@ -54,11 +54,11 @@ export class HandlerQueue {
   add(job: Job): void {
     this.#waiting.add(job);
     if (!job.hasFailed) this.#firstAttempts.add(job);
-    if (job.isLate && !job.hasFailed) this.#suspects.add(job);
+    if (job.isNearDeliveryLimit && !job.hasFailed) this.#crashSuspects.add(job);
   }
 
   remove(job: Job): void {
-    for (const jobs of [this.#waiting, this.#running, this.#firstAttempts, this.#suspects])
+    for (const jobs of [this.#waiting, this.#running, this.#firstAttempts, this.#crashSuspects])
       jobs.delete(job);
   }
 
@@ -91,7 +91,7 @@ export class HandlerQueue {
     const { concurrency, reader } = this.#options;
     if (this.#running.size >= concurrency) return undefined;
 
-    const [suspect] = [...this.#suspects].sort(compareSuspects);
+    const [suspect] = [...this.#crashSuspects].sort(compareSuspects);
     const [oldest] = this.#waiting;
     if (suspect === undefined) return oldest;
 

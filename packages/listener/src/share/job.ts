@@ -12,11 +12,11 @@ export class Job {
   readonly delivery: Delivery;
   readonly records: readonly AcquiredRecord[];
   readonly sizeBytes: number;
-  readonly isLate: boolean;
-  readonly isLast: boolean;
+  readonly isNearDeliveryLimit: boolean;
+  readonly isLastDelivery: boolean;
   hasFailed = false;
   isRunning = false;
-  backoff: Timer | undefined;
+  backoffTimer: Timer | undefined;
   readonly #limits: GroupLimits;
 
   constructor(delivery: Delivery, limits: GroupLimits) {
@@ -24,8 +24,8 @@ export class Job {
     this.delivery = delivery;
     this.records = recordsOf(delivery) as readonly AcquiredRecord[];
     this.sizeBytes = this.records.reduce((sum, record) => sum + sizeOf(record), 0);
-    this.isLate = limits.isLate(this.record.deliveryCount);
-    this.isLast = limits.isLast(this.record.deliveryCount);
+    this.isNearDeliveryLimit = limits.isNearDeliveryLimit(this.record.deliveryCount);
+    this.isLastDelivery = limits.isLastDelivery(this.record.deliveryCount);
   }
 
   get record(): AcquiredRecord {
@@ -35,7 +35,8 @@ export class Job {
   /** Whether this is the first delivery, and the second would not be a late one. */
   get hasSpareDelivery(): boolean {
     return (
-      this.records.every(({ deliveryCount }) => deliveryCount === 1) && !this.#limits.isLate(2)
+      this.records.every(({ deliveryCount }) => deliveryCount === 1) &&
+      !this.#limits.isNearDeliveryLimit(2)
     );
   }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deferred, type Deferred } from "@naru/runtime";
-import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
+import { recordsOf, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 import type { Outcome } from "../delivery/work-queue.ts";
 import { Hold } from "../hold-and-reject.ts";
@@ -201,7 +201,7 @@ test("a batch is sorted, omits records near the delivery limit, and retries fail
   run({ isBatch: true, concurrency: 2 }, async (member) => {
     assert.deepEqual(await member.acquire([3], [1, 2], [9, 4], [2], [4]), ["run 9"]);
     assert.deepEqual(await member.end(9, "stop"), ["release 9", "run 1,2,3,4"]);
-    const remaining = singlesOf(member.calls.get(1)!.delivery).slice(1, 3);
+    const remaining = splitByRecord(member.calls.get(1)!.delivery).slice(1, 3);
     const verdict = { retryAtMs: 0 };
     const steps = await member.end(1, { remaining, verdict });
     assert.deepEqual(steps.toSorted(), ["accept 1", "accept 4", "run 2", "run 3"]);
@@ -210,7 +210,7 @@ test("a batch is sorted, omits records near the delivery limit, and retries fail
 test("a batch in which every record fails does not count as a success", () =>
   run({ isBatch: true }, async (member) => {
     await member.acquire([1], [2]);
-    const remaining = singlesOf(member.calls.get(1)!.delivery);
+    const remaining = splitByRecord(member.calls.get(1)!.delivery);
     assert.deepEqual(await member.end(1, { remaining, verdict: { retryAtMs: 60_000 } }), []);
     assert.equal(member.deliveries.demand, 0);
   }));

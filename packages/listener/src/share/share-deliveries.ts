@@ -84,7 +84,7 @@ export class ShareDeliveries {
     const batch: AcquiredRecord[] = [];
     this.#backpressure.restartDelay();
     for (const record of records) {
-      if (isBatch && !limits.isLate(record.deliveryCount)) batch.push(record);
+      if (isBatch && !limits.isNearDeliveryLimit(record.deliveryCount)) batch.push(record);
       else this.#onAcquired([record]);
     }
     if (batch.length > 0) this.#onAcquired(batch.toSorted((a, b) => a.offset - b.offset));
@@ -114,12 +114,12 @@ export class ShareDeliveries {
 
   #onAcquired(records: readonly AcquiredRecord[]): void {
     const { kafka, name, events } = this.#options;
-    const job = this.#open(new Delivery(records[0]!, { records }, records.at(-1)!.offset + 1));
+    const job = this.#createJob(new Delivery(records[0]!, { records }, records.at(-1)!.offset + 1));
     const { record } = job;
     // A handler could crash the process before the dead letter is written.
     if (this.#isDeadLetter(job)) return void this.#queue.block(this.#attempt(job));
     this.#queue.add(job);
-    if (job.isLast) {
+    if (job.isLastDelivery) {
       kafka.logger.warn(
         `listener ${name}: ${job.name} has reached share.delivery.count.limit (${record.deliveryCount}). ` +
           "The broker archives it if this process stops before the handler succeeds.",
@@ -129,7 +129,7 @@ export class ShareDeliveries {
     this.#releaseIfDue(job);
   }
 
-  #open(delivery: Delivery): Job {
+  #createJob(delivery: Delivery): Job {
     const job = new Job(delivery, this.#options.limits);
     this.jobs.add(job);
     this.#sizeBytes += job.sizeBytes;
@@ -156,25 +156,26 @@ export class ShareDeliveries {
     if (outcome !== "done") dropCopies(delivery);
     if (typeof outcome === "object" && "remaining" in outcome) {
       const failed = new Set(outcome.remaining.map(({ record }) => record));
-      for (const each of outcome.remaining) this.#apply(this.#open(each), outcome.verdict);
+      for (const each of outcome.remaining)
+        this.#applyVerdict(this.#createJob(each), outcome.verdict);
       this.#accept(
         job,
         job.records.filter((record) => !failed.has(record)),
       );
-    } else this.#apply(job, outcome);
+    } else this.#applyVerdict(job, outcome);
     this.advance();
   }
 
-  #apply(job: Job, verdict: Verdict): void {
+  #applyVerdict(job: Job, verdict: Verdict): void {
     if (verdict === "done") return this.#accept(job, job.records);
     if (verdict === "stop" || !job.isLocked) {
       return this.#release(job, toError(job.record.lock.error ?? "its lock was lost."));
     }
     const { clock } = this.#options.kafka.runtime;
     this.#queue.remove(job);
-    if (!job.hasFailed) this.#backpressure.failed(job);
+    if (!job.hasFailed) this.#backpressure.recordFailure(job);
     job.hasFailed = true;
-    job.backoff = clock.schedule(Math.max(0, verdict.retryAtMs - clock.monotonicMs()), () => {
+    job.backoffTimer = clock.schedule(Math.max(0, verdict.retryAtMs - clock.monotonicMs()), () => {
       if (this.#isDeadLetter(job)) void this.#attempt(job);
       else if (this.#phase === "running") this.#queue.add(job);
       this.advance();
@@ -187,7 +188,8 @@ export class ShareDeliveries {
     for (const { lock } of records) lock.acknowledge("accept");
     if (records.length > 0) this.#backpressure.reset();
     // A crash before the confirmation would archive or dead-letter a finished job.
-    if (job.isLate && records.length > 0) void this.#queue.block(job.record.lock.result());
+    if (job.isNearDeliveryLimit && records.length > 0)
+      void this.#queue.block(job.record.lock.result());
   }
 
   #releaseIfDue(job: Job): void {
@@ -213,25 +215,25 @@ export class ShareDeliveries {
     const { kafka, name, events } = this.#options;
     this.#remove(job);
     for (const { lock } of job.records) lock.acknowledge("release");
-    if (!job.isLast) return;
+    if (!job.isLastDelivery) return;
     // A new partition leader does not count the interrupted delivery.
-    const isCertain = hasCode(reason, "CLOSED");
+    const isArchived = hasCode(reason, "CLOSED");
     kafka.logger.error(
-      `listener ${name}: ${job.name} ${isCertain ? "is" : "may be"} archived unprocessed, because ` +
+      `listener ${name}: ${job.name} ${isArchived ? "is" : "may be"} archived unprocessed, because ` +
         `its last delivery ended without a result: ${reason.message}`,
     );
     const error = job.delivery.failure ?? failureOf(reason);
-    if (isCertain) events.emit("dead", { record: job.record, error, topic: undefined });
+    if (isArchived) events.emit("dead", { record: job.record, error, topic: undefined });
   }
 
   #remove(job: Job): void {
     this.jobs.delete(job);
     this.#queue.remove(job);
     this.#sizeBytes -= job.sizeBytes;
-    job.backoff?.cancel();
+    job.backoffTimer?.cancel();
   }
 
-  #isDeadLetter({ isLast }: Job): boolean {
-    return isLast && this.#options.limits.hasDeadLetters;
+  #isDeadLetter({ isLastDelivery }: Job): boolean {
+    return isLastDelivery && this.#options.limits.hasDeadLetters;
   }
 }

@@ -9,13 +9,13 @@ export function shareConsumerOptions(
   kafka: Kafka,
   consumer: ConsumerOptions,
 ): ShareConsumerOptions {
-  const { autoOffsetReset: _reset, isolationLevel: _level, ...keys } = consumer;
-  const configured = Object.entries(keys).filter(([, value]) => value !== undefined);
+  const { autoOffsetReset: _reset, isolationLevel: _level, ...otherOptions } = consumer;
+  const configured = Object.entries(otherOptions).filter(([, value]) => value !== undefined);
   return {
     ...shareDefaults(kafka.defaults.consumer),
     // An expired lock would use up a delivery attempt. handlerTimeoutMs limits a handler instead.
     maxLockRenewalMs: Number.MAX_SAFE_INTEGER,
-    ...(Object.fromEntries(configured) as typeof keys as ShareConsumerOptions),
+    ...(Object.fromEntries(configured) as typeof otherOptions as ShareConsumerOptions),
     shareAcknowledgementMode: "explicit",
   };
 }

@@ -156,7 +156,7 @@ export class ShareListenerConsumer {
     for (let records = take(); records.length > 0; records = take()) {
       this.#failureCount = 0;
       this.#outages.recovered(`listener ${this.#options.name}`);
-      this.blocked.delivered(records[0]!);
+      this.blocked.onDelivered(records[0]!);
       this.deliveries.add(records);
     }
     try {

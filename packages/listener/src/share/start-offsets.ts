@@ -24,7 +24,7 @@ export async function setStartOffsets(
   if (allowAutoCreateTopics && spec === "latest") await autoCreate(kafka, topics);
   for (const topic of topics) {
     try {
-      if (await setTopic(kafka, { groupId, topic, spec })) continue;
+      if (await setTopicStartOffsets(kafka, { groupId, topic, spec })) continue;
     } catch (error) {
       // The group has members, or the topic is missing. Joining reports any other problem.
       kafka.logger.debug(`listener: the broker sets the start of ${topic}. ${messageOf(error)}`);
@@ -50,7 +50,7 @@ export async function awaitStartOffsets(
       await clock.after(RETRY_MS, signal);
       offsets = await offsetsOf(kafka, { groupId, topic }, signal);
     }
-    if (startedCount(offsets) < partitions.length)
+    if (countWithStartOffset(offsets) < partitions.length)
       throw new Error("The broker has not stored one.");
   };
 
@@ -79,7 +79,7 @@ async function autoCreate(kafka: Kafka, topics: readonly string[]): Promise<void
 }
 
 /** Returns whether every partition now has a start offset. */
-async function setTopic(
+async function setTopicStartOffsets(
   kafka: Kafka,
   { groupId, topic, spec }: { groupId: string; topic: string; spec: "earliest" | "latest" },
 ): Promise<boolean> {
@@ -93,7 +93,7 @@ async function setTopic(
 
   const offsets = await offsetsOf(kafka, { groupId, topic });
   // Altering discards progress, so even an unknown offset (-1) in this topic rules it out.
-  if (offsets.length > 0) return startedCount(offsets) >= partitions.length;
+  if (offsets.length > 0) return countWithStartOffset(offsets) >= partitions.length;
 
   await admin.alterShareGroupOffsets(
     groupId,
@@ -116,6 +116,6 @@ async function offsetsOf(
   }
 }
 
-function startedCount(offsets: readonly ShareGroupOffset[]): number {
+function countWithStartOffset(offsets: readonly ShareGroupOffset[]): number {
   return offsets.filter(({ startOffset }) => startOffset >= 0).length;
 }

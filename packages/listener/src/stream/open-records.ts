@@ -3,7 +3,7 @@ import type { Delivery } from "../delivery/delivery.ts";
 import type { PartitionWorker } from "../delivery/partition-worker.ts";
 import type { Verdict } from "../delivery/work-queue.ts";
 
-const TIMED_OUT = "the record was not acknowledged within drainTimeoutMs.";
+const TIMEOUT_MESSAGE = "the record was not acknowledged within drainTimeoutMs.";
 
 /** A delivery that occupies a concurrency slot until it is settled. */
 export interface PendingRecord {
@@ -73,7 +73,7 @@ export class OpenRecords {
       if (this.#oldest === oldestAtStart) return this.#expire(open);
 
       const current = open.filter((each) => each === this.#oldest);
-      this.#release(open.slice(current.length), TIMED_OUT);
+      this.#release(open.slice(current.length), TIMEOUT_MESSAGE);
       this.#afterDrainTimeout(current, (unfinished) => this.#expire(unfinished));
     });
   }
@@ -107,11 +107,11 @@ export class OpenRecords {
     advise(
       this.#options,
       "NARU_RECORD_NOT_ACKNOWLEDGED",
-      `RecordStream: ${positionOf(records[0]!)} was not acknowledged within ` +
+      `RecordStream: ${locationText(records[0]!)} was not acknowledged within ` +
         `${this.#options.drainTimeoutMs} ms (drainTimeoutMs), and will be redelivered. Call ` +
         "done() for every record. If the sink is slow, raise drainTimeoutMs.",
     );
-    this.#release(records, TIMED_OUT);
+    this.#release(records, TIMEOUT_MESSAGE);
   }
 
   #release(records: readonly PendingRecord[], reason: string): void {
@@ -153,13 +153,13 @@ export class OpenRecords {
     advise(
       this.#options,
       "NARU_RECORD_NOT_ACKNOWLEDGED",
-      `RecordStream: ${positionOf(this.#oldest)} was not acknowledged within ${stuckAfterMs} ms ` +
+      `RecordStream: ${locationText(this.#oldest)} was not acknowledged within ${stuckAfterMs} ms ` +
         `(stuckAfterMs). Open records: ${this.#records.size}. The stream pauses at ` +
         "maxOpenRecords. Call done() for every record, including those that a filter drops.",
     );
   }
 }
 
-function positionOf({ delivery: { record } }: PendingRecord): string {
+function locationText({ delivery: { record } }: PendingRecord): string {
   return `${record.topic}-${record.partition} at offset ${record.offset}`;
 }

@@ -4,7 +4,7 @@ import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
 import { listenerRules } from "../settings/listener-rules.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import { validateOptions, wholeNumber, type OptionRules } from "../settings/option-rules.ts";
-import { readListener } from "../settings/read-listener.ts";
+import { resolveListenerSettings } from "../settings/read-listener.ts";
 
 /** Options of a `RecordStream`. A record is open from when it is read until its `done` call. */
 export interface RecordStreamOptions extends Pick<
@@ -49,7 +49,7 @@ export function streamSettings(
     throw new ConfigError(problems.map((each) => ({ ...each, source: "RecordStream" })));
 
   const { maxOpenRecords = 100, drainTimeoutMs = 5_000, stuckAfterMs = 60_000, ...rest } = options;
-  const settings = readListener({
+  const settings = resolveListenerSettings({
     kafka,
     topics,
     options: { ...rest, stuckAfterMs, concurrency: maxOpenRecords, ordering: "none" },

@@ -18,9 +18,9 @@ export interface ListenerMonitorOptions {
 export class ListenerMonitor {
   readonly #options: ListenerMonitorOptions;
   /** When each stuck record is next reported. */
-  readonly #nextMs = new WeakMap<Delivery, number>();
+  readonly #nextReportMs = new WeakMap<Delivery, number>();
   /** When a handler was last called. */
-  #activeMs = 0;
+  #lastCallMs = 0;
   #idleReportedMs = 0;
   #timer: Timer | undefined;
 
@@ -30,8 +30,8 @@ export class ListenerMonitor {
 
   start(): void {
     if (this.#timer !== undefined) return;
-    this.#activeMs = this.#options.clock.monotonicMs();
-    this.#idleReportedMs = this.#activeMs;
+    this.#lastCallMs = this.#options.clock.monotonicMs();
+    this.#idleReportedMs = this.#lastCallMs;
     this.#check();
   }
 
@@ -41,11 +41,11 @@ export class ListenerMonitor {
   }
 
   /** Wraps a handler call to record when it starts. */
-  watched(call: Call): Call {
+  trackCalls(call: Call): Call {
     const { clock } = this.#options;
     return (delivery) => {
-      this.#activeMs = clock.monotonicMs();
-      if (delivery.beganMs < 0) delivery.beganMs = this.#activeMs;
+      this.#lastCallMs = clock.monotonicMs();
+      if (delivery.beganMs < 0) delivery.beganMs = this.#lastCallMs;
       return call(delivery);
     };
   }
@@ -74,22 +74,22 @@ export class ListenerMonitor {
     for (const delivery of unprocessed()) {
       isIdle = false;
       if (delivery.beganMs < 0) continue;
-      const dueMs = this.#nextMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;
+      const dueMs = this.#nextReportMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
       else this.#reportStuck(delivery, nowMs);
     }
-    if (nowMs >= Math.max(this.#activeMs, this.#idleReportedMs) + idleAfterMs) {
-      if (isIdle) events.emit("idle", { idleMs: nowMs - this.#activeMs });
+    if (nowMs >= Math.max(this.#lastCallMs, this.#idleReportedMs) + idleAfterMs) {
+      if (isIdle) events.emit("idle", { idleMs: nowMs - this.#lastCallMs });
       this.#idleReportedMs = nowMs;
     }
-    nextMs = Math.min(nextMs, Math.max(this.#activeMs, this.#idleReportedMs) + idleAfterMs);
+    nextMs = Math.min(nextMs, Math.max(this.#lastCallMs, this.#idleReportedMs) + idleAfterMs);
     this.#timer = clock.schedule(nextMs - nowMs, () => this.#check());
   }
 
   #reportStuck(delivery: Delivery, nowMs: number): void {
     const { record, attempt, beganMs } = delivery;
     const durationMs = nowMs - beganMs;
-    this.#nextMs.set(delivery, nowMs + this.#options.stuckAfterMs);
+    this.#nextReportMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     this.#options.logger.warn(
       `listener: ${location} is still being processed after ${Math.round(durationMs / 1_000)} ` +

@@ -13,10 +13,12 @@ export interface OpenTelemetry {
 const SCOPE = "@naru/listener";
 
 /** The histogram bucket boundaries from the semantic conventions, in seconds. */
-const DURATIONS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
+const DURATION_BUCKETS = [
+  0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10,
+];
 export const durationOptions = {
   unit: "s",
-  advice: { explicitBucketBoundaries: DURATIONS },
+  advice: { explicitBucketBoundaries: DURATION_BUCKETS },
 } as const;
 
 /** Returns undefined if the API is not installed or no SDK is set up, so tracing costs nothing. */

@@ -14,15 +14,16 @@ import {
 type Settings = Pick<ListenerSettings, "observationEnabled" | "groupId" | "topics">;
 
 /** Wraps a handler call in a span, if OpenTelemetry is set up when the first record arrives. */
-export function traced(call: Call, settings: Settings, clock: Clock): Call {
+export function withTracing(call: Call, settings: Settings, clock: Clock): Call {
   if (!settings.observationEnabled) return call;
-  let found: Call | undefined;
+  let resolvedCall: Call | undefined;
   return (delivery) => {
-    if (found === undefined) {
+    if (resolvedCall === undefined) {
       const telemetry = openTelemetry();
-      found = telemetry === undefined ? call : withSpans(call, telemetry, { settings, clock });
+      resolvedCall =
+        telemetry === undefined ? call : withSpans(call, telemetry, { settings, clock });
     }
-    return found(delivery);
+    return resolvedCall(delivery);
   };
 }
 

@@ -14,7 +14,7 @@ export function traceSends(): void {
   isTraced = true;
   const { api, tracer, meter } = telemetry;
   const duration = meter.createHistogram("messaging.client.operation.duration", durationOptions);
-  const sent = meter.createCounter("messaging.client.sent.messages", { unit: "{message}" });
+  const sentCounter = meter.createCounter("messaging.client.sent.messages", { unit: "{message}" });
 
   diagnostics["naru:client:send"].subscribe((message: SendMessage) => {
     // Another copy of this package, or another tracer, already traces this send.
@@ -26,13 +26,13 @@ export function traceSends(): void {
     const active = api.context.active();
     // A forwarded record keeps the trace context of its original producer.
     const parentContext = api.propagation.extract(api.ROOT_CONTEXT, record.headers, headerGetter);
-    const creation = api.trace.getSpanContext(parentContext);
+    const creationContext = api.trace.getSpanContext(parentContext);
     const parent: Context = api.trace.getSpan(active) === undefined ? parentContext : active;
 
-    const kind = creation === undefined ? api.SpanKind.PRODUCER : api.SpanKind.CLIENT;
-    const links = creation === undefined ? [] : [{ context: creation }];
+    const kind = creationContext === undefined ? api.SpanKind.PRODUCER : api.SpanKind.CLIENT;
+    const links = creationContext === undefined ? [] : [{ context: creationContext }];
     const span = tracer.startSpan(`send ${topic}`, { kind, attributes, links }, parent);
-    if (creation === undefined) {
+    if (creationContext === undefined) {
       api.propagation.inject(api.trace.setSpan(active, span), headers, headerSetter);
     }
 
@@ -48,7 +48,7 @@ export function traceSends(): void {
       span.end();
 
       duration.record(durationMs / 1_000, { ...attributes, ...outcome });
-      sent.add(1, { ...attributes, ...outcome });
+      sentCounter.add(1, { ...attributes, ...outcome });
     };
   });
 }

@@ -67,9 +67,9 @@ export class KafkaTemplate {
     record: TemplateRecord<T>,
     options?: SendOptions,
   ): Promise<RecordMetadata>;
-  send(first: RecordOrTopic, ...parts: readonly unknown[]): Promise<RecordMetadata> {
+  send(recordOrTopic: RecordOrTopic, ...args: readonly unknown[]): Promise<RecordMetadata> {
     if (this.#options.boundSendsOnly) return rejectUnbound("send");
-    return this.#send(first, parts, this.#transactions.ambient());
+    return this.#send(recordOrTopic, args, this.#transactions.ambientTransaction());
   }
 
   /** Sends to the topic set by the `defaultTopic` option or by `spring.kafka.template`. */
@@ -80,9 +80,9 @@ export class KafkaTemplate {
     key: KeyFor<string>,
     value: ValueFor<string>,
   ): Promise<RecordMetadata>;
-  async sendDefault(...parts: readonly unknown[]): Promise<RecordMetadata> {
+  async sendDefault(...args: readonly unknown[]): Promise<RecordMetadata> {
     if (this.#options.boundSendsOnly) return rejectUnbound("sendDefault");
-    return this.#send(this.#defaultTopic, parts, this.#transactions.ambient());
+    return this.#send(this.#defaultTopic, args, this.#transactions.ambientTransaction());
   }
 
   /**
@@ -153,7 +153,7 @@ export class KafkaTemplate {
 
     this.#requests ??= new Requests(this.#kafka);
     const record = recordOf(topic, [key, request], this.#options);
-    const reply = await this.#requests.request(record, this.#records, options);
+    const reply = await this.#requests.request(record, this.#lazyProducer, options);
     const { value, headers } = reply;
     const error = errorOf(headers);
     if (error !== undefined) throw error;
@@ -163,11 +163,11 @@ export class KafkaTemplate {
 
   #boundTo(transaction: HandlerTransaction): TransactionTemplate {
     return {
-      send: (first: RecordOrTopic, ...parts: readonly unknown[]) =>
-        this.#send(first, parts, transaction),
-      sendDefault: (...parts: readonly unknown[]) => {
+      send: (recordOrTopic: RecordOrTopic, ...args: readonly unknown[]) =>
+        this.#send(recordOrTopic, args, transaction),
+      sendDefault: (...args: readonly unknown[]) => {
         const send = async (): Promise<RecordMetadata> =>
-          this.#send(this.#defaultTopic, parts, transaction);
+          this.#send(this.#defaultTopic, args, transaction);
         return transaction.include(send());
       },
     };
@@ -182,17 +182,21 @@ export class KafkaTemplate {
   }
 
   #send(
-    first: RecordOrTopic,
-    parts: readonly unknown[],
+    recordOrTopic: RecordOrTopic,
+    args: readonly unknown[],
     transaction: HandlerTransaction | undefined,
   ): Promise<RecordMetadata> {
-    const options = isRecord(first, parts) ? (parts[0] as SendOptions | undefined) : undefined;
-    const send = async (by: Pick<Producer, "send">): Promise<RecordMetadata> =>
-      by.send(recordOf(first, parts, this.#options), options);
-    return transaction === undefined ? send(this.#records) : transaction.include(send(transaction));
+    const options = isRecord(recordOrTopic, args)
+      ? (args[0] as SendOptions | undefined)
+      : undefined;
+    const send = async (sender: Pick<Producer, "send">): Promise<RecordMetadata> =>
+      sender.send(recordOf(recordOrTopic, args, this.#options), options);
+    return transaction === undefined
+      ? send(this.#lazyProducer)
+      : transaction.include(send(transaction));
   }
 
-  get #records(): Producer {
+  get #lazyProducer(): Producer {
     if (this.#producer === undefined) {
       traceSends();
       this.#producer = this.#kafka.producer();

@@ -19,8 +19,8 @@ export function payloadOf(topic: string, value: unknown, options?: PayloadOption
   if (options?.lossyJson === true) return text;
 
   // NaN and an invalid Date serialize to null. A Map or an unawaited promise serializes to {}.
-  const isLost = text === "null" || (text === "{}" && kindOf(value) !== "Object");
-  const corruption = isLost ? describe(value) : corruptionIn(value, "value");
+  const isLossy = text === "null" || (text === "{}" && kindOf(value) !== "Object");
+  const corruption = isLossy ? describe(value) : corruptionIn(value, "value");
   if (corruption === undefined) return text;
   throw corruptionError(topic, corruption, LOSSY_OPTION);
 }

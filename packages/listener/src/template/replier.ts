@@ -41,7 +41,7 @@ export class Replier implements FailurePolicy {
   }
 
   /** Wraps a handler call so that its result is sent as the reply. */
-  replying(call: Call, options: PayloadOptions): Call {
+  withReply(call: Call, options: PayloadOptions): Call {
     return async (delivery) => {
       const result = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);

@@ -62,7 +62,7 @@ export function correlationIdOf(headers: RecordHeaders): string | undefined {
 export function errorOf(headers: RecordHeaders): Error | undefined {
   const text = headers.get(ERROR)?.toString();
   if (text === undefined) return undefined;
-  const thrown = objectOf(text);
+  const thrown = parseJsonObject(text);
   const { name, message = text, ...others } = thrown;
   const cause = Object.keys(others).length === 0 ? undefined : { cause: thrown };
   const error = new Error(typeof message === "string" ? message : JSON.stringify(message), cause);
@@ -70,7 +70,7 @@ export function errorOf(headers: RecordHeaders): Error | undefined {
   return error;
 }
 
-function objectOf(text: string): Readonly<Record<string, unknown>> {
+function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null ? { ...value } : {};

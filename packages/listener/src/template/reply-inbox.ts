@@ -11,8 +11,8 @@ import { correlationIdOf } from "./reply-headers.ts";
 export class ReplyInbox {
   readonly topic: string;
   readonly #kafka: Kafka;
-  readonly #awaited = new Map<string, Deferred<RawRecord>>();
-  readonly #isReady: Deferred<void> = deferred();
+  readonly #pendingReplies = new Map<string, Deferred<RawRecord>>();
+  readonly #ready: Deferred<void> = deferred();
   #consumer: Consumer | undefined;
   #isReading = false;
   #isClosed = false;
@@ -22,29 +22,29 @@ export class ReplyInbox {
     this.#kafka = kafka;
     this.topic = topic;
     // Prevents an unhandled rejection if all requests have already timed out.
-    this.#isReady.promise.catch(() => {});
+    this.#ready.promise.catch(() => {});
     void this.#run().catch((error: unknown) => {
       onEnd();
-      this.#end(toError(error));
+      this.#failAll(toError(error));
     });
   }
 
   /** Resolves when the consumer is positioned, so that no reply to a later request is missed. */
-  get isReady(): Promise<void> {
-    return this.#isReady.promise;
+  get ready(): Promise<void> {
+    return this.#ready.promise;
   }
 
   /** The number of pending replies. */
   get size(): number {
-    return this.#awaited.size;
+    return this.#pendingReplies.size;
   }
 
-  await(correlationId: string, reply: Deferred<RawRecord>): void {
-    this.#awaited.set(correlationId, reply);
+  register(correlationId: string, reply: Deferred<RawRecord>): void {
+    this.#pendingReplies.set(correlationId, reply);
   }
 
-  forget(correlationId: string): void {
-    this.#awaited.delete(correlationId);
+  unregister(correlationId: string): void {
+    this.#pendingReplies.delete(correlationId);
   }
 
   async close(): Promise<void> {
@@ -54,7 +54,7 @@ export class ReplyInbox {
 
   /** Consumes replies until the inbox is closed or fails. Always rejects. */
   async #run(): Promise<never> {
-    await this.#makeTopic();
+    await this.#ensureTopic();
     if (this.#isClosed) throw new ClosedError(`${this.topic}: the reply consumer is closed.`);
 
     const consumer: Consumer = this.#kafka.consumer({
@@ -71,7 +71,7 @@ export class ReplyInbox {
       for await (const { records } of consumer.batches()) {
         for (const record of records) {
           const id = correlationIdOf(record.headers);
-          if (id !== undefined) this.#awaited.get(id)?.resolve(record);
+          if (id !== undefined) this.#pendingReplies.get(id)?.resolve(record);
         }
       }
     } finally {
@@ -84,10 +84,10 @@ export class ReplyInbox {
     if (this.#isReading || partitions.length === 0) return;
     await consumer.seekToEnd(partitions);
     this.#isReading = true;
-    this.#isReady.resolve();
+    this.#ready.resolve();
   }
 
-  async #makeTopic(): Promise<void> {
+  async #ensureTopic(): Promise<void> {
     const admin = this.#kafka.admin();
     const name = this.topic;
 
@@ -97,24 +97,24 @@ export class ReplyInbox {
       if (!hasProtocolCode(error, "UNKNOWN_TOPIC_OR_PARTITION")) throw error;
       try {
         await admin.createTopic({ name });
-      } catch (refusal) {
-        if (hasProtocolCode(refusal, "TOPIC_ALREADY_EXISTS")) return;
-        if (!isProtocolError(refusal)) throw refusal;
+      } catch (createError) {
+        if (hasProtocolCode(createError, "TOPIC_ALREADY_EXISTS")) return;
+        if (!isProtocolError(createError)) throw createError;
 
         throw new ProtocolError(
-          refusal.code,
-          `reply topic ${name} does not exist and could not be created. ${refusal.message} ` +
+          createError.code,
+          `reply topic ${name} does not exist and could not be created. ${createError.message} ` +
             "Create it, or set the replyTopic option to another topic.",
-          { cause: refusal },
+          { cause: createError },
         );
       }
     }
   }
 
-  #end(error: Error): void {
-    this.#isReady.reject(error);
-    for (const reply of this.#awaited.values()) reply.reject(error);
-    this.#awaited.clear();
+  #failAll(error: Error): void {
+    this.#ready.reject(error);
+    for (const reply of this.#pendingReplies.values()) reply.reject(error);
+    this.#pendingReplies.clear();
   }
 }
 

@@ -57,32 +57,36 @@ export class Requests {
     }
 
     const reply = deferred<RawRecord>();
-    const end = new AbortController();
-    end.signal.addEventListener("abort", () => reply.reject(end.signal.reason));
-    const abort = (): void => end.abort(signal?.reason);
+    const abortController = new AbortController();
+    abortController.signal.addEventListener("abort", () =>
+      reply.reject(abortController.signal.reason),
+    );
+    const abort = (): void => abortController.abort(signal?.reason);
     signal?.addEventListener("abort", abort);
-    let state = `the reply topic ${replyTopic} cannot be read yet`;
+    let progressText = `the reply topic ${replyTopic} cannot be read yet`;
     const timer = scheduleExpiry(this.#kafka.runtime.clock, timeoutMs, () => {
-      end.abort(new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${state}.`));
+      abortController.abort(
+        new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${progressText}.`),
+      );
     });
 
     const inbox = this.#inbox(replyTopic);
     this.#idCount += 1;
     const id = `${this.#idPrefix}-${this.#idCount}`;
     this.#waitingCount += 1;
-    inbox.await(id, reply);
+    inbox.register(id, reply);
 
     try {
-      await Promise.race([inbox.isReady, reply.promise]);
-      state = "the request is still being sent";
-      const all = [...pairsOf(headers), ...requestHeaders(id, replyTopic)];
-      producer.send({ ...record, headers: all }, { signal: end.signal }).then(
-        () => (state = "the request was sent, but nothing replied"),
+      await Promise.race([inbox.ready, reply.promise]);
+      progressText = "the request is still being sent";
+      const allHeaders = [...pairsOf(headers), ...requestHeaders(id, replyTopic)];
+      producer.send({ ...record, headers: allHeaders }, { signal: abortController.signal }).then(
+        () => (progressText = "the request was sent, but nothing replied"),
         (error: unknown) => reply.reject(toError(error)),
       );
       return await reply.promise;
     } finally {
-      inbox.forget(id);
+      inbox.unregister(id);
       this.#waitingCount -= 1;
       timer.cancel();
       signal?.removeEventListener("abort", abort);

@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { kinds, springOptions, type SpringKeys } from "../settings/spring-keys.ts";
+import { valueTypes, springOptions, type SpringKeys } from "../settings/spring-keys.ts";
 
 /** Template options. Omitted ones default to `spring.kafka.template` if `fromSpring` read it. */
 export interface KafkaTemplateOptions {
@@ -24,14 +24,14 @@ export interface KafkaTemplateOptions {
 }
 
 const templateKeys: SpringKeys<KafkaTemplateOptions> = {
-  "template.default-topic": ["defaultTopic", kinds.text],
-  "template.transaction-id-prefix": ["transactionIdPrefix", kinds.text],
+  "template.default-topic": ["defaultTopic", valueTypes.text],
+  "template.transaction-id-prefix": ["transactionIdPrefix", valueTypes.text],
   "template.observation-enabled":
     "Use a tracer to observe each send. See docs/guides/tracing-and-metrics.md.",
 };
 
 const producerKeys: SpringKeys<KafkaTemplateOptions> = {
-  "producer.transaction-id-prefix": ["transactionIdPrefix", kinds.text],
+  "producer.transaction-id-prefix": ["transactionIdPrefix", valueTypes.text],
 };
 
 /** Applies the Spring defaults. Throws a ConfigError if a Spring property is invalid. */

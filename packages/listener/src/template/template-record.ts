@@ -29,21 +29,23 @@ export type RecordOrTopic = string | Topic | TemplateRecord<string | Topic>;
 
 /** Builds a producer record from a record, or from a topic and [[partition,] key,] value. */
 export function recordOf(
-  first: RecordOrTopic,
-  parts: readonly unknown[],
+  recordOrTopic: RecordOrTopic,
+  args: readonly unknown[],
   options: PayloadOptions,
 ): AnyRecord {
-  if (isRecord(first, parts)) {
-    return clientRecord(first as TemplateRecord<string | Topic>, options);
+  if (isRecord(recordOrTopic, args)) {
+    return clientRecord(recordOrTopic as TemplateRecord<string | Topic>, options);
   }
-  const topic = first as string | Topic;
-  const [value, key, partition] = parts.toReversed() as [unknown, AnyRecord["key"], number?];
+  const topic = recordOrTopic as string | Topic;
+  const [value, key, partition] = args.toReversed() as [unknown, AnyRecord["key"], number?];
   return clientRecord({ topic, partition, key, value } as TemplateRecord<string | Topic>, options);
 }
 
 /** Returns whether the arguments are a complete record, which only send options can follow. */
-export function isRecord(first: RecordOrTopic, parts: readonly unknown[]): boolean {
-  return typeof first === "object" && (parts.length === 0 || "topic" in Object(first));
+export function isRecord(recordOrTopic: RecordOrTopic, args: readonly unknown[]): boolean {
+  return (
+    typeof recordOrTopic === "object" && (args.length === 0 || "topic" in Object(recordOrTopic))
+  );
 }
 
 function clientRecord(record: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {

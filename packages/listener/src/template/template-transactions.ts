@@ -40,9 +40,9 @@ export class TemplateTransactions {
   }
 
   /** Returns the transaction of the async context, and warns if it may be the wrong one. */
-  ambient(): HandlerTransaction | undefined {
+  ambientTransaction(): HandlerTransaction | undefined {
     const found = currentTransaction(this.#kafka);
-    if (found === undefined ? this.#ambientCount > 0 : found.isConcurrent) this.#warn();
+    if (found === undefined ? this.#ambientCount > 0 : found.isConcurrent) this.#warnOfOverlap();
     return found;
   }
 
@@ -51,9 +51,9 @@ export class TemplateTransactions {
     { isAmbient }: { readonly isAmbient: boolean },
   ): Promise<Result> {
     const outer = this.#readsContext ? currentTransaction(this.#kafka) : undefined;
-    if (outer?.isConcurrent === true) this.#warn();
+    if (outer?.isConcurrent === true) this.#warnOfOverlap();
     // A nested call cannot be rolled back separately, so its failure fails the outer transaction.
-    if (outer !== undefined) return outer.include(callLater(work, outer));
+    if (outer !== undefined) return outer.include(callAsync(work, outer));
 
     if (this.#openCount === TRANSACTIONS_MAX) {
       await new Promise<void>((resolve, reject) => {
@@ -65,7 +65,7 @@ export class TemplateTransactions {
       await using transaction = await this.#transactions.begin();
       if (isAmbient) this.#ambientCount += 1;
       const result = await transaction
-        .run(() => callLater(work, transaction))
+        .run(() => callAsync(work, transaction))
         .finally(() => {
           if (isAmbient) this.#ambientCount -= 1;
         });
@@ -95,7 +95,7 @@ export class TemplateTransactions {
     });
   }
 
-  #warn(): void {
+  #warnOfOverlap(): void {
     advise(
       this.#kafka,
       "NARU_OVERLAPPING_TRANSACTIONS",
@@ -108,7 +108,7 @@ export class TemplateTransactions {
 }
 
 /** Calls `work`, converting a synchronous exception to a rejection. */
-async function callLater<Result>(
+async function callAsync<Result>(
   work: Work<Result>,
   transaction: HandlerTransaction,
 ): Promise<Result> {

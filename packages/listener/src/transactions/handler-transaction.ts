@@ -10,7 +10,7 @@ import { OutageLog } from "@naru/client/parts";
 import { advise, isErrorNamed, messageOf, toError, type Logger } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 
-const current = asyncContext<HandlerTransaction | undefined>("listener.transaction");
+const transactionContext = asyncContext<HandlerTransaction | undefined>("listener.transaction");
 
 /**
  * Returns the transaction of the calling handler, or undefined outside of a transaction. Also
@@ -18,7 +18,7 @@ const current = asyncContext<HandlerTransaction | undefined>("listener.transacti
  * cluster.
  */
 export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined {
-  const found = current.get();
+  const found = transactionContext.get();
   if (found === undefined || found.kafka === kafka) return found;
 
   advise(
@@ -33,7 +33,7 @@ export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined
 
 /** Runs `work` without the caller's transaction. */
 export function outsideTransaction<Result>(work: () => Result): Result {
-  return current.get() === undefined ? work() : current.run(undefined, work);
+  return transactionContext.get() === undefined ? work() : transactionContext.run(undefined, work);
 }
 
 /** The transactions whose handlers or callbacks are running. */
@@ -82,7 +82,7 @@ export class HandlerTransaction implements AsyncDisposable {
   /** Runs `work` in this transaction's async context, so that all its template sends join it. */
   run<Result>(work: () => Result): Result {
     if (!this.#isHandlerDone) this.#running.add(this);
-    return current.run(this, work);
+    return transactionContext.run(this, work);
   }
 
   /** Whether another handler of the same `Kafka` is running in a transaction too. */
@@ -96,7 +96,7 @@ export class HandlerTransaction implements AsyncDisposable {
   }
 
   readonly send = ((records: never, options?: never) => {
-    if (this.#isHandlerDone) return this.#refuse();
+    if (this.#isHandlerDone) return this.#rejectLateSend();
     return this.include(this.#options.transaction.send(records, options));
   }) as SendRecords;
 
@@ -170,7 +170,7 @@ export class HandlerTransaction implements AsyncDisposable {
     }
   }
 
-  #refuse(): Promise<never> {
+  #rejectLateSend(): Promise<never> {
     const error = new TypeError(
       "a record was not sent because the handler of its transaction had already returned or " +
         "timed out. Either the send was not awaited, or a shared queue or callback ran it in " +

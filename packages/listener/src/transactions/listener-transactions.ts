@@ -131,7 +131,7 @@ export class ListenerTransactions {
     pooled: PooledProducer,
     idle: PooledProducer[],
   ): Promise<HandlerTransaction | undefined> {
-    if (this.#nowMs - pooled.idleSinceMs >= IDLE_MS_MAX && !(await this.#hasId(pooled))) {
+    if (this.#nowMs - pooled.idleSinceMs >= IDLE_MS_MAX && !(await this.#idStillExists(pooled))) {
       this.#discard(pooled);
       return undefined;
     }
@@ -145,7 +145,7 @@ export class ListenerTransactions {
   }
 
   /** This check is cheaper than a replacement, whose old id the coordinator stores for a week. */
-  async #hasId({ transactionalId }: PooledProducer): Promise<boolean> {
+  async #idStillExists({ transactionalId }: PooledProducer): Promise<boolean> {
     try {
       const admin = this.#options.kafka.admin();
       await admin.describeTransactions([transactionalId], { timeoutMs: DESCRIBE_TIMEOUT_MS });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { GroupMetadata, OffsetToCommit, ProducerRecord } from "@naru/client";
 import { deferred } from "@naru/runtime";
 import type { FailureOutcome } from "../delivery/attempts.ts";
-import { singlesOf, type Copy, type Delivery } from "../delivery/delivery.ts";
+import { splitByRecord, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import { errorWithCode, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { PartitionWorker } from "../delivery/partition-worker.ts";
@@ -53,7 +53,7 @@ class Script {
       transactions: this.transactions,
       call: async (delivery) => {
         await Promise.allSettled([currentTransaction(kafka)!.send({ topic: "out", value: "v" })]);
-        return singlesOf(delivery)
+        return splitByRecord(delivery)
           .filter(({ record }) => record.offset in this.outcomes)
           .map((single) => ({ delivery: single, thrown: "handler" }));
       },
@@ -72,7 +72,7 @@ class Script {
     return [outcome, ...this.#steps.splice(0)];
   }
 
-  copyTo(topic: string, smaller?: Copy["smaller"]): Copy {
+  copyTo(topic: string, smaller?: ForwardedCopy["smaller"]): ForwardedCopy {
     const written = (metadata: { topic: string }) => this.#steps.push(`written ${metadata.topic}`);
     return { record: { topic, value: "v" }, smaller, written };
   }

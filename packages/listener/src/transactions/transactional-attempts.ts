@@ -2,10 +2,10 @@ import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
-import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
+import { recordsOf, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import {
-  allFailed,
-  failuresOf,
+  failAllRecords,
+  callAndCollectFailures,
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
@@ -54,7 +54,7 @@ interface DecidedRecord {
 export class TransactionalAttempts {
   readonly #options: TransactionalAttemptsOptions;
   readonly #outages: OutageLog;
-  #abortedInRow = 0;
+  #consecutiveAborts = 0;
 
   constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
@@ -86,7 +86,7 @@ export class TransactionalAttempts {
       throw new Error(`${worker.topic}-${worker.partition} may be assigned to another member.`);
 
     delivery.transaction = transaction;
-    const failed = await transaction.run(() => failuresOf(call, delivery));
+    const failed = await transaction.run(() => callAndCollectFailures(call, delivery));
     delivery.transaction = undefined;
 
     if (failed.length === recordsOf(delivery).length) {
@@ -99,7 +99,7 @@ export class TransactionalAttempts {
       return failed;
     } catch (error) {
       if (transaction.failure === undefined) throw error;
-      return allFailed(delivery, transaction.failure);
+      return failAllRecords(delivery, transaction.failure);
     }
   }
 
@@ -136,7 +136,7 @@ export class TransactionalAttempts {
   ): Promise<void> {
     const copies = decided.flatMap(({ delivery }) => {
       const copy = delivery.failureOutcome;
-      return isCopy(copy) ? [{ delivery, copy, form: formOf(delivery, copy) }] : [];
+      return isCopy(copy) ? [{ delivery, copy, form: nextCopyForm(delivery, copy) }] : [];
     });
     const compression = (["zstd", "gzip"] as const).find((each) =>
       copies.some(({ form }) => form.compression === each),
@@ -170,18 +170,18 @@ export class TransactionalAttempts {
     const progress = worker.progressAfter(delivery, remaining);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
     worker.committed = progress;
-    this.#abortedInRow = 0;
-    this.#outages.recovered(subjectOf(worker));
+    this.#consecutiveAborts = 0;
+    this.#outages.recovered(outageSubjectOf(worker));
   }
 
   /** Backs off, because the cause of an aborted transaction takes time to clear. */
   #backOff(worker: PartitionWorker, error: unknown): Verdict {
     const { clock } = this.#options.kafka.runtime;
-    const delayMs = exponentialBackoffMs(this.#abortedInRow, BACKOFF);
-    this.#abortedInRow += 1;
+    const delayMs = exponentialBackoffMs(this.#consecutiveAborts, BACKOFF);
+    this.#consecutiveAborts += 1;
 
     // A revoked partition is not retried, so no recovery follows.
-    if (worker.isClosed || this.#outages.isNew(subjectOf(worker), error)) {
+    if (worker.isClosed || this.#outages.isNew(outageSubjectOf(worker), error)) {
       this.#options.logger.warn(
         "listener: a transaction was aborted, and its records will be redelivered. " +
           messageOf(error),
@@ -191,12 +191,12 @@ export class TransactionalAttempts {
   }
 }
 
-function subjectOf({ topic, partition }: PartitionWorker): string {
+function outageSubjectOf({ topic, partition }: PartitionWorker): string {
   return `listener: transactions of ${topic}-${partition}`;
 }
 
 /** A rejected copy aborts its transaction, so each transaction tries one form of it. */
-function formOf(delivery: Delivery, copy: Copy): CopyForm {
+function nextCopyForm(delivery: Delivery, copy: ForwardedCopy): CopyForm {
   const forms = [copy, ...(copy.smaller ?? [])];
   const form: CopyForm = forms[delivery.rejectedFormCount % forms.length]!;
   // zstd may be missing or fail in any way, so it is tried once.

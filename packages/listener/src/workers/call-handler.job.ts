@@ -27,10 +27,10 @@ export interface HandlerInput {
 }
 
 /** The handler's result or error. */
-export type HandlerOutcome = { readonly answer: unknown } | { readonly thrown: Thrown };
+export type HandlerOutcome = { readonly answer: unknown } | { readonly thrown: SerializedError };
 
 /** The handler's error, with the fields that structured clone would lose. */
-export interface Thrown {
+export interface SerializedError {
   readonly kind: "hold" | "reject" | "error";
   readonly name: string;
   readonly message: string;

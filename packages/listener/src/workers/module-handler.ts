@@ -7,7 +7,7 @@ import {
   callHandlerJob,
   loadHandlerJob,
   type HandlerInput,
-  type Thrown,
+  type SerializedError,
 } from "./call-handler.job.ts";
 
 export interface ModuleHandlerOptions {
@@ -62,7 +62,7 @@ export class ModuleHandler {
 
   #inputOf(message: unknown, record: HandledRecord, transfer: ArrayBuffer[]): HandlerInput {
     // Copy the bytes, because a Buffer may be a view of a larger one that would be cloned whole.
-    const moved = (bytes: Uint8Array | null): Uint8Array<ArrayBuffer> | null => {
+    const copyForTransfer = (bytes: Uint8Array | null): Uint8Array<ArrayBuffer> | null => {
       if (bytes === null) return null;
       const copy = new Uint8Array(bytes);
       transfer.push(copy.buffer);
@@ -85,8 +85,8 @@ export class ModuleHandler {
         attempt: record.attempt,
         deliveryCount: record.deliveryCount,
         failure: record.failure,
-        headers: record.headers.map(([name, value]) => [name, moved(value)]),
-        raw: { key: moved(raw.key), value: moved(raw.value) },
+        headers: record.headers.map(([name, value]) => [name, copyForTransfer(value)]),
+        raw: { key: copyForTransfer(raw.key), value: copyForTransfer(raw.value) },
       },
       decoded: this.#options.topics.has(record.topic)
         ? { message, key: record.key, value: record.value }
@@ -95,7 +95,7 @@ export class ModuleHandler {
   }
 }
 
-function deserializeError({ kind, name, message, stack }: Thrown): Error {
+function deserializeError({ kind, name, message, stack }: SerializedError): Error {
   if (kind === "hold") return new Hold(message);
   if (kind === "reject") return new Reject(message);
   return Object.assign(new Error(message), { name, stack });

@@ -12,30 +12,34 @@ const retryable = { attempts: 5, backoff: { delay: 1000, multiplier: 2 }, dltTop
 const email = { topics: "email.send", groupId: "email-send-group", concurrency: 3 };
 
 export class EmailConsumer {
-  readonly #see: (what: string) => void;
+  readonly #onEvent: (event: string) => void;
 
-  constructor(see: (what: string) => void) {
-    this.#see = see;
+  constructor(onEvent: (event: string) => void) {
+    this.#onEvent = onEvent;
   }
 
   @KafkaListener(email)
   @RetryableTopic(retryable)
   async consume(message: string): Promise<void> {
     if (message === "bad") throw new Error("never");
-    this.#see(message);
+    this.#onEvent(message);
   }
 
   @DltHandler()
   async dead(message: string, record: ListenerRecord): Promise<void> {
-    this.#see(`dead: ${message}, ${record.failure?.message}`);
+    this.#onEvent(`dead: ${message}, ${record.failure?.message}`);
   }
 }
 
 /** A third-party decorator that replaces the method with a wrapper. */
-function loudly(method: object, _partition: unknown, descriptor?: PropertyDescriptor): never {
-  const quiet = (descriptor?.value ?? method) as (message: string) => string;
-  const value = function loud(this: unknown, message: string): string {
-    return quiet.call(this, message.toUpperCase());
+function upperCaseMessage(
+  method: object,
+  _partition: unknown,
+  descriptor?: PropertyDescriptor,
+): never {
+  const original = (descriptor?.value ?? method) as (message: string) => string;
+  const value = function wrapper(this: unknown, message: string): string {
+    return original.call(this, message.toUpperCase());
   };
   return (descriptor === undefined ? value : { ...descriptor, value }) as never;
 }
@@ -45,7 +49,7 @@ export class AuditedConsumer extends EmailConsumer {
     await super.consume(`overridden ${message}`);
   }
 
-  @loudly
+  @upperCaseMessage
   @RetryableTopic()
   @KafkaListener({ topics: "audit", groupId: "audit" })
   audit(message: string): string {

@@ -95,7 +95,7 @@ export async function emailsInVirtualTime(): Promise<string[]> {
 }
 
 /** @public Only type-checked, never run. */
-export async function asInSpring(file: string): Promise<KafkaTemplate> {
+export async function templateFromSpringFile(file: string): Promise<KafkaTemplate> {
   const text = await readFile(file, "utf8");
   return new KafkaTemplate(new Kafka(fromSpring(text)));
 }
@@ -116,7 +116,7 @@ export async function requestAndReply(kafka: Kafka): Promise<string[]> {
 }
 
 /** @public Only type-checked, never run. Each statement must be a compile error. */
-export async function refused(
+export async function expectedTypeErrors(
   kafkaTemplate: KafkaTemplate,
   listeners: KafkaListeners,
 ): Promise<MessageOf<typeof orders>> {

@@ -50,11 +50,11 @@ export function alertText(
   const shared = { groupId, isOver, sinceMs, why: "", firstStep: "" };
 
   if (groupId === null) {
-    const silent = { ...shared, alertname: "KafkaClusterSilent" };
-    if (isOver) return { ...silent, health: "ok", title: "Kafka is reachable again" };
+    const clusterAlert = { ...shared, alertname: "KafkaClusterSilent" };
+    if (isOver) return { ...clusterAlert, health: "ok", title: "Kafka is reachable again" };
     const title = `Kafka is ${change === "reminder" ? "still " : ""}unreachable`;
     return {
-      ...silent,
+      ...clusterAlert,
       health: "unknown",
       title,
       why: `Consumer lag is unavailable: ${failure}`,
@@ -62,15 +62,15 @@ export function alertText(
     };
   }
 
-  const lagging = { ...shared, alertname: "KafkaConsumerLag" };
+  const lagAlert = { ...shared, alertname: "KafkaConsumerLag" };
   if (summary === undefined)
     return {
-      ...lagging,
+      ...lagAlert,
       health: "unknown",
       title: `${groupId} is no longer monitored`,
       why: "The group was deleted, removed from the monitor or muted.",
     };
-  return { ...lagging, ...groupText(summary, change) };
+  return { ...lagAlert, ...groupText(summary, change) };
 }
 
 function groupText(
@@ -82,9 +82,9 @@ function groupText(
     health === "losing" ? summary.reason : reasonText({ ...summary, firstLossInMs: null });
   const adverb = { began: "", worse: "now ", reminder: "still ", over: "" }[change];
   const state = change === "over" ? resolvedState(summary) : firingState(summary);
-  const figures = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
+  const lagText = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
   const title = `${groupId} is ${adverb}${state}`;
-  const explanation = health === "unknown" ? reason : reason + figures + lateTopicsText(summary);
+  const explanation = health === "unknown" ? reason : reason + lagText + lateTopicsText(summary);
 
   if (change === "over") return { health, title, why: explanation, firstStep: "" };
   if (health === "catchingUp" && !isBrokerSide(summary.cause))
@@ -125,15 +125,16 @@ export function slackBody(message: AlertMessage): object {
   const { alerts, clusterName, nowMs } = message;
   const paragraphs = alerts.slice(0, SLACK_ALERTS_MAX).map((alert) => {
     const link = linkOf(alert, message);
-    const title = link === "" ? forSlack(alert.title) : `<${link}|${forSlack(alert.title)}>`;
+    const title =
+      link === "" ? escapeForSlack(alert.title) : `<${link}|${escapeForSlack(alert.title)}>`;
     const time = `<!date^${Math.floor(alert.sinceMs / 1_000)}^{date_short} {time}|${isoTime(alert.sinceMs)}>`;
-    const lasted = durationText(nowMs - alert.sinceMs);
+    const duration = durationText(nowMs - alert.sinceMs);
     const head = alert.isOver
-      ? `:large_green_circle: *${title}* after ${lasted}`
-      : `:red_circle: *${title}* since ${time} (${lasted})`;
-    const first = alert.firstStep === "" ? "" : `Next step: ${alert.firstStep}`;
+      ? `:large_green_circle: *${title}* after ${duration}`
+      : `:red_circle: *${title}* since ${time} (${duration})`;
+    const nextStepLine = alert.firstStep === "" ? "" : `Next step: ${alert.firstStep}`;
 
-    return [`${head}, cluster ${clusterName}`, forSlack(alert.why), first]
+    return [`${head}, cluster ${clusterName}`, escapeForSlack(alert.why), nextStepLine]
       .filter((line) => line !== "")
       .join("\n");
   });
@@ -202,7 +203,7 @@ function linkOf({ groupId }: AlertText, { publicUrl }: AlertMessage): string {
 }
 
 /** Escapes text for Slack. A group id can be `<!channel>` or contain a line feed. */
-function forSlack(text: string): string {
+function escapeForSlack(text: string): string {
   return escapeControls(text)
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
@@ -217,9 +218,9 @@ function commonLabels(all: readonly Readonly<Record<string, string>>[]): Record<
 
 /** Returns a fingerprint of 16 hex digits, like Alertmanager's. */
 function fingerprintOf(text: string): string {
-  const half = (salt: string): string =>
+  const hashHex = (salt: string): string =>
     (murmur2(new TextEncoder().encode(salt + text)) >>> 0).toString(16).padStart(8, "0");
-  return half("") + half("-");
+  return hashHex("") + hashHex("-");
 }
 
 function isoTime(ms: number): string {

@@ -99,7 +99,7 @@ function messagesOf(healthsAt: (second: number) => Record<string, Health> | unde
       if (!models.has(groupId)) models.set(groupId, new ModelledGroup());
       return withHealth(models.get(groupId)!, { groupId, health }, START_MS + second * 1_000);
     });
-    const alerts = rules.review(found && { groups, isComplete: true }, START_MS + second * 1_000);
+    const alerts = rules.evaluate(found && { groups, isComplete: true }, START_MS + second * 1_000);
     return alerts.length === 0
       ? []
       : `${second}: ${alerts.map(({ change, groupId }) => `${change} ${groupId ?? "cluster"}`).join(", ")}`;

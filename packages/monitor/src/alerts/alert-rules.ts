@@ -64,8 +64,8 @@ export class AlertRules {
   #lossQuietUntilMs = 0;
 
   /** Returns the alerts to send now, as one message. */
-  review(result: PollResult, nowMs: number): Alert[] {
-    const candidates = [...this.#reviewCluster(result, nowMs), ...this.#reviewGroups(result)];
+  evaluate(result: PollResult, nowMs: number): Alert[] {
+    const candidates = [...this.#evaluateCluster(result, nowMs), ...this.#evaluateGroups(result)];
     const isLoss = candidates.some(
       ({ rank, change }) => rank === LOST_RANK && (change === "began" || change === "worse"),
     );
@@ -90,7 +90,7 @@ export class AlertRules {
     });
   }
 
-  #reviewCluster(result: PollResult, nowMs: number): Candidate[] {
+  #evaluateCluster(result: PollResult, nowMs: number): Candidate[] {
     const subject = { groupId: null, summary: undefined };
     if (result !== undefined) {
       this.#unreachableSinceMs = undefined;
@@ -100,10 +100,10 @@ export class AlertRules {
     return this.#fire({ ...subject, sinceMs, rank: 0, dueMs: sinceMs + UNREACHABLE_PENDING_MS });
   }
 
-  #reviewGroups(result: PollResult): Candidate[] {
+  #evaluateGroups(result: PollResult): Candidate[] {
     if (result === undefined) return [];
 
-    const candidates = result.groups.flatMap((group) => this.#reviewGroup(group));
+    const candidates = result.groups.flatMap((group) => this.#evaluateGroup(group));
     if (!result.isComplete) return candidates;
     const present = new Set(result.groups.map(({ summary }) => summary.groupId));
     const removed = [...this.sent.keys()].filter(
@@ -115,7 +115,7 @@ export class AlertRules {
     ];
   }
 
-  #reviewGroup({ summary, outage }: AlertedGroup): Candidate[] {
+  #evaluateGroup({ summary, outage }: AlertedGroup): Candidate[] {
     const { groupId } = summary;
     if (outage === undefined) return this.#resolve({ groupId, summary });
     if (outage.pending === undefined) return [];

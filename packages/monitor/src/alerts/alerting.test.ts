@@ -43,7 +43,13 @@ async function run(
   alerting.attachHistory(history);
   await sim.run(async () => {
     for (let minute = 0; minute < 10; minute += 1) {
-      alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+      alerting.evaluate(watched, {
+        isUp: true,
+        failure: null,
+        updatedMs: 0,
+        lookMs: 0,
+        notices: [],
+      });
       await sim.clock.after(60_000);
       model.simulate(1, { in: 100, out: 0 });
     }
@@ -119,7 +125,7 @@ test("the commit interval of a group that rarely commits is restored after a res
     alerting.attachHistory(history);
     alerting.restoreGroups(watched);
     model.simulate(50, { ...KEEPING_UP, commitEverySeconds: 900 });
-    alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+    alerting.evaluate(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
     return model.alertLog;
   };
   assert.equal(alertsOfOneRun()[0], "began stalled");
@@ -153,7 +159,13 @@ test("the webhook reports resolved only when the last stalled group has recovere
         );
       }
       await sim.clock.after(60_000);
-      alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+      alerting.evaluate(watched, {
+        isUp: true,
+        failure: null,
+        updatedMs: 0,
+        lookMs: 0,
+        notices: [],
+      });
     }
     await alerting.close();
   };

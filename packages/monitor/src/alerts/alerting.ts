@@ -14,7 +14,7 @@ import {
   type AlertText,
 } from "./alert-message.ts";
 import { AlertRules, type SentAlert } from "./alert-rules.ts";
-import { quietReason } from "./quiet-reason.ts";
+import { noAlertReason } from "./no-alert-reason.ts";
 import { StoredGroups } from "./stored-groups.ts";
 
 /** Retries for about an hour, so that a rejected message does not block later ones forever. */
@@ -29,7 +29,7 @@ export interface Receiver {
   send(message: AlertMessage, signal: AbortSignal): Promise<void>;
 }
 
-interface AlertingParts {
+interface AlertingOptions {
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
   readonly clock: Clock;
@@ -38,7 +38,7 @@ interface AlertingParts {
 
 /** Sends alerts in order, with retries and a separate queue for each receiver. */
 export class Alerting {
-  readonly #parts: AlertingParts;
+  readonly #options: AlertingOptions;
   readonly #rules = new AlertRules();
   readonly #isMuted: (groupId: string) => boolean;
   readonly #isIncluded: (groupId: string) => boolean;
@@ -52,11 +52,11 @@ export class Alerting {
   #queuedCount = 0;
   #deliveredCount = 0;
 
-  constructor(parts: AlertingParts) {
-    this.#parts = parts;
-    this.#isMuted = matchingAny(parts.settings.mute);
-    this.#isIncluded = groupFilter(parts.settings);
-    this.#queues = parts.receivers.map((receiver) => ({
+  constructor(options: AlertingOptions) {
+    this.#options = options;
+    this.#isMuted = matchingAny(options.settings.mute);
+    this.#isIncluded = groupFilter(options.settings);
+    this.#queues = options.receivers.map((receiver) => ({
       receiver,
       tail: Promise.resolve(),
       length: 0,
@@ -72,33 +72,35 @@ export class Alerting {
   }
 
   /** Restores the groups of an earlier run, so that a restart neither delays nor hides an alert. */
-  restoreGroups(watched: ClusterState): void {
-    this.#stored.restore(watched, this.#isIncluded, this.#parts.clock.nowMs());
+  restoreGroups(clusterState: ClusterState): void {
+    this.#stored.restore(clusterState, this.#isIncluded, this.#options.clock.nowMs());
   }
 
   /** Stores the groups for the next run. */
-  storeGroups(watched: ClusterState): void {
-    this.#storedMs = this.#parts.clock.nowMs();
-    this.#history?.keep("lives", this.#stored.serialize(watched));
+  storeGroups(clusterState: ClusterState): void {
+    this.#storedMs = this.#options.clock.nowMs();
+    this.#history?.keep("lives", this.#stored.serialize(clusterState));
   }
 
   /** Evaluates the alert rules after a poll. Does not wait for receivers. */
-  review(watched: ClusterState, { isUp, failure }: MonitorStatus): void {
-    const { clock, settings } = this.#parts;
+  evaluate(clusterState: ClusterState, { isUp, failure }: MonitorStatus): void {
+    const { clock, settings } = this.#options;
     const nowMs = clock.nowMs();
-    if (isUp && nowMs - this.#storedMs >= MINUTE_MS) this.storeGroups(watched);
+    if (isUp && nowMs - this.#storedMs >= MINUTE_MS) this.storeGroups(clusterState);
     if (this.#queues.length === 0) return;
 
-    const groups = [...watched.groups.values()].flatMap(({ groupId, summary, outage }) =>
+    const groups = [...clusterState.groups.values()].flatMap(({ groupId, summary, outage }) =>
       summary === undefined || this.#isMuted(groupId) ? [] : { summary, outage },
     );
-    const alerts = this.#rules.review(
-      isUp ? { groups, isComplete: watched.isListed, skipped: watched.skipped } : undefined,
+    const alerts = this.#rules.evaluate(
+      isUp
+        ? { groups, isComplete: clusterState.isListed, skipped: clusterState.skipped }
+        : undefined,
       nowMs,
     );
     if (alerts.length === 0) return;
 
-    if (isUp) this.storeGroups(watched);
+    if (isUp) this.storeGroups(clusterState);
     const { clusterName, publicUrl } = settings;
     const changed = alerts.map((alert) => alertText(alert, failure));
     const unchanged = [...this.#rules.sent]
@@ -120,20 +122,20 @@ export class Alerting {
     // An alert that is batched with another one is sent before it is due.
     const isSent = outage !== undefined && hasReceivers && this.#rules.sent.has(groupId);
     if (isSent || outage?.alertedAs !== undefined) return { state: "firing", hasReceivers };
-    if (outage?.pending === undefined) return { state: quietReason(group), hasReceivers };
+    if (outage?.pending === undefined) return { state: noAlertReason(group), hasReceivers };
     return { state: "pending", dueMs: outage.pending.dueMs, hasReceivers };
   }
 
   /** Waits briefly for pending messages. Undelivered alerts are sent again after a restart. */
   async close(): Promise<void> {
-    const timer = this.#parts.clock.schedule(CLOSE_MS_MAX, () => this.#closing.abort());
+    const timer = this.#options.clock.schedule(CLOSE_MS_MAX, () => this.#closing.abort());
     await Promise.all(this.#queues.map(({ tail }) => tail));
     timer.cancel();
   }
 
   #send(message: AlertMessage): void {
     const sent = JSON.stringify([...this.#rules.sent]);
-    const number = (this.#queuedCount += 1);
+    const sequence = (this.#queuedCount += 1);
     for (const queue of this.#queues) {
       queue.length += 1;
       queue.tail = queue.tail.then(async () => {
@@ -141,18 +143,18 @@ export class Alerting {
           queue.length <= WAITING_MESSAGES_MAX && (await this.#deliver(queue.receiver, message));
         queue.length -= 1;
         if (!isDelivered)
-          this.#parts.logger.error(
+          this.#options.logger.error(
             `${queue.receiver.name}: dropped an alert that could not be delivered: ${message.alerts[0]!.title}.`,
           );
-        if (!isDelivered || number <= this.#deliveredCount) return;
-        this.#deliveredCount = number;
+        if (!isDelivered || sequence <= this.#deliveredCount) return;
+        this.#deliveredCount = sequence;
         this.#history?.keep("alerts", sent);
       });
     }
   }
 
   async #deliver(receiver: Receiver, message: AlertMessage): Promise<boolean> {
-    const { clock, logger } = this.#parts;
+    const { clock, logger } = this.#options;
     const { signal } = this.#closing;
     const { name } = receiver;
     const outages = new OutageLog(logger);

@@ -4,9 +4,9 @@ import type { Lifespan } from "../state/lifespan.ts";
 import { MINUTE_MS } from "../time-units.ts";
 
 /** After a longer time without a monitor, a late group may be in a different outage. */
-const OUTAGE_KEPT_MS = 10 * MINUTE_MS;
+const OUTAGE_MAX_AGE_MS = 10 * MINUTE_MS;
 
-type Facts = Pick<
+type StoredGroupState = Pick<
   GroupState,
   "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage"
 >;
@@ -15,43 +15,48 @@ type Facts = Pick<
 interface StoredGroup extends Lifespan {
   /** The longest typical commit interval of the group's partitions. */
   readonly usualGapMs: number;
-  readonly facts?: Facts;
+  readonly facts?: StoredGroupState;
 }
 
 /** Carries what the alert rule knows about each group across a restart of the monitor. */
 export class StoredGroups {
   /** The groups of an earlier run, until their offsets are read or they turn out to be deleted. */
-  readonly #waiting: Map<string, StoredGroup>;
+  readonly #pendingRestore: Map<string, StoredGroup>;
   #isFirstPoll = true;
 
   constructor(json = "[]") {
-    this.#waiting = new Map(JSON.parse(json) as [string, StoredGroup][]);
+    this.#pendingRestore = new Map(JSON.parse(json) as [string, StoredGroup][]);
   }
 
-  restore(watched: ClusterState, isIncluded: (groupId: string) => boolean, nowMs: number): void {
-    const mayBeUnlisted = !watched.isListed || (this.#isFirstPoll && mayHideCoordinator(watched));
+  restore(
+    clusterState: ClusterState,
+    isIncluded: (groupId: string) => boolean,
+    nowMs: number,
+  ): void {
+    const mayBeUnlisted =
+      !clusterState.isListed || (this.#isFirstPoll && mayHideCoordinator(clusterState));
     this.#isFirstPoll = false;
 
-    for (const [groupId, stored] of this.#waiting) {
-      const group = watched.groups.get(groupId);
-      const skipped = watched.skipped.get(groupId);
+    for (const [groupId, stored] of this.#pendingRestore) {
+      const group = clusterState.groups.get(groupId);
+      const skipped = clusterState.skipped.get(groupId);
 
       if (group !== undefined) {
         restoreGroup(group, stored, nowMs);
-        if (group.hasFetchedOffsets) this.#waiting.delete(groupId);
+        if (group.hasFetchedOffsets) this.#pendingRestore.delete(groupId);
       } else if (skipped !== undefined) {
         skipped.lifespan ??= lifespanOf(stored);
       } else if (!mayBeUnlisted || !isIncluded(groupId)) {
-        this.#waiting.delete(groupId);
+        this.#pendingRestore.delete(groupId);
       } else {
-        addUnlisted(watched, groupId, stored);
+        addUnlisted(clusterState, groupId, stored);
       }
     }
   }
 
   /** Returns the JSON for the next run. It has only the groups that were seen active. */
   serialize({ groups }: ClusterState): string {
-    const all = new Map(this.#waiting);
+    const all = new Map(this.#pendingRestore);
     for (const group of groups.values()) {
       const { groupId, lifespan, state, type, subscribedTopics, coveredTopics, startsMs, outage } =
         group;
@@ -84,7 +89,7 @@ function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): vo
   group.coveredTopics = facts.coveredTopics;
   group.startsMs = facts.startsMs;
   if (group.subscribedTopics.length === 0) group.subscribedTopics = facts.subscribedTopics;
-  if (nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_KEPT_MS) group.outage = facts.outage;
+  if (nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_MAX_AGE_MS) group.outage = facts.outage;
 }
 
 /** No broker lists a group whose coordinator is offline, but the group must still alert. */

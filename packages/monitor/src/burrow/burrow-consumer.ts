@@ -10,7 +10,7 @@ interface BurrowPartition {
   readonly commits: readonly WindowCommit[];
   readonly ends: readonly number[];
   readonly currentLag: number;
-  readonly holder: { readonly owner: string; readonly client_id: string };
+  readonly ownerFields: { readonly owner: string; readonly client_id: string };
 }
 
 /** Like Burrow, returns all partitions of each topic in which the group has a position. */
@@ -31,7 +31,7 @@ function partitionsOf(positions: readonly Position[]): BurrowPartition[] {
         commits.length === 0 || ends.length === 0
           ? 0
           : Math.max(0, ends.at(-1)! - commits.at(-1)!.offset),
-      holder:
+      ownerFields:
         member === null
           ? { owner: "", client_id: "" }
           : { owner: member.host, client_id: member.clientId },
@@ -42,12 +42,12 @@ function partitionsOf(positions: readonly Position[]): BurrowPartition[] {
 /** Returns the `topics` field of `/v3/kafka/C/consumer/G`. */
 export function consumerDetail(positions: readonly Position[]): object {
   const topics = groupBy(partitionsOf(positions), ({ topic }) => topic);
-  const detailOf = ({ commits, holder, currentLag }: BurrowPartition): object => ({
+  const detailOf = ({ commits, ownerFields, currentLag }: BurrowPartition): object => ({
     offsets: Array.from(
       { length: commits.length === 0 ? 0 : WINDOW_COMMITS },
       (_, index) => commits.at(index - WINDOW_COMMITS) ?? null,
     ),
-    ...holder,
+    ...ownerFields,
     "current-lag": currentLag,
   });
   return Object.fromEntries(
@@ -76,7 +76,7 @@ export function consumerStatus(
   const all = partitionsOf(positions).map((each) => ({
     topic: each.topic,
     partition: each.partition,
-    ...each.holder,
+    ...each.ownerFields,
     status: partitionStatus({ ...each, nowMs }),
     start: each.commits[0] ?? null,
     end: each.commits.at(-1) ?? null,

@@ -4,7 +4,7 @@ import type { WindowCommit } from "../state/position.ts";
 export const burrowStatuses = ["NOTFOUND", "OK", "WARN", "ERR", "STOP", "STALL", "REWIND"] as const;
 export type BurrowStatus = (typeof burrowStatuses)[number];
 
-export interface BurrowCase {
+export interface BurrowStatusInput {
   /** Oldest first. */
   readonly commits: readonly Omit<WindowCommit, "observedAt">[];
   /** The most recent end offsets. */
@@ -16,10 +16,10 @@ export interface BurrowCase {
 }
 
 /** Returns a partition's status by Burrow's rules, including their order and known weaknesses. */
-export function partitionStatus(facts: BurrowCase): BurrowStatus {
-  const { commits, currentLag, allowedLag = 0 } = facts;
+export function partitionStatus(input: BurrowStatusInput): BurrowStatus {
+  const { commits, currentLag, allowedLag = 0 } = input;
   if (commits.length === 0 || currentLag <= allowedLag) return "OK";
-  if (hasStopped(facts)) return "STOP";
+  if (hasStopped(input)) return "STOP";
   const offsets = commits.map(({ offset }) => offset);
   if (isRewound(offsets)) return "REWIND";
   const lags = commits.flatMap(({ lag }) => lag ?? []);
@@ -37,12 +37,12 @@ export function groupStatus(statuses: readonly BurrowStatus[]): BurrowStatus {
 /**
  * Whether the last commit is older than the window's duration, and below all recent end offsets.
  */
-function hasStopped({ commits, ends, nowMs }: BurrowCase): boolean {
+function hasStopped({ commits, ends, nowMs }: BurrowStatusInput): boolean {
   const last = commits.at(-1)!;
   // Burrow's clock has a resolution of one second.
-  const silentMs = Math.floor(nowMs / 1_000) * 1_000 - last.timestamp;
+  const sinceCommitMs = Math.floor(nowMs / 1_000) * 1_000 - last.timestamp;
   return (
-    silentMs > last.timestamp - commits[0]!.timestamp && ends.every((end) => end > last.offset)
+    sinceCommitMs > last.timestamp - commits[0]!.timestamp && ends.every((end) => end > last.offset)
   );
 }
 

@@ -27,31 +27,33 @@ export async function readAssumedOffsets(poll: Poll): Promise<void> {
   const { nowMs } = poll.context;
   const lookups: Lookup[] = [];
 
-  for (const group of poll.watched.groups.values()) {
+  for (const group of poll.clusterState.groups.values()) {
     if (group.isShareGroup || !group.hasFetchedOffsets) continue;
 
     for (const position of group.positions.values()) {
       const { startOffset, endOffset } = position.log;
       if (position.offset !== null || endOffset === null) continue;
 
-      const seen = updateUncommitted(position, group, poll.isFirst ? nowMs : 0);
+      const uncommitted = updateUncommitted(position, group, poll.isFirst ? nowMs : 0);
       const timestamp = Math.ceil(assignedMs(group, nowMs) / RESOLUTION_MS) * RESOLUTION_MS;
-      const mayBeEarlier = timestamp < seen.assignedByMs;
-      if (mayBeEarlier && startOffset < seen.endOffset) lookups.push({ position, timestamp });
-      else seen.offset = seen.endOffset;
+      const mayBeEarlier = timestamp < uncommitted.assignedByMs;
+      if (mayBeEarlier && startOffset < uncommitted.endOffset)
+        lookups.push({ position, timestamp });
+      else uncommitted.offset = uncommitted.endOffset;
     }
   }
 
-  await lookUp(poll, lookups);
+  await lookUpOffsets(poll, lookups);
 }
 
-async function lookUp(poll: Poll, lookups: readonly Lookup[]): Promise<void> {
+async function lookUpOffsets(poll: Poll, lookups: readonly Lookup[]): Promise<void> {
   for (const [timestamp, batch] of groupBy(lookups, (each) => each.timestamp)) {
     const byLog = groupBy(batch, ({ position }) => position.log);
     await listOffsets(poll, byLog.keys(), { timestamp }, (log, offset) => {
       for (const { position } of byLog.get(log)!) {
-        const seen = position.uncommitted!;
-        seen.offset = offset < 0 ? seen.endOffset : Math.min(offset, seen.endOffset);
+        const uncommitted = position.uncommitted!;
+        uncommitted.offset =
+          offset < 0 ? uncommitted.endOffset : Math.min(offset, uncommitted.endOffset);
       }
     });
   }

@@ -13,8 +13,8 @@ import { updateExpectedPartitions } from "./expected-partitions.ts";
 import { selectGroups, type GroupLimits } from "./group-limit.ts";
 import { listGroups } from "./group-listing.ts";
 import { readMembers } from "./group-members.ts";
-import { markAges, readEndOffsets, readStartOffsets } from "./log-offsets.ts";
-import { Poll, type PollParts } from "./poll.ts";
+import { readAgeBounds, readEndOffsets, readStartOffsets } from "./log-offsets.ts";
+import { Poll, type PollOptions } from "./poll.ts";
 import { readOpenTransactions } from "./open-transactions.ts";
 import { isUnprobed, probe } from "./probes.ts";
 import { readConsumerQuotas } from "./quotas.ts";
@@ -26,11 +26,11 @@ const POLLS_PER_FULL_REFRESH_MAX = 6;
 const FETCHES_PER_POLL = 8;
 /** A higher limit for the first poll, because `naru lag --once` has no second one. */
 const FETCHES_AT_FIRST_POLL = 64;
-const MARKERS_LIKELY = 2;
+const MARKER_LAG_MAX = 2;
 const DENIALS_MAX = 20;
-const markedAgesMs = [STALLED_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
+const ageThresholdsMs = [STALLED_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
 
-interface CollectorParts extends Omit<PollParts, "onDenied" | "isFirst">, GroupLimits {
+interface CollectorOptions extends Omit<PollOptions, "onDenied" | "isFirst">, GroupLimits {
   readonly isIncluded: (groupId: string) => boolean;
   /** Extra age thresholds, for which the collector determines whether a record is older. */
   readonly agesMs: readonly number[];
@@ -40,26 +40,26 @@ interface CollectorParts extends Omit<PollParts, "onDenied" | "isFirst">, GroupL
 
 /** Collects the data that the rules need. It never joins a group, commits or creates anything. */
 export class Collector {
-  readonly #parts: CollectorParts;
+  readonly #options: CollectorOptions;
   readonly #commitLog = new CommitLog();
   // Cleared only at each full refresh, because brokers log every denied request.
   readonly #denials = new Set<string>();
-  readonly #unreadable = new Set<string>();
-  readonly #configured = new Set<TopicState>();
+  readonly #unreadableTopics = new Set<string>();
+  readonly #topicsWithConfig = new Set<TopicState>();
   #quotas: readonly ClientQuota[] | undefined;
   #groupLimit: GroupLimitWarning | undefined;
   #pollCount = 0;
   #isFullRefreshDue = true;
 
-  constructor(parts: CollectorParts) {
-    this.#parts = parts;
+  constructor(options: CollectorOptions) {
+    this.#options = options;
   }
 
   get notices(): Notice[] {
     const notices = Array.from(this.#denials, (subject): Notice => ({ kind: "denied", subject }));
     if (this.#commitLog.isDenied)
       notices.unshift({ kind: "noCommitTimes", subject: `READ on topic ${OFFSETS_TOPIC}` });
-    if (!this.#parts.watched.isListed) notices.unshift({ kind: "unlisted", subject: "" });
+    if (!this.#options.clusterState.isListed) notices.unshift({ kind: "unlisted", subject: "" });
     return notices;
   }
 
@@ -80,12 +80,12 @@ export class Collector {
    */
   async poll(): Promise<Poll> {
     const poll = new Poll({
-      ...this.#parts,
+      ...this.#options,
       isFirst: this.#pollCount === 0,
-      onDenied: (right) => this.#deny(right),
+      onDenied: (acl) => this.#recordDenial(acl),
     });
-    const { watched } = poll;
-    const pollsPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
+    const { clusterState } = poll;
+    const pollsPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#options.intervalMs));
 
     const isFullRefresh =
       this.#isFullRefreshDue ||
@@ -94,22 +94,24 @@ export class Collector {
     this.#isFullRefreshDue = true;
     await (isFullRefresh ? this.#fullRefresh(poll) : this.#quickRefresh(poll));
     this.#isFullRefreshDue = false;
-    this.#groupLimit = await selectGroups(poll, this.#parts);
+    this.#groupLimit = await selectGroups(poll, this.#options);
     poll.isMetadataStale = false;
     // Reading `__consumer_offsets` and computing Burrow's per-commit lag both need an end offset.
-    if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))
+    if (
+      clusterState.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0)
+    )
       await readEndOffsets(poll);
 
-    if (isFullRefresh || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
+    if (isFullRefresh || !this.#commitLog.isDenied) await this.#commitLog.readNewCommits(poll);
     await readCommittedOffsets(poll);
     await readEndOffsets(poll);
     await readShareOffsets(poll);
     await readMembers(
       poll,
-      [...watched.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
+      [...clusterState.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
     );
 
-    this.#parts.restoreGroups();
+    this.#options.restoreGroups();
     await updateExpectedPartitions(poll);
     await readAssumedOffsets(poll);
     await this.#pollDetails(poll);
@@ -120,36 +122,38 @@ export class Collector {
   }
 
   async #fullRefresh(poll: Poll): Promise<void> {
-    for (const known of [this.#denials, this.#unreadable, this.#configured]) known.clear();
+    for (const cache of [this.#denials, this.#unreadableTopics, this.#topicsWithConfig])
+      cache.clear();
     this.#quotas = undefined;
     await readMetadata(poll);
-    await listGroups(poll, this.#parts.isIncluded);
-    await readStartOffsets(poll, poll.watched.logs);
+    await listGroups(poll, this.#options.isIncluded);
+    await readStartOffsets(poll, poll.clusterState.logs);
   }
 
   async #quickRefresh(poll: Poll): Promise<void> {
-    const { watched } = poll;
-    const skippedCount = watched.skipped.size;
-    await listGroups(poll, this.#parts.isIncluded);
-    await readStartOffsets(poll, watched.logs);
+    const { clusterState } = poll;
+    const skippedCount = clusterState.skipped.size;
+    await listGroups(poll, this.#options.isIncluded);
+    await readStartOffsets(poll, clusterState.logs);
     // A new group often reads a new topic.
-    if (poll.isMetadataStale || watched.skipped.size > skippedCount) await this.#fullRefresh(poll);
+    if (poll.isMetadataStale || clusterState.skipped.size > skippedCount)
+      await this.#fullRefresh(poll);
   }
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */
   async #pollDetails(poll: Poll): Promise<void> {
-    const { topics, unmarked, unprobed, stalled } = await neededLookups(poll);
-    const unconfigured = [...topics].filter((topic) => !this.#configured.has(topic));
-    for (const topic of unconfigured) this.#configured.add(topic);
+    const { topics, withoutAgeBounds, unprobed, stalled } = await neededLookups(poll);
+    const unconfigured = [...topics].filter((topic) => !this.#topicsWithConfig.has(topic));
+    for (const topic of unconfigured) this.#topicsWithConfig.add(topic);
     await readTopicLimits(poll, unconfigured);
-    await markAges(poll, unmarked, [
+    await readAgeBounds(poll, withoutAgeBounds, [
       poll.context.lateAfterMs,
-      ...markedAgesMs,
-      ...this.#parts.agesMs,
+      ...ageThresholdsMs,
+      ...this.#options.agesMs,
     ]);
-    const readable = unprobed.filter(({ log }) => !this.#unreadable.has(log.topic.name));
+    const readable = unprobed.filter(({ log }) => !this.#unreadableTopics.has(log.topic.name));
     const fetchCount = poll.isFirst ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
-    for (const topic of await probe(poll, readable, fetchCount)) this.#unreadable.add(topic);
+    for (const topic of await probe(poll, readable, fetchCount)) this.#unreadableTopics.add(topic);
     await readOpenTransactions(poll, stalled);
     await readRecordSizes(poll, unconfigured);
     await this.#readQuotas(poll);
@@ -161,41 +165,46 @@ export class Collector {
 
     const { nowMs, lateAfterMs } = poll.context;
     const isLate = (position: Position): boolean => timeLag(position, nowMs).ms > lateAfterMs;
-    for (const group of poll.watched.groups.values()) {
+    for (const group of poll.clusterState.groups.values()) {
       if (group.hasMembers && [...group.positions.values()].some(isLate))
         group.quotas = this.#quotas ??= await readConsumerQuotas(poll);
     }
   }
 
-  #deny(right: string): void {
-    if (this.#denials.size < DENIALS_MAX) this.#denials.add(right);
+  #recordDenial(acl: string): void {
+    if (this.#denials.size < DENIALS_MAX) this.#denials.add(acl);
   }
 }
 
 async function readMetadata(poll: Poll): Promise<void> {
-  const { watched, cluster } = poll;
+  const { clusterState, cluster } = poll;
   try {
     const view = await poll.withTimeout(cluster.refresh(null));
     await poll.yieldIfBusy(Infinity);
-    watched.update(view, poll.context.nowMs);
+    clusterState.update(view, poll.context.nowMs);
   } catch (error) {
     // One broker may hang while the others respond, so continue with the cached metadata.
-    if (watched.brokers.size === 0) throw error;
+    if (clusterState.brokers.size === 0) throw error;
   }
 }
 
 interface Lookups {
   /** The topics that at least one group consumes. */
   readonly topics: Set<TopicState>;
-  readonly unmarked: Map<PartitionState, number>;
+  readonly withoutAgeBounds: Map<PartitionState, number>;
   /** Positions that were never probed come first, so that none starves. Then the worst groups. */
   readonly unprobed: Position[];
   readonly stalled: Position[];
 }
 
 async function neededLookups(poll: Poll): Promise<Lookups> {
-  const lookups: Lookups = { topics: new Set(), unmarked: new Map(), unprobed: [], stalled: [] };
-  const groups = [...poll.watched.groups.values()].sort((a, b) =>
+  const lookups: Lookups = {
+    topics: new Set(),
+    withoutAgeBounds: new Map(),
+    unprobed: [],
+    stalled: [],
+  };
+  const groups = [...poll.clusterState.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
 
@@ -227,19 +236,21 @@ function addLookups(
   const offset = oldestUnreadOffset(position);
   const unread = log.endOffset! - offset;
   if (unread <= 0) return;
-  const { ms, isLonger } = recordAge(position, nowMs);
-  if (isLonger) addUnmarked(lookups, log, offset);
+  const { ms, isLowerBound } = recordAge(position, nowMs);
+  if (isLowerBound) addAgeLookup(lookups, log, offset);
 
-  const isSuspect = isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));
+  const isSuspect =
+    isLowerBound || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));
   const isStalled = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
   if (isStalled) lookups.stalled.push(position);
 
-  const needsRecord = isStalled || isLonger || mayAwaitBackoff(log, ms / lateAfterMs);
+  const needsRecord = isStalled || isLowerBound || mayAwaitBackoff(log, ms / lateAfterMs);
   if (needsRecord && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
 }
 
-function addUnmarked({ unmarked }: Lookups, log: PartitionState, offset: number): void {
-  if (log.marks.length === 0) unmarked.set(log, Math.min(offset, unmarked.get(log) ?? offset));
+function addAgeLookup({ withoutAgeBounds }: Lookups, log: PartitionState, offset: number): void {
+  if (log.marks.length === 0)
+    withoutAgeBounds.set(log, Math.min(offset, withoutAgeBounds.get(log) ?? offset));
 }
 
 /** Whether a record that is about to be late may be in a retry topic, and not due yet. */
@@ -252,5 +263,5 @@ function mayAwaitBackoff({ topic }: PartitionState, lateness: number): boolean {
  * lag before it counts as late.
  */
 function mayBeMarkers(unread: number, lateness: number): boolean {
-  return unread <= MARKERS_LIKELY || lateness > 0.5;
+  return unread <= MARKER_LAG_MAX || lateness > 0.5;
 }

@@ -38,12 +38,12 @@ export class CommitLog {
   readonly #cursors = new WeakMap<PartitionState, Cursor>();
 
   /** Reads the commits since the last poll. The first poll reads the last ten minutes. */
-  async follow(poll: Poll): Promise<void> {
-    const { topics, groups } = poll.watched;
+  async readNewCommits(poll: Poll): Promise<void> {
+    const { topics, groups } = poll.clusterState;
     const logs = topics.get(OFFSETS_TOPIC)?.logs ?? [];
     this.isDenied = logs.length === 0 && groups.size > 0;
     await this.#initializeCursors(poll, logs);
-    await poll.byBroker(
+    await poll.forEachBroker(
       logs.filter((log) => this.#cursors.has(log)),
       byLeader,
       (nodeId, batch) => this.#read(poll, nodeId, batch),
@@ -61,9 +61,9 @@ export class CommitLog {
   async #initializeCursors(poll: Poll, logs: readonly PartitionState[]): Promise<void> {
     const { nowMs } = poll.context;
     const sinceMs = Math.max(0, nowMs - LOOKBACK_MS);
-    const unplaced = logs.filter((log) => !this.#cursors.has(log) && log.endOffset !== null);
+    const withoutCursor = logs.filter((log) => !this.#cursors.has(log) && log.endOffset !== null);
 
-    await listOffsets(poll, unplaced, { timestamp: sinceMs }, (log, offset) => {
+    await listOffsets(poll, withoutCursor, { timestamp: sinceMs }, (log, offset) => {
       this.#cursors.set(log, {
         offset: offset < 0 ? log.endOffset! : offset,
         sinceMs,
@@ -82,9 +82,9 @@ export class CommitLog {
   }
 
   async #read(poll: Poll, nodeId: number, logs: readonly PartitionState[]): Promise<void> {
-    let open = logs;
-    for (let count = 0; count < FETCHES_PER_POLL_MAX && open.length > 0; count += 1) {
-      const positions = open.map((log) => ({
+    let remaining = logs;
+    for (let count = 0; count < FETCHES_PER_POLL_MAX && remaining.length > 0; count += 1) {
+      const positions = remaining.map((log) => ({
         topic: OFFSETS_TOPIC,
         partition: log.view.index,
         offset: this.#cursors.get(log)!.offset,
@@ -98,10 +98,10 @@ export class CommitLog {
 
       const next: PartitionState[] = [];
       for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
-        const log = open.find(({ view }) => view.index === fetched.partition);
+        const log = remaining.find(({ view }) => view.index === fetched.partition);
         if (log !== undefined && (await this.#replayFetched(poll, log, fetched))) next.push(log);
       }
-      open = next;
+      remaining = next;
     }
   }
 
@@ -142,22 +142,22 @@ function replayBatch(poll: Poll, batch: RecordBatch): void {
 }
 
 function replay(
-  { watched }: Poll,
+  { clusterState }: Poll,
   record: GroupRecord,
   { timeMs, nowMs }: { timeMs: number; nowMs: number },
 ): void {
   if (record.type === "OffsetCommit" || record.type === "LegacyOffsetCommit") {
     const { offset, metadata } = record.value!;
-    const log = watched.log(record.key.topic, record.key.partition);
+    const log = clusterState.log(record.key.topic, record.key.partition);
     if (log === undefined || offset < 0) return;
-    const skipped = watched.skipped.get(record.key.group);
+    const skipped = clusterState.skipped.get(record.key.group);
     if (skipped !== undefined) skipped.lifespan = extendLifespan(skipped.lifespan, timeMs);
-    watched.groups
+    clusterState.groups
       .get(record.key.group)
       ?.positionIn(log)
       .committed({ offset, metadata, timeMs }, nowMs);
   } else {
-    replayMembership(watched, record, timeMs);
+    replayMembership(clusterState, record, timeMs);
   }
 }
 

@@ -23,13 +23,13 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
       groups: groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: [] })),
     };
   };
-  const watched = new ClusterState();
+  const clusterState = new ClusterState();
   for (const id of ["huge", "plain"])
-    watched.groups.set(id, Object.assign(new GroupState(id, 0), { coordinatorId: 1 }));
+    clusterState.groups.set(id, Object.assign(new GroupState(id, 0), { coordinatorId: 1 }));
   const cluster = { runtime, requestNode } as unknown as Cluster;
   const poll = new Poll({
     cluster,
-    watched,
+    clusterState,
     signal: new AbortController().signal,
     isFirst: true,
     intervalMs: 1,
@@ -38,7 +38,7 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
   });
   await runtime.run(readCommittedOffsets(poll));
   assert.deepEqual(
-    Array.from(watched.groups.values(), ({ hasFetchedOffsets }) => hasFetchedOffsets),
+    Array.from(clusterState.groups.values(), ({ hasFetchedOffsets }) => hasFetchedOffsets),
     [false, true],
   );
   assert.equal(poll.isUnreachable(1), false);

@@ -23,18 +23,20 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
       const described = response?.get(group.groupId);
       group.hasFetchedOffsets =
         described !== undefined &&
-        poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId);
-      if (group.hasFetchedOffsets) clearOtherOffsets(group, take(poll, group, described!));
+        poll.checkSuccess(described.errorCode, "DESCRIBE on group", group.groupId);
+      if (group.hasFetchedOffsets) clearOtherOffsets(group, applyOffsets(poll, group, described!));
     }
   };
 
-  const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);
-  await poll.byBroker(committing, byCoordinator, read);
+  const consumerGroups = [...poll.clusterState.groups.values()].filter(
+    (group) => !group.isShareGroup,
+  );
+  await poll.forEachBroker(consumerGroups, byCoordinator, read);
 }
 
-function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[] {
+function applyOffsets(poll: Poll, group: GroupState, described: FetchedGroup): Position[] {
   const { context } = poll;
-  const pace = {
+  const pollTiming = {
     stepMs: trendStepMs(context),
     intervalMs: context.intervalMs,
     followedSinceMs: group.followedSinceMs,
@@ -42,7 +44,7 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
 
   const positions: Position[] = [];
   for (const { name, partitions } of described.topics) {
-    const logs = poll.watched.topics.get(name)?.logs ?? [];
+    const logs = poll.clusterState.topics.get(name)?.logs ?? [];
     for (const { partitionIndex, committedOffset: offset, metadata } of partitions) {
       const log = logs[partitionIndex];
       if (log === undefined) poll.isMetadataStale = true;
@@ -51,7 +53,7 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
       const position = group.positionIn(log);
       // The partition is new to the group, so its owner must be fetched.
       if (position.offset === null && position.member === null) group.hasChanged = true;
-      position.seen({ offset, metadata: metadata ?? "", timeMs: context.nowMs }, pace);
+      position.seen({ offset, metadata: metadata ?? "", timeMs: context.nowMs }, pollTiming);
       positions.push(position);
     }
   }

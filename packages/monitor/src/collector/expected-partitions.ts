@@ -13,17 +13,17 @@ import type { Poll } from "./poll.ts";
 
 /** Gives each group a position in exactly the partitions that it should read. */
 export async function updateExpectedPartitions(poll: Poll): Promise<void> {
-  const { watched } = poll;
-  for (const group of watched.groups.values()) {
+  const { clusterState } = poll;
+  for (const group of clusterState.groups.values()) {
     if (!group.hasFetchedOffsets) continue;
-    const names = new Set(group.isShareGroup ? [] : wholeTopicsOf(group, poll.isFirst));
+    const names = new Set(group.isShareGroup ? [] : updateExpectedTopics(group, poll.isFirst));
 
     for (const name of names)
-      for (const log of watched.topics.get(name)?.logs ?? []) group.positionIn(log);
+      for (const log of clusterState.topics.get(name)?.logs ?? []) group.positionIn(log);
 
     for (const [log, position] of group.positions) {
       const isExpected = names.has(log.topic.name) || isInUse(position, group);
-      if (!isExpected || isDeleted(position, watched)) group.positions.delete(log);
+      if (!isExpected || isDeleted(position, clusterState)) group.positions.delete(log);
     }
     await poll.yieldIfBusy(group.positions.size);
   }
@@ -46,7 +46,7 @@ export function clearOtherOffsets(group: GroupState, committed: readonly Positio
 }
 
 /** Updates the group's covered topics, and returns all topics that it should read in full. */
-function wholeTopicsOf(group: GroupState, isFirstPoll: boolean): string[] {
+function updateExpectedTopics(group: GroupState, isFirstPoll: boolean): string[] {
   const committed = [...group.positions.values()].filter(({ offset }) => offset !== null);
   const byTopic = [...groupBy(committed, ({ log }) => log.topic)];
 

@@ -41,9 +41,9 @@ export async function selectGroups(
   poll: Poll,
   limits: GroupLimits,
 ): Promise<GroupLimitWarning | undefined> {
-  const { watched } = poll;
+  const { clusterState } = poll;
   const { nowMs } = poll.context;
-  const candidates = [...watched.groups.values(), ...watched.skipped.values()].sort(
+  const candidates = [...clusterState.groups.values(), ...clusterState.skipped.values()].sort(
     (a, b) => priorityOf(a, nowMs) - priorityOf(b, nowMs),
   );
 
@@ -55,10 +55,10 @@ export async function selectGroups(
       : { count: maxGroups, usedShare: candidates.length / maxGroups };
 
   for (const group of candidates.slice(count))
-    if (group instanceof GroupState) skip(watched, group);
+    if (group instanceof GroupState) stopMonitoring(clusterState, group);
   for (const group of candidates.slice(0, count)) {
     if (group instanceof GroupState) continue;
-    admit(watched, group, nowMs);
+    startMonitoring(clusterState, group, nowMs);
     await poll.yieldIfBusy(0);
   }
 
@@ -86,14 +86,14 @@ async function fitInHeap(
   candidates: readonly Candidate[],
   maxBytes: number,
 ): Promise<{ count: number; usedShare: number }> {
-  const { topics, logs } = poll.watched;
+  const { topics, logs } = poll.clusterState;
   const largestBytes = groupBytes({ topicCount: topics.size, partitionCount: logs.length });
   // Capped, so that a very long listing cannot displace the groups that have members.
   let usedBytes = Math.min(candidates.length * sizeBytes.listing, 0.9 * maxBytes);
   const mayNotFit = usedBytes + candidates.length * largestBytes > WARNING_SHARE * maxBytes;
   for (const [index, group] of candidates.entries()) {
     if (mayNotFit && index % GROUPS_PER_ROUND === 0)
-      await measure(poll, candidates.slice(index, index + GROUPS_PER_ROUND));
+      await estimateSizes(poll, candidates.slice(index, index + GROUPS_PER_ROUND));
     usedBytes += group instanceof GroupState ? monitoredBytes(group) : (group.sizeBytes ?? 0);
     if (usedBytes > maxBytes) return { count: index, usedShare: 1 };
   }
@@ -101,13 +101,13 @@ async function fitInHeap(
 }
 
 /** Estimates the size of new groups. Defers a group whose coordinator is unavailable. */
-async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<void> {
+async function estimateSizes(poll: Poll, candidates: readonly Candidate[]): Promise<void> {
   const unmeasured = candidates.filter(
     (group): group is SkippedGroup =>
       !(group instanceof GroupState) && group.sizeBytes === undefined,
   );
 
-  await poll.byBroker(unmeasured, byCoordinator, async (nodeId, brokerGroups) => {
+  await poll.forEachBroker(unmeasured, byCoordinator, async (nodeId, brokerGroups) => {
     const groups = brokerGroups.map(({ groupId }) => ({ groupId }));
     const response = await poll.run(nodeId, () =>
       requestGroupOffsets(poll.cluster, nodeId, { groups }),
@@ -116,8 +116,8 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
     for (const group of brokerGroups) {
       const { topics = [], errorCode = 0 } = response?.get(group.groupId) ?? {};
       if (poll.isUnreachable(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
-        poll.watched.skipped.delete(group.groupId);
-        poll.watched.isListed = false;
+        poll.clusterState.skipped.delete(group.groupId);
+        poll.clusterState.isListed = false;
         continue;
       }
 
@@ -127,7 +127,11 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
   });
 }
 
-function admit({ groups, skipped }: ClusterState, group: SkippedGroup, nowMs: number): void {
+function startMonitoring(
+  { groups, skipped }: ClusterState,
+  group: SkippedGroup,
+  nowMs: number,
+): void {
   const {
     groupId,
     coordinatorId,
@@ -142,7 +146,7 @@ function admit({ groups, skipped }: ClusterState, group: SkippedGroup, nowMs: nu
   groups.set(groupId, Object.assign(new GroupState(groupId, nowMs), known));
 }
 
-function skip({ groups, skipped }: ClusterState, group: GroupState): void {
+function stopMonitoring({ groups, skipped }: ClusterState, group: GroupState): void {
   const { groupId, coordinatorId, state, type, isSimple, lifespan, missedCount } = group;
   groups.delete(groupId);
   skipped.set(groupId, {

@@ -7,7 +7,7 @@ import type { Poll } from "./poll.ts";
 /**
  * Protocol types with offsets. Kafka Connect workers and schema registries, for example, have none.
  */
-const readingProtocols = new Set(["consumer", "streams", "share", ""]);
+const consumingProtocols = new Set(["consumer", "streams", "share", ""]);
 /** A group can be missing from one listing while its coordinator moves. */
 const MISSED_COUNT_MAX = 1;
 const COORDINATOR_LOOKUPS_MAX = 100;
@@ -27,8 +27,8 @@ export async function listGroups(
   poll: Poll,
   isIncluded: (groupId: string) => boolean,
 ): Promise<void> {
-  const { watched } = poll;
-  const nodeIds = [...watched.brokers.keys()];
+  const { clusterState } = poll;
+  const nodeIds = [...clusterState.brokers.keys()];
   const responses = await Promise.all(
     nodeIds.map((nodeId) => poll.run(nodeId, () => requestGroups(poll.cluster, nodeId))),
   );
@@ -36,30 +36,31 @@ export async function listGroups(
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");
   }
 
-  const restarting = [...watched.groups.values()]
+  const restarting = [...clusterState.groups.values()]
     .filter((group) => isRestarting(group, poll.context.nowMs))
     .map((group) => ({ group, coordinatorId: group.coordinatorId }));
-  for (const group of [...watched.groups.values(), ...watched.skipped.values()])
+  for (const group of [...clusterState.groups.values(), ...clusterState.skipped.values()])
     group.coordinatorId = undefined;
   for (const [index, response] of responses.entries()) {
     for (const listed of response?.groups ?? [])
-      if (isIncluded(listed.groupId)) take(watched, listed, nodeIds[index]!);
+      if (isIncluded(listed.groupId)) applyListedGroup(clusterState, listed, nodeIds[index]!);
   }
-  watched.isListed =
+  clusterState.isListed =
     responses.every((response) => response?.errorCode === 0) && !(await isCoordinatorOffline(poll));
 
-  if (watched.isListed) restarting.forEach(keepIfDeleted);
-  dropMissing(poll, watched.groups);
-  dropMissing(poll, watched.skipped);
+  if (clusterState.isListed) restarting.forEach(keepIfDeleted);
+  dropMissing(poll, clusterState.groups);
+  dropMissing(poll, clusterState.skipped);
 }
 
 async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
-  const { watched, cluster } = poll;
-  const shards = watched.topics.get(OFFSETS_TOPIC)?.logs;
-  if (shards !== undefined) return shards.some(({ view }) => view.leaderId < 0);
+  const { clusterState, cluster } = poll;
+  const offsetsPartitions = clusterState.topics.get(OFFSETS_TOPIC)?.logs;
+  if (offsetsPartitions !== undefined)
+    return offsetsPartitions.some(({ view }) => view.leaderId < 0);
 
   // Without access to `__consumer_offsets`, an offline coordinator's groups look deleted.
-  const missing = [...watched.groups.values(), ...watched.skipped.values()].filter(
+  const missing = [...clusterState.groups.values(), ...clusterState.skipped.values()].filter(
     ({ coordinatorId, lifespan }) => coordinatorId === undefined && lifespan !== undefined,
   );
 
@@ -85,10 +86,14 @@ function keepIfDeleted({
     Object.assign(group, { coordinatorId, state: "Dead", hasChanged: true });
 }
 
-function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: number): void {
+function applyListedGroup(
+  { groups, skipped }: ClusterState,
+  listed: ListedGroup,
+  nodeId: number,
+): void {
   const { groupId, groupState } = listed;
   // `naru dlt` uses these groups only to track which dead letters are handled.
-  if (!readingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
+  if (!consumingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
   const type = listed.groupType.toLowerCase();
   const isSimple = listed.protocolType === "";
   const listing = { coordinatorId: nodeId, state: groupState, type, isSimple, missedCount: 0 };
@@ -99,7 +104,7 @@ function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: nu
 }
 
 function dropMissing(poll: Poll, groups: Map<string, GroupState | SkippedGroup>): void {
-  const { isListed } = poll.watched;
+  const { isListed } = poll.clusterState;
   for (const group of groups.values()) {
     if (group.coordinatorId !== undefined) continue;
     // The group may have moved to a new broker.

@@ -23,25 +23,25 @@ interface DescribedGroup {
 
 /** Fetches the members of these groups and their assignments, for every group protocol. */
 export async function readMembers(poll: Poll, groups: readonly GroupState[]): Promise<void> {
-  const take = (
+  const applyDescription = (
     { groupId, errorCode, groupState }: DescribedGroup,
     members: readonly AssignedMember[],
     subscribed: readonly string[] = [],
   ): void => {
-    const group = poll.watched.groups.get(groupId);
-    if (group === undefined || !poll.isGranted(errorCode, "DESCRIBE on group", groupId)) return;
+    const group = poll.clusterState.groups.get(groupId);
+    if (group === undefined || !poll.checkSuccess(errorCode, "DESCRIBE on group", groupId)) return;
     group.state = groupState;
-    assign(poll, group, members);
+    applyMembers(poll, group, members);
 
     // A pattern subscription shows only in the assignment.
     const assigned = members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic));
     if (groupState === "Stable")
       group.subscribedTopics = [...new Set([...subscribed, ...assigned])];
   };
-  for (const group of groups) if (!group.hasMembers) assign(poll, group, []);
-  const joined = groups.filter(({ hasMembers }) => hasMembers);
-  await poll.byBroker(
-    joined.filter(({ type }) => type === "consumer"),
+  for (const group of groups) if (!group.hasMembers) applyMembers(poll, group, []);
+  const groupsWithMembers = groups.filter(({ hasMembers }) => hasMembers);
+  await poll.forEachBroker(
+    groupsWithMembers.filter(({ type }) => type === "consumer"),
     byCoordinator,
     async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, consumerGroupDescribeCall, {
@@ -50,23 +50,24 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
       });
       for (const group of response?.groups ?? []) {
         const subscribed = group.members.flatMap((member) => member.subscribedTopicNames);
-        take(group, group.members.map(consumerMemberOf), subscribed);
+        applyDescription(group, group.members.map(consumerMemberOf), subscribed);
       }
     },
   );
-  await poll.byBroker(
-    joined.filter(({ isShareGroup }) => isShareGroup),
+  await poll.forEachBroker(
+    groupsWithMembers.filter(({ isShareGroup }) => isShareGroup),
     byCoordinator,
     async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, shareGroupDescribeCall, {
         includeAuthorizedOperations: false,
         groupIds: brokerGroups.map(({ groupId }) => groupId),
       });
-      for (const group of response?.groups ?? []) take(group, group.members.map(shareMemberOf));
+      for (const group of response?.groups ?? [])
+        applyDescription(group, group.members.map(shareMemberOf));
     },
   );
-  await poll.byBroker(
-    joined.filter(({ type }) => type === "classic" || type === ""),
+  await poll.forEachBroker(
+    groupsWithMembers.filter(({ type }) => type === "classic" || type === ""),
     byCoordinator,
     async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, describeGroupsCall, {
@@ -74,7 +75,7 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
       });
       for (const group of response?.groups ?? []) {
         const subscribed = group.members.flatMap((each) => subscribedTopicsIn(each.memberMetadata));
-        take(group, readableMembersOf(group), subscribed);
+        applyDescription(group, readableMembersOf(group), subscribed);
       }
     },
   );
@@ -92,10 +93,11 @@ function readableMembersOf(group: Parameters<typeof classicMembersOf>[0]): Group
   }
 }
 
-function assign(poll: Poll, group: GroupState, described: readonly AssignedMember[]): void {
-  const before = new Map(group.members.map((member) => [member.memberId, member]));
+function applyMembers(poll: Poll, group: GroupState, described: readonly AssignedMember[]): void {
+  const previousMembers = new Map(group.members.map((member) => [member.memberId, member]));
   const isSame =
-    described.length === before.size && described.every(({ memberId }) => before.has(memberId));
+    described.length === previousMembers.size &&
+    described.every(({ memberId }) => previousMembers.has(memberId));
   // Without access to `__consumer_offsets`, infer a rebalance from a change of members.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
     group.rebalanced(poll.context.nowMs, described.length);
@@ -106,16 +108,16 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
     group.state === "Stable" && described.some(({ assignment }) => assignment.length > 0);
 
   group.members = described.map(({ memberId, clientId, host, assignment }) => {
-    const member = before.get(memberId) ?? { memberId, clientId, host };
+    const member = previousMembers.get(memberId) ?? { memberId, clientId, host };
     for (const { topic, partitions } of assignment) {
       for (const partition of partitions) {
-        const log = poll.watched.log(topic, partition);
+        const log = poll.clusterState.log(topic, partition);
         if (log !== undefined) group.positionIn(log).member = member;
       }
     }
     return member;
   });
-  detectStart(poll, group, before.size > 0);
+  detectStart(poll, group, previousMembers.size > 0);
 }
 
 /** Detects that all members were replaced, or that members joined and left between two polls. */

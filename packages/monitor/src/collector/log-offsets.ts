@@ -19,9 +19,9 @@ export async function listOffsets(
     timestamp,
     isCommitted = false,
   }: { readonly timestamp: number; readonly isCommitted?: boolean },
-  take: (log: PartitionState, offset: number, nowMs: number) => void,
+  onOffset: (log: PartitionState, offset: number, nowMs: number) => void,
 ): Promise<void> {
-  await poll.byBroker(logs, byLeader, async (nodeId, brokerLogs) => {
+  await poll.forEachBroker(logs, byLeader, async (nodeId, brokerLogs) => {
     const queries = brokerLogs.map(({ topic, view }) => ({
       topic: topic.name,
       partition: view.index,
@@ -34,27 +34,27 @@ export async function listOffsets(
     const { nowMs } = poll.context;
     for (const query of queries) {
       const result = resultOf?.(query);
-      const log = poll.watched.log(query.topic, query.partition);
+      const log = poll.clusterState.log(query.topic, query.partition);
       if (result === undefined || log === undefined) continue;
-      if (poll.isGranted(result.errorCode, "DESCRIBE on topic", query.topic))
-        take(log, result.offset, nowMs);
+      if (poll.checkSuccess(result.errorCode, "DESCRIBE on topic", query.topic))
+        onOffset(log, result.offset, nowMs);
     }
   });
 }
 
 /** Fetches log start offsets. A missing or decreasing offset marks the metadata as stale. */
 export async function readStartOffsets(poll: Poll, logs: readonly PartitionState[]): Promise<void> {
-  let usualCount = 0;
+  let validCount = 0;
   await listOffsets(poll, logs, { timestamp: EARLIEST }, (log, offset) => {
-    if (offset >= log.startOffset) usualCount += 1;
+    if (offset >= log.startOffset) validCount += 1;
     log.startOffset = offset;
   });
-  if (usualCount < logs.length) poll.isMetadataStale = true;
+  if (validCount < logs.length) poll.isMetadataStale = true;
 }
 
 /** Fetches the end offsets of all partitions. */
 export async function readEndOffsets(poll: Poll): Promise<void> {
-  const missing = new Set(poll.watched.logs);
+  const missing = new Set(poll.clusterState.logs);
   const toleranceMs = poll.context.intervalMs / 2;
   await listOffsets(poll, missing, { timestamp: LATEST }, (log, offset, timeMs) => {
     if (offset < (log.endOffset ?? 0)) poll.isMetadataStale = true;
@@ -67,14 +67,14 @@ export async function readEndOffsets(poll: Poll): Promise<void> {
 
 /**
  * Finds lower bounds for the age of records that predate the monitor, with one request per age and
- * broker. `oldest` has the lowest unconsumed offset of each partition.
+ * broker. `oldestOffsets` has the lowest unconsumed offset of each partition.
  */
-export async function markAges(
+export async function readAgeBounds(
   poll: Poll,
-  oldest: ReadonlyMap<PartitionState, number>,
+  oldestOffsets: ReadonlyMap<PartitionState, number>,
   agesMs: readonly number[],
 ): Promise<void> {
-  let logs = [...oldest.keys()];
+  let logs = [...oldestOffsets.keys()];
   for (const ageMs of new Set(agesMs.toSorted((a, b) => a - b))) {
     const timeMs = Math.max(0, poll.context.nowMs - ageMs - 1);
     const older: PartitionState[] = [];
@@ -82,7 +82,7 @@ export async function markAges(
       // -1 means that no record is newer than the timestamp.
       const offset = found < 0 ? (log.endOffset ?? 0) : found;
       log.marks.push({ timeMs, offset });
-      if (oldest.get(log)! < offset) older.push(log);
+      if (oldestOffsets.get(log)! < offset) older.push(log);
     });
     logs = older;
   }

@@ -11,22 +11,24 @@ export async function readOpenTransactions(
   poll: Poll,
   stalled: readonly Position[],
 ): Promise<void> {
-  const stable = new Map<PartitionState, number>();
+  const lastStableOffsets = new Map<PartitionState, number>();
   const logs = new Set([
     ...stalled.map(({ log }) => log),
-    ...poll.watched.logs.filter((log) => log.openTransaction !== undefined),
+    ...poll.clusterState.logs.filter((log) => log.openTransaction !== undefined),
   ]);
   await listOffsets(poll, logs, { timestamp: LATEST, isCommitted: true }, (log, offset) => {
     if (log.openTransaction?.offset === offset) return;
     log.openTransaction = undefined;
-    if (offset < (log.endOffset ?? 0)) stable.set(log, offset);
+    if (offset < (log.endOffset ?? 0)) lastStableOffsets.set(log, offset);
   });
 
   const blockedLogs = new Set(
-    stalled.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
+    stalled
+      .filter((each) => lastStableOffsets.get(each.log) === each.nextRecordOffset)
+      .map(({ log }) => log),
   );
   const ownerLookups = [...blockedLogs].slice(0, OWNERS_PER_POLL_MAX).map(async (log) => {
-    const offset = stable.get(log)!;
+    const offset = lastStableOffsets.get(log)!;
     log.openTransaction = { offset, owner: await ownerOf(poll, log, offset) };
   });
   await Promise.all(ownerLookups);

@@ -9,15 +9,15 @@ import type { ClusterState } from "../state/cluster-state.ts";
 /** The request timeout after which a broker is excluded from the current poll. */
 export const REQUEST_TIMEOUT_MS = 8_000;
 /** The number of positions processed before yielding to the event loop. */
-const POSITIONS_PER_TURN = 2_000;
+const POSITIONS_PER_YIELD = 2_000;
 
-export interface PollParts extends Omit<EvaluationContext, "nowMs"> {
+export interface PollOptions extends Omit<EvaluationContext, "nowMs"> {
   readonly cluster: Cluster;
-  readonly watched: ClusterState;
+  readonly clusterState: ClusterState;
   readonly signal: AbortSignal;
   readonly isFirst: boolean;
   /** Called with a missing ACL, such as `READ on topic orders`. */
-  readonly onDenied: (right: string) => void;
+  readonly onDenied: (acl: string) => void;
 }
 
 /**
@@ -26,27 +26,27 @@ export interface PollParts extends Omit<EvaluationContext, "nowMs"> {
  */
 export class Poll {
   readonly cluster: Cluster;
-  readonly watched: ClusterState;
+  readonly clusterState: ClusterState;
   /** Brokers that failed, by node id. */
   readonly failures = new Map<number, Error>();
   /** Whether a response showed that topics or leaders have changed. */
   isMetadataStale = false;
-  readonly #parts: PollParts;
+  readonly #options: PollOptions;
   #workCount = 0;
 
-  constructor(parts: PollParts) {
-    this.cluster = parts.cluster;
-    this.watched = parts.watched;
-    this.#parts = parts;
+  constructor(options: PollOptions) {
+    this.cluster = options.cluster;
+    this.clusterState = options.clusterState;
+    this.#options = options;
   }
 
   /** Whether no earlier poll of this monitor has succeeded. */
   get isFirst(): boolean {
-    return this.#parts.isFirst;
+    return this.#options.isFirst;
   }
 
   get context(): EvaluationContext {
-    const { intervalMs, lateAfterMs } = this.#parts;
+    const { intervalMs, lateAfterMs } = this.#options;
     return { nowMs: this.cluster.runtime.clock.nowMs(), intervalMs, lateAfterMs };
   }
 
@@ -75,12 +75,12 @@ export class Poll {
 
   /** Like `send`, for a function that sends requests to the broker. */
   async run<Result>(nodeId: number, send: () => Promise<Result>): Promise<Result | undefined> {
-    this.#parts.signal.throwIfAborted();
+    this.#options.signal.throwIfAborted();
     if (this.isUnreachable(nodeId)) return undefined;
     try {
       return await this.withTimeout(send());
     } catch (error) {
-      this.#parts.signal.throwIfAborted();
+      this.#options.signal.throwIfAborted();
       this.failures.set(nodeId, toError(error));
       return undefined;
     }
@@ -88,42 +88,44 @@ export class Poll {
 
   /** Rejects when the response takes too long, or when the monitor closes. */
   withTimeout<T>(response: Promise<T>): Promise<T> {
-    const done = new LinkedAbortController(this.#parts.signal);
-    const late = this.cluster.runtime.clock.after(REQUEST_TIMEOUT_MS, done.signal).then(() => {
-      throw new TimeoutError(`no response within ${REQUEST_TIMEOUT_MS / 1_000} s.`);
-    });
-    return Promise.race([response, late]).finally(() => {
-      done.abort(null);
-      done.unlink();
+    const timerAbort = new LinkedAbortController(this.#options.signal);
+    const timeout = this.cluster.runtime.clock
+      .after(REQUEST_TIMEOUT_MS, timerAbort.signal)
+      .then(() => {
+        throw new TimeoutError(`no response within ${REQUEST_TIMEOUT_MS / 1_000} s.`);
+      });
+    return Promise.race([response, timeout]).finally(() => {
+      timerAbort.abort(null);
+      timerAbort.unlink();
     });
   }
 
   /** Processes each broker's items in chunks of at most `size`, with all brokers in parallel. */
-  async byBroker<Item>(
+  async forEachBroker<Item>(
     items: Iterable<Item>,
     { brokerOf, size }: { readonly brokerOf: (item: Item) => number; readonly size: number },
     send: (nodeId: number, items: Item[]) => Promise<void>,
   ): Promise<void> {
-    const each = Array.from(groupBy(items, brokerOf), async ([nodeId, batch]) => {
+    const brokerTasks = Array.from(groupBy(items, brokerOf), async ([nodeId, batch]) => {
       for (let at = 0; at < batch.length; at += size)
         await send(nodeId, batch.slice(at, at + size));
     });
-    await Promise.all(each);
+    await Promise.all(brokerTasks);
   }
 
   /** Returns whether an error code is NONE. Reports an authorization failure as a missing ACL. */
-  isGranted(errorCode: number, right: string, resource: string): boolean {
+  checkSuccess(errorCode: number, acl: string, resource: string): boolean {
     if (errorCode === 0) return true;
     if (errorByCode(errorCode).endsWith("AUTHORIZATION_FAILED"))
-      this.#parts.onDenied(`${right} ${resource}`);
+      this.#options.onDenied(`${acl} ${resource}`);
     return false;
   }
 
   /** Counts processed positions, and periodically yields to the event loop. */
   async yieldIfBusy(positionCount: number): Promise<void> {
     this.#workCount += positionCount + 1;
-    if (this.#workCount < POSITIONS_PER_TURN) return;
+    if (this.#workCount < POSITIONS_PER_YIELD) return;
     this.#workCount = 0;
-    await this.cluster.runtime.clock.after(0, this.#parts.signal);
+    await this.cluster.runtime.clock.after(0, this.#options.signal);
   }
 }

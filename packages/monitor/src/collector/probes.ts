@@ -12,7 +12,7 @@ import type { Poll } from "./poll.ts";
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
 const BACKOFF_MS_MAX = 7 * DAY_MS;
-const COMPACTED_AGAIN_MS = 300_000;
+const COMPACTED_REPROBE_MS = 300_000;
 /** Polls until a record in an open transaction is probed again, because it may be aborted. */
 const UNSTABLE_RETRY_POLLS = 3;
 
@@ -54,7 +54,7 @@ async function fetchAt(
   const denied = new Set<string>();
   const unstable: Position[] = [];
 
-  const takeStable = (
+  const applyStableFetch = (
     all: Position[],
     fetched: FetchedBatches,
     first: PartitionState,
@@ -62,15 +62,19 @@ async function fetchAt(
     const isHidden = (each: Position): boolean =>
       isCommitted && oldestUnreadOffset(each) >= fetched.lastStableOffset;
     if (!isHidden(all[0]!))
-      return take(all, fetched, { ...poll.context, isCommitted, isFirst: all[0]!.log === first });
+      return applyFetch(all, fetched, {
+        ...poll.context,
+        isCommitted,
+        isFirst: all[0]!.log === first,
+      });
     unstable.push(...all.filter(isHidden));
     return all.filter((each) => !isHidden(each));
   };
 
   const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
-  await poll.byBroker(positions, byLeader, async (nodeId, brokerLogs) => {
+  await poll.forEachBroker(positions, byLeader, async (nodeId, brokerPositions) => {
     const waiting = groupBy(
-      brokerLogs.slice(0, fetchCount * PARTITIONS_PER_FETCH),
+      brokerPositions.slice(0, fetchCount * PARTITIONS_PER_FETCH),
       ({ log }) => log,
     );
     for (let count = 0; count < fetchCount && waiting.size > 0; count += 1) {
@@ -88,13 +92,13 @@ async function fetchAt(
       };
 
       for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
-        const log = poll.watched.log(fetched.topic, fetched.partition)!;
-        const isRead = poll.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
+        const log = poll.clusterState.log(fetched.topic, fetched.partition)!;
+        const isOk = poll.checkSuccess(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
-        const left = isRead ? takeStable(waiting.get(log)!, fetched, logs[0]!) : [];
+        const remaining = isOk ? applyStableFetch(waiting.get(log)!, fetched, logs[0]!) : [];
         // Move the partition to the back of the queue, so that none starves.
         waiting.delete(log);
-        if (left.length > 0) waiting.set(log, left);
+        if (remaining.length > 0) waiting.set(log, remaining);
       }
     }
   });
@@ -106,7 +110,7 @@ async function fetchAt(
  * Applies the result to all positions that share the first position's offset. Returns the positions
  * that still need a probe.
  */
-function take(
+function applyFetch(
   positions: Position[],
   fetched: FetchedBatches,
   {
@@ -125,8 +129,8 @@ function take(
     if (!log.topic.limits.compacts || !isCommitted) return [];
   }
 
-  const stableMs = log.topic.limits.compacts ? COMPACTED_AGAIN_MS : Infinity;
-  const goodUntilMs = nowMs + (isCommitted ? stableMs : UNSTABLE_RETRY_POLLS * intervalMs);
+  const validForMs = log.topic.limits.compacts ? COMPACTED_REPROBE_MS : Infinity;
+  const goodUntilMs = nowMs + (isCommitted ? validForMs : UNSTABLE_RETRY_POLLS * intervalMs);
   const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
 
   for (const position of positions) {

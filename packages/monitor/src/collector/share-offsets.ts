@@ -20,15 +20,15 @@ const LOCK_WINDOW_MIN = 100;
 
 /** Fetches the progress of every share group. The end offsets must have just been read. */
 export async function readShareOffsets(poll: Poll): Promise<void> {
-  const shareGroups = [...poll.watched.groups.values()].filter((group) => group.isShareGroup);
-  await poll.byBroker(shareGroups, byCoordinator, async (nodeId, brokerGroups) => {
+  const shareGroups = [...poll.clusterState.groups.values()].filter((group) => group.isShareGroup);
+  await poll.forEachBroker(shareGroups, byCoordinator, async (nodeId, brokerGroups) => {
     const groups = brokerGroups.map(({ groupId }) => ({ groupId, topics: null }));
     const response = await poll.send(nodeId, describeShareGroupOffsetsCall, { groups });
     for (const group of brokerGroups) {
       const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.hasFetchedOffsets =
         described !== undefined &&
-        poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId) &&
+        poll.checkSuccess(described.errorCode, "DESCRIBE on group", group.groupId) &&
         described.topics.every(({ partitions }) =>
           partitions.every(({ errorCode }) => errorCode === 0),
         );
@@ -40,17 +40,17 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
 
 function updatePositions(poll: Poll, group: GroupState, { topics }: DescribedGroup): Position[] {
   const { context } = poll;
-  const pace = { ...context, stepMs: trendStepMs(context), followedSinceMs: undefined };
+  const pollTiming = { ...context, stepMs: trendStepMs(context), followedSinceMs: undefined };
   return topics.flatMap(({ topicName, partitions }) =>
     partitions.flatMap((progress) => {
-      const log = poll.watched.log(topicName, progress.partitionIndex);
+      const log = poll.clusterState.log(topicName, progress.partitionIndex);
       if (log === undefined) poll.isMetadataStale = true;
       if (log === undefined || progress.startOffset < 0) return [];
       const position = group.positionIn(log);
       if (position.offset === null && position.member === null) group.hasChanged = true;
       const offset = offsetOf(position, progress);
       position.shareFinishedOffset = finishedOffsetOf(position, { ...progress, offset });
-      position.seen({ offset, metadata: "", timeMs: context.nowMs }, pace);
+      position.seen({ offset, metadata: "", timeMs: context.nowMs }, pollTiming);
       position.shareStartOffset = progress.startOffset;
       return position;
     }),

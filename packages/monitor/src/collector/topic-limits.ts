@@ -13,16 +13,16 @@ const byFirstLeader = {
 
 /** Fetches the retention settings of these topics. */
 export async function readTopicLimits(poll: Poll, topics: readonly TopicState[]): Promise<void> {
-  await poll.byBroker(topics, byFirstLeader, async (nodeId, brokerTopics) => {
+  await poll.forEachBroker(topics, byFirstLeader, async (nodeId, brokerTopics) => {
     const resources = brokerTopics.map(({ name }) => ({ type: "topic", name }) as const);
     const response = await poll.run(nodeId, () =>
       requestConfigs(poll.cluster, nodeId, resources, { keys }),
     );
     for (const { resourceName, errorCode, configs } of response?.results ?? []) {
-      const topic = poll.watched.topics.get(resourceName);
+      const topic = poll.clusterState.topics.get(resourceName);
       if (
         topic === undefined ||
-        !poll.isGranted(errorCode, "DESCRIBE_CONFIGS on topic", resourceName)
+        !poll.checkSuccess(errorCode, "DESCRIBE_CONFIGS on topic", resourceName)
       )
         continue;
       topic.limits = limitsOf(new Map(configs.map(({ name, value }) => [name, value])));
@@ -51,18 +51,21 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
     .filter(({ limits }) => limits.retentionBytes < Infinity)
     .flatMap(({ logs }) => logs);
 
-  await poll.byBroker(bounded, byLeader, async (nodeId, brokerLogs) => {
+  await poll.forEachBroker(bounded, byLeader, async (nodeId, brokerLogs) => {
     const requested = Array.from(
       groupBy(brokerLogs, ({ topic }) => topic.name),
       ([topic, logs]) => ({ topic, partitions: logs.map(({ view }) => view.index) }),
     );
     const response = await poll.send(nodeId, describeLogDirsCall, { topics: requested });
-    if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
+    if (
+      response === undefined ||
+      !poll.checkSuccess(response.errorCode, "DESCRIBE on", "the cluster")
+    )
       return;
 
     for (const { name, partitions } of response.results.flatMap((directory) => directory.topics)) {
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
-        const log = poll.watched.log(name, partitionIndex);
+        const log = poll.clusterState.log(name, partitionIndex);
         if (log === undefined || isFutureKey) continue;
         const records = (log.endOffset ?? 0) - log.startOffset;
         if (records > 0 && partitionSize > 0) log.bytesPerRecord = partitionSize / records;

@@ -5,9 +5,9 @@ import {
   eachGroup,
   eachGroupPartition,
   eachGroupTopic,
-  eachLog,
-  families,
-  logLabels,
+  eachPartition,
+  defineFamilies,
+  partitionLabels,
   seconds,
   type Family,
   type GroupPartition,
@@ -23,7 +23,7 @@ function lagFamilies<Item>(
   tagsOf: (item: Item) => Labels,
   figuresOf: (item: Item) => LagFigures,
 ): Family[] {
-  return families(source, tagsOf, {
+  return defineFamilies(source, tagsOf, {
     "kafka.consumer_lag": ["Lag in records.", (item) => figuresOf(item).lag],
     "kafka.estimated_consumer_lag": [
       "Age of the oldest unconsumed record, in seconds.",
@@ -42,10 +42,10 @@ function partitionTags({ group, found }: GroupPartition): Labels {
  */
 const byDetail: Readonly<Record<Detail, readonly Family[]>> = {
   partition: [
-    ...families(eachLog, logLabels, {
+    ...defineFamilies(eachPartition, partitionLabels, {
       "kafka.broker_offset": ["High watermark.", ({ endOffset }) => endOffset],
     }),
-    ...families(eachGroupPartition, partitionTags, {
+    ...defineFamilies(eachGroupPartition, partitionTags, {
       "kafka.consumer_offset": ["Committed offset.", ({ found }) => found.committedOffset],
     }),
     ...lagFamilies(eachGroupPartition, partitionTags, ({ found }) => found),

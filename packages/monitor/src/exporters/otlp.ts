@@ -4,10 +4,10 @@ import {
   eachGroup,
   eachGroupPartition,
   eachGroupTopic,
-  eachLog,
+  eachPartition,
   eachTopic,
-  families,
-  logLabels,
+  defineFamilies,
+  partitionLabels,
   offsetSumOf,
   startOffsetOf,
   familiesUpTo,
@@ -19,14 +19,14 @@ import {
 const POINTS_PER_REQUEST = 2_000;
 
 /** The metric names and attributes of the OpenTelemetry Collector's `kafkametrics` receiver. */
-const all = [
-  ...families(wholeCluster, () => ({}), {
+const otlpFamilies = [
+  ...defineFamilies(wholeCluster, () => ({}), {
     "kafka.brokers": ["Brokers in the cluster.", (view) => view.brokers.size],
   }),
-  ...families(eachTopic, ({ name }) => ({ topic: name }), {
+  ...defineFamilies(eachTopic, ({ name }) => ({ topic: name }), {
     "kafka.topic.partitions": ["Partitions of a topic.", ({ logs }) => logs.length],
   }),
-  ...families(eachLog, logLabels, {
+  ...defineFamilies(eachPartition, partitionLabels, {
     "kafka.partition.current_offset": ["High watermark.", ({ endOffset }) => endOffset],
     "kafka.partition.oldest_offset": ["Log start offset.", startOffsetOf],
     "kafka.partition.replicas": ["Replicas.", ({ view }) => view.replicas.length],
@@ -35,14 +35,14 @@ const all = [
       ({ view }) => view.isr.length,
     ],
   }),
-  ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+  ...defineFamilies(eachGroup, ({ groupId }) => ({ group: groupId }), {
     "kafka.consumer_group.members": ["Members of a group.", ({ memberCount }) => memberCount],
   }),
-  ...families(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
+  ...defineFamilies(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
     "kafka.consumer_group.lag_sum": ["Lag in a topic.", ({ found }) => found.lag],
     "kafka.consumer_group.offset_sum": ["Sum of the committed offsets in a topic.", offsetSumOf],
   }),
-  ...families(
+  ...defineFamilies(
     eachGroupPartition,
     ({ group, found }) => ({ group, topic: found.topic, partition: found.partition }),
     {
@@ -55,7 +55,7 @@ const all = [
 /**
  * `kafkametrics` has no per-group lag. Without this, the `group` detail level would have no lag.
  */
-const groupLag = families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+const groupLag = defineFamilies(eachGroup, ({ groupId }) => ({ group: groupId }), {
   "kafka.consumer_group.lag_sum": ["Lag of a group.", ({ lag }) => lag],
 });
 
@@ -72,7 +72,7 @@ export function* otlpRequests(
     }),
   };
   const metrics: { name: string; description: string; gauge: { dataPoints: object[] } }[] = [];
-  const request = (): object => ({
+  const takeRequest = (): object => ({
     resourceMetrics: [
       {
         resource,
@@ -82,7 +82,10 @@ export function* otlpRequests(
   });
 
   let count = 0;
-  for (const family of [...familiesUpTo(detail, all), ...(detail === "group" ? groupLag : [])]) {
+  for (const family of [
+    ...familiesUpTo(detail, otlpFamilies),
+    ...(detail === "group" ? groupLag : []),
+  ]) {
     for (const [labels, value] of family.samples(view)) {
       if (metrics.at(-1)?.name !== family.name)
         metrics.push({ name: family.name, description: family.help, gauge: { dataPoints: [] } });
@@ -93,11 +96,11 @@ export function* otlpRequests(
         asInt: String(value),
       });
       count += 1;
-      if (count % POINTS_PER_REQUEST === 0) yield request();
+      if (count % POINTS_PER_REQUEST === 0) yield takeRequest();
     }
   }
 
-  if (metrics.length > 0) yield request();
+  if (metrics.length > 0) yield takeRequest();
 }
 
 function attributesOf(labels: Labels): object[] {

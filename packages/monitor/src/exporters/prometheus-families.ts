@@ -6,10 +6,10 @@ import {
   eachGroup,
   eachGroupPartition,
   eachGroupTopic,
-  eachLog,
+  eachPartition,
   eachTopic,
-  families,
-  logLabels,
+  defineFamilies,
+  partitionLabels,
   offsetSumOf,
   seconds,
   startOffsetOf,
@@ -35,10 +35,10 @@ const withUncommitted: Source<{
 }> = {
   detail: "partition",
   *items(view) {
-    for (const read of eachGroupTopic.items(view)) {
-      const { group } = read;
-      for (const { found } of read.positions) yield { group, found };
-      for (const log of uncommittedLogs(read)) {
+    for (const groupTopic of eachGroupTopic.items(view)) {
+      const { group } = groupTopic;
+      for (const { found } of groupTopic.positions) yield { group, found };
+      for (const log of uncommittedLogs(groupTopic)) {
         yield {
           group,
           found: {
@@ -55,20 +55,20 @@ const withUncommitted: Source<{
 
 /** The metrics of danielqsj/kafka_exporter, as used by Grafana dashboard 7589. */
 export const kafkaExporterFamilies: readonly Family[] = [
-  ...families(wholeCluster, () => ({}), {
+  ...defineFamilies(wholeCluster, () => ({}), {
     kafka_brokers: ["Brokers in the cluster.", (view) => view.brokers.size],
   }),
-  ...families(
+  ...defineFamilies(
     { detail: "group", items: (view) => view.brokers.values() },
     ({ nodeId, host, port }) => ({ id: nodeId, address: `${host}:${port}` }),
     {
       kafka_broker_info: ["1 for each broker.", () => 1],
     },
   ),
-  ...families(eachTopic, ({ name }) => ({ topic: name }), {
+  ...defineFamilies(eachTopic, ({ name }) => ({ topic: name }), {
     kafka_topic_partitions: ["Partitions of a topic.", ({ logs }) => logs.length],
   }),
-  ...families(eachLog, logLabels, {
+  ...defineFamilies(eachPartition, partitionLabels, {
     kafka_topic_partition_current_offset: ["High watermark.", ({ endOffset }) => endOffset],
     kafka_topic_partition_oldest_offset: ["Log start offset.", startOffsetOf],
     kafka_topic_partition_in_sync_replica: [
@@ -89,7 +89,7 @@ export const kafkaExporterFamilies: readonly Family[] = [
       ({ view }) => Number(view.isr.length < view.replicas.length),
     ],
   }),
-  ...families(
+  ...defineFamilies(
     withUncommitted,
     ({ group, found }) => ({
       consumergroup: group,
@@ -107,18 +107,18 @@ export const kafkaExporterFamilies: readonly Family[] = [
       ],
     },
   ),
-  ...families(
+  ...defineFamilies(
     eachGroupTopic,
     ({ group, found }) => ({ consumergroup: group, topic: found.topic }),
     {
       kafka_consumergroup_current_offset_sum: [
         "Sum of the committed offsets in a topic.",
-        (read) => offsetSumOf(read) + NO_COMMIT * uncommittedLogs(read).length,
+        (groupTopic) => offsetSumOf(groupTopic) + NO_COMMIT * uncommittedLogs(groupTopic).length,
       ],
       kafka_consumergroup_lag_sum: ["Lag in a topic.", ({ found }) => found.lag],
     },
   ),
-  ...families(eachGroup, ({ groupId }) => ({ consumergroup: groupId }), {
+  ...defineFamilies(eachGroup, ({ groupId }) => ({ consumergroup: groupId }), {
     kafka_consumergroup_members: ["Members of a group.", ({ memberCount }) => memberCount],
   }),
 ];
@@ -127,11 +127,11 @@ const NO_MEMBER = { host: "unknown", memberId: "unknown", clientId: "unknown" };
 
 /** The metrics of kafka-lag-exporter, then Naru's own. All have a `cluster_name` label. */
 export const namedClusterFamilies: readonly Family[] = [
-  ...families(eachLog, logLabels, {
+  ...defineFamilies(eachPartition, partitionLabels, {
     kafka_partition_latest_offset: ["High watermark.", ({ endOffset }) => endOffset],
     kafka_partition_earliest_offset: ["Log start offset.", startOffsetOf],
   }),
-  ...families(
+  ...defineFamilies(
     eachGroupPartition,
     ({ group, found: { topic, partition, member } }) => {
       const { host, memberId, clientId } = member ?? NO_MEMBER;
@@ -153,10 +153,10 @@ export const namedClusterFamilies: readonly Family[] = [
       ],
     },
   ),
-  ...families(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
+  ...defineFamilies(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
     kafka_consumergroup_group_topic_sum_lag: ["Lag in a topic.", ({ found }) => found.lag],
   }),
-  ...families(
+  ...defineFamilies(
     { detail: "group", items: (view) => view.viewedGroups() },
     ({ summary }) => ({ group: summary.groupId }),
     {
@@ -167,7 +167,7 @@ export const namedClusterFamilies: readonly Family[] = [
       ],
     },
   ),
-  ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+  ...defineFamilies(eachGroup, ({ groupId }) => ({ group: groupId }), {
     kafka_consumergroup_group_max_lag_seconds: [
       "Age of the oldest unconsumed record across a group's partitions.",
       ({ waitingMs }) => seconds(waitingMs),
@@ -190,7 +190,7 @@ export const namedClusterFamilies: readonly Family[] = [
       ({ lostRecords }) => lostRecords,
     ],
   }),
-  ...families(
+  ...defineFamilies(
     {
       detail: "group",
       items: (view) =>
@@ -204,10 +204,14 @@ export const namedClusterFamilies: readonly Family[] = [
       ],
     },
   ),
-  ...families(eachGroup, ({ groupId, outage }) => ({ group: groupId, health: outage!.health }), {
-    naru_group_outage: [
-      "1 from the time a group's alert is due until it resolves. Absent otherwise.",
-      ({ outage }) => (outage === undefined ? null : 1),
-    ],
-  }),
+  ...defineFamilies(
+    eachGroup,
+    ({ groupId, outage }) => ({ group: groupId, health: outage!.health }),
+    {
+      naru_group_outage: [
+        "1 from the time a group's alert is due until it resolves. Absent otherwise.",
+        ({ outage }) => (outage === undefined ? null : 1),
+      ],
+    },
+  ),
 ];

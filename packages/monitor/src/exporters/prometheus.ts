@@ -3,7 +3,7 @@ import type { LagView } from "../lag-view.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { kafkaExporterFamilies, namedClusterFamilies } from "./prometheus-families.ts";
 import {
-  families,
+  defineFamilies,
   seconds,
   familiesUpTo,
   wholeCluster,
@@ -13,7 +13,7 @@ import {
 
 /** A chunk takes about a millisecond to build, and fits in the heap's young generation. */
 const CHUNK_CHARACTERS = 100_000;
-const SPECIAL = /["\\\n]/;
+const NEEDS_ESCAPE = /["\\\n]/;
 
 /**
  * Yields `/metrics` in the Prometheus text format, in chunks, because it can reach 80 MB. Omits lag
@@ -25,7 +25,7 @@ export function* prometheusText(
   { clusterName, detail }: Pick<MonitorSettings, "clusterName" | "detail">,
 ): Generator<string> {
   const clusterLabel = `cluster_name="${clusterName}"`;
-  const monitorFamilies = families(wholeCluster, () => ({}), {
+  const monitorFamilies = defineFamilies(wholeCluster, () => ({}), {
     naru_up: ["1 if a broker responded to the last poll.", () => Number(status.isUp)],
     naru_last_update_timestamp_seconds: [
       "Time of the last successful poll.",
@@ -77,6 +77,6 @@ function labelsText(labels: Labels, first: string): string {
 }
 
 function escapeLabel(value: string | number): string | number {
-  if (typeof value === "number" || !SPECIAL.test(value)) return value;
+  if (typeof value === "number" || !NEEDS_ESCAPE.test(value)) return value;
   return value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n");
 }

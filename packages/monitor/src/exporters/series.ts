@@ -28,7 +28,7 @@ type Values<Item> = Readonly<
 >;
 
 /** Creates metric families that share a source and labels. */
-export function families<Item>(
+export function defineFamilies<Item>(
   source: Source<Item>,
   labelsOf: (item: Item) => Labels,
   values: Values<Item>,
@@ -46,11 +46,11 @@ export function families<Item>(
   }));
 }
 
-const fineness = { group: 0, topic: 1, partition: 2 } as const;
+const detailRanks = { group: 0, topic: 1, partition: 2 } as const;
 
 /** Returns the families whose detail level is no finer than `detail`. */
 export function familiesUpTo(detail: Detail, all: readonly Family[]): Family[] {
-  return all.filter((family) => fineness[family.detail] <= fineness[detail]);
+  return all.filter((family) => detailRanks[family.detail] <= detailRanks[detail]);
 }
 
 export function seconds(ms: number | null): number | null {
@@ -64,7 +64,7 @@ export function startOffsetOf(log: PartitionState): number | null {
 
 export const wholeCluster: Source<LagView> = { detail: "group", items: (view) => [view] };
 export const eachTopic: Source<TopicState> = { detail: "topic", items: (view) => view.topics() };
-export const eachLog: Source<PartitionState> = {
+export const eachPartition: Source<PartitionState> = {
   detail: "partition",
   items: (view) => view.topics().flatMap(({ logs }) => logs),
 };
@@ -73,7 +73,7 @@ export const eachGroup: Source<GroupSummary> = {
   items: (view) => view.summaries(),
 };
 
-export function logLabels({ topic, view }: PartitionState): Labels {
+export function partitionLabels({ topic, view }: PartitionState): Labels {
   return { topic: topic.name, partition: view.index };
 }
 

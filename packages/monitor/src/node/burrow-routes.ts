@@ -16,15 +16,16 @@ export function unknownPath(c: Context): Response {
 
 type FieldsOf = (view: LagView, name: string, monitor: Monitor) => object | undefined;
 
-const lookUps: Readonly<Record<string, [what: string, missing: string, fieldsOf: FieldsOf]>> = {
-  "/kafka/:cluster": ["cluster module detail", "cluster module", clusterModule],
-  "/config/cluster/:cluster": ["cluster module detail", "cluster module", clusterModule],
-  "/kafka/:cluster/topic": ["topic list", "cluster", topicNames],
-  "/kafka/:cluster/topic/:name": ["topic offsets", "cluster or topic", topicOffsets],
-  "/kafka/:cluster/topic/:name/consumers": ["consumers of topic", "cluster", consumers],
-  "/kafka/:cluster/consumer": ["consumer list", "cluster", consumers],
-  "/kafka/:cluster/consumer/:name": ["consumer detail", "cluster or consumer", detail],
-};
+const lookupRoutes: Readonly<Record<string, [what: string, missing: string, fieldsOf: FieldsOf]>> =
+  {
+    "/kafka/:cluster": ["cluster module detail", "cluster module", clusterModule],
+    "/config/cluster/:cluster": ["cluster module detail", "cluster module", clusterModule],
+    "/kafka/:cluster/topic": ["topic list", "cluster", topicNames],
+    "/kafka/:cluster/topic/:name": ["topic offsets", "cluster or topic", topicOffsets],
+    "/kafka/:cluster/topic/:name/consumers": ["consumers of topic", "cluster", consumers],
+    "/kafka/:cluster/consumer": ["consumer list", "cluster", consumers],
+    "/kafka/:cluster/consumer/:name": ["consumer detail", "cluster or consumer", detail],
+  };
 
 /** Creates the routes of Burrow's HTTP API under `/v3`, with Burrow's messages and quirks. */
 export function burrowRoutes(
@@ -40,7 +41,7 @@ export function burrowRoutes(
     respond(c, { message: "cluster list returned", clusters: [clusterName] }),
   );
 
-  for (const [path, [description, missing, fieldsOf]] of Object.entries(lookUps)) {
+  for (const [path, [description, missing, fieldsOf]] of Object.entries(lookupRoutes)) {
     app.get(path, (c) => {
       const view = viewOf(c);
       const fields = view && fieldsOf(view, c.req.param("name") ?? "", monitor);
@@ -96,10 +97,10 @@ function topicOffsets(view: LagView, name: string): object | undefined {
 
 /** Lists the groups that consume a topic, or all groups if `name` is empty. */
 function consumers(view: LagView, name: string): object {
-  const reading = view
+  const consumingGroups = view
     .summaries()
     .filter(({ topics }) => name === "" || topics.some(({ topic }) => topic === name));
-  return { consumers: reading.map(({ groupId }) => groupId) };
+  return { consumers: consumingGroups.map(({ groupId }) => groupId) };
 }
 
 function detail(view: LagView, groupId: string): object | undefined {

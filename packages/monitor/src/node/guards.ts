@@ -5,9 +5,9 @@ import type { Context, MiddlewareHandler } from "hono";
 /**
  * CSRF protection: a cross-origin request with this header needs a preflight, which never succeeds.
  */
-const OWN_HEADER = "x-naru-console";
+const CSRF_HEADER = "x-naru-console";
 
-const safetyHeaders = Object.entries({
+const securityHeaders = Object.entries({
   "content-security-policy":
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
@@ -20,15 +20,15 @@ const safetyHeaders = Object.entries({
 
 /** Sets security headers and blocks other websites, which can reach loopback through a browser. */
 export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
-  const published = publicUrl === undefined ? undefined : new URL(publicUrl);
+  const parsedPublicUrl = publicUrl === undefined ? undefined : new URL(publicUrl);
   return async (c, next) => {
-    for (const [name, value] of safetyHeaders) c.header(name, value);
+    for (const [name, value] of securityHeaders) c.header(name, value);
     // Prevents DNS rebinding: an attacker's name can resolve to this server, but the Host header
     // still contains that name.
     const name = (c.req.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
     if (
       name !== "localhost" &&
-      name !== published?.hostname &&
+      name !== parsedPublicUrl?.hostname &&
       isIP(name.replace(/^\[|\]$/g, "")) === 0
     ) {
       return c.text(
@@ -37,9 +37,9 @@ export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
       );
     }
 
-    if (!["GET", "HEAD"].includes(c.req.method) && !isOwnRequest(c, published)) {
+    if (!["GET", "HEAD"].includes(c.req.method) && !isSameOriginRequest(c, parsedPublicUrl)) {
       return c.text(
-        `Requests that make changes require the ${OWN_HEADER} header and must come from the console's origin.\n`,
+        `Requests that make changes require the ${CSRF_HEADER} header and must come from the console's origin.\n`,
         403,
       );
     }
@@ -48,13 +48,13 @@ export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
   };
 }
 
-function isOwnRequest({ req }: Context, published: URL | undefined): boolean {
+function isSameOriginRequest({ req }: Context, parsedPublicUrl: URL | undefined): boolean {
   const origin = req.header("origin");
   // Burrow clients send neither header. A browser always sends Origin with a DELETE.
   if (origin === undefined) return req.method === "DELETE" && req.path.startsWith("/v3/");
   return (
-    req.header(OWN_HEADER) !== undefined &&
-    [`http://${req.header("host")}`, published?.origin].includes(origin)
+    req.header(CSRF_HEADER) !== undefined &&
+    [`http://${req.header("host")}`, parsedPublicUrl?.origin].includes(origin)
   );
 }
 

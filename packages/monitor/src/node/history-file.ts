@@ -52,7 +52,7 @@ export class HistoryFile implements History {
 
   read(groupId: string, query: HistoryQuery, nowMs: number): LagHistory {
     return (
-      this.#try((tables) => tables.read(groupId, query, nowMs)) ?? {
+      this.#withTables((tables) => tables.read(groupId, query, nowMs)) ?? {
         stepMs: this.#limits.intervalMs,
         points: [],
       }
@@ -63,11 +63,11 @@ export class HistoryFile implements History {
    * Ignores values in a shared file. They belong to the other monitor, which has other receivers.
    */
   kept(name: string): string | undefined {
-    return this.#asWriter((tables) => tables.kept(name));
+    return this.#asWriter((tables) => tables.getValue(name));
   }
 
   keep(name: string, text: string): void {
-    this.#asWriter((tables) => tables.keep(name, text));
+    this.#asWriter((tables) => tables.setValue(name, text));
   }
 
   close(): void {
@@ -82,10 +82,10 @@ export class HistoryFile implements History {
   }
 
   #asWriter<T>(use: (tables: HistoryTables) => T): T | undefined {
-    return this.#isShared ? undefined : this.#try(use);
+    return this.#isShared ? undefined : this.#withTables(use);
   }
 
-  #try<T>(use: (tables: HistoryTables) => T): T | undefined {
+  #withTables<T>(use: (tables: HistoryTables) => T): T | undefined {
     try {
       return this.#tables && use(this.#tables);
     } catch (error) {
@@ -101,13 +101,13 @@ export class HistoryFile implements History {
     try {
       if (this.#file !== IN_MEMORY) this.#acquireLock();
       if (isDamaged && !this.#isShared) this.#quarantine();
-      this.#tables = this.#tablesIn(this.#file);
+      this.#tables = this.#openTables(this.#file);
     } catch (error) {
       // The other monitor may not have created the tables yet.
       if (this.#isShared) return;
       if (hasCode(error, "damaged") && !isDamaged) return this.#open({ isDamaged: true });
       this.#notices.set("historyInMemory", `${this.#file} cannot be used (${messageOf(error)}).`);
-      this.#tables = this.#tablesIn(IN_MEMORY);
+      this.#tables = this.#openTables(IN_MEMORY);
     }
   }
 
@@ -145,7 +145,7 @@ export class HistoryFile implements History {
     this.#open();
   }
 
-  #tablesIn(file: string): HistoryTables {
+  #openTables(file: string): HistoryTables {
     const database = new this.#sqlite!.DatabaseSync(file, { readOnly: this.#isShared });
     try {
       // In WAL mode, commits do not wait for the disk, and a power failure loses only the latest

@@ -118,9 +118,9 @@ test("a failed write stores none of its rows, and later writes succeed", () => {
   assert.equal(tiersOf(tables), "");
 
   tables.add(START_MS, [row]);
-  tables.keep("alerts", "sent");
+  tables.setValue("alerts", "sent");
   assert.deepEqual(
-    [tiersOf(tables), tables.kept("alerts"), tables.kept("x")],
+    [tiersOf(tables), tables.getValue("alerts"), tables.getValue("x")],
     ["012", "sent", undefined],
   );
 });

@@ -14,12 +14,12 @@ import type { HistoryQuery, HistoryRow } from "../history.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "../time-units.ts";
 
 const tiers = [
-  { stepMs: 10 * SECOND_MS, keptMs: 2 * HOUR_MS },
-  { stepMs: 5 * MINUTE_MS, keptMs: 7 * DAY_MS },
-  { stepMs: HOUR_MS, keptMs: 366 * DAY_MS },
+  { stepMs: 10 * SECOND_MS, retentionMs: 2 * HOUR_MS },
+  { stepMs: 5 * MINUTE_MS, retentionMs: 7 * DAY_MS },
+  { stepMs: HOUR_MS, retentionMs: 366 * DAY_MS },
 ] as const;
 /** When the file is full, a tier keeps this many steps while any other tier has more. */
-const SPARED_STEPS = 30;
+const RETAINED_STEPS_MIN = 30;
 /**
  * The fraction of the size limit to fill. The rest is for the write-ahead log and the next poll.
  */
@@ -96,8 +96,8 @@ export class HistoryTables {
     try {
       for (const row of rows) {
         const series =
-          numberOf(findCurrentSeries, row.groupId, row.topic, lastMs) ??
-          numberOf(renewSeries, row.groupId, row.topic, lastMs)!;
+          queryNumber(findCurrentSeries, row.groupId, row.topic, lastMs) ??
+          queryNumber(renewSeries, row.groupId, row.topic, lastMs)!;
         const figures = [
           row.lag,
           row.waitingMs,
@@ -126,9 +126,9 @@ export class HistoryTables {
     const oldest = this.#oldestMs();
     const firstOlder = (agesMs: readonly number[]): number =>
       oldest.findIndex((timeMs, tier) => nowMs - timeMs > agesMs[tier]!);
-    let tier = firstOlder(tiers.map(({ keptMs, stepMs }) => keptMs + stepMs));
-    if (tier < 0 && numberOf(usedBytes)! > FILLED_SHARE_MAX * this.#bytesMax) {
-      tier = firstOlder(this.#stepsMs.map((stepMs) => SPARED_STEPS * stepMs));
+    let tier = firstOlder(tiers.map(({ retentionMs, stepMs }) => retentionMs + stepMs));
+    if (tier < 0 && queryNumber(usedBytes)! > FILLED_SHARE_MAX * this.#bytesMax) {
+      tier = firstOlder(this.#stepsMs.map((stepMs) => RETAINED_STEPS_MIN * stepMs));
       if (tier < 0) tier = oldest.findIndex(Number.isFinite);
     }
     if (tier < 0) return false;
@@ -149,7 +149,7 @@ export class HistoryTables {
         ),
     );
 
-    const series = numberOf(this.#statements.findSeries, groupId, topic) ?? -1;
+    const series = queryNumber(this.#statements.findSeries, groupId, topic) ?? -1;
     const rows = this.#statements.read.all({
       tier,
       fromMs: fromMs - (fromMs % this.#stepsMs[tier]!),
@@ -162,21 +162,21 @@ export class HistoryTables {
     };
   }
 
-  kept(name: string): string | undefined {
+  getValue(name: string): string | undefined {
     return this.#statements.kept.get(name)?.["text"] as string | undefined;
   }
 
-  keep(name: string, text: string): void {
+  setValue(name: string, text: string): void {
     this.#statements.keep.run(name, text);
   }
 
   /** Returns the time of each tier's oldest point, or Infinity for an empty tier. */
   #oldestMs(): number[] {
-    return tiers.map((_, tier) => numberOf(this.#statements.oldest, tier) ?? Infinity);
+    return tiers.map((_, tier) => queryNumber(this.#statements.oldest, tier) ?? Infinity);
   }
 }
 
 /** Runs a statement, and returns the first column of the first row. */
-function numberOf(statement: StatementSync, ...values: (string | number)[]): number | undefined {
+function queryNumber(statement: StatementSync, ...values: (string | number)[]): number | undefined {
   return (Object.values(statement.get(...values) ?? {})[0] ?? undefined) as number | undefined;
 }

@@ -15,13 +15,13 @@ export interface HttpRequest {
 
 /** Returns the body of a successful response. Errors omit the URL, which can contain secrets. */
 export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
-  const late = new LinkedAbortController(signal);
+  const timeoutAbort = new LinkedAbortController(signal);
   const timer = clock.schedule(RESPONSE_MS_MAX, () =>
-    late.abort(new Error(`no response within ${RESPONSE_MS_MAX / 1_000} s`)),
+    timeoutAbort.abort(new Error(`no response within ${RESPONSE_MS_MAX / 1_000} s`)),
   );
 
   try {
-    const { address, headers } = withoutLogin(url);
+    const { address, headers } = extractBasicAuth(url);
     const response = await fetch(address, {
       ...(body === undefined
         ? { headers }
@@ -31,10 +31,10 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
             headers: { ...headers, "content-type": "application/json" },
           }),
       redirect: "manual",
-      signal: late.signal,
+      signal: timeoutAbort.signal,
     });
 
-    const text = await textOf(response);
+    const text = await readBody(response);
     if (!response.ok)
       throw new Error(`the server returned status ${response.status}, expected 200`);
     return text;
@@ -42,24 +42,26 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
     throw new Error(`${reasonOf(error)}.`, { cause: error });
   } finally {
     timer.cancel();
-    late.unlink();
+    timeoutAbort.unlink();
   }
 }
 
-function withoutLogin(url: string): { address: URL; headers: Record<string, string> } {
+function extractBasicAuth(url: string): { address: URL; headers: Record<string, string> } {
   const address = new URL(url);
   // Unlike `decodeURIComponent`, this keeps a `%` that is not followed by two hex digits.
-  const login = unescape(`${address.username}:${address.password}`);
+  const credentials = unescape(`${address.username}:${address.password}`);
   address.username = "";
   address.password = "";
   return {
     address,
     headers:
-      login === ":" ? {} : { authorization: `Basic ${Buffer.from(login).toString("base64")}` },
+      credentials === ":"
+        ? {}
+        : { authorization: `Basic ${Buffer.from(credentials).toString("base64")}` },
   };
 }
 
-async function textOf({ body }: Response): Promise<string> {
+async function readBody({ body }: Response): Promise<string> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {

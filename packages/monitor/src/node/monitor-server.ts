@@ -7,7 +7,7 @@ import { Hono, type Context } from "hono";
 import { html } from "hono/html";
 import { prometheusText } from "../exporters/prometheus.ts";
 import type { Sight } from "../lag-view.ts";
-import { addressOf } from "../monitor-options.ts";
+import { parseAddress } from "../monitor-options.ts";
 import type { Monitor } from "../monitor.ts";
 import type { ServerOptions } from "../server-options.ts";
 import { burrowRoutes, unknownPath, type Admitted } from "./burrow-routes.ts";
@@ -42,7 +42,7 @@ export function serverProblemsOf({
   token,
   insecureListen,
 }: ServerOptions): ConfigProblem[] {
-  const host = addressOf(listen)?.host;
+  const host = parseAddress(listen)?.host;
   const problems: ConfigProblem[] = [];
 
   if (host === undefined) {
@@ -86,7 +86,7 @@ export async function serveMonitor(
     overrideGlobalObjects: false,
   });
 
-  const { port, close } = await listenHttp(addressOf(listen)!, () => {
+  const { port, close } = await listenHttp(parseAddress(listen)!, () => {
     const server = createServer((request, response) => void handle(request, response));
     server.maxConnections = CONNECTIONS_MAX;
     return server;
@@ -107,7 +107,7 @@ export function monitorApp(
   { token, readOnly = false }: ServerOptions,
   extension?: ServerExtension,
 ): Hono<Admitted> {
-  const byToken = async (c: Context): ReturnType<ServerExtension["admit"]> =>
+  const authenticateByToken = async (c: Context): ReturnType<ServerExtension["admit"]> =>
     token === undefined || isSameSecret(bearerOf(c), token) ? { sight: undefined } : undefined;
   const app = new Hono<Admitted>({ strict: false });
   app.use(browserGuard(monitor.settings.publicUrl));
@@ -130,10 +130,10 @@ export function monitorApp(
   });
 
   app.use(async (c, next) => {
-    const admitted = await (extension?.admit ?? byToken)(c);
-    if (admitted === undefined)
+    const authorization = await (extension?.admit ?? authenticateByToken)(c);
+    if (authorization === undefined)
       return c.text("Authentication is required.\n", 401, { "www-authenticate": "Bearer" });
-    c.set("sight", admitted.sight);
+    c.set("sight", authorization.sight);
     return next();
   });
   app.get("/metrics", (c) => {

@@ -6,13 +6,13 @@ import { messageOf, type Clock, type Logger } from "@naru/runtime";
 import { dogStatsdDatagrams } from "../exporters/dogstatsd.ts";
 import { otlpRequests } from "../exporters/otlp.ts";
 import type { LagView } from "../lag-view.ts";
-import { addressOf, type MonitorSettings } from "../monitor-options.ts";
+import { parseAddress, type MonitorSettings } from "../monitor-options.ts";
 import { httpRequest } from "./http-request.ts";
 
 /** An agent's receive buffer holds about a hundred datagrams, and drops any beyond that. */
-const DATAGRAMS_PER_TURN = 16;
+const DATAGRAMS_PER_BURST = 16;
 
-interface Push {
+interface PushContext {
   readonly view: LagView;
   readonly settings: MonitorSettings;
   readonly clock: Clock;
@@ -32,10 +32,10 @@ export function metricsPusher(
   const targets = [
     ...(settings.datadog === undefined
       ? []
-      : [{ name: `DogStatsD at ${settings.datadog}`, send: toDatadog }]),
+      : [{ name: `DogStatsD at ${settings.datadog}`, send: sendToDatadog }]),
     ...(settings.otlp === undefined
       ? []
-      : [{ name: `OTLP at ${new URL(settings.otlp).host}`, send: toOtlp }]),
+      : [{ name: `OTLP at ${new URL(settings.otlp).host}`, send: sendToOtlp }]),
   ].map((target) => ({ ...target, isBusy: false }));
   const outages = new OutageLog(logger);
 
@@ -56,13 +56,13 @@ export function metricsPusher(
   };
 }
 
-async function toDatadog({ view, settings, clock, signal }: Push): Promise<void> {
-  const { host, port } = addressOf(settings.datadog!)!;
+async function sendToDatadog({ view, settings, clock, signal }: PushContext): Promise<void> {
+  const { host, port } = parseAddress(settings.datadog!)!;
   // Resolve on every push, as a container's address can change. Agents default to IPv4.
   const { address, family } = await lookup(host, { order: "ipv4first" });
   await using socket = createSocket(family === 6 ? "udp6" : "udp4");
-  const refused = new AbortController();
-  socket.on("error", (error) => refused.abort(error));
+  const socketFailure = new AbortController();
+  socket.on("error", (error) => socketFailure.abort(error));
   socket.connect(port, address);
   await once(socket, "connect");
   let count = 0;
@@ -70,12 +70,12 @@ async function toDatadog({ view, settings, clock, signal }: Push): Promise<void>
     await new Promise<void>((resolve, reject) =>
       socket.send(datagram, (error) => (error === null ? resolve() : reject(error))),
     );
-    if (count++ % DATAGRAMS_PER_TURN === 0) await clock.after(1, signal);
-    refused.signal.throwIfAborted();
+    if (count++ % DATAGRAMS_PER_BURST === 0) await clock.after(1, signal);
+    socketFailure.signal.throwIfAborted();
   }
 }
 
-async function toOtlp({ view, settings, clock, signal }: Push): Promise<void> {
+async function sendToOtlp({ view, settings, clock, signal }: PushContext): Promise<void> {
   const url = new URL(settings.otlp!);
   if (url.pathname === "/") url.pathname = "/v1/metrics";
   for (const body of otlpRequests(view, clock.nowMs(), settings))

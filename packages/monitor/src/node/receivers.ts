@@ -3,14 +3,14 @@ import { once } from "node:events";
 import { messageOf, type Clock } from "@naru/runtime";
 import { slackBody, webhookBody, type AlertText } from "../alerts/alert-message.ts";
 import type { Receiver } from "../alerts/alerting.ts";
-import { receiverOf, settingsOf, type MonitorOptions } from "../monitor-options.ts";
+import { parseReceiver, settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { httpRequest } from "./http-request.ts";
 
 const PROGRAM_MS_MAX = 30_000;
 
 /** Creates the receiver for a validated specification, such as `slack:URL`. */
 export function openReceiver(text: string, clock: Clock): Receiver {
-  const { kind, target } = receiverOf(text)!;
+  const { kind, target } = parseReceiver(text)!;
   if (kind === "exec")
     return {
       name: `exec ${target}`,
@@ -51,7 +51,7 @@ export function sendTestAlert(
 ): Promise<{ name: string; failure: string | null }[]> {
   const { alert, clusterName, publicUrl } = settingsOf(options);
   const nowMs = clock.nowMs();
-  const trial: AlertText = {
+  const testAlert: AlertText = {
     alertname: "NaruTestAlert",
     groupId: null,
     isOver: false,
@@ -66,7 +66,7 @@ export function sendTestAlert(
     alert.map(async (text) => {
       const receiver = openReceiver(text, clock);
       const sent = receiver.send(
-        { clusterName, publicUrl, nowMs, alerts: [trial] },
+        { clusterName, publicUrl, nowMs, alerts: [testAlert] },
         new AbortController().signal,
       );
       return { name: receiver.name, failure: await sent.then(() => null, messageOf) };

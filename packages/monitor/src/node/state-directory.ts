@@ -13,7 +13,7 @@ export function historyFileOf(
   bootstrapServers: string,
 ): string | undefined {
   const directory = path.join(stateDirectory(), "naru");
-  const note = path.join(
+  const clusterIdFile = path.join(
     directory,
     `cluster-at-${createHash("sha256").update(bootstrapServers).digest("hex").slice(0, 16)}`,
   );
@@ -21,10 +21,10 @@ export function historyFileOf(
   let id = clusterId;
   try {
     if (id === null) {
-      id = fs.readFileSync(note, "utf8");
+      id = fs.readFileSync(clusterIdFile, "utf8");
     } else {
       fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-      fs.writeFileSync(note, id);
+      fs.writeFileSync(clusterIdFile, id);
     }
   } catch {
     // No id is stored yet, or the directory is not writable, which `HistoryFile` reports.

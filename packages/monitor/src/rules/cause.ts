@@ -5,11 +5,11 @@ import type { Position } from "../state/position.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { crashLoopStarts } from "./crash-loop.ts";
 import {
-  isLeftOver,
+  isUnassignedAndIdle,
   lostRecordsOf,
   graceMs,
   isRejoining,
-  isOmitted,
+  isMissedByGroup,
   isStuck,
   isUnsubscribed,
   rebalancesSince,
@@ -20,7 +20,7 @@ import { hasCurrentRates } from "./trend.ts";
 import type { DiagnosisContext } from "./evaluation-context.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
-const REBALANCES_MANY = 5;
+const REBALANCE_COUNT_MIN = 5;
 /** A hot partition receives more than this multiple of the other partitions' average rate. */
 const HOT_FACTOR = 3;
 /** A slow member commits at less than this fraction of the other members' rate. */
@@ -29,18 +29,18 @@ const SLOW_SHARE = 0.8;
 const KEEPING_UP_SHARE = 0.95;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
-type Rule = (facts: DiagnosisContext, worst: Position) => Cause | undefined;
+type Rule = (context: DiagnosisContext, worst: Position) => Cause | undefined;
 
 /** Returns the cause of a group's health state, from the first matching rule for that state. */
-export function causeOf(facts: DiagnosisContext): Cause {
-  const { group, worst, figures } = facts;
+export function causeOf(context: DiagnosisContext): Cause {
+  const { group, worst, figures } = context;
   if (!group.hasFetchedOffsets) return { kind: "noAnswer", partition: null };
-  if (worst === undefined) return noCommit(facts);
+  if (worst === undefined) return noCommit(context);
 
   for (const rule of rules[isTrouble(figures.health) ? "trouble" : figures.health]) {
     if (group.isShareGroup && ownershipRules.has(rule)) continue;
     if (rateComparisons.has(rule) && !hasCurrentRates(worst, group)) continue;
-    const cause = rule(facts, worst);
+    const cause = rule(context, worst);
     if (cause !== undefined) return cause;
   }
   return { kind: "keepsUp" };
@@ -56,11 +56,11 @@ const recordsLost: Rule = ({ positions }) => {
   return lost && { kind: "recordsLost", partition: lost.log.name, records: lostRecordsOf(lost) };
 };
 
-const noMembers: Rule = (facts, worst) => {
-  const { group, nowMs } = facts;
+const noMembers: Rule = (context, worst) => {
+  const { group, nowMs } = context;
   if (group.hasMembers || isRejoining(worst, group, nowMs)) return undefined;
-  if (isOmitted(worst, group, nowMs)) return undefined;
-  return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(facts, worst) : undefined;
+  if (isMissedByGroup(worst, group, nowMs)) return undefined;
+  return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(context, worst) : undefined;
 };
 
 function emptyGroup({ group, figures, nowMs }: DiagnosisContext, worst: Position): Cause {
@@ -74,11 +74,11 @@ function emptyGroup({ group, figures, nowMs }: DiagnosisContext, worst: Position
 }
 
 /** Detects a group that has just stopped. It is still `ok`, but it is not keeping up. */
-const justStopped: Rule = (facts, worst) =>
-  !facts.group.hasMembers &&
-  (facts.figures.unread ?? 0) > 0 &&
-  facts.positions.every((each) => facts.nowMs - each.committedMs > graceMs(each, 0))
-    ? emptyGroup(facts, worst)
+const justStopped: Rule = (context, worst) =>
+  !context.group.hasMembers &&
+  (context.figures.unread ?? 0) > 0 &&
+  context.positions.every((each) => context.nowMs - each.committedMs > graceMs(each, 0))
+    ? emptyGroup(context, worst)
     : undefined;
 
 const unassigned: Rule = ({ group, nowMs }, worst) => {
@@ -91,7 +91,7 @@ const unassigned: Rule = ({ group, nowMs }, worst) => {
 };
 
 const otherTopics: Rule = ({ group, nowMs }, worst) =>
-  isLeftOver(worst, group, nowMs)
+  isUnassignedAndIdle(worst, group, nowMs)
     ? { kind: "otherTopics", topic: worst.log.topic.name }
     : undefined;
 
@@ -104,13 +104,13 @@ const rebalances: Rule = ({ group, nowMs }) => {
   const count = group.rebalancesMs.filter(
     (timeMs) => nowMs - timeMs <= REBALANCES_WITHIN_MS,
   ).length;
-  return count < REBALANCES_MANY
+  return count < REBALANCE_COUNT_MIN
     ? undefined
     : { kind: "rebalances", count, withinMs: REBALANCES_WITHIN_MS };
 };
 
-const standsStill: Rule = (facts, worst) => {
-  const { group, nowMs } = facts;
+const stuckPartition: Rule = (context, worst) => {
+  const { group, nowMs } = context;
   if (!isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
 
   const recentMs = nowMs - stallDurationMs(worst, nowMs) / 2;
@@ -121,16 +121,16 @@ const standsStill: Rule = (facts, worst) => {
     forMs: Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0),
     member: worst.found.member && nameOf(worst.found.member),
     commits: group.followedSinceMs === undefined ? null : worst.committedMs > recentMs,
-    ...(!group.isShareGroup && stallEvidence(facts, worst, recentMs)),
+    ...(!group.isShareGroup && stallEvidence(context, worst, recentMs)),
   };
 };
 
 function stallEvidence(
-  facts: DiagnosisContext,
+  context: DiagnosisContext,
   worst: Position,
   recentMs: number,
 ): Partial<CauseFacts["standsStill"]> {
-  const { group, positions, nowMs } = facts;
+  const { group, positions, nowMs } = context;
   const othersAdvance =
     worst.member !== null &&
     positions.some(({ member, advancedMs }) => member === worst.member && advancedMs > recentMs);
@@ -139,7 +139,7 @@ function stallEvidence(
 
   return {
     ...(worst.offset === null && { isUncommitted: true }),
-    ...(hasOnlyLastRecords(facts) && { isLastRecord: true }),
+    ...(hasOnlyLastRecords(context) && { isLastRecord: true }),
     ...(othersAdvance && { othersAdvance }),
     ...(alsoStuck > 0 && { alsoStuck }),
     ...(rebalanceCount > 1 && { rebalances: rebalanceCount }),
@@ -153,28 +153,29 @@ const hotPartition: Rule = ({ positions, nowMs }, worst) => {
 
   // A hot partition also delays the other partitions of its member.
   const { member } = worst;
-  const shared = member === null ? [worst] : positions.filter((each) => each.member === member);
-  const { log } = shared.reduce((a, b) => (rateOf(a.log) >= rateOf(b.log) ? a : b));
+  const memberPositions =
+    member === null ? [worst] : positions.filter((each) => each.member === member);
+  const { log } = memberPositions.reduce((a, b) => (rateOf(a.log) >= rateOf(b.log) ? a : b));
 
   const partitionRate = rateOf(log);
-  const all = log.topic.logs.reduce((total, each) => total + rateOf(each), 0);
-  const others = log.topic.logs.length - 1;
-  if (others === 0 || partitionRate <= (HOT_FACTOR * (all - partitionRate)) / others)
+  const topicRate = log.topic.logs.reduce((total, each) => total + rateOf(each), 0);
+  const otherCount = log.topic.logs.length - 1;
+  if (otherCount === 0 || partitionRate <= (HOT_FACTOR * (topicRate - partitionRate)) / otherCount)
     return undefined;
 
   // More members do help if the member could keep up with this partition alone.
-  if (shared.length > 1 && partitionRate <= sum(shared, "out")) return undefined;
+  if (memberPositions.length > 1 && partitionRate <= sum(memberPositions, "out")) return undefined;
   return {
     kind: "hotPartition",
     partition: log.name,
-    percent: Math.round((100 * partitionRate) / all),
+    percent: Math.round((100 * partitionRate) / topicRate),
   };
 };
 
 const slowMember: Rule = ({ positions }, { member, log }) => {
   const topicPositions = positions.filter((each) => each.log.topic === log.topic);
-  const sides = groupBy(topicPositions, (each) => each.member === member);
-  const [ownSide, others] = [sides.get(true)!, sides.get(false)];
+  const byOwnership = groupBy(topicPositions, (each) => each.member === member);
+  const [memberPositions, others] = [byOwnership.get(true)!, byOwnership.get(false)];
   if (
     member === null ||
     others === undefined ||
@@ -182,7 +183,7 @@ const slowMember: Rule = ({ positions }, { member, log }) => {
     sum(others, "out") < KEEPING_UP_SHARE * sum(others, "in")
   )
     return undefined;
-  const out = sum(ownSide, "out") / ownSide.length;
+  const out = sum(memberPositions, "out") / memberPositions.length;
   const othersOut = sum(others, "out") / others.length;
 
   // A member with more partitions than the others is overloaded rather than slow.
@@ -208,7 +209,7 @@ const rates: Rule = ({ figures: { recordsPerSecond, waitingMs } }) =>
     ? { kind: "late", waitingMs: waitingMs ?? 0 }
     : { kind: "rates", ...recordsPerSecond };
 
-const unanswered: Rule = (_, { log }) => {
+const leaderUnavailable: Rule = (_, { log }) => {
   if (log.view.leaderId < 0) return { kind: "noLeader", partition: log.name };
   return log.endOffset === null ? { kind: "noAnswer", partition: log.name } : undefined;
 };
@@ -219,12 +220,12 @@ function noCommit({ group, nowMs }: DiagnosisContext): Cause {
 }
 
 /** A broker's outage can also stop a member's other partitions, so all of them are checked. */
-const unreadable: Rule = (facts) => {
-  const { group, visible, nowMs } = facts;
+const unreadable: Rule = (context) => {
+  const { group, visible, nowMs } = context;
   const found = visible.find(
     (each) => each.log.isUnreadable && !isUnsubscribed(each, group, nowMs),
   );
-  if (found?.log.endOffset === null) return unanswered(facts, found);
+  if (found?.log.endOffset === null) return leaderUnavailable(context, found);
 
   const log = found?.log ?? group.offsetsLog;
   if (!log?.hasFewInSync) return undefined;
@@ -269,14 +270,14 @@ const rules = {
     unreadable,
     openTransaction,
     topicRecreated,
-    standsStill,
+    stuckPartition,
     rebalances,
     hotPartition,
     slowMember,
     idleMembers,
     rates,
   ],
-  unknown: [unreadable, unanswered, topicRecreated, rebalances, noCommit],
+  unknown: [unreadable, leaderUnavailable, topicRecreated, rebalances, noCommit],
   catchingUp: [unreadable, rates],
   ok: [
     unreadable,

@@ -31,10 +31,13 @@ export function caughtUpInMs(unread: number, rates: Rates | null): number | null
 export function firstLossInMs(backlog: Backlog, log: PartitionState): number | null {
   const { deletes, retentionMs, retentionBytes } = log.topic.limits;
   if (!deletes) return null;
-  const keptRecords =
+  const retainedRecords =
     log.bytesPerRecord === undefined ? Infinity : retentionBytes / log.bytesPerRecord;
   return withinHorizon(
-    Math.min(tooOldInMs(backlog, retentionMs), tooManyInMs(backlog, keptRecords)),
+    Math.min(
+      msUntilTimeRetention(backlog, retentionMs),
+      msUntilSizeRetention(backlog, retainedRecords),
+    ),
   );
 }
 
@@ -43,7 +46,7 @@ export function firstLossInMs(backlog: Backlog, log: PartitionState): number | n
  * `backlogMs`, which is how long the newest record will wait. It then grows by 1 - out / in per
  * millisecond.
  */
-function tooOldInMs({ unread, waitingMs, rates }: Backlog, retentionMs: number): number {
+function msUntilTimeRetention({ unread, waitingMs, rates }: Backlog, retentionMs: number): number {
   if (waitingMs >= retentionMs) return 0;
   const backlogMs = (unread * 1_000) / rates.out;
   if (backlogMs >= retentionMs) return (retentionMs - waitingMs) / (1 - waitingMs / backlogMs);
@@ -52,9 +55,11 @@ function tooOldInMs({ unread, waitingMs, rates }: Backlog, retentionMs: number):
     : Infinity;
 }
 
-function tooManyInMs({ unread, rates }: Backlog, keptRecords: number): number {
-  if (unread > keptRecords) return 0;
-  return isGrowing(rates) ? ((keptRecords - unread) * 1_000) / (rates.in - rates.out) : Infinity;
+function msUntilSizeRetention({ unread, rates }: Backlog, retainedRecords: number): number {
+  if (unread > retainedRecords) return 0;
+  return isGrowing(rates)
+    ? ((retainedRecords - unread) * 1_000) / (rates.in - rates.out)
+    : Infinity;
 }
 
 function isGrowing(rates: Rates): boolean {

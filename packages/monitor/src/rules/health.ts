@@ -29,7 +29,7 @@ export function lostRecordsOf({ log, offset, nextRecordOffset }: Position): numb
 }
 
 /** Whether the partition is no longer assigned to any member, and receives no commits. */
-export function isLeftOver(position: Position, group: GroupState, nowMs: number): boolean {
+export function isUnassignedAndIdle(position: Position, group: GroupState, nowMs: number): boolean {
   return (
     group.isAssigned && position.member === null && nowMs - position.committedMs > graceMs(position)
   );
@@ -37,13 +37,13 @@ export function isLeftOver(position: Position, group: GroupState, nowMs: number)
 
 /** Whether the partition is left over from a topic that no member subscribes to. */
 export function isUnsubscribed(position: Position, group: GroupState, nowMs: number): boolean {
-  return isLeftOver(position, group, nowMs) && !group.subscribesTo(position.log);
+  return isUnassignedAndIdle(position, group, nowMs) && !group.subscribesTo(position.log);
 }
 
 /** Whether a running group should read the partition, but has not picked it up. */
-export function isOmitted(position: Position, group: GroupState, nowMs: number): boolean {
+export function isMissedByGroup(position: Position, group: GroupState, nowMs: number): boolean {
   if (group.hasMembers)
-    return isLeftOver(position, group, nowMs) && group.subscribesTo(position.log);
+    return isUnassignedAndIdle(position, group, nowMs) && group.subscribesTo(position.log);
 
   return group.isManual && position.offset === null && wasActiveAt(group, nowMs);
 }
@@ -55,7 +55,7 @@ export function wasActiveAt(group: GroupState, timeMs: number): boolean {
 }
 
 /** Whether the group has no members and has been inactive for longer than usual. */
-export function isSilent(position: Position, group: GroupState, nowMs: number): boolean {
+export function isGroupInactive(position: Position, group: GroupState, nowMs: number): boolean {
   return !group.hasMembers && nowMs - (group.lifespan?.untilMs ?? 0) > graceMs(position);
 }
 
@@ -80,7 +80,7 @@ export function rebalancesSince(position: Position, group: GroupState, nowMs: nu
 /** Whether members keep joining, even if the group is empty at this moment. */
 export function isRejoining(position: Position, group: GroupState, nowMs: number): boolean {
   const sinceMs = nowMs - Math.max(stallDurationMs(position, nowMs), STALLED_AFTER_MS);
-  return group.rejoinedMs > Math.max(0, sinceMs) && !isSilent(position, group, nowMs);
+  return group.rejoinedMs > Math.max(0, sinceMs) && !isGroupInactive(position, group, nowMs);
 }
 
 /** Stores a position's lag, waiting time and rates. Its health is unknown until it is judged. */
@@ -100,7 +100,7 @@ export function measurePosition(position: Position, context: EvaluationContext):
     lag: offset === null ? null : Math.max(0, log.endOffset - offset),
     unread: Math.max(0, log.endOffset - Math.max(consumedOffset, oldestUnreadOffset(position))),
     waitingMs: waiting.ms,
-    isWaitingLonger: waiting.isLonger,
+    isWaitingLonger: waiting.isLowerBound,
     recordsPerSecond: ratesOf(position, context),
     caughtUpInMs: null,
     firstLossInMs: null,
@@ -124,9 +124,9 @@ export function evaluatePosition(
   }
 
   const isBehind = isLate(position, group, rates, context);
-  const pace = found.caughtUpInMs === null ? "behind" : "catchingUp";
-  const notLate = position.log.hasFewInSync ? "unknown" : "ok";
-  found.health = stallOf(position, group, context.nowMs) ?? (isBehind ? pace : notLate);
+  const lateHealth = found.caughtUpInMs === null ? "behind" : "catchingUp";
+  const onTimeHealth = position.log.hasFewInSync ? "unknown" : "ok";
+  found.health = stallOf(position, group, context.nowMs) ?? (isBehind ? lateHealth : onTimeHealth);
 
   if (lostRecordsOf(position) > 0) found.firstLossInMs = 0;
   else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates, context.nowMs);
@@ -176,7 +176,8 @@ export function stallOf(
 ): "down" | "stalled" | undefined {
   const limitMs = graceMs(position);
   if (position.found.waitingMs! <= limitMs) return undefined;
-  if (isSilent(position, group, nowMs) || isLeftOver(position, group, nowMs)) return "down";
+  if (isGroupInactive(position, group, nowMs) || isUnassignedAndIdle(position, group, nowMs))
+    return "down";
   if (!isStuck(position, nowMs)) return undefined;
 
   // A group without members, such as a Flink job, is stalled rather than down while it commits.
@@ -190,7 +191,7 @@ function isAbandoned(position: Position, group: GroupState, nowMs: number): bool
   if (isUnsubscribed(position, group, nowMs))
     return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;
 
-  if (group.isDeclaredService || !isSilent(position, group, nowMs)) return false;
+  if (group.isDeclaredService || !isGroupInactive(position, group, nowMs)) return false;
   if (waitingMs! <= STALLED_AFTER_MS && lostRecordsOf(position) === 0) return false;
   return nowMs - (group.lifespan?.untilMs ?? firstWaitMs) >= ABANDONED_AFTER_MS;
 }

@@ -32,7 +32,7 @@ export function trackMembers(
   for (const [member, memberPositions] of groupBy(measured, (each) => each.member)) {
     const movedMs = memberPositions.reduce((latest, each) => Math.max(latest, each.advancedMs), 0);
     if (movedMs === 0 || !memberPositions.some(isLate)) continue;
-    shareProgress(memberPositions, movedMs, context);
+    propagateProgress(memberPositions, movedMs, context);
     measureBatch(memberPositions, movedMs, group);
 
     const trend = trendOf(memberPositions, previous?.get(member), context);
@@ -52,7 +52,7 @@ export function trackMembers(
  * process records in about the order of fetching. A partition is therefore being skipped if the
  * member commits records that arrived long after that partition stopped advancing.
  */
-function shareProgress(
+function propagateProgress(
   memberPositions: readonly Position[],
   movedMs: number,
   { nowMs, intervalMs }: EvaluationContext,

@@ -12,7 +12,7 @@ import { crashLoopStarts } from "./crash-loop.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import {
   ABANDONED_AFTER_MS,
-  isOmitted,
+  isMissedByGroup,
   isUnsubscribed,
   lostRecordsOf,
   stallOf,
@@ -52,13 +52,13 @@ export function updateOutage(polled: PolledGroup): void {
   }
 
   const outage = (group.outage ??= newOutage(polled));
-  advance(outage, polled);
+  advanceTimer(outage, polled);
   outage.unreadableSinceMs = isUnreadable ? (outage.unreadableSinceMs ?? nowMs) : undefined;
 
   const isCrashLoop = keepsRestarting(outage, polled);
   const problems = problemsOf(outage, polled, isCrashLoop);
-  if (problems.length === 0) pause(outage, polled);
-  else schedule(outage, problems.reduce(combine), { isCrashLoop, nowMs });
+  if (problems.length === 0) pauseTimer(outage, polled);
+  else scheduleAlert(outage, problems.reduce(combine), { isCrashLoop, nowMs });
 }
 
 function newOutage({ summary, nowMs }: PolledGroup): Outage {
@@ -67,7 +67,7 @@ function newOutage({ summary, nowMs }: PolledGroup): Outage {
 }
 
 /** Counts the time since the previous poll, and tracks the lowest backlog. */
-function advance(outage: Outage, { summary, nowMs, intervalMs }: PolledGroup): void {
+function advanceTimer(outage: Outage, { summary, nowMs, intervalMs }: PolledGroup): void {
   const elapsedMs = Math.max(0, nowMs - outage.updatedMs);
   outage.updatedMs = nowMs;
   if (elapsedMs > UNOBSERVED_MS_MAX + intervalMs) outage.pending = undefined;
@@ -107,7 +107,7 @@ function problemsOf(outage: Outage, polled: PolledGroup, isCrashLoop: boolean): 
   const problems = positions.flatMap((each) => problemOf(each, polled, shouldRun) ?? []);
   if (catchesUpSlowly(polled)) problems.push(SLOW_CATCH_UP);
 
-  const hasUnknownLag = isBlocked(outage, polled) || failsBeforeCommit(polled);
+  const hasUnknownLag = isBlockedByBrokers(outage, polled) || failsBeforeCommit(polled);
   const isAbandoned =
     !group.isDeclaredService && nowMs - group.lifespan!.untilMs >= ABANDONED_AFTER_MS;
   return hasUnknownLag && !isAbandoned ? [...problems, UNKNOWN_LAG] : problems;
@@ -130,7 +130,7 @@ function leftWhileStuck({ group, positions, summary, nowMs }: PolledGroup): bool
 }
 
 /** Whether the brokers keep a group from reading. That may itself have stopped the group. */
-function isBlocked(
+function isBlockedByBrokers(
   { unreadableSinceMs }: Outage,
   { group, positions, nowMs }: PolledGroup,
 ): boolean {
@@ -151,7 +151,7 @@ function problemOf(
 
   const stall = stallOf(position, group, nowMs);
   const hasLostRecords = lostRecordsOf(position) > 0 && !isUnsubscribed(position, group, nowMs);
-  if (shouldRun || isBeingRead(position, group, stall) || isOmitted(position, group, nowMs))
+  if (shouldRun || isBeingRead(position, group, stall) || isMissedByGroup(position, group, nowMs))
     return { health, isStopped: stall !== undefined, hasLostRecords };
 
   // A job between two runs counts only once its records have used up half of their retention.
@@ -182,7 +182,7 @@ function worse(a: OutageHealth, b: OutageHealth): OutageHealth {
 }
 
 /** Pauses the timer. It restarts from zero for a job's next run, and after a net gain. */
-function pause(outage: Outage, { group, summary, nowMs }: PolledGroup): void {
+function pauseTimer(outage: Outage, { group, summary, nowMs }: PolledGroup): void {
   outage.pending = undefined;
   if (summary.health === "catchingUp" && outage.improvedMs < nowMs) return;
 
@@ -196,7 +196,7 @@ function pause(outage: Outage, { group, summary, nowMs }: PolledGroup): void {
 }
 
 /** Sets the time of the first alert, or of the next one if the health state has become worse. */
-function schedule(
+function scheduleAlert(
   outage: Outage,
   problem: Problem,
   { isCrashLoop, nowMs }: { isCrashLoop: boolean; nowMs: number },

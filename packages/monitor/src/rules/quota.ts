@@ -7,13 +7,16 @@ const USED_SHARE_MIN = 0.25;
 /** Without rates, a quota is ruled out if it allows the whole backlog within this time. */
 const BACKLOG_SECONDS = 60;
 
-export type QuotaFit = "likely" | "possible";
+export type QuotaLikelihood = "likely" | "possible";
 
 /**
  * Returns whether a quota may be throttling a position's member. Kafka reports a member's client
  * id but not its user, so a quota for a named user is only possible.
  */
-export function quotaFitOf({ member }: Position, group: GroupState): QuotaFit | undefined {
+export function quotaLikelihoodOf(
+  { member }: Position,
+  group: GroupState,
+): QuotaLikelihood | undefined {
   if (member === null || group.quotas.length === 0) return undefined;
 
   const clientQuotas = group.quotas.filter(({ entity }) => entity["client-id"] === member.clientId);

@@ -14,12 +14,12 @@ export function summarize(
   nowMs: number,
 ): GroupSummary {
   const figures = figuresOf(group, positions);
-  const counted = relevantPositions(group, positions);
-  const worst = counted.length === 0 ? undefined : counted.reduce(worse);
+  const relevant = relevantPositions(group, positions);
+  const worst = relevant.length === 0 ? undefined : relevant.reduce(worse);
 
-  const facts = { group, figures, visible: positions, positions: counted, worst, nowMs };
-  const cause = causeOf(facts);
-  const suspects = suspectsOf(cause, facts);
+  const context = { group, figures, visible: positions, positions: relevant, worst, nowMs };
+  const cause = causeOf(context);
+  const suspects = suspectsOf(cause, context);
   const diagnosis = { cause, ...(suspects.length > 0 && { suspects }) };
   // The partition that blocks a group may have no commit, or belong to `__consumer_offsets`.
   const health = figures.health === "ok" && isBrokerSide(cause) ? "unknown" : figures.health;
@@ -63,30 +63,30 @@ function relevantPositions(group: GroupState, positions: readonly Position[]): r
 
 function figuresOf(group: GroupState, positions: readonly Position[]): LagFigures {
   const all = positions.map(({ found }) => found);
-  const counted = relevantPositions(group, positions).map(({ found }) => found);
+  const relevant = relevantPositions(group, positions).map(({ found }) => found);
   const unread = fold(all, (each) => each.unread, add);
   if (unread === null) return unknownFigures;
 
-  const arrivalRate = fold(counted, (each) => each.recordsPerSecond?.in ?? null, add);
-  const out = fold(counted, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
+  const arrivalRate = fold(relevant, (each) => each.recordsPerSecond?.in ?? null, add);
+  const out = fold(relevant, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
   const recordsPerSecond = arrivalRate === null ? null : { in: arrivalRate, out };
-  const waitingMs = fold(counted, (each) => each.waitingMs, Math.max);
+  const waitingMs = fold(relevant, (each) => each.waitingMs, Math.max);
 
   // The group has caught up when its slowest late partition has.
-  const late = counted.filter(({ health }) => health !== "ok");
-  const lastMs =
+  const late = relevant.filter(({ health }) => health !== "ok");
+  const slowestCatchUpMs =
     fold(late, (each) => each.caughtUpInMs ?? Infinity, Math.max) ??
     caughtUpInMs(unread, recordsPerSecond);
 
   return {
-    health: healths[fold(counted, ({ health }) => healths.indexOf(health), Math.min)!]!,
+    health: healths[fold(relevant, ({ health }) => healths.indexOf(health), Math.min)!]!,
     lag: fold(all, (each) => each.lag, add),
     unread,
     waitingMs,
-    isWaitingLonger: counted.some((each) => each.isWaitingLonger),
+    isWaitingLonger: relevant.some((each) => each.isWaitingLonger),
     recordsPerSecond,
-    caughtUpInMs: lastMs === Infinity ? null : lastMs,
-    firstLossInMs: fold(counted, (each) => each.firstLossInMs, Math.min),
+    caughtUpInMs: slowestCatchUpMs === Infinity ? null : slowestCatchUpMs,
+    firstLossInMs: fold(relevant, (each) => each.firstLossInMs, Math.min),
   };
 }
 

@@ -2,8 +2,8 @@ import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../finding
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { DiagnosisContext } from "./evaluation-context.ts";
-import { isOmitted, stallDurationMs } from "./health.ts";
-import { quotaFitOf, type QuotaFit } from "./quota.ts";
+import { isMissedByGroup, stallDurationMs } from "./health.ts";
+import { quotaLikelihoodOf, type QuotaLikelihood } from "./quota.ts";
 import { hasCurrentRates } from "./trend.ts";
 
 /** A record, and the transaction marker that may follow it. */
@@ -25,39 +25,47 @@ const throttlingCauses: Partial<Record<Cause["kind"], Suspect>> = {
  * Returns every explanation that fits the evidence in `cause`, most likely first. A broker cannot
  * see into a consumer, so there is often more than one.
  */
-export function suspectsOf(cause: Cause, facts: DiagnosisContext): Suspect[] {
-  const { group, worst, figures } = facts;
+export function suspectsOf(cause: Cause, context: DiagnosisContext): Suspect[] {
+  const { group, worst, figures } = context;
   if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
   // A caller's view may hide the member, so check the group's own position.
   const position = group.positions.get(worst.log)!;
   const hasNoReader = ["unassigned", "standsStill", "rates", "late"].includes(cause.kind);
-  if (hasNoReader && isOmitted(position, group, facts.nowMs)) return ["newPartitions"];
+  if (hasNoReader && isMissedByGroup(position, group, context.nowMs)) return ["newPartitions"];
 
-  return withQuota(consumerSuspects(cause, facts, worst), cause, quotaFitOf(position, group));
+  return withQuota(
+    consumerSuspects(cause, context, worst),
+    cause,
+    quotaLikelihoodOf(position, group),
+  );
 }
 
-function withQuota(baseSuspects: Suspect[], cause: Cause, fit: QuotaFit | undefined): Suspect[] {
+function withQuota(
+  baseSuspects: Suspect[],
+  cause: Cause,
+  likelihood: QuotaLikelihood | undefined,
+): Suspect[] {
   const implied = throttlingCauses[cause.kind];
-  if (implied === undefined || fit === undefined || baseSuspects.includes("offByOne"))
+  if (implied === undefined || likelihood === undefined || baseSuspects.includes("offByOne"))
     return baseSuspects;
 
   const others = baseSuspects.length > 0 ? baseSuspects : [implied];
-  return fit === "likely" ? ["quota", ...others] : [...others, "quota"];
+  return likelihood === "likely" ? ["quota", ...others] : [...others, "quota"];
 }
 
-function consumerSuspects(cause: Cause, facts: DiagnosisContext, worst: Position): Suspect[] {
+function consumerSuspects(cause: Cause, context: DiagnosisContext, worst: Position): Suspect[] {
   switch (cause.kind) {
     case "standsStill":
-      return stallSuspects(cause, facts, worst);
+      return stallSuspects(cause, context, worst);
     case "noMembers":
-      return emptyGroupSuspects(cause, facts);
+      return emptyGroupSuspects(cause, context);
     case "unassigned":
       return ["stopped", "evicted", "unsubscribed"];
     case "rebalances":
       return ["restarts", "timeout", "overloaded"];
     case "rates":
     case "late":
-      return backlogSuspects(facts, worst);
+      return backlogSuspects(context, worst);
     default:
       return [];
   }
@@ -65,10 +73,10 @@ function consumerSuspects(cause: Cause, facts: DiagnosisContext, worst: Position
 
 function stallSuspects(
   cause: CauseFacts["standsStill"],
-  facts: DiagnosisContext,
+  context: DiagnosisContext,
   worst: Position,
 ): Suspect[] {
-  const { group, nowMs, positions } = facts;
+  const { group, nowMs, positions } = context;
   const sinceMs = nowMs - stallDurationMs(worst, nowMs);
 
   if (cause.isLastRecord === true) {
@@ -90,10 +98,10 @@ function stallSuspects(
 
   if (!group.hasMembers && !group.isSimple) return ["stopped", "evicted"];
 
-  return silentMemberSuspects(cause, facts, worst);
+  return stalledMemberSuspects(cause, context, worst);
 }
 
-function silentMemberSuspects(
+function stalledMemberSuspects(
   cause: CauseFacts["standsStill"],
   { positions, nowMs }: DiagnosisContext,
   worst: Position,
@@ -120,9 +128,9 @@ function emptyGroupSuspects(
 }
 
 /** Finds out whether another member would take any work from the member that is behind. */
-function backlogSuspects(facts: DiagnosisContext, worst: Position): Suspect[] {
-  const { group, positions } = facts;
-  if (hasOnlyLastRecords(facts)) return ["offByOne", "failingHandler"];
+function backlogSuspects(context: DiagnosisContext, worst: Position): Suspect[] {
+  const { group, positions } = context;
+  if (hasOnlyLastRecords(context)) return ["offByOne", "failingHandler"];
   if (Math.max(worst.advancedMs, worst.progressMs) === 0) return [];
   if (worst.member === null) return group.isSimple ? ["overloaded"] : [];
 

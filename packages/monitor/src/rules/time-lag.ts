@@ -3,7 +3,7 @@ import type { Position } from "../state/position.ts";
 interface Age {
   readonly ms: number;
   /** Whether `ms` is only a lower bound. */
-  readonly isLonger: boolean;
+  readonly isLowerBound: boolean;
 }
 
 /** Returns the offset of the oldest unconsumed record that is still in the log. */
@@ -33,17 +33,18 @@ export function timeLag(position: Position, nowMs: number): Age {
 export function recordAge(position: Position, nowMs: number): Age {
   const { log, probe } = position;
   const offset = oldestUnreadOffset(position);
-  if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLonger: false };
+  if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLowerBound: false };
   const arrivalMs = log.ends.arrivalMs(offset);
-  if (arrivalMs !== undefined) return { ms: ageMs(arrivalMs, nowMs), isLonger: false };
+  if (arrivalMs !== undefined) return { ms: ageMs(arrivalMs, nowMs), isLowerBound: false };
   // The record existed at the first observation, even if its timestamp is later.
   const seenMs = log.ends.sinceMs ?? nowMs;
   const timestampMs = probe?.recordOffset === offset ? (probe.timestampMs ?? -1) : -1;
-  if (timestampMs >= 0) return { ms: ageMs(Math.min(timestampMs, seenMs), nowMs), isLonger: false };
-  return { ms: ageMs(markedMs(position, offset) ?? seenMs, nowMs), isLonger: true };
+  if (timestampMs >= 0)
+    return { ms: ageMs(Math.min(timestampMs, seenMs), nowMs), isLowerBound: false };
+  return { ms: ageMs(writtenBeforeMs(position, offset) ?? seenMs, nowMs), isLowerBound: true };
 }
 
-function markedMs({ log, probe }: Position, offset: number): number | undefined {
+function writtenBeforeMs({ log, probe }: Position, offset: number): number | undefined {
   // Age marks come from timestamp lookups, so they do not apply to records without a timestamp.
   if (probe?.timestampMs === -1) return undefined;
   return log.marks.findLast((mark) => offset < mark.offset)?.timeMs;

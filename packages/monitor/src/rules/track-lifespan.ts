@@ -18,7 +18,7 @@ export function trackLifespan(
   context: EvaluationContext,
 ): void {
   const before = group.lifespan;
-  noteActivity(group, positions, context);
+  trackActivity(group, positions, context);
   if (group.lifespan === undefined) return;
 
   const kind = kindOf(group, before, context);
@@ -38,7 +38,7 @@ export function trackKeepingUp(
   if (okMs >= lateAfterMs + KEPT_UP_AFTER_MS) group.lifespan = { ...lifespan, hasKeptUp: true };
 }
 
-function noteActivity(
+function trackActivity(
   group: GroupState,
   positions: readonly Position[],
   { nowMs, intervalMs }: EvaluationContext,

@@ -26,7 +26,7 @@ export class ClusterState {
   /** Whether every coordinator listed its groups in the last poll. */
   isListed = false;
   /** The most recently deleted topics, by name. */
-  readonly #deleted = new Map<string, string>();
+  readonly #deletedTopicIds = new Map<string, string>();
 
   get logs(): PartitionState[] {
     return [...this.topics.values()].flatMap(({ logs }) => logs);
@@ -40,7 +40,8 @@ export class ClusterState {
   update(view: ClusterView, nowMs: number): void {
     // A different cluster is at the same address, for example after an in-memory broker restarted.
     if (view.clusterId !== this.clusterId) {
-      for (const known of [this.topics, this.groups, this.skipped, this.#deleted]) known.clear();
+      for (const map of [this.topics, this.groups, this.skipped, this.#deletedTopicIds])
+        map.clear();
     }
     this.clusterId = view.clusterId;
     this.brokers = view.brokers;
@@ -49,9 +50,9 @@ export class ClusterState {
       const { name, topicId } = topic;
       if (isSameTopic(topic, view.topics.get(name))) continue;
       this.topics.delete(name);
-      this.#deleted.set(name, topicId);
-      if (this.#deleted.size > DELETED_TOPICS_KEPT)
-        this.#deleted.delete(this.#deleted.keys().next().value!);
+      this.#deletedTopicIds.set(name, topicId);
+      if (this.#deletedTopicIds.size > DELETED_TOPICS_KEPT)
+        this.#deletedTopicIds.delete(this.#deletedTopicIds.keys().next().value!);
     }
 
     for (const described of view.topics.values()) {
@@ -64,7 +65,8 @@ export class ClusterState {
   }
 
   #add({ name, topicId }: TopicView, nowMs: number): TopicState {
-    const recreatedMs = (this.#deleted.get(name) ?? topicId) === topicId ? undefined : nowMs;
+    const recreatedMs =
+      (this.#deletedTopicIds.get(name) ?? topicId) === topicId ? undefined : nowMs;
     const topic = { name, topicId, recreatedMs, logs: [], limits: unknownLimits };
     this.topics.set(name, topic);
     return topic;

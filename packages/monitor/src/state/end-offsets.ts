@@ -77,18 +77,19 @@ export class EndOffsets {
   #downsample(toleranceMs: number): void {
     const rows = this.#rows;
     let best = 0;
-    let leastMs = toleranceMs;
-    for (let row = 1; row < rows.length - RECENT_ROWS && leastMs > 0; row += 1) {
+    let leastErrorMs = toleranceMs;
+    for (let row = 1; row < rows.length - RECENT_ROWS && leastErrorMs > 0; row += 1) {
       const isFlat = rows.at(row - 1, OFFSET) === rows.at(row + 1, OFFSET);
-      const offMs = isFlat
+      const deviationMs = isFlat
         ? 0
         : this.#timeBetween(row - 1, row + 1, rows.at(row, OFFSET)) - rows.at(row, TIME);
-      const errorMs = Math.abs(offMs) + Math.max(rows.at(row, ERROR), rows.at(row + 1, ERROR));
-      if (errorMs >= leastMs) continue;
+      const errorMs =
+        Math.abs(deviationMs) + Math.max(rows.at(row, ERROR), rows.at(row + 1, ERROR));
+      if (errorMs >= leastErrorMs) continue;
       best = row;
-      leastMs = errorMs;
+      leastErrorMs = errorMs;
     }
-    rows.set(best + 1, ERROR, Math.ceil(leastMs));
+    rows.set(best + 1, ERROR, Math.ceil(leastErrorMs));
     rows.remove(best);
   }
 }

@@ -13,7 +13,7 @@ const START_RESOLUTION_MS = 15_000;
 const STARTS_KEPT = 41;
 const REBALANCES_KEPT = 100;
 /** Shared by all groups, to save memory. */
-const NONE: readonly never[] = [];
+const EMPTY_LIST: readonly never[] = [];
 
 /** The offsets of a member's partitions at some of its commits, oldest first. */
 export type MemberTrend = { timeMs: number; offsets: ReadonlyMap<Position, number> }[];
@@ -37,19 +37,19 @@ export class GroupState {
   state = "";
   members: readonly Member[] = [];
   /** The topics that the current members, or else the last ones, subscribed to. */
-  subscribedTopics: readonly string[] = NONE;
+  subscribedTopics: readonly string[] = EMPTY_LIST;
   /** The topics in which the group has had a committed offset for every partition. */
-  coveredTopics: readonly string[] = NONE;
+  coveredTopics: readonly string[] = EMPTY_LIST;
   /** The partition of `__consumer_offsets` that stores the group, if the monitor can see it. */
   offsetsLog: PartitionState | undefined;
   /** The cluster's consumer quotas. They are fetched only while some group is late. */
-  quotas: readonly ClientQuota[] = NONE;
+  quotas: readonly ClientQuota[] = EMPTY_LIST;
   /** Whether the monitor has seen a committed offset, even if it was deleted since. */
   hasCommitted = false;
   /** When all members were replaced, each time within `RESTART_GAP_MS` of the previous time. */
-  startsMs: readonly number[] = NONE;
+  startsMs: readonly number[] = EMPTY_LIST;
   /** The members at the last start. */
-  startMembers: readonly Member[] = NONE;
+  startMembers: readonly Member[] = EMPTY_LIST;
   /** Undefined while no partition is late or unreadable. */
   outage: Outage | undefined;
   /** Whether the members have changed and must be fetched ahead of schedule. */
@@ -143,7 +143,7 @@ export class GroupState {
 
   /** Returns `startsMs`, unless the last start is too long ago. */
   recentStartsMs(nowMs: number): readonly number[] {
-    return nowMs - (this.startsMs.at(-1) ?? 0) <= RESTART_GAP_MS ? this.startsMs : NONE;
+    return nowMs - (this.startsMs.at(-1) ?? 0) <= RESTART_GAP_MS ? this.startsMs : EMPTY_LIST;
   }
 
   /** Whether a current member subscribes to the partition's topic. */

@@ -13,8 +13,8 @@ const OBSERVED = 3;
 export const WINDOW_COMMITS = 10;
 /** The number of steps that a trend covers. */
 export const TREND_STEPS = 10;
-const MOVES = { columns: 2, capacity: TREND_STEPS + 2 };
-const COMMITS = { columns: 4, capacity: WINDOW_COMMITS };
+const MOVES_SHAPE = { columns: 2, capacity: TREND_STEPS + 2 };
+const COMMITS_SHAPE = { columns: 4, capacity: WINDOW_COMMITS };
 
 /** A commit, with Burrow's field names. */
 export interface WindowCommit {
@@ -73,7 +73,7 @@ export class Position {
   /** The result of the last poll. It is overwritten in place, so copy it to keep it. */
   readonly found: { -readonly [Key in keyof PartitionLag]: PartitionLag[Key] };
   /** The latest offset change, and earlier changes that are at least a trend step apart. */
-  readonly moves = new Rows(MOVES);
+  readonly moves = new Rows(MOVES_SHAPE);
   /** The committed offset that the coordinator returned, or null without a commit. */
   offset: number | null = null;
   uncommitted: Uncommitted | undefined;
@@ -100,7 +100,7 @@ export class Position {
   probe: Probe | undefined;
   /** Set by Burrow's DELETE endpoint, until the next commit. */
   isForgotten = false;
-  readonly #commits = new Rows(COMMITS);
+  readonly #commits = new Rows(COMMITS_SHAPE);
   #metadata = "";
   #moveCount = 0;
   #gapFromMs = 0;
@@ -183,7 +183,7 @@ export class Position {
   committed(commit: Commit, nowMs: number): void {
     const { timeMs } = commit;
     if (timeMs < this.committedMs) return;
-    const isMove = this.#differs(commit);
+    const isMove = this.#differsFromLast(commit);
     if (isMove) this.movedMs = timeMs;
     // Commits in quick succession count as one.
     if (timeMs - this.#gapFromMs >= SECOND_MS) {
@@ -196,7 +196,7 @@ export class Position {
     }
     this.committedMs = timeMs;
     this.isForgotten = false;
-    this.#remember(commit, nowMs);
+    this.#appendCommit(commit, nowMs);
   }
 
   /**
@@ -204,17 +204,17 @@ export class Position {
    * which `committed` has received every commit. Without it, each change counts as a commit.
    */
   seen(
-    now: Commit,
+    current: Commit,
     poll: { stepMs: number; intervalMs: number; followedSinceMs: number | undefined },
   ): void {
-    const { offset, timeMs } = now;
+    const { offset, timeMs } = current;
     if (this.#commits.length === 0 && this.uncommitted !== undefined) {
-      this.committed(now, timeMs);
+      this.committed(current, timeMs);
     } else if (this.#commits.length === 0) {
       this.movedMs = poll.followedSinceMs ?? timeMs;
-      this.#remember({ ...now, timeMs: this.movedMs }, timeMs);
-    } else if (poll.followedSinceMs === undefined && this.#differs(now)) {
-      this.committed(now, timeMs);
+      this.#appendCommit({ ...current, timeMs: this.movedMs }, timeMs);
+    } else if (poll.followedSinceMs === undefined && this.#differsFromLast(current)) {
+      this.committed(current, timeMs);
     }
 
     if (offset === this.offset) return;
@@ -224,7 +224,9 @@ export class Position {
       this.#presumeMarker(offset);
     } else {
       // Prefer the commit's timestamp to the poll's, but bound it in case of broker clock skew.
-      this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - poll.intervalMs);
+      this.movedMs = this.#differsFromLast(current)
+        ? timeMs
+        : Math.max(this.movedMs, timeMs - poll.intervalMs);
       this.#addMove({ offset, timeMs: this.movedMs }, poll.stepMs);
     }
 
@@ -250,20 +252,20 @@ export class Position {
   /** Stores a poll's result in place, because old-generation garbage is collected late. */
   store(figures: LagFigures): void {
     const { found } = this;
-    const [kept, rates] = [found.recordsPerSecond, figures.recordsPerSecond];
+    const [previousRates, rates] = [found.recordsPerSecond, figures.recordsPerSecond];
     Object.assign(found, figures);
-    found.recordsPerSecond = rates && Object.assign(kept ?? { in: 0, out: 0 }, rates);
+    found.recordsPerSecond = rates && Object.assign(previousRates ?? { in: 0, out: 0 }, rates);
     found.committedOffset = this.offset;
     found.endOffset = this.log.endOffset;
     found.member = this.member;
   }
 
-  #differs({ offset, metadata }: Commit): boolean {
+  #differsFromLast({ offset, metadata }: Commit): boolean {
     const rows = this.#commits;
     return rows.length === 0 || rows.at(-1, OFFSET) !== offset || metadata !== this.#metadata;
   }
 
-  #remember({ offset, metadata, timeMs }: Commit, nowMs: number): void {
+  #appendCommit({ offset, metadata, timeMs }: Commit, nowMs: number): void {
     const { endOffset } = this.log;
     this.#commits.push(
       timeMs,

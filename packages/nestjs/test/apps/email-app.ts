@@ -65,21 +65,21 @@ export class NoSuchAddress extends Error {}
 /** Handles only NoSuchAddress errors. */
 @Catch(NoSuchAddress)
 export class AddressFilter implements ExceptionFilter<NoSuchAddress> {
-  readonly #diary: Diary;
+  readonly #eventLog: Diary;
 
-  constructor(diary: Diary) {
-    this.#diary = diary;
+  constructor(eventLog: Diary) {
+    this.#eventLog = eventLog;
   }
 
   async catch(error: NoSuchAddress): Promise<string> {
-    this.#diary.write(`filter: ${error.message}`);
+    this.#eventLog.write(`filter: ${error.message}`);
     return "handled";
   }
 }
 
 /** Catches every error without handling it, because it returns nothing. */
 @Catch()
-export class LookingFilter implements ExceptionFilter<Error> {
+export class PassThroughFilter implements ExceptionFilter<Error> {
   async catch(): Promise<void> {}
 }
 
@@ -101,31 +101,31 @@ export class SkipNobody implements NestInterceptor {
 
 @Injectable()
 export class EmailConsumer {
-  readonly #diary: Diary;
+  readonly #eventLog: Diary;
   readonly #kafkaTemplate: KafkaTemplate;
 
-  constructor(diary: Diary, kafkaTemplate: KafkaTemplate) {
-    this.#diary = diary;
+  constructor(eventLog: Diary, kafkaTemplate: KafkaTemplate) {
+    this.#eventLog = eventLog;
     this.#kafkaTemplate = kafkaTemplate;
   }
 
   @UseGuards(NotForBob)
   @UseInterceptors(SkipNobody)
   @UsePipes(ParseEmail)
-  @UseFilters(LookingFilter, AddressFilter)
+  @UseFilters(PassThroughFilter, AddressFilter)
   @KafkaListener({ topics: "email.send", groupId: "email-send-group", concurrency: 3 })
   @RetryableTopic({ attempts: 5, backoff: { delay: 1000 }, exclude: [ForbiddenException] })
   async consume(email: Email, record: ListenerRecord): Promise<void> {
     if (email.to === "unknown") throw new NoSuchAddress(email.to);
     if (email.to === "flaky" && record.attempt < 3) throw new Error("not yet");
-    this.#diary.write(`attempt ${record.attempt} for ${email.to}`);
-    await this.#diary.sending;
+    this.#eventLog.write(`attempt ${record.attempt} for ${email.to}`);
+    await this.#eventLog.sending;
     await this.#kafkaTemplate.send("email.sent", email.to);
   }
 
   @DltHandler()
   dead(message: string, record: ListenerRecord): void {
-    this.#diary.write(`dead: ${message}, ${record.failure?.message}`);
+    this.#eventLog.write(`dead: ${message}, ${record.failure?.message}`);
   }
 }
 
@@ -133,11 +133,11 @@ export class EmailConsumer {
 @Injectable({ scope: Scope.REQUEST })
 export class SentConsumer {
   static count = 0;
-  readonly #diary: Diary;
+  readonly #eventLog: Diary;
   readonly #record: ListenerRecord;
 
-  constructor(diary: Diary, @Inject(REQUEST) record: ListenerRecord) {
-    this.#diary = diary;
+  constructor(eventLog: Diary, @Inject(REQUEST) record: ListenerRecord) {
+    this.#eventLog = eventLog;
     this.#record = record;
     SentConsumer.count += 1;
   }
@@ -145,7 +145,7 @@ export class SentConsumer {
   @KafkaListener({ topics: "email.sent", groupId: "email-sent-group" })
   consume(message: string): void {
     const { offset } = this.#record;
-    this.#diary.write(`sent to ${message}: consumer ${SentConsumer.count}, offset ${offset}`);
+    this.#eventLog.write(`sent to ${message}: consumer ${SentConsumer.count}, offset ${offset}`);
   }
 }
 

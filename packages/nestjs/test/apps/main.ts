@@ -6,10 +6,10 @@ async function main(bootstrapServers: string): Promise<void> {
   const module = emailModule({ bootstrapServers, consumer: { autoOffsetReset: "earliest" } });
   const app = await NestFactory.createApplicationContext(module);
   app.enableShutdownHooks();
-  const diary = app.get(Diary);
-  diary.heard = () => console.log(diary.lines.at(-1));
+  const eventLog = app.get(Diary);
+  eventLog.heard = () => console.log(eventLog.lines.at(-1));
   // A listener can process records while the others are still starting.
-  for (const line of diary.lines) console.log(line);
+  for (const line of eventLog.lines) console.log(line);
 }
 
 void main(process.argv[2] ?? "");

@@ -17,7 +17,7 @@ import { KafkaListener, KafkaModule, KafkaTemplate, type ListenerRecord } from "
 import type { Observable } from "rxjs";
 
 @Injectable()
-export class Diary {
+export class EventLog {
   readonly lines: string[] = [];
   heard = (): void => {};
 
@@ -28,21 +28,21 @@ export class Diary {
 }
 
 @Injectable()
-export class Watch implements NestInterceptor {
-  readonly #diary: Diary;
+export class LoggingInterceptor implements NestInterceptor {
+  readonly #eventLog: EventLog;
 
-  constructor(diary: Diary) {
-    this.#diary = diary;
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
   }
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    this.#diary.write(`${context.getClass().name}.${context.getHandler().name} is called`);
+    this.#eventLog.write(`${context.getClass().name}.${context.getHandler().name} is called`);
     return next.handle();
   }
 }
 
 @Injectable()
-export class Pass implements NestInterceptor {
+export class PassThroughInterceptor implements NestInterceptor {
   intercept(_context: ExecutionContext, next: CallHandler): Observable<unknown> {
     return next.handle();
   }
@@ -50,34 +50,34 @@ export class Pass implements NestInterceptor {
 
 /** One of two request-scoped providers with an interceptor that consume the same topic. */
 @Injectable({ scope: Scope.REQUEST })
-@UseInterceptors(Pass)
+@UseInterceptors(PassThroughInterceptor)
 export class Orders {
-  readonly #diary: Diary;
+  readonly #eventLog: EventLog;
   readonly #record: ListenerRecord;
 
-  constructor(diary: Diary, @Inject(REQUEST) record: ListenerRecord) {
-    this.#diary = diary;
+  constructor(eventLog: EventLog, @Inject(REQUEST) record: ListenerRecord) {
+    this.#eventLog = eventLog;
     this.#record = record;
   }
 
   @KafkaListener({ topics: "customer-deleted", groupId: "orders" })
   archive(customer: string): void {
-    this.#diary.write(`archived orders of ${customer}, offset ${this.#record.offset}`);
+    this.#eventLog.write(`archived orders of ${customer}, offset ${this.#record.offset}`);
   }
 }
 
 @Injectable({ scope: Scope.REQUEST })
-@UseInterceptors(Pass)
+@UseInterceptors(PassThroughInterceptor)
 export class Users {
-  readonly #diary: Diary;
+  readonly #eventLog: EventLog;
 
-  constructor(diary: Diary) {
-    this.#diary = diary;
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
   }
 
   @KafkaListener({ topics: "customer-deleted", groupId: "users" })
   remove(customer: string): void {
-    this.#diary.write(`removed ${customer}`);
+    this.#eventLog.write(`removed ${customer}`);
   }
 }
 
@@ -101,37 +101,37 @@ export class Sender implements OnModuleInit, OnApplicationShutdown {
 
 @Injectable()
 export class Bytes {
-  readonly #diary: Diary;
+  readonly #eventLog: EventLog;
 
-  constructor(diary: Diary) {
-    this.#diary = diary;
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
   }
 
   @KafkaListener({ topics: "bytes", groupId: "bytes" })
   consume(message: string, { value, headers }: ListenerRecord): void {
     const bytes = value === null ? null : Buffer.from(value).toString("hex");
-    this.#diary.write(`"${message}" ${bytes} ${String(headers.get("none"))}`);
+    this.#eventLog.write(`"${message}" ${bytes} ${String(headers.get("none"))}`);
   }
 }
 
 @Module({
   providers: [
-    Diary,
+    EventLog,
     Orders,
     Users,
     Sender,
     Bytes,
     { provide: "ALIAS", useExisting: Bytes },
-    { provide: APP_INTERCEPTOR, useClass: Watch },
+    { provide: APP_INTERCEPTOR, useClass: LoggingInterceptor },
   ],
 })
-class ComplaintsModule {}
+class ReportedIssuesModule {}
 
-export function complaintsModule(
+export function reportedIssuesModule(
   options: Parameters<typeof KafkaModule.forRoot>[0],
 ): DynamicModule {
   return {
-    module: ComplaintsModule,
+    module: ReportedIssuesModule,
     imports: [KafkaModule.forRootAsync({ useFactory: async () => options })],
   };
 }

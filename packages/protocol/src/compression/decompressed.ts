@@ -9,12 +9,12 @@ export type Decompressed =
     };
 
 /** Returns the failure for output that would exceed the budget. */
-export function overBudget(foundBytes: string, budgetBytes: number): Decompressed {
+export function overBudgetResult(foundBytes: string, budgetBytes: number): Decompressed {
   const reason = `decompresses to ${foundBytes} bytes, expected at most ${budgetBytes}`;
   return { ok: false, fault: "over-budget", reason };
 }
 
 /** Returns the failure for input that is not in the codec's format. */
-export function damaged(reason: string): Decompressed {
+export function corruptInputResult(reason: string): Decompressed {
   return { ok: false, fault: "damaged", reason };
 }

@@ -13,7 +13,7 @@
  * content size. The decompressor accepts any frame without a dictionary. Like the Java client, it
  * reads only the first frame.
  */
-import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
+import { corruptInputResult, overBudgetResult, type Decompressed } from "./decompressed.ts";
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
 import { compressLz4Block, decompressLz4Blocks } from "./lz4-in-javascript.ts";
 import { loadLz4 } from "./native-module.ts";
@@ -69,12 +69,13 @@ export function decompressLz4(
   decompressFrame = frameDecompressor(),
 ): Decompressed {
   const frame = measureFrame(bytes, budgetBytes);
-  if (typeof frame === "string") return damaged(`lz4: ${frame}`);
-  if (frame.contentBytes > budgetBytes) return overBudget(`${frame.contentBytes}`, budgetBytes);
+  if (typeof frame === "string") return corruptInputResult(`lz4: ${frame}`);
+  if (frame.contentBytes > budgetBytes)
+    return overBudgetResult(`${frame.contentBytes}`, budgetBytes);
   try {
     return { ok: true, bytes: decompressFrame(bytes.subarray(0, frame.frameBytes), frame.blocks) };
   } catch (error) {
-    return damaged(`lz4: ${(error as Error).message}`);
+    return corruptInputResult(`lz4: ${(error as Error).message}`);
   }
 }
 

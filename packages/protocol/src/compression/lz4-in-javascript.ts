@@ -22,7 +22,7 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
   const block = new Uint8Array(bytes.length + Math.ceil(bytes.length / 255) + 16);
   let at = 0;
 
-  const sequence = (from: number, end: number, matchLength: number): void => {
+  const writeSequence = (from: number, end: number, matchLength: number): void => {
     const literals = end - from;
     block[at] = (Math.min(literals, LONG_LENGTH) << 4) | Math.min(matchLength, LONG_LENGTH);
     at = writeLength(block, at + 1, literals);
@@ -32,12 +32,12 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
 
   const literalsAt = findMatches(bytes, (from, matchAt, distance, matchBytes) => {
     const matchLength = matchBytes - MATCH_BYTES_MIN;
-    sequence(from, matchAt, matchLength);
+    writeSequence(from, matchAt, matchLength);
     block[at] = distance & 0xff;
     block[at + 1] = distance >> 8;
     at = writeLength(block, at + DISTANCE_BYTES, matchLength);
   });
-  sequence(literalsAt, bytes.length, 0);
+  writeSequence(literalsAt, bytes.length, 0);
   return block.subarray(0, at);
 }
 
@@ -57,26 +57,26 @@ export function decompressLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block
 function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
   let at = 0;
 
-  const next = (): number => {
+  const readByte = (): number => {
     at += 1;
     return block[at - 1] ?? failBlock("it is cut off");
   };
-  const length = (start: number): number => {
-    let sum = start;
-    if (start < LONG_LENGTH) return sum;
-    for (let byte = 255; byte === 255; sum += byte) byte = next();
+  const readLength = (tokenLength: number): number => {
+    let sum = tokenLength;
+    if (tokenLength < LONG_LENGTH) return sum;
+    for (let byte = 255; byte === 255; sum += byte) byte = readByte();
     return sum;
   };
 
   for (;;) {
-    const token = next();
-    const literals = length(token >> 4);
+    const token = readByte();
+    const literals = readLength(token >> 4);
     output.addLiterals(block, at, literals);
     at += literals;
     if (at === block.length) return;
 
-    const distance = next() | (next() << 8);
-    output.addMatch(distance, length(token & 0x0f) + MATCH_BYTES_MIN);
+    const distance = readByte() | (readByte() << 8);
+    output.addMatch(distance, readLength(token & 0x0f) + MATCH_BYTES_MIN);
   }
 }
 

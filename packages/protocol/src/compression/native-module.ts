@@ -3,11 +3,11 @@ import { createRequire } from "node:module";
 type Lz4 = typeof import("lz4-napi");
 
 /** Cached, because resolving a missing module is slow. */
-let found: { readonly module: Lz4 | undefined } | undefined;
+let cached: { readonly module: Lz4 | undefined } | undefined;
 
 /** Returns the native lz4 module (lz4_flex), or undefined if it is not installed. */
 export function loadLz4(): Lz4 | undefined {
-  return (found ??= { module: tryRequire() }).module;
+  return (cached ??= { module: tryRequire() }).module;
 }
 
 // Loaded with `require` on first use. A broker that never decompresses a batch should not load it,

@@ -12,7 +12,7 @@ export class OutputBuffer {
 
   addLiterals(block: Uint8Array, at: number, count: number): void {
     if (count > block.length - at) failBlock("its literals are cut off");
-    const to = this.#grow(count);
+    const to = this.#advance(count);
     if (count > LOOP_BYTES_MAX) this.#bytes.set(block.subarray(at, at + count), to);
     else
       for (let index = 0; index < count; index += 1) this.#bytes[to + index] = block[at + index]!;
@@ -24,7 +24,7 @@ export class OutputBuffer {
       failBlock(`a match ${distance} bytes back, of ${this.#end}`);
     }
     const bytes = this.#bytes;
-    const to = this.#grow(count);
+    const to = this.#advance(count);
     if (count > LOOP_BYTES_MAX && distance >= count) {
       bytes.copyWithin(to, to - distance, to - distance + count);
     } else {
@@ -39,7 +39,7 @@ export class OutputBuffer {
     return this.#bytes;
   }
 
-  #grow(count: number): number {
+  #advance(count: number): number {
     const at = this.#end;
     this.#end += count;
     if (this.#end > this.#bytes.length) failBlock("it is longer than it says");
@@ -47,6 +47,6 @@ export class OutputBuffer {
   }
 }
 
-export function failBlock(found: string): never {
-  throw new Error(`damaged block: ${found}`);
+export function failBlock(reason: string): never {
+  throw new Error(`damaged block: ${reason}`);
 }

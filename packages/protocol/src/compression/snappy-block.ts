@@ -28,7 +28,7 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
   block[at] = size;
   at += 1;
 
-  const literals = (from: number, end: number): void => {
+  const writeLiterals = (from: number, end: number): void => {
     if (end === from) return;
     at = writeLiteralsTag(block, at, end - from - 1);
     block.set(bytes.subarray(from, end), at);
@@ -36,7 +36,7 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
   };
 
   const literalsAt = findMatches(bytes, (from, matchAt, distance, matchBytes) => {
-    literals(from, matchAt);
+    writeLiterals(from, matchAt);
     for (let rest = matchBytes; rest > 0; rest -= MATCH_IN_TAG_MAX) {
       block[at] = ((Math.min(rest, MATCH_IN_TAG_MAX) - 1) << 2) | 0b10;
       block[at + 1] = distance & 0xff;
@@ -44,7 +44,7 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
       at += 3;
     }
   });
-  literals(literalsAt, bytes.length);
+  writeLiterals(literalsAt, bytes.length);
   return block.subarray(0, at);
 }
 
@@ -64,7 +64,7 @@ export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
   const output = new OutputBuffer(snappyBlockBytes(block) ?? failBlock("it does not say its size"));
   let at = block.findIndex((byte) => byte < 0x80) + 1;
 
-  const littleEndian = (count: number): number => {
+  const readLittleEndian = (count: number): number => {
     if (count > block.length - at) failBlock("it is cut off");
     let value = 0;
     for (let index = 0; index < count; index += 1) value += block[at + index]! * 2 ** (8 * index);
@@ -75,23 +75,25 @@ export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
   while (at < block.length) {
     const tag = block[at]!;
     at += 1;
-    const inTag = (tag >> 2) + 1;
+    const lengthInTag = (tag >> 2) + 1;
     switch (tag & 0b11) {
       case 0b00: {
-        const isLong = inTag > LITERALS_IN_TAG_MAX;
-        const count = isLong ? littleEndian(inTag - LITERALS_IN_TAG_MAX) + 1 : inTag;
+        const isLong = lengthInTag > LITERALS_IN_TAG_MAX;
+        const count = isLong
+          ? readLittleEndian(lengthInTag - LITERALS_IN_TAG_MAX) + 1
+          : lengthInTag;
         output.addLiterals(block, at, count);
         at += count;
         break;
       }
       case 0b01:
-        output.addMatch(((tag >> 5) << 8) | littleEndian(1), ((tag >> 2) & 0b111) + 4);
+        output.addMatch(((tag >> 5) << 8) | readLittleEndian(1), ((tag >> 2) & 0b111) + 4);
         break;
       case 0b10:
-        output.addMatch(littleEndian(2), inTag);
+        output.addMatch(readLittleEndian(2), lengthInTag);
         break;
       case 0b11:
-        output.addMatch(littleEndian(4), inTag);
+        output.addMatch(readLittleEndian(4), lengthInTag);
         break;
     }
   }
@@ -99,15 +101,15 @@ export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
   return output.complete();
 }
 
-function writeLiteralsTag(block: Uint8Array, at: number, lessOne: number): number {
-  if (lessOne < LITERALS_IN_TAG_MAX) {
-    block[at] = lessOne << 2;
+function writeLiteralsTag(block: Uint8Array, at: number, countMinusOne: number): number {
+  if (countMinusOne < LITERALS_IN_TAG_MAX) {
+    block[at] = countMinusOne << 2;
     return at + 1;
   }
-  const isShort = lessOne < 0x100;
+  const isShort = countMinusOne < 0x100;
   block[at] = (isShort ? LITERALS_IN_TAG_MAX : LITERALS_IN_TAG_MAX + 1) << 2;
-  block[at + 1] = lessOne & 0xff;
+  block[at + 1] = countMinusOne & 0xff;
   if (isShort) return at + 2;
-  block[at + 2] = lessOne >> 8;
+  block[at + 2] = countMinusOne >> 8;
   return at + 3;
 }

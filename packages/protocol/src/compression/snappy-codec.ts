@@ -10,7 +10,7 @@
  * Other clients send one raw block without a header, which is also accepted. A header before a
  * later block is skipped, because streams may be concatenated. The only checksum is the batch's.
  */
-import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
+import { corruptInputResult, overBudgetResult, type Decompressed } from "./decompressed.ts";
 import { compressSnappyBlock, decompressSnappyBlock, snappyBlockBytes } from "./snappy-block.ts";
 
 /** 0x82, "SNAPPY", 0, then version 1 and lowest compatible version 1, each 32 bits. */
@@ -45,19 +45,19 @@ export function compressSnappy(bytes: Uint8Array): Uint8Array {
 /** Decompresses framed snappy or one raw block. Checks the total size before allocating. */
 export function decompressSnappy(bytes: Uint8Array, budgetBytes: number): Decompressed {
   const blocks = hasMagicAt(bytes, 0) ? framedBlocks(bytes) : [bytes];
-  if (typeof blocks === "string") return damaged(blocks);
+  if (typeof blocks === "string") return corruptInputResult(blocks);
   const sizes = blocks.map(snappyBlockBytes);
-  if (sizes.includes(undefined)) return damaged("snappy: a block does not say its size");
+  if (sizes.includes(undefined)) return corruptInputResult("snappy: a block does not say its size");
   const totalBytes = sizes.reduce<number>((sum, size) => sum + size!, 0);
-  if (totalBytes > budgetBytes) return overBudget(`${totalBytes}`, budgetBytes);
+  if (totalBytes > budgetBytes) return overBudgetResult(`${totalBytes}`, budgetBytes);
   try {
-    return { ok: true, bytes: open(blocks, totalBytes) };
+    return { ok: true, bytes: decompressBlocks(blocks, totalBytes) };
   } catch (error) {
-    return damaged(`snappy: ${(error as Error).message}`);
+    return corruptInputResult(`snappy: ${(error as Error).message}`);
   }
 }
 
-function open(blocks: readonly Uint8Array[], totalBytes: number): Uint8Array {
+function decompressBlocks(blocks: readonly Uint8Array[], totalBytes: number): Uint8Array {
   if (blocks.length === 1) return decompressSnappyBlock(blocks[0]!);
   const output = new Uint8Array(totalBytes);
   let at = 0;

@@ -1,7 +1,7 @@
 import * as zlib from "node:zlib";
 
 import { ProtocolError } from "../error-classes.ts";
-import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
+import { corruptInputResult, overBudgetResult, type Decompressed } from "./decompressed.ts";
 
 /**
  * Clients write one frame per batch. The limit bounds the time spent on a flood of empty frames.
@@ -18,7 +18,7 @@ export function compressGzip(bytes: Uint8Array, level?: number): Uint8Array {
 
 /** Compresses as one zstd frame. */
 export function compressZstd(bytes: Uint8Array, level?: number): Uint8Array {
-  demandZstd();
+  requireZstd();
   const { ZSTD_c_compressionLevel } = zlib.constants;
   return zlib.zstdCompressSync(bytes, {
     // zstd allocates less memory if it knows that the input is small.
@@ -29,7 +29,7 @@ export function compressZstd(bytes: Uint8Array, level?: number): Uint8Array {
 
 /** Decompresses one or more concatenated gzip members. */
 export function decompressGzip(bytes: Uint8Array, budgetBytes: number): Decompressed {
-  return withinBudget(budgetBytes, (maxOutputLength) =>
+  return decompressWithinBudget(budgetBytes, (maxOutputLength) =>
     zlib.gunzipSync(bytes, { maxOutputLength }),
   );
 }
@@ -39,13 +39,13 @@ export function decompressGzip(bytes: Uint8Array, budgetBytes: number): Decompre
  * kept, because level 22 uses it. A window's memory grows with the output, which the budget limits.
  */
 export function decompressZstd(bytes: Uint8Array, budgetBytes: number): Decompressed {
-  demandZstd();
-  return withinBudget(budgetBytes, (maxOutputLength) =>
+  requireZstd();
+  return decompressWithinBudget(budgetBytes, (maxOutputLength) =>
     decompressZstdFrames(bytes, maxOutputLength),
   );
 }
 
-function demandZstd(): void {
+function requireZstd(): void {
   if (hasZstd) return;
   throw new ProtocolError(
     "UNSUPPORTED_COMPRESSION_TYPE",
@@ -72,16 +72,19 @@ function decompressZstdFrames(bytes: Uint8Array, maxOutputLength: number): Uint8
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts, outputBytes);
 }
 
-function withinBudget(budgetBytes: number, open: (maxBytes: number) => Uint8Array): Decompressed {
+function decompressWithinBudget(
+  budgetBytes: number,
+  decompress: (maxBytes: number) => Uint8Array,
+): Decompressed {
   try {
     // zlib rejects a limit of 0.
-    const bytes = open(Math.max(budgetBytes, 1));
+    const bytes = decompress(Math.max(budgetBytes, 1));
     return bytes.length > budgetBytes
-      ? overBudget(`${bytes.length}`, budgetBytes)
+      ? overBudgetResult(`${bytes.length}`, budgetBytes)
       : { ok: true, bytes };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "ERR_BUFFER_TOO_LARGE") return overBudget("more", budgetBytes);
-    return damaged(message);
+    if (code === "ERR_BUFFER_TOO_LARGE") return overBudgetResult("more", budgetBytes);
+    return corruptInputResult(message);
   }
 }

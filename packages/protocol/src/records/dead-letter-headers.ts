@@ -28,14 +28,14 @@ export class DeadLetterHeaders {
     // A record that was dead-lettered repeatedly has several origins. The first is the original.
     const topic = this.#first(names.topic)?.toString();
     if (topic === undefined) return undefined;
-    const number = (name: string): number | undefined => {
+    const readNumber = (name: string): number | undefined => {
       const value = this.#first(name);
       return value === undefined ? undefined : numberIn(value);
     };
     return {
       topic,
-      partition: number(names.partition),
-      offset: number(names.offset),
+      partition: readNumber(names.partition),
+      offset: readNumber(names.offset),
       groupId: this.#first(names.groupId)?.toString(),
     };
   }

@@ -28,7 +28,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       message: "kafka_exception-message",
       stack: "kafka_exception-stacktrace",
     },
-    numberIn: bigEndian,
+    numberIn: parseBigEndian,
   },
   // Spring's DeadLetterPublishingRecoverer, when used without retry topics.
   {
@@ -45,7 +45,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       message: "kafka_dlt-exception-message",
       stack: "kafka_dlt-exception-stacktrace",
     },
-    numberIn: bigEndian,
+    numberIn: parseBigEndian,
   },
   // SmallRye Reactive Messaging, the Kafka connector of Quarkus.
   {
@@ -56,7 +56,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       errors: ["dead-letter-cause-class-name", "dead-letter-exception-class-name"],
       message: "dead-letter-reason",
     },
-    numberIn: decimal,
+    numberIn: parseDecimal,
   },
   // Spring Cloud Stream's binder.
   {
@@ -68,7 +68,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       message: "x-exception-message",
       stack: "x-exception-stacktrace",
     },
-    numberIn: bigEndian,
+    numberIn: parseBigEndian,
   },
   // Kafka Connect, with errors.deadletterqueue.context.headers.enable (KIP-298).
   {
@@ -80,7 +80,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       message: "__connect.errors.exception.message",
       stack: "__connect.errors.exception.stacktrace",
     },
-    numberIn: decimal,
+    numberIn: parseDecimal,
   },
   // Share groups in Kafka 4.4 (KIP-1191). The key and value are copied only if configured.
   {
@@ -92,7 +92,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       errors: [],
       message: "__dlq.errors.message",
     },
-    numberIn: decimal,
+    numberIn: parseDecimal,
     isPlaceAlone: true,
   },
   // Kafka Streams, with errors.deadletterqueue.topic.name (KIP-1034).
@@ -105,16 +105,16 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
       message: "__streams.errors.message",
       stack: "__streams.errors.stacktrace",
     },
-    numberIn: decimal,
+    numberIn: parseDecimal,
   },
 ];
 
-function bigEndian(bytes: Buffer): number | undefined {
+function parseBigEndian(bytes: Buffer): number | undefined {
   if (bytes.length === 4) return bytes.readInt32BE();
   return bytes.length === 8 ? Number(bytes.readBigInt64BE()) : undefined;
 }
 
-function decimal(bytes: Buffer): number | undefined {
+function parseDecimal(bytes: Buffer): number | undefined {
   const number = Number(bytes.toString());
   return Number.isSafeInteger(number) ? number : undefined;
 }

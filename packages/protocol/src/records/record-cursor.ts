@@ -59,10 +59,10 @@ export class RecordCursor {
     if (this.fault !== undefined || varints.position >= this.#end) return false;
 
     const length = varints.varint();
-    if (varints.failed) return this.#stop("its length is cut off or too long");
+    if (varints.failed) return this.#fail("its length is cut off or too long");
     const recordEnd = varints.position + length;
     if (length < 0 || recordEnd > this.#end) {
-      return this.#stop(`its length is ${length}, with ${this.#end - varints.position} bytes left`);
+      return this.#fail(`its length is ${length}, with ${this.#end - varints.position} bytes left`);
     }
 
     varints.end = recordEnd;
@@ -79,9 +79,9 @@ export class RecordCursor {
     this.headersAt = varints.position;
     if (this.headerCount !== 0 && !this.#skipHeaders(recordEnd)) return false;
 
-    if (varints.failed) return this.#stop("its parts go beyond its length");
+    if (varints.failed) return this.#fail("its parts go beyond its length");
     if (varints.position !== recordEnd) {
-      return this.#stop(`${recordEnd - varints.position} bytes are left after its headers`);
+      return this.#fail(`${recordEnd - varints.position} bytes are left after its headers`);
     }
     varints.end = this.#end;
     return true;
@@ -92,18 +92,18 @@ export class RecordCursor {
     const count = this.headerCount;
     // Bound the count by the remaining bytes, so that a corrupt count cannot cause a long loop.
     if (count < 0 || count > recordEnd - varints.position) {
-      return this.#stop(`it has ${count} headers in ${recordEnd - varints.position} bytes`);
+      return this.#fail(`it has ${count} headers in ${recordEnd - varints.position} bytes`);
     }
     for (let index = 0; index < count; index += 1) {
       varints.skip(varints.varint());
       const valueLength = varints.varint();
       if (valueLength > 0) varints.skip(valueLength);
-      if (varints.failed) return this.#stop(`header ${index} goes beyond the record`);
+      if (varints.failed) return this.#fail(`header ${index} goes beyond the record`);
     }
     return true;
   }
 
-  #stop(problem: string): false {
+  #fail(problem: string): false {
     this.fault = problem;
     return false;
   }

@@ -78,32 +78,33 @@ export function findRecordErrors(
 
   if (recordErrors.length === 0) return undefined;
   return hasBadTimestamp
-    ? badTimestamps(recordErrors)
-    : { error: "INVALID_RECORD", message: keysMessage(recordErrors), recordErrors };
+    ? invalidTimestampErrors(recordErrors)
+    : { error: "INVALID_RECORD", message: missingKeysMessage(recordErrors), recordErrors };
 }
 
 /** Validates the header's timestamps. Reports all records, because the invalid ones are unknown. */
 function findHeaderErrors(batch: RecordBatch, rules: RecordRules): RecordErrors | undefined {
   const { baseTimestamp, maxTimestamp, timestampType } = batch;
-  const found = timestampType === "LogAppendTime" ? [maxTimestamp] : [baseTimestamp, maxTimestamp];
-  const textAt = (offset: number): string | undefined => {
+  const timestamps =
+    timestampType === "LogAppendTime" ? [maxTimestamp] : [baseTimestamp, maxTimestamp];
+  const errorMessageAt = (offset: number): string | undefined => {
     const record = `with offset ${offset}`;
-    for (const timestamp of found) {
-      const text = timestampText(batch, { timestamp, offset, record }, rules);
+    for (const timestamp of timestamps) {
+      const text = timestampErrorText(batch, { timestamp, offset, record }, rules);
       if (text !== undefined) return text;
     }
     return undefined;
   };
   const recordErrors: RecordError[] = [];
   for (let index = 0; index < Math.min(batch.count, RECORD_ERRORS_MAX); index += 1) {
-    const message = textAt(index);
+    const message = errorMessageAt(index);
     if (message === undefined) return undefined;
     recordErrors.push({ batchIndex: index, message });
   }
-  return badTimestamps(recordErrors);
+  return invalidTimestampErrors(recordErrors);
 }
 
-function badTimestamps(recordErrors: readonly RecordError[]): RecordErrors {
+function invalidTimestampErrors(recordErrors: readonly RecordError[]): RecordErrors {
   return {
     error: "INVALID_TIMESTAMP",
     message: "One or more records have been rejected due to invalid timestamp",
@@ -121,16 +122,20 @@ function timestampError(
     ? batch.maxTimestamp
     : batch.baseTimestamp + cursor.timestampDelta;
   const offset = cursor.offsetDelta;
-  return timestampText(batch, { timestamp, offset, record: describe(cursor, timestamp) }, rules);
+  return timestampErrorText(
+    batch,
+    { timestamp, offset, record: describe(cursor, timestamp) },
+    rules,
+  );
 }
 
 /** Returns the error message for a timestamp. Like Kafka, checks the range before the type. */
-function timestampText(
+function timestampErrorText(
   batch: RecordBatch,
-  found: { readonly timestamp: number; readonly offset: number; readonly record: string },
+  details: { readonly timestamp: number; readonly offset: number; readonly record: string },
   rules: RecordRules,
 ): string | undefined {
-  const { timestamp, offset, record } = found;
+  const { timestamp, offset, record } = details;
   if (rules.timestampType === "LogAppendTime" || timestamp === NO_TIMESTAMP) {
     if (batch.timestampType === "CreateTime") return undefined;
     return (
@@ -163,7 +168,7 @@ function describe(cursor: RecordCursor, timestamp: number): string {
   return `DefaultRecord(offset=${offsetDelta}, timestamp=${timestamp}, ${key}, ${value})`;
 }
 
-function keysMessage(recordErrors: readonly RecordError[]): string {
+function missingKeysMessage(recordErrors: readonly RecordError[]): string {
   const first = recordErrors
     .slice(0, ERRORS_IN_MESSAGE)
     .map(

@@ -30,7 +30,7 @@ export class RecordReader {
   readonly #baseTimestamp: number;
   /** With LogAppendTime, all records have the batch's maximum timestamp. */
   readonly #appendTime: number | undefined;
-  #read = 0;
+  #readCount = 0;
 
   constructor(batch: RecordBatch, budgetBytes: number = DECOMPRESSION_BUDGET_BYTES) {
     this.batch = batch;
@@ -43,14 +43,17 @@ export class RecordReader {
   /** Advances to the next record. Returns false after the last one. */
   next(): boolean {
     const cursor = this.#cursor;
-    if (this.#read === this.batch.count) {
+    if (this.#readCount === this.batch.count) {
       if (cursor.isAtEnd) return false;
-      throw corrupt(this.batch, `bytes are left after its ${this.#read} records`);
+      throw corruptBatchError(this.batch, `bytes are left after its ${this.#readCount} records`);
     }
     if (!cursor.next()) {
-      throw corrupt(this.batch, `record ${this.#read}: ${cursor.fault ?? "is missing"}`);
+      throw corruptBatchError(
+        this.batch,
+        `record ${this.#readCount}: ${cursor.fault ?? "is missing"}`,
+      );
     }
-    this.#read += 1;
+    this.#readCount += 1;
     return true;
   }
 
@@ -66,12 +69,12 @@ export class RecordReader {
 
   /** The key of the current record, as a view of the underlying bytes. */
   get key(): Uint8Array | null {
-    return part(this.#cursor.bytes, this.#cursor.keyAt, this.#cursor.keyLength);
+    return sliceOrNull(this.#cursor.bytes, this.#cursor.keyAt, this.#cursor.keyLength);
   }
 
   /** The value of the current record, as a view of the underlying bytes. */
   get value(): Uint8Array | null {
-    return part(this.#cursor.bytes, this.#cursor.valueAt, this.#cursor.valueLength);
+    return sliceOrNull(this.#cursor.bytes, this.#cursor.valueAt, this.#cursor.valueLength);
   }
 
   /** The number of headers of the current record. */
@@ -110,14 +113,15 @@ export function readRecords(batch: RecordBatch, budgetBytes?: number): LogRecord
 /** Returns the decompressed records of a batch, or a view if it is not compressed. */
 export function openRecords(batch: RecordBatch, budgetBytes?: number): Uint8Array {
   const type = batch.compressionType;
-  if (type === undefined) throw corrupt(batch, `compression codec is ${batch.compressionCodec}`);
-  const opened = decompress(type, batch.recordsBytes, budgetBytes);
-  if (opened.ok) return opened.bytes;
-  if (opened.fault === "damaged") throw corrupt(batch, opened.reason);
-  throw new ProtocolError("MESSAGE_TOO_LARGE", `${describe(batch)} ${opened.reason}.`);
+  if (type === undefined)
+    throw corruptBatchError(batch, `compression codec is ${batch.compressionCodec}`);
+  const decompressed = decompress(type, batch.recordsBytes, budgetBytes);
+  if (decompressed.ok) return decompressed.bytes;
+  if (decompressed.fault === "damaged") throw corruptBatchError(batch, decompressed.reason);
+  throw new ProtocolError("MESSAGE_TOO_LARGE", `${describe(batch)} ${decompressed.reason}.`);
 }
 
-function part(bytes: Uint8Array, at: number, length: number): Uint8Array | null {
+function sliceOrNull(bytes: Uint8Array, at: number, length: number): Uint8Array | null {
   return length < 0 ? null : bytes.subarray(at, at + length);
 }
 
@@ -125,11 +129,11 @@ function readSizedBytes(varints: VarintCursor): Uint8Array | null {
   const length = varints.varint();
   const at = varints.position;
   if (length > 0) varints.skip(length);
-  return part(varints.bytes, at, length);
+  return sliceOrNull(varints.bytes, at, length);
 }
 
-function corrupt(batch: RecordBatch, found: string): ProtocolError {
-  return new ProtocolError("CORRUPT_MESSAGE", `${describe(batch)} cannot be read: ${found}.`);
+function corruptBatchError(batch: RecordBatch, reason: string): ProtocolError {
+  return new ProtocolError("CORRUPT_MESSAGE", `${describe(batch)} cannot be read: ${reason}.`);
 }
 
 function describe(batch: RecordBatch): string {

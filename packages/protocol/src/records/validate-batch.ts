@@ -69,7 +69,7 @@ export function validateBatch(records: Uint8Array, produceVersion: number): Batc
     checkCompression(batch, produceVersion) ??
     checkCrc(batch) ??
     checkHeader(batch) ??
-    checkNumbers(batch);
+    checkSafeIntegers(batch);
   return rejection ?? validateRecords(batch);
 }
 
@@ -148,7 +148,7 @@ function checkHeader(batch: RecordBatch): BatchVerdict | undefined {
   return undefined;
 }
 
-function checkNumbers(batch: RecordBatch): BatchVerdict | undefined {
+function checkSafeIntegers(batch: RecordBatch): BatchVerdict | undefined {
   if (batch.numbersAreSafe) return undefined;
   return isSafeInt64At(batch.bytes, batch.position + PRODUCER_ID_AT)
     ? reject("INVALID_TIMESTAMP", "a timestamp is beyond 2^53", TIMESTAMPS_REJECTED)

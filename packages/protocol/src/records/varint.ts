@@ -77,15 +77,15 @@ export class VarintCursor {
   varint(): number {
     const { bytes, position } = this;
     // Most lengths and deltas have one or two bytes. Keep this path small, so that V8 inlines it.
-    if (position + 1 >= this.end) return this.#anyVarint();
+    if (position + 1 >= this.end) return this.#varintSlowPath();
     const first = bytes[position]!;
     const second = first < 0x80 ? 0 : bytes[position + 1]!;
-    if (second >= 0x80) return this.#anyVarint();
+    if (second >= 0x80) return this.#varintSlowPath();
     this.position = position + 1 + (first >> 7);
     return (((first & 0x7f) >> 1) | (second << 6)) ^ -(first & 1);
   }
 
-  #anyVarint(): number {
+  #varintSlowPath(): number {
     const bytes = this.bytes;
     let zigzag = 0;
     for (let shift = 0; shift <= 28; shift += 7) {

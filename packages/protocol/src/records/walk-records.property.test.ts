@@ -4,7 +4,7 @@ import { BATCH_HEADER_BYTES } from "./batch-header.ts";
 import { RecordBatchBuilder } from "./record-batch-builder.ts";
 import { RecordBatch } from "./record-batch.ts";
 import fc from "fast-check";
-import { walkAnyRecords, walkPlainRecords } from "./walk-records.ts";
+import { walkRecordsGeneral, walkRecordsFast } from "./walk-records.ts";
 
 const part = fc.constantFrom(
   null,
@@ -22,8 +22,8 @@ test("the fast path handles typical batches, and matches the general path", () =
   fc.assert(
     fc.property(batches, (batch) => {
       assert.deepEqual(
-        walkPlainRecords(batch, batch.bytes, BATCH_HEADER_BYTES, batch.endPosition),
-        walkAnyRecords(batch, batch.recordsBytes),
+        walkRecordsFast(batch, batch.bytes, BATCH_HEADER_BYTES, batch.endPosition),
+        walkRecordsGeneral(batch, batch.recordsBytes),
       );
     }),
   );
@@ -41,13 +41,13 @@ test("on a corrupt batch, the fast path either returns undefined or matches the 
           for (const bytes of [whole.with(at, byte), whole.subarray(0, -1 - at)]) {
             for (const head of [batch, { count: batch.count, baseTimestamp }]) {
               // The truncated bytes remain in the buffer, after the end position.
-              const plain = walkPlainRecords(
+              const plain = walkRecordsFast(
                 head,
                 new Uint8Array(bytes.buffer),
                 bytes.byteOffset,
                 bytes.byteOffset + bytes.length,
               );
-              if (plain !== undefined) assert.deepEqual(plain, walkAnyRecords(head, bytes));
+              if (plain !== undefined) assert.deepEqual(plain, walkRecordsGeneral(head, bytes));
             }
           }
         }

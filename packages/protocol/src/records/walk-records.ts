@@ -23,11 +23,11 @@ export interface RecordWalk {
  * compressed one. Naru rejects both, because such a batch could give two records the same offset.
  */
 export function walkRecords(batch: RecordBatch, records?: Uint8Array): RecordWalk {
-  const plain =
+  const fastResult =
     records === undefined
-      ? walkPlainRecords(batch, batch.bytes, batch.position + BATCH_HEADER_BYTES, batch.endPosition)
-      : walkPlainRecords(batch, records, 0, records.length);
-  return plain ?? walkAnyRecords(batch, records ?? batch.recordsBytes);
+      ? walkRecordsFast(batch, batch.bytes, batch.position + BATCH_HEADER_BYTES, batch.endPosition)
+      : walkRecordsFast(batch, records, 0, records.length);
+  return fastResult ?? walkRecordsGeneral(batch, records ?? batch.recordsBytes);
 }
 
 type BatchHead = Pick<RecordBatch, "count" | "baseTimestamp">;
@@ -36,7 +36,7 @@ type BatchHead = Pick<RecordBatch, "count" | "baseTimestamp">;
  * The fast path for a typical batch: valid, with no headers, no negative timestamps and no varint
  * longer than three bytes. Returns undefined for any other batch.
  */
-export function walkPlainRecords(
+export function walkRecordsFast(
   { count, baseTimestamp }: BatchHead,
   bytes: Uint8Array,
   from: number,
@@ -101,7 +101,7 @@ function valueOf(varint: number): number {
 }
 
 /** The general path, which handles any batch and describes validation errors. */
-export function walkAnyRecords(batch: BatchHead, bytes: Uint8Array): RecordWalk {
+export function walkRecordsGeneral(batch: BatchHead, bytes: Uint8Array): RecordWalk {
   const cursor = new RecordCursor(bytes);
   const count = batch.count;
   const baseTimestamp = batch.baseTimestamp;

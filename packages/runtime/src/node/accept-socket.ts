@@ -10,14 +10,14 @@ export type AcceptSocket = (accepted: net.Socket) => NodeConnection;
  * Reads into the receiver's buffers. 'data' events allocate 64 KiB per read, which costs two to
  * three times the CPU time. `net.createServer` ignores `onread` (Node 20 to 26), so the handle is
  * moved to a second socket that has this option. `_handle` is private to Node. If it is missing,
- * falls back to the slower `acceptByData`.
+ * falls back to the slower `acceptWithDataEvents`.
  */
-export function acceptOnRead(accepted: net.Socket): NodeConnection {
-  const holder = accepted as unknown as { _handle: unknown };
-  const handle = holder._handle;
+export function acceptWithOnRead(accepted: net.Socket): NodeConnection {
+  const internals = accepted as unknown as { _handle: unknown };
+  const handle = internals._handle;
   // On Deno, a TLS handshake never completes on a handle that was moved.
-  if (!isTcpHandle(handle) || "deno" in process.versions) return acceptByData(accepted);
-  holder._handle = null;
+  if (!isTcpHandle(handle) || "deno" in process.versions) return acceptWithDataEvents(accepted);
+  internals._handle = null;
   // Destroy the empty wrapper, because the server counts its open sockets.
   accepted.destroy();
   const onread = new OnRead();
@@ -29,7 +29,7 @@ export function acceptOnRead(accepted: net.Socket): NodeConnection {
 }
 
 /** Reads through 'data' events, using only Node's public API. */
-export function acceptByData(accepted: net.Socket): NodeConnection {
+export function acceptWithDataEvents(accepted: net.Socket): NodeConnection {
   const connection = new NodeConnection(accepted);
   accepted.on("data", connection.onData);
   return connection;

@@ -16,8 +16,8 @@ export interface AsyncContext<Value> {
  */
 export function asyncContext<Value>(name: string): AsyncContext<Value> {
   // Stored on Node's class, which is the only object that all copies of the package share.
-  const known = AsyncLocalStorage as unknown as Record<symbol, AsyncLocalStorage<Value>>;
-  const storage = (known[Symbol.for(`naru.context.${name}`)] ??= new AsyncLocalStorage<Value>());
+  const registry = AsyncLocalStorage as unknown as Record<symbol, AsyncLocalStorage<Value>>;
+  const storage = (registry[Symbol.for(`naru.context.${name}`)] ??= new AsyncLocalStorage<Value>());
   return {
     get: () => storage.getStore(),
     run: (value, callback) => storage.run(value, callback),

@@ -15,16 +15,18 @@ export interface NameService {
  * container, that is the first name on its line of /etc/hosts. Returns the address if no name
  * resolves back to it, and the plain host name if that has no address.
  */
-export async function canonicalHostName(names: NameService = systemNames()): Promise<string> {
-  const [address] = await names.addressesOf(names.hostName);
-  if (address === undefined) return names.hostName;
-  const name = await names.nameOf(address);
+export async function canonicalHostName(
+  nameService: NameService = systemNameService(),
+): Promise<string> {
+  const [address] = await nameService.addressesOf(nameService.hostName);
+  if (address === undefined) return nameService.hostName;
+  const name = await nameService.nameOf(address);
   if (name === undefined) return address;
-  return (await names.addressesOf(name)).includes(address) ? name : address;
+  return (await nameService.addressesOf(name)).includes(address) ? name : address;
 }
 
 /** The name service of this machine. */
-export function systemNames(): NameService {
+export function systemNameService(): NameService {
   const dns = nodeDns();
   return {
     hostName: os.hostname(),

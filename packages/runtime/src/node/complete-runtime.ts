@@ -1,6 +1,6 @@
 import type { Runtime } from "../runtime.ts";
 import type { Workers } from "../workers.ts";
-import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
+import { canonicalHostName, systemNameService } from "./canonical-host-name.ts";
 import { nodeCrypto } from "./node-crypto.ts";
 
 /** Returns the runtime with defaults for any members that a custom runtime lacks. */
@@ -10,7 +10,7 @@ export function completeRuntime(runtime: Runtime): Runtime {
   const workers = withDefaults(runtime.workers, { threads: () => withoutClose(runtime.workers) });
   const network = withDefaults(runtime.network, {
     canonicalHostName: () => canonicalHostName(),
-    addressesOf: (name) => systemNames().addressesOf(name),
+    addressesOf: (name) => systemNameService().addressesOf(name),
     descriptorsMax: Number.POSITIVE_INFINITY,
   });
   const added = Object.entries({ clock, crypto, network, workers });

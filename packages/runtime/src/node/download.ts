@@ -12,12 +12,12 @@ export interface DownloadOptions {
 
 /** Reads a small text from a `file:`, `http:` or `https:` URL. Does not follow redirects. */
 export async function download(url: string, options: DownloadOptions): Promise<string> {
-  const late = new AbortController();
+  const timeoutAbort = new AbortController();
   const reason = new Error(`not read within the timeout of ${options.timeoutMs} ms`);
-  const timer = setTimeout(() => late.abort(reason), options.timeoutMs);
+  const timer = setTimeout(() => timeoutAbort.abort(reason), options.timeoutMs);
   timer.unref();
   try {
-    return await read(url, options, late.signal);
+    return await read(url, options, timeoutAbort.signal);
   } finally {
     clearTimeout(timer);
   }

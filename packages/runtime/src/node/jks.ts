@@ -51,34 +51,34 @@ export function readJksCertificates(bytes: Uint8Array, password: string | null):
 function entriesOf(bytes: Uint8Array, password: string | null): Entry[] {
   const store = Buffer.from(bytes);
   let position = 0;
-  const take = (sizeBytes: number): Buffer => {
+  const readBytes = (sizeBytes: number): Buffer => {
     if (position + sizeBytes > store.length) throw new Error("the store is truncated");
     return store.subarray(position, (position += sizeBytes));
   };
-  const int32 = (): number => take(4).readUInt32BE();
-  const skipText = (): void => void take(take(2).readUInt16BE());
-  const [magic, version] = [int32(), int32()];
+  const readInt32 = (): number => readBytes(4).readUInt32BE();
+  const skipText = (): void => void readBytes(readBytes(2).readUInt16BE());
+  const [magic, version] = [readInt32(), readInt32()];
   if (magic !== MAGIC || (version !== 1 && version !== 2))
     throw new Error("the store has an unknown JKS version");
 
-  const takeEntry = (): Entry => {
-    const kind = int32();
+  const readEntry = (): Entry => {
+    const kind = readInt32();
     if (kind !== KEY_ENTRY && kind !== CERTIFICATE_ENTRY)
       throw new Error("the store has an entry of an unknown type");
     skipText();
-    take(DATE_BYTES);
-    const encryptedKey = kind === KEY_ENTRY ? take(int32()) : undefined;
+    readBytes(DATE_BYTES);
+    const encryptedKey = kind === KEY_ENTRY ? readBytes(readInt32()) : undefined;
     const chain: Buffer[] = [];
-    for (let count = kind === KEY_ENTRY ? int32() : 1; count > 0; count -= 1) {
+    for (let count = kind === KEY_ENTRY ? readInt32() : 1; count > 0; count -= 1) {
       if (version === 2) skipText();
-      chain.push(take(int32()));
+      chain.push(readBytes(readInt32()));
     }
     return { encryptedKey, chain };
   };
   const entries: Entry[] = [];
-  for (let remaining = int32(); remaining > 0; remaining -= 1) entries.push(takeEntry());
+  for (let remaining = readInt32(); remaining > 0; remaining -= 1) entries.push(readEntry());
   const content = store.subarray(0, position);
-  const digest = take(SHA1_BYTES);
+  const digest = readBytes(SHA1_BYTES);
   if (password !== null && !digest.equals(sha1(password, Buffer.from(DIGEST_PHRASE), content)))
     throw new Error("the store password is wrong, or the store is damaged");
   return entries;

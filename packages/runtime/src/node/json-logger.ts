@@ -12,7 +12,7 @@ export interface JsonLogOptions {
 
 /** Creates a logger that writes one JSON object per line. */
 export function jsonLogger(options: JsonLogOptions, component: string): Logger {
-  const at = (level: LogLevel) => (message: string) => {
+  const logAt = (level: LogLevel) => (message: string) => {
     if (severity[level] > severity[options.level]) return;
     const time = dateAt(realNowMs()).toISOString();
     const entry = { time, level, nodeId: options.nodeId(), component, message };
@@ -26,10 +26,10 @@ export function jsonLogger(options: JsonLogOptions, component: string): Logger {
     set level(level) {
       options.level = level;
     },
-    error: at("error"),
-    warn: at("warn"),
-    info: at("info"),
-    debug: at("debug"),
+    error: logAt("error"),
+    warn: logAt("warn"),
+    info: logAt("info"),
+    debug: logAt("debug"),
     forComponent: (name) => jsonLogger(options, name),
   };
 }

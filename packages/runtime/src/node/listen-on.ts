@@ -23,10 +23,10 @@ export async function listenOn<Server extends net.Server>(
   const { port } = first.address() as net.AddressInfo;
   if (!isLocalhost) return { port, servers: [first] };
 
-  const second = createServer();
+  const ipv6Server = createServer();
   try {
-    await listen(second, { ...address, host: "::1", port });
-    return { port, servers: [first, second] };
+    await listen(ipv6Server, { ...address, host: "::1", port });
+    return { port, servers: [first, ipv6Server] };
   } catch (error) {
     // Systems and sandboxes without IPv6 fail with various codes.
     if (osCodeOf(error) !== "EADDRINUSE") return { port, servers: [first] };

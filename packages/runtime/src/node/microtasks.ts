@@ -2,7 +2,7 @@ import { nextTick } from "node:process";
 import { setImmediate } from "./real-time.ts";
 
 /** Resolves in the next event-loop iteration, after the microtask queue has drained. */
-export function microtasksDone(): Promise<void> {
+export function nextEventLoopIteration(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 

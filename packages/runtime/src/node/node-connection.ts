@@ -9,7 +9,7 @@ import { readTlsInPlace } from "./read-tls-in-place.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
 /** Smaller chunks are concatenated, because a vectored write of many small chunks is slower. */
-const SMALL_BYTES = 512;
+const SMALL_CHUNK_BYTES = 512;
 
 /** Implements `Connection` with a Node socket. */
 export class NodeConnection implements Connection {
@@ -28,9 +28,9 @@ export class NodeConnection implements Connection {
     this.#socket = socket;
     this.descriptor = descriptorOf(socket);
     // The addresses are undefined if the peer has already disconnected.
-    this.remoteHost = plainHost(socket.remoteAddress ?? "unknown");
+    this.remoteHost = unmapIpv4Address(socket.remoteAddress ?? "unknown");
     this.remotePort = socket.remotePort ?? 0;
-    this.localHost = plainHost(socket.localAddress ?? "unknown");
+    this.localHost = unmapIpv4Address(socket.localAddress ?? "unknown");
     this.localPort = socket.localPort ?? 0;
   }
 
@@ -76,18 +76,18 @@ export class NodeConnection implements Connection {
     const socket = this.#socket;
     if (!socket.writable) return false;
     if (chunks.length === 1 && chunks[0]!.byteLength > 0)
-      return socket.write(chunks[0]!, this.#written);
-    const pieces = joinSmall(chunks);
+      return socket.write(chunks[0]!, this.#onWritten);
+    const pieces = joinSmallChunks(chunks);
     if (pieces.length === 0) return true;
     const last = pieces.pop()!;
     socket.cork();
     for (const piece of pieces) socket.write(piece);
-    const canWriteMore = socket.write(last, this.#written);
+    const canWriteMore = socket.write(last, this.#onWritten);
     socket.uncork();
     return canWriteMore;
   }
 
-  readonly #written = (error?: Error | null): void => {
+  readonly #onWritten = (error?: Error | null): void => {
     // `closed` reports a failed write, including one that was still queued at the close.
     const isSent = error === undefined || error === null;
     if (isSent && this.#socket.writableLength === 0) this.#receiver?.drained();
@@ -133,12 +133,12 @@ export class NodeConnection implements Connection {
 }
 
 /** Concatenates adjacent small chunks. */
-function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
+function joinSmallChunks(chunks: readonly Uint8Array[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < chunks.length;) {
     let end = at;
     let bytes = 0;
-    while (end < chunks.length && chunks[end]!.byteLength < SMALL_BYTES) {
+    while (end < chunks.length && chunks[end]!.byteLength < SMALL_CHUNK_BYTES) {
       bytes += chunks[end]!.byteLength;
       end += 1;
     }
@@ -160,6 +160,6 @@ function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
 }
 
 /** Strips the IPv4-mapped IPv6 prefix, so that IPv4 addresses appear as in Kafka. */
-function plainHost(address: string): string {
+function unmapIpv4Address(address: string): string {
   return address.startsWith("::ffff:") ? address.slice("::ffff:".length) : address;
 }

@@ -30,8 +30,8 @@ export function toDiskError(operation: string, path: string, cause: unknown): Di
   const code = codes.get(osCode ?? "") ?? "OTHER";
   const hint = code === "EACCES" ? permissionHint() : hints.get(code);
   const reason = messageOf(cause);
-  const next = hint === undefined ? "" : ` ${hint}`;
-  return new DiskError(`${path}: ${operation} failed: ${reason}.${next}`, {
+  const hintSuffix = hint === undefined ? "" : ` ${hint}`;
+  return new DiskError(`${path}: ${operation} failed: ${reason}.${hintSuffix}`, {
     code,
     path,
     cause,

@@ -17,7 +17,7 @@ const QUEUED_CLOSES_MAX = 16;
 let queuedCloseCount = 0;
 
 /** The concatenation buffer. All files share it, because appends are synchronous. */
-const joined = Buffer.allocUnsafeSlow(JOINED_BYTES_MAX);
+const joinBuffer = Buffer.allocUnsafeSlow(JOINED_BYTES_MAX);
 
 /** Shared by all files, because the system counts disk reads per process. */
 const pageCache = new PageCacheWatch({
@@ -50,7 +50,7 @@ export class NodeDiskFile implements DiskFile {
   }
 
   append(chunks: readonly Uint8Array[]): void {
-    const descriptor = this.#open();
+    const descriptor = this.#requireDescriptor();
     try {
       let total = 0;
       for (const chunk of chunks) total += chunk.byteLength;
@@ -67,7 +67,7 @@ export class NodeDiskFile implements DiskFile {
   appendInBackground(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void {
     const position = this.#bytes;
     const end = chunks.reduce((sum, { byteLength }) => sum + byteLength, position);
-    this.#async<number>("write", (descriptor, callback) =>
+    this.#runAsync<number>("write", (descriptor, callback) =>
       fs.writev(descriptor, chunks, position, callback),
     ).then(
       (written) => {
@@ -84,42 +84,48 @@ export class NodeDiskFile implements DiskFile {
       position >= 0 && position + bytes.byteLength <= this.#bytes,
       `${this.#path}: a write inside the file passes its end`,
     );
-    const descriptor = this.#open();
+    const descriptor = this.#requireDescriptor();
     diskCall("write", this.#path, () => {
-      let done = 0;
-      while (done < bytes.byteLength) {
-        const length = Math.min(bytes.byteLength - done, WRITE_BYTES_MAX);
-        done += fs.writeSync(descriptor, bytes, done, length, position + done);
+      let bytesWritten = 0;
+      while (bytesWritten < bytes.byteLength) {
+        const length = Math.min(bytes.byteLength - bytesWritten, WRITE_BYTES_MAX);
+        bytesWritten += fs.writeSync(
+          descriptor,
+          bytes,
+          bytesWritten,
+          length,
+          position + bytesWritten,
+        );
       }
     });
   }
 
   readAt(target: Uint8Array, position: number): number {
-    const descriptor = this.#open();
+    const descriptor = this.#requireDescriptor();
     return diskCall("read", this.#path, () => {
-      let done = 0;
-      while (done < target.byteLength) {
-        const left = target.byteLength - done;
-        const read = fs.readSync(descriptor, target, done, left, position + done);
+      let bytesRead = 0;
+      while (bytesRead < target.byteLength) {
+        const left = target.byteLength - bytesRead;
+        const read = fs.readSync(descriptor, target, bytesRead, left, position + bytesRead);
         if (read === 0) break;
-        done += read;
+        bytesRead += read;
       }
-      return done;
+      return bytesRead;
     });
   }
 
   async readCold(target: Uint8Array, position: number): Promise<number> {
-    let done = 0;
-    while (done < target.byteLength) {
-      const left = target.byteLength - done;
-      const from = done;
-      const read = await this.#async<number>("read", (descriptor, callback) =>
+    let bytesRead = 0;
+    while (bytesRead < target.byteLength) {
+      const left = target.byteLength - bytesRead;
+      const from = bytesRead;
+      const read = await this.#runAsync<number>("read", (descriptor, callback) =>
         fs.read(descriptor, target, from, left, position + from, callback),
       );
       if (read === 0) break;
-      done += read;
+      bytesRead += read;
     }
-    return done;
+    return bytesRead;
   }
 
   readLarge(target: Uint8Array, position: number): number | Promise<number> {
@@ -127,13 +133,13 @@ export class NodeDiskFile implements DiskFile {
   }
 
   truncate(bytes: number): void {
-    const descriptor = this.#open();
+    const descriptor = this.#requireDescriptor();
     diskCall("truncate", this.#path, () => fs.ftruncateSync(descriptor, bytes));
     this.#bytes = bytes;
   }
 
   sync(): Promise<void> {
-    return this.#async<void>("fdatasync", (descriptor, callback) =>
+    return this.#runAsync<void>("fdatasync", (descriptor, callback) =>
       fs.fdatasync(descriptor, callback),
     );
   }
@@ -148,7 +154,7 @@ export class NodeDiskFile implements DiskFile {
     this.#closeIfIdle();
   }
 
-  #open(): number {
+  #requireDescriptor(): number {
     if (!this.#isClosed) return this.#descriptor;
     throw new DiskError(`${this.#path}: the file was used after it had been closed.`, {
       code: "CLOSED",
@@ -158,12 +164,12 @@ export class NodeDiskFile implements DiskFile {
 
   #appendOne(descriptor: number, chunk: Uint8Array): void {
     // A full disk first causes a short write. Only the next write fails with ENOSPC.
-    let done = 0;
-    while (done < chunk.byteLength) {
-      const length = Math.min(chunk.byteLength - done, WRITE_BYTES_MAX);
-      const written = fs.writeSync(descriptor, chunk, done, length, this.#bytes);
+    let bytesWritten = 0;
+    while (bytesWritten < chunk.byteLength) {
+      const length = Math.min(chunk.byteLength - bytesWritten, WRITE_BYTES_MAX);
+      const written = fs.writeSync(descriptor, chunk, bytesWritten, length, this.#bytes);
       this.#bytes += written;
-      done += written;
+      bytesWritten += written;
     }
   }
 
@@ -192,9 +198,9 @@ export class NodeDiskFile implements DiskFile {
     }
   }
 
-  #async<Result>(operation: string, start: AsyncCall<Result>): Promise<Result> {
+  #runAsync<Result>(operation: string, start: AsyncCall<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
-      const descriptor = this.#open();
+      const descriptor = this.#requireDescriptor();
       this.#inFlightCount += 1;
       start(descriptor, (error, result) => {
         this.#inFlightCount -= 1;
@@ -233,8 +239,8 @@ type AsyncCall<Result> = (
 function join(chunks: readonly Uint8Array[], total: number): Uint8Array {
   let at = 0;
   for (const chunk of chunks) {
-    joined.set(chunk, at);
+    joinBuffer.set(chunk, at);
     at += chunk.byteLength;
   }
-  return joined.subarray(0, total);
+  return joinBuffer.subarray(0, total);
 }

@@ -93,7 +93,7 @@ export class NodeDisk implements Disk {
   }
 
   renameWhenFree(from: string, to: string, onRenamed?: () => void): Promise<void> {
-    return whenFree("rename", [from, to], () => {
+    return changeWhenFree("rename", [from, to], () => {
       fs.renameSync(from, to);
       onRenamed?.();
     });
@@ -104,11 +104,13 @@ export class NodeDisk implements Disk {
   }
 
   unlink(file: string): Promise<void> {
-    return whenFree("unlink", [file], () => fs.promises.unlink(file));
+    return changeWhenFree("unlink", [file], () => fs.promises.unlink(file));
   }
 
   removeFolder(directory: string): Promise<void> {
-    return whenFree("remove", [directory], () => fs.promises.rm(directory, { recursive: true }));
+    return changeWhenFree("remove", [directory], () =>
+      fs.promises.rm(directory, { recursive: true }),
+    );
   }
 
   async syncFolder(directory: string): Promise<void> {
@@ -142,18 +144,18 @@ export class NodeDisk implements Disk {
   }
 
   readWhole(file: string, maxBytes: number): Uint8Array {
-    const opened = diskCall("open", file, () => fs.openSync(file, "r"));
+    const descriptor = diskCall("open", file, () => fs.openSync(file, "r"));
     try {
-      const bytes = diskCall("fstat", file, () => fs.fstatSync(opened)).size;
+      const bytes = diskCall("fstat", file, () => fs.fstatSync(descriptor)).size;
       if (bytes > maxBytes) {
         throw new DiskError(`${file}: has ${bytes} bytes, at most ${maxBytes} were expected.`, {
           code: "TOO_LARGE",
           path: file,
         });
       }
-      return diskCall("read", file, () => fs.readFileSync(opened));
+      return diskCall("read", file, () => fs.readFileSync(descriptor));
     } finally {
-      fs.closeSync(opened);
+      fs.closeSync(descriptor);
     }
   }
 
@@ -163,7 +165,7 @@ export class NodeDisk implements Disk {
 }
 
 /** Changes directory entries, and retries while an open file prevents the change. */
-function whenFree(
+function changeWhenFree(
   operation: "rename" | "unlink" | "remove",
   entries: readonly [string, ...string[]],
   change: () => void | Promise<void>,

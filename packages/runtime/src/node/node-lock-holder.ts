@@ -3,9 +3,9 @@ import * as fs from "node:fs";
 /** Describes the process that has a lock file open, as in "process 4711 (java)". Linux only. */
 export function findOpener(descriptor: number): string | undefined {
   const file = fs.fstatSync(descriptor, { bigint: true });
-  const pids = entries("/proc").filter((name) => /^\d+$/.test(name));
+  const pids = listDirectory("/proc").filter((name) => /^\d+$/.test(name));
   for (const pid of pids) {
-    if (pid !== String(process.pid) && hasOpen(pid, file)) return describe(pid);
+    if (pid !== String(process.pid) && hasOpen(pid, file)) return describeProcess(pid);
   }
   // The caller has the file open once, so a second descriptor means that this process holds it.
   return hasOpenTwice(file) ? `this process (${process.pid})` : undefined;
@@ -26,7 +26,7 @@ export function findJavaHolder(descriptor: number): string | undefined {
     if (inode !== String(file.ino)) continue;
     // On overlayfs and btrfs, this device differs from stat's, so also check open descriptors.
     const isSameDevice = `${major}:${minor}` === deviceName(file.dev);
-    if (isSameDevice || hasOpen(pid, file)) return describe(pid);
+    if (isSameDevice || hasOpen(pid, file)) return describeProcess(pid);
   }
   return undefined;
 }
@@ -42,7 +42,7 @@ function hex(number: bigint): string {
   return number.toString(16).padStart(2, "0");
 }
 
-function describe(pid: string): string {
+function describeProcess(pid: string): string {
   const command = readText(`/proc/${pid}/comm`).trim();
   return command === "" ? `process ${pid}` : `process ${pid} (${command})`;
 }
@@ -58,7 +58,7 @@ function hasOpenTwice(file: fs.BigIntStats): boolean {
 function countOpen(pid: string, file: fs.BigIntStats): number {
   const directory = `/proc/${pid}/fd`;
   let count = 0;
-  for (const name of entries(directory)) {
+  for (const name of listDirectory(directory)) {
     try {
       const open = fs.statSync(`${directory}/${name}`, { bigint: true });
       if (open.ino === file.ino && open.dev === file.dev) count += 1;
@@ -70,7 +70,7 @@ function countOpen(pid: string, file: fs.BigIntStats): number {
 }
 
 /** Lists a /proc directory. Returns nothing if access is denied or the process has exited. */
-function entries(directory: string): string[] {
+function listDirectory(directory: string): string[] {
   try {
     return fs.readdirSync(directory);
   } catch {

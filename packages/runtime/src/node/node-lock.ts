@@ -33,7 +33,7 @@ function lockBySocket(file: string): DiskLock {
   const descriptor = diskCall("open", file, () => fs.openSync(file, O_RDWR | O_CREAT, 0o644));
 
   try {
-    const socket = claim(abstractName(file));
+    const socket = bindAbstractSocket(abstractName(file));
     if (socket === undefined) throw lockedError(file, findOpener(descriptor));
 
     // Reading /proc/locks takes several milliseconds, and a new file cannot have a holder.
@@ -44,7 +44,7 @@ function lockBySocket(file: string): DiskLock {
     }
 
     // Keep the descriptor open, so that a competing process can identify the holder.
-    return once(() => {
+    return lockWithRelease(() => {
       socket.close();
       fs.closeSync(descriptor);
     });
@@ -61,7 +61,7 @@ function abstractName(file: string): string {
 }
 
 /** Binds an abstract socket. Returns undefined if the name is in use. */
-function claim(name: string): net.Server | undefined {
+function bindAbstractSocket(name: string): net.Server | undefined {
   const server = net.createServer((socket) => socket.destroy());
   // Node binds synchronously but emits a failure in the next tick, so check `listening` instead.
   server.on("error", () => {});
@@ -76,7 +76,7 @@ function lockByOpening(file: string): DiskLock {
   const exclusive = process.platform === "win32" ? 0x1000_0000 : 0x20 | O_NONBLOCK;
   try {
     const descriptor = fs.openSync(file, O_RDWR | O_CREAT | exclusive, 0o644);
-    return once(() => fs.closeSync(descriptor));
+    return lockWithRelease(() => fs.closeSync(descriptor));
   } catch (error) {
     const code = osCodeOf(error) ?? "";
     if (["EAGAIN", "EWOULDBLOCK", "EBUSY"].includes(code)) throw lockedError(file, undefined);
@@ -94,7 +94,7 @@ function lockedError(file: string, holder: string | undefined): DiskError {
   });
 }
 
-function once(release: () => void): DiskLock {
+function lockWithRelease(release: () => void): DiskLock {
   let isHeld = true;
   return {
     release() {

@@ -9,7 +9,7 @@ export const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisf
 
 /** Creates a logger that writes `[iso time] LEVEL message` lines of `level` or higher severity. */
 export function nodeLogger(level: LogLevel, write: (line: string) => void): Logger {
-  const at = (lineLevel: LogLevel) => {
+  const logAt = (lineLevel: LogLevel) => {
     const levelLabel = lineLevel.toUpperCase();
     return (message: string): void => {
       if (severity[lineLevel] > severity[logger.level]) return;
@@ -20,10 +20,10 @@ export function nodeLogger(level: LogLevel, write: (line: string) => void): Logg
   };
   const logger = {
     level,
-    error: at("error"),
-    warn: at("warn"),
-    info: at("info"),
-    debug: at("debug"),
+    error: logAt("error"),
+    warn: logAt("warn"),
+    info: logAt("info"),
+    debug: logAt("debug"),
   };
   return logger;
 }

@@ -5,7 +5,7 @@ import * as os from "node:os";
 import { suite, test } from "node:test";
 
 import type { Connection, Listener, NetworkError, Receiver } from "../network.ts";
-import { acceptOnRead } from "./accept-socket.ts";
+import { acceptWithOnRead } from "./accept-socket.ts";
 import { NodeNetwork } from "./node-network.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
@@ -339,7 +339,7 @@ test("a socket falls back to data events if its handle lacks the private API", a
   const server = net.createServer({ pauseOnConnect: true }, (socket) => {
     const { _handle: handle } = socket as unknown as { _handle: object };
     Object.defineProperty(handle, "useUserBuffer", { value: undefined });
-    const connection = acceptOnRead(socket);
+    const connection = acceptWithOnRead(socket);
     assert.equal(socket.destroyed, false, "no second socket was made");
     connection.start(end);
   });

@@ -11,16 +11,16 @@ import type {
 } from "../network.ts";
 import { NetworkError } from "../network.ts";
 import { scheduleExpiry } from "../schedule-expiry.ts";
-import { acceptByData, acceptOnRead } from "./accept-socket.ts";
+import { acceptWithDataEvents, acceptWithOnRead } from "./accept-socket.ts";
 import type { AcceptSocket } from "./accept-socket.ts";
-import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
+import { canonicalHostName, systemNameService } from "./canonical-host-name.ts";
 import { descriptorsMax } from "./descriptors.ts";
 import { listenOn } from "./listen-on.ts";
 import { NodeClock } from "./node-clock.ts";
 import { NodeConnection } from "./node-connection.ts";
 import { toNetworkError } from "./network-failure.ts";
 import { OnRead } from "./on-read.ts";
-import { openSocket, openSocketBy, type SocketFactory } from "./open-socket.ts";
+import { openSocket, openSocketWithFactory, type SocketFactory } from "./open-socket.ts";
 
 /** Implements `Network` with TCP sockets. As in Kafka, TCP_NODELAY and keep-alive are enabled. */
 export class NodeNetwork implements Network {
@@ -34,7 +34,7 @@ export class NodeNetwork implements Network {
     socketFactory?: SocketFactory | undefined;
   }) {
     this.#socketFactory = options.socketFactory;
-    this.#acceptSocket = options.receiveBy === "onread" ? acceptOnRead : acceptByData;
+    this.#acceptSocket = options.receiveBy === "onread" ? acceptWithOnRead : acceptWithDataEvents;
   }
 
   async listen(address: ListenAddress, accept: Accept): Promise<Listener> {
@@ -70,7 +70,7 @@ export class NodeNetwork implements Network {
   }
 
   addressesOf(name: string): Promise<string[]> {
-    return systemNames().addressesOf(name);
+    return systemNameService().addressesOf(name);
   }
 
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection> {
@@ -82,38 +82,40 @@ export class NodeNetwork implements Network {
       const onread = new OnRead();
       const factory = this.#socketFactory;
       const { socket, readyEvent } =
-        factory === undefined ? openSocket(address, onread) : openSocketBy(factory, address);
+        factory === undefined
+          ? openSocket(address, onread)
+          : openSocketWithFactory(factory, address);
 
-      const settled = (): void => {
+      const cleanUp = (): void => {
         timeout.cancel();
-        alive.cancel();
+        keepAliveTimer.cancel();
         signal?.removeEventListener("abort", onAbort);
         socket.off("error", onError);
       };
       const fail = (error: unknown): void => {
-        settled();
+        cleanUp();
         socket.on("error", () => {});
         socket.destroy();
         reject(error);
       };
       const onError = (error: Error): void => {
-        settled();
+        cleanUp();
         reject(toNetworkError(`cannot connect to ${endpoint}`, error));
       };
       const onAbort = (): void => fail(signal?.reason);
 
-      const alive = this.#clock.keepAlive();
+      const keepAliveTimer = this.#clock.keepAlive();
       const timeout = scheduleExpiry(this.#clock, timeoutMs, () => {
-        const waited = `no response within ${timeoutMs} ms`;
-        fail(new NetworkError(`cannot connect to ${endpoint}: ${waited}.`, { code: "TIMEOUT" }));
+        const reason = `no response within ${timeoutMs} ms`;
+        fail(new NetworkError(`cannot connect to ${endpoint}: ${reason}.`, { code: "TIMEOUT" }));
       });
 
       signal?.addEventListener("abort", onAbort);
       socket.once("error", onError);
       socket.once(readyEvent, () => {
-        settled();
+        cleanUp();
         const connection =
-          factory === undefined ? new NodeConnection(socket) : acceptByData(socket);
+          factory === undefined ? new NodeConnection(socket) : acceptWithDataEvents(socket);
         onread.connection = connection;
         connection.start(receiver);
         resolve(connection);

@@ -21,10 +21,10 @@ export class NodeRandom implements Random {
 
   integer(limit: number): number {
     // Rejection sampling, to avoid modulo bias.
-    const fair = TWO_TO_32 - (TWO_TO_32 % limit);
+    const unbiasedLimit = TWO_TO_32 - (TWO_TO_32 % limit);
     for (;;) {
       const value = this.#uint32();
-      if (value < fair) return value % limit;
+      if (value < unbiasedLimit) return value % limit;
     }
   }
 

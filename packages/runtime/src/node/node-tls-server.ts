@@ -17,7 +17,7 @@ export interface SecuredSocket {
 }
 
 /** The private socket API that `tls.Server` uses. */
-interface PrivateParts {
+interface SocketInternals {
   readonly ssl: { verifyError(): { readonly code: string } | null };
   _releaseControl(): void;
 }
@@ -48,10 +48,10 @@ export class NodeTlsServer implements TlsServer {
     // Any CA in a context makes Node parse all default CAs, which takes 15 ms. So validate the key
     // without CAs, and create a context with CAs only when the first client connects.
     const context = contextOf(options, []);
-    requirePrivateParts(context, { verifiesClients: clientAuth !== "none" });
+    requireSocketInternals(context, { verifiesClients: clientAuth !== "none" });
     if (clientAuth === "none") this.#context = context;
 
-    this.#chain = ownChain(options);
+    this.#chain = serverCertificateChain(options);
     const [leaf] = this.#chain;
     if (leaf === undefined) throw new Error("the keystore has no certificate for its key");
 
@@ -82,7 +82,7 @@ export class NodeTlsServer implements TlsServer {
       secureContext: this.#context,
       requestCert: clientAuth !== "none",
       rejectUnauthorized: clientAuth === "required",
-    }) as tls.TLSSocket & PrivateParts;
+    }) as tls.TLSSocket & SocketInternals;
 
     const handshake = deferred<void>();
     socket.once("secure", handshake.resolve);
@@ -106,7 +106,7 @@ export class NodeTlsServer implements TlsServer {
     };
   }
 
-  #verifiedCertificate(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
+  #verifiedCertificate(socket: tls.TLSSocket & SocketInternals): Uint8Array | undefined {
     if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
     const peer = socket.getPeerCertificate();
     // The object is empty if the client presented no certificate.
@@ -134,7 +134,7 @@ export class NodeTlsServer implements TlsServer {
 }
 
 /** Throws at startup if the runtime lacks a private method, instead of failing every handshake. */
-function requirePrivateParts(
+function requireSocketInternals(
   secureContext: tls.SecureContext,
   { verifiesClients }: { readonly verifiesClients: boolean },
 ): void {
@@ -147,7 +147,7 @@ function requirePrivateParts(
   // In Deno 2.9, `verifyError` returns null for a certificate from any CA.
   if ("deno" in process.versions) throw unsupportedError(`${verify} accept untrusted ones`);
   const probe = new TLSSocket(undefined as never, { isServer: true, secureContext });
-  const { ssl } = probe as Partial<PrivateParts>;
+  const { ssl } = probe as Partial<SocketInternals>;
   probe.destroy();
   if (ssl?.verifyError === undefined) throw unsupportedError(`${verify} have no verifyError()`);
 }
@@ -187,12 +187,16 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
 }
 
 /** Returns the server's certificate chain, or an empty array if it does not match the key. */
-function ownChain({ cert, key = "", passphrase = "" }: TlsServerOptions): X509Certificate[] {
+function serverCertificateChain({
+  cert,
+  key = "",
+  passphrase = "",
+}: TlsServerOptions): X509Certificate[] {
   if (cert === undefined) return [];
   const chain = certificatesIn(Buffer.from(cert).toString());
   // Deno cannot parse a key that shares its text with certificates.
   const keyOnly = Buffer.from(key).toString().replaceAll(CERTIFICATE_PEM, "").trim();
   // OpenSSL silently accepts a key whose algorithm differs from the certificate's.
-  const isPair = chain[0]?.checkPrivateKey(createPrivateKey({ key: keyOnly, passphrase }));
-  return isPair === true ? chain : [];
+  const matchesKey = chain[0]?.checkPrivateKey(createPrivateKey({ key: keyOnly, passphrase }));
+  return matchesKey === true ? chain : [];
 }

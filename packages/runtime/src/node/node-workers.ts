@@ -93,13 +93,13 @@ export class NodeWorkers implements Workers {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    const closed = new Error("workers: the pool was closed before the job finished.");
-    for (const task of this.#waiting.splice(0)) task.reject(closed);
+    const closedError = new Error("workers: the pool was closed before the job finished.");
+    for (const task of this.#waiting.splice(0)) task.reject(closedError);
     const threads = [...this.#threads];
     this.#threads.clear();
     await Promise.all(
       threads.map(async (thread) => {
-        thread.task?.reject(closed);
+        thread.task?.reject(closedError);
         await thread.worker.terminate();
       }),
     );

@@ -24,7 +24,10 @@ export interface OpeningSocket {
 export type SocketFactory = (address: ConnectAddress, onConnect: () => void) => net.Socket;
 
 /** Starts to connect with a custom socket. If the socket has a timeout, its expiry destroys it. */
-export function openSocketBy(factory: SocketFactory, address: ConnectAddress): OpeningSocket {
+export function openSocketWithFactory(
+  factory: SocketFactory,
+  address: ConnectAddress,
+): OpeningSocket {
   const readyEvent = "naru:ready";
   let socket: net.Socket | undefined = undefined;
   // Deferred, because the factory may call back synchronously. Uses a promise, because Jest's fake
@@ -55,21 +58,21 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
     socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_DELAY_MS);
     return { socket, readyEvent: "secureConnect" };
   } catch (cause) {
-    const unread = `ca, cert, key or pfx cannot be read, expected PEM, for pfx PKCS#12: ${messageOf(cause)}`;
-    throw new NetworkError(`cannot connect to ${host}:${port}: ${unread}.`, { code: "TLS", cause });
+    const reason = `ca, cert, key or pfx cannot be read, expected PEM, for pfx PKCS#12: ${messageOf(cause)}`;
+    throw new NetworkError(`cannot connect to ${host}:${port}: ${reason}.`, { code: "TLS", cause });
   }
 }
 
 /** Converts TLS options to those of `tls.connect` for a connection to `host`. */
 export function nodeTlsOptions(options: TlsOptions, host: string): tls.ConnectionOptions {
   const { checksServerName = true, ...tlsOptions } = withPemKeyStore(options);
-  const set = Object.entries(tlsOptions).filter(([, value]) => value !== undefined);
+  const definedEntries = Object.entries(tlsOptions).filter(([, value]) => value !== undefined);
   return {
     // Node sends SNI only if `servername` is set. A server with several certificates needs it.
     ...(net.isIP(host) === 0 ? { servername: host } : {}),
     // As in Java, any certificate in the trust store is a trust anchor, not only a root.
     ...(options.ca ? { allowPartialTrustChain: true } : {}),
-    ...Object.fromEntries(set),
+    ...Object.fromEntries(definedEntries),
     ...(checksServerName ? {} : { checkServerIdentity: () => undefined }),
   };
 }

@@ -3,7 +3,7 @@ const COLD_MS = 10_000;
 /** A slower read counts as a cache miss, even if the system counts no blocks, as with FUSE. */
 const SLOW_READ_MS = 50;
 /** Maximum bytes to read synchronously in one event-loop iteration. */
-const TURN_BYTES_MAX = 4_194_304;
+const SYNC_READ_BYTES_MAX = 4_194_304;
 
 export interface WatchedProcess {
   monotonicMs(): number;
@@ -30,7 +30,7 @@ export class PageCacheWatch {
   readonly #process: WatchedProcess;
   readonly #readFiles = new WeakSet<WatchedFile>();
   #coldUntilMs = 0;
-  #turnBytes = 0;
+  #syncReadBytes = 0;
 
   constructor(process: WatchedProcess) {
     this.#process = process;
@@ -47,10 +47,10 @@ export class PageCacheWatch {
       return read;
     };
     const isCached = this.#readFiles.has(file) && startMs >= this.#coldUntilMs;
-    if (!isCached || this.#turnBytes + target.length > TURN_BYTES_MAX)
+    if (!isCached || this.#syncReadBytes + target.length > SYNC_READ_BYTES_MAX)
       return file.readCold(target, position).then(observe);
-    if (this.#turnBytes === 0) this.#process.atEndOfTurn(() => (this.#turnBytes = 0));
-    this.#turnBytes += target.length;
+    if (this.#syncReadBytes === 0) this.#process.atEndOfTurn(() => (this.#syncReadBytes = 0));
+    this.#syncReadBytes += target.length;
     return observe(file.readAt(target, position));
   }
 }

@@ -43,7 +43,7 @@ interface Bag {
 }
 
 /** Cached, because key derivation is slow by design and each connection needs the result. */
-const converted = new WeakMap<Uint8Array, { passphrase: string; store: PemKeyStore }>();
+const pemCache = new WeakMap<Uint8Array, { passphrase: string; store: PemKeyStore }>();
 /** Cached by a digest of the input, because a broker rereads its trust stores every few seconds. */
 const trustStores = new Map<string, readonly string[]>();
 
@@ -62,12 +62,12 @@ export function withPemKeyStore<Options extends KeyStoreOptions>(options: Option
 
 function toPem(pfx: Uint8Array, password: string | undefined): PemKeyStore {
   const passphrase = password ?? "";
-  const cached = converted.get(pfx);
+  const cached = pemCache.get(pfx);
   if (cached?.passphrase === passphrase) return cached.store;
   const bytes = Buffer.from(pfx);
   nodeTls().createSecureContext({ pfx: bytes, passphrase });
   const store = readPkcs12(bytes, passphrase);
-  converted.set(pfx, { passphrase, store });
+  pemCache.set(pfx, { passphrase, store });
   return store;
 }
 

@@ -15,7 +15,7 @@ export interface ProcessUsage {
 export function processUsage(): ProcessUsage {
   const { user, system } = process.cpuUsage();
   const { rss, heapUsed } = process.memoryUsage();
-  const io = ifReadable(() => fs.readFileSync("/proc/self/io", "utf8")) ?? "";
+  const io = tryRead(() => fs.readFileSync("/proc/self/io", "utf8")) ?? "";
   const [, read, written] = /^read_bytes: (\d+)\nwrite_bytes: (\d+)/m.exec(io)?.map(Number) ?? [];
   return {
     startTimeMs: performance.timeOrigin,
@@ -54,7 +54,7 @@ export function eventLoopIdleMs(): number {
   return performance.nodeTiming.idleTime;
 }
 
-function ifReadable(read: () => string): string | undefined {
+function tryRead(read: () => string): string | undefined {
   try {
     return read();
   } catch {

@@ -1,7 +1,7 @@
 import type * as net from "node:net";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
-type PrivateParts = Record<symbol, unknown> & {
+type SocketInternals = Record<symbol, unknown> & {
   readonly _handle?: { useUserBuffer?(buffer: Uint8Array): void } | null;
 };
 
@@ -14,13 +14,17 @@ type PrivateParts = Record<symbol, unknown> & {
  * current read are still delivered.
  */
 export function readTlsInPlace(socket: net.Socket, onData: (bytes: Uint8Array) => void): void {
-  const parts = socket as unknown as PrivateParts;
-  const [buffer, callback] = ["kBuffer", "kBufferCb"].map((name) =>
+  const internals = socket as unknown as SocketInternals;
+  const [buffer, callbackKey] = ["kBuffer", "kBufferCb"].map((name) =>
     Object.getOwnPropertySymbols(socket).find(({ description }) => description === name),
   );
-  if (buffer === undefined || callback === undefined || parts._handle?.useUserBuffer === undefined)
+  if (
+    buffer === undefined ||
+    callbackKey === undefined ||
+    internals._handle?.useUserBuffer === undefined
+  )
     return;
-  parts[buffer] = sharedReceiveBuffer;
-  parts[callback] = (length: number) => onData(sharedReceiveBuffer.subarray(0, length));
-  parts._handle.useUserBuffer(sharedReceiveBuffer);
+  internals[buffer] = sharedReceiveBuffer;
+  internals[callbackKey] = (length: number) => onData(sharedReceiveBuffer.subarray(0, length));
+  internals._handle.useUserBuffer(sharedReceiveBuffer);
 }

@@ -18,13 +18,13 @@ export class ChunkedBytes {
   write(position: number, bytes: Uint8Array): void {
     const end = position + bytes.byteLength;
     this.#reserve(end);
-    let done = 0;
-    for (let at = this.#chunkAt(position); done < bytes.byteLength; at += 1) {
+    let copiedBytes = 0;
+    for (let at = this.#chunkAt(position); copiedBytes < bytes.byteLength; at += 1) {
       const chunk = this.#chunks[at]!;
-      const from = position + done - this.#starts[at]!;
-      const part = bytes.subarray(done, done + chunk.byteLength - from);
+      const from = position + copiedBytes - this.#starts[at]!;
+      const part = bytes.subarray(copiedBytes, copiedBytes + chunk.byteLength - from);
       chunk.set(part, from);
-      done += part.byteLength;
+      copiedBytes += part.byteLength;
     }
     this.#length = Math.max(this.#length, end);
   }
@@ -32,12 +32,12 @@ export class ChunkedBytes {
   /** Reads into `target` from `position`. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): number {
     const bytes = Math.max(0, Math.min(target.byteLength, this.#length - position));
-    let done = 0;
-    for (let at = this.#chunkAt(position); done < bytes; at += 1) {
-      const from = position + done - this.#starts[at]!;
-      const part = this.#chunks[at]!.subarray(from, from + bytes - done);
-      target.set(part, done);
-      done += part.byteLength;
+    let copiedBytes = 0;
+    for (let at = this.#chunkAt(position); copiedBytes < bytes; at += 1) {
+      const from = position + copiedBytes - this.#starts[at]!;
+      const part = this.#chunks[at]!.subarray(from, from + bytes - copiedBytes);
+      target.set(part, copiedBytes);
+      copiedBytes += part.byteLength;
     }
     return bytes;
   }

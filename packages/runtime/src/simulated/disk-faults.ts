@@ -68,13 +68,13 @@ export class DiskFaults {
   }
 
   /** Counts a call, and returns the error code to inject, if any. Throws after a crash. */
-  next(kind: DiskCallKind, path: string): DiskErrorCode | undefined {
+  recordCall(kind: DiskCallKind, path: string): DiskErrorCode | undefined {
     this.throwIfCrashed(path);
     this.#callCount += 1;
     const call: DiskCall = { number: this.#callCount, kind, path };
     for (const { match, outcome } of this.#faults) {
-      const isMet = typeof match === "number" ? match === call.number : match(call);
-      if (!isMet) continue;
+      const isMatch = typeof match === "number" ? match === call.number : match(call);
+      if (!isMatch) continue;
       if (outcome !== "crash") return outcome;
       this.#isCrashed = true;
       this.throwIfCrashed(path);

@@ -8,7 +8,7 @@ export class MachineClock implements Clock {
   readonly #clock: Clock;
   #state: "running" | "paused" | "waking" | "off" = "running";
   readonly #heldTimers: (() => void)[] = [];
-  readonly #heldEnds: (() => void)[] = [];
+  readonly #heldEndOfTurnCallbacks: (() => void)[] = [];
   /** Cancelled by `turnOff`, because they would retain the killed program until they are due. */
   readonly #timers = new Set<Timer>();
   #wallOffsetMs = 0;
@@ -49,7 +49,7 @@ export class MachineClock implements Clock {
     this.#clock.schedule(FIRST_TURN_MS, () => {
       if (this.#state !== "waking") return;
       this.#state = "running";
-      for (const callback of this.#heldEnds.splice(0)) this.atEndOfTurn(callback);
+      for (const callback of this.#heldEndOfTurnCallbacks.splice(0)) this.atEndOfTurn(callback);
     });
   }
 
@@ -98,13 +98,13 @@ export class MachineClock implements Clock {
   }
 
   atEndOfTurn(callback: () => void): void {
-    this.#clock.atEndOfTurn(() => this.#turnEnded(callback));
+    this.#clock.atEndOfTurn(() => this.#runOrHold(callback));
   }
 
   atEndOfNextTurn(callback: () => void): void {
-    const ended = (): void => this.#turnEnded(callback);
-    if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, ended);
-    else this.#clock.atEndOfNextTurn(ended);
+    const onEndOfTurn = (): void => this.#runOrHold(callback);
+    if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, onEndOfTurn);
+    else this.#clock.atEndOfNextTurn(onEndOfTurn);
   }
 
   #track(timer: Timer): void {
@@ -117,9 +117,9 @@ export class MachineClock implements Clock {
     timer.cancel();
   }
 
-  #turnEnded(callback: () => void): void {
+  #runOrHold(callback: () => void): void {
     if (this.#state === "running") callback();
-    else if (this.isOn) this.#heldEnds.push(callback);
+    else if (this.isOn) this.#heldEndOfTurnCallbacks.push(callback);
   }
 
   #fireOrDefer(fire: () => void): void {

@@ -39,20 +39,20 @@ export class OpenFiles {
   /** Throws if an entry cannot be renamed. Node.js opens files in a mode that allows a rename. */
   checkRename(path: string, node: SimulatedNode): void {
     if (node.kind === "folder") this.checkRemoval(path, node);
-    else if (this.#isScanned(node)) throw inUse(path);
+    else if (this.#isScanned(node)) throw inUseError(path);
   }
 
   /** Throws if an entry cannot be removed or replaced. */
   checkRemoval(path: string, node: SimulatedNode | undefined): void {
     if (node === undefined) return;
     this.#checkClosed(path, node);
-    if (this.#isScanned(node)) throw inUse(path);
+    if (this.#isScanned(node)) throw inUseError(path);
   }
 
   #checkClosed(path: string, node: SimulatedNode): void {
     if (node.kind === "folder") {
       for (const [name, inner] of node.names) this.#checkClosed(`${path}/${name}`, inner);
-    } else if ([...this.#handles].some((handle) => handle.node === node)) throw inUse(path);
+    } else if ([...this.#handles].some((handle) => handle.node === node)) throw inUseError(path);
   }
 
   #isScanned(node: SimulatedNode): boolean {
@@ -64,6 +64,6 @@ export class OpenFiles {
   }
 }
 
-function inUse(path: string): DiskError {
+function inUseError(path: string): DiskError {
   return new DiskError(`${path}: the file is in use.`, { code: "EACCES", path, isInUse: true });
 }

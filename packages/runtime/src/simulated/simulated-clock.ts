@@ -1,7 +1,7 @@
 import { assert } from "../assert.ts";
 import type { Clock, Timer } from "../clock.ts";
 import { EndOfTurn } from "../end-of-turn.ts";
-import { microtasksDone, microtasksDrained } from "../node/microtasks.ts";
+import { nextEventLoopIteration, microtasksDrained } from "../node/microtasks.ts";
 import type { Random } from "../random.ts";
 import { EventQueue } from "./event-queue.ts";
 import type { QueuedEvent } from "./event-queue.ts";
@@ -115,10 +115,10 @@ export class SimulatedClock implements Clock {
   /** Advances time until the promise settles, and returns its result. */
   async run<Result>(promise: Promise<Result>): Promise<Result> {
     let isSettled = false;
-    const settled = (): void => {
+    const onSettled = (): void => {
       isSettled = true;
     };
-    promise.then(settled, settled);
+    promise.then(onSettled, onSettled);
     await this.#drive(() => {
       if (isSettled) return "done";
       if (this.#hasNext()) return "go on";
@@ -158,7 +158,7 @@ export class SimulatedClock implements Clock {
     this.#isDriven = true;
     try {
       for (let count = 0; ; count += 1) {
-        await (count % this.#eventsPerTurn === 0 ? microtasksDone() : microtasksDrained());
+        await (count % this.#eventsPerTurn === 0 ? nextEventLoopIteration() : microtasksDrained());
         if (next() === "done") return;
         if (count === EVENT_COUNT_MAX) {
           throw new Error(`simulated clock: still not finished after ${count} events.`);

@@ -11,9 +11,9 @@ const SHARED_BYTES = 65_536;
 /** The queue size at which `write` signals backpressure. It is Node's default for sockets. */
 const QUEUED_BYTES_MAX = 65_536;
 /** Poisons the shared buffer between calls, to expose a receiver that retains a view of it. */
-const STALE_BYTE = 0xdd;
+const POISON_BYTE = 0xdd;
 
-const shared = new Uint8Array(SHARED_BYTES).fill(STALE_BYTE);
+const sharedBuffer = new Uint8Array(SHARED_BYTES).fill(POISON_BYTE);
 
 export interface Address {
   readonly host: string;
@@ -29,7 +29,7 @@ export interface SimulatedConnectionOptions {
   readonly remote: Address;
   /** Returns whether traffic to the peer is blocked. */
   readonly isBlocked: () => boolean;
-  readonly forget: (connection: SimulatedConnection) => void;
+  readonly unregister: (connection: SimulatedConnection) => void;
 }
 
 /** One end of a simulated connection. */
@@ -41,7 +41,7 @@ export class SimulatedConnection implements Connection {
   readonly localHost: string;
   readonly #options: SimulatedConnectionOptions;
   /** The outgoing direction. */
-  readonly #out: SimulatedPipe;
+  readonly #outgoing: SimulatedPipe;
   #peer: SimulatedConnection | undefined;
   #receiver: Receiver | undefined;
   #isClosed = false;
@@ -55,17 +55,17 @@ export class SimulatedConnection implements Connection {
     this.localPort = options.local.port;
     this.remoteHost = options.remote.host;
     this.remotePort = options.remote.port;
-    this.#out = new SimulatedPipe({
+    this.#outgoing = new SimulatedPipe({
       ...options,
       deliver: (bytes) => this.#requirePeer().receive(bytes),
-      ended: () => this.#requirePeer().peerEnded(),
-      drained: () => this.#onDrained(),
-      endSent: () => this.#closeWhenDone(),
+      onEnded: () => this.#requirePeer().peerEnded(),
+      onDrained: () => this.#onDrained(),
+      onEndSent: () => this.#closeWhenDone(),
     });
   }
 
   get queuedBytes(): number {
-    return this.#out.queuedBytes;
+    return this.#outgoing.queuedBytes;
   }
 
   joinTo(peer: SimulatedConnection): void {
@@ -78,26 +78,26 @@ export class SimulatedConnection implements Connection {
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
-    if (this.#isClosed || this.#out.hasEnd) return false;
-    this.#out.write(chunks);
-    return this.#out.queuedBytes < QUEUED_BYTES_MAX;
+    if (this.#isClosed || this.#outgoing.hasEnd) return false;
+    this.#outgoing.write(chunks);
+    return this.#outgoing.queuedBytes < QUEUED_BYTES_MAX;
   }
 
   pause(): void {
-    this.#requirePeer().#out.pause();
+    this.#requirePeer().#outgoing.pause();
   }
 
   resume(): void {
-    this.#requirePeer().#out.resume();
+    this.#requirePeer().#outgoing.resume();
   }
 
   end(): void {
-    this.#out.end();
+    this.#outgoing.end();
   }
 
   destroy(): void {
     if (this.#isClosed) return;
-    this.#out.dropQueue();
+    this.#outgoing.dropQueue();
     this.#close(undefined);
     this.#sendReset();
   }
@@ -105,8 +105,8 @@ export class SimulatedConnection implements Connection {
   /** Breaks the connection. Both ends see a reset, and bytes in flight are lost. */
   cut(): void {
     for (const end of [this, this.#requirePeer()]) {
-      end.#out.break();
-      end.#close(reset(end));
+      end.#outgoing.break();
+      end.#close(resetError(end));
     }
   }
 
@@ -120,8 +120,8 @@ export class SimulatedConnection implements Connection {
   }
 
   /** Resumes delivery after the outgoing link is unblocked. */
-  unblocked(): void {
-    this.#out.unblocked();
+  resumeDelivery(): void {
+    this.#outgoing.resumeDelivery();
     if (this.#hasResetToSend) this.#sendReset();
   }
 
@@ -131,15 +131,15 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed || receiver === undefined) return bytes.byteLength;
     const receiveBuffer = receiver.receiveInto();
     assert(receiveBuffer?.byteLength !== 0, "receiveInto gave a buffer without room");
-    const target = receiveBuffer ?? shared;
-    const landed = target.subarray(0, Math.min(bytes.byteLength, target.byteLength));
-    landed.set(bytes.subarray(0, landed.byteLength));
+    const target = receiveBuffer ?? sharedBuffer;
+    const receivedBytes = target.subarray(0, Math.min(bytes.byteLength, target.byteLength));
+    receivedBytes.set(bytes.subarray(0, receivedBytes.byteLength));
     if (this.#options.trace !== undefined) {
-      this.#trace(`received ${landed.byteLength} ${fingerprint([landed])}`);
+      this.#trace(`received ${receivedBytes.byteLength} ${fingerprint([receivedBytes])}`);
     }
-    receiver.received(landed);
-    if (receiveBuffer === undefined) landed.fill(STALE_BYTE);
-    return landed.byteLength;
+    receiver.received(receivedBytes);
+    if (receiveBuffer === undefined) receivedBytes.fill(POISON_BYTE);
+    return receivedBytes.byteLength;
   }
 
   /**
@@ -147,7 +147,7 @@ export class SimulatedConnection implements Connection {
    */
   peerEnded(): void {
     this.#hasPeerEnded = true;
-    this.#out.end();
+    this.#outgoing.end();
     this.#closeWhenDone();
   }
 
@@ -161,17 +161,17 @@ export class SimulatedConnection implements Connection {
   }
 
   #closeWhenDone(): void {
-    if (this.#hasPeerEnded && this.#out.isSent) this.#close(undefined);
+    if (this.#hasPeerEnded && this.#outgoing.isEndSent) this.#close(undefined);
   }
 
   /** Sends a reset. The seed determines whether the bytes in flight are dropped. */
   #sendReset(): void {
     const { clock, random, latencyMsMax, isBlocked } = this.#options;
     const peer = this.#requirePeer();
-    if (random.integer(2) === 0) this.#out.break();
+    if (random.integer(2) === 0) this.#outgoing.break();
     clock.schedule(random.next() * latencyMsMax, () => {
       this.#hasResetToSend = isBlocked();
-      if (!this.#hasResetToSend) peer.#close(reset(peer));
+      if (!this.#hasResetToSend) peer.#close(resetError(peer));
     });
   }
 
@@ -180,7 +180,7 @@ export class SimulatedConnection implements Connection {
     this.#isClosed = true;
     const peer = this.#requirePeer();
     // Until both ends are closed, data or a reset may still be in flight.
-    if (peer.#isClosed) for (const end of [this, peer]) end.#options.forget(end);
+    if (peer.#isClosed) for (const end of [this, peer]) end.#options.unregister(end);
     // Deferred, so that `closed` is never called from within one of the owner's calls.
     this.#options.clock.schedule(0, () => {
       this.#trace(`closed ${error?.code ?? "in order"}`);
@@ -196,7 +196,7 @@ export class SimulatedConnection implements Connection {
   }
 }
 
-function reset(end: SimulatedConnection): NetworkError {
+function resetError(end: SimulatedConnection): NetworkError {
   const endpoint = `${end.remoteHost}:${end.remotePort}`;
   return new NetworkError(`connection to ${endpoint}: reset by the peer.`, { code: "ECONNRESET" });
 }

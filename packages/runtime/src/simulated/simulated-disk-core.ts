@@ -3,7 +3,7 @@ import type { Clock } from "../clock.ts";
 import { DiskError } from "../disk.ts";
 import type { DiskErrorCode } from "../disk.ts";
 import type { Random } from "../random.ts";
-import { microtasksDone } from "../node/microtasks.ts";
+import { nextEventLoopIteration } from "../node/microtasks.ts";
 import { DiskFaults } from "./disk-faults.ts";
 import type { DiskCallKind } from "./disk-faults.ts";
 import { OpenFiles, type OpenFileRules } from "./open-files.ts";
@@ -27,11 +27,11 @@ export class SimulatedDiskCore {
   readonly #clock: Clock | undefined;
   readonly #trace: Trace | undefined;
   readonly #latencyMsMax: number;
-  readonly #latency: Random;
+  readonly #latencyRandom: Random;
   readonly #isVolatile: boolean;
   readonly #capacityBytes: number;
   #usedBytes = 0;
-  #slowMs = 0;
+  #addedLatencyMs = 0;
   openFileCount = 0;
 
   constructor(options: {
@@ -44,7 +44,7 @@ export class SimulatedDiskCore {
     openFileRules?: OpenFileRules | undefined;
   }) {
     this.random = options.random ?? new SimulatedRandom("disk");
-    this.#latency = this.random.fork("latency");
+    this.#latencyRandom = this.random.fork("latency");
     this.#clock = options.clock;
     this.#trace = options.trace;
     this.#latencyMsMax = options.latencyMsMax ?? 0;
@@ -63,24 +63,24 @@ export class SimulatedDiskCore {
 
   /** Adds latency to syncs, unlinks and cold reads. Returns a function that removes it. */
   slowBy(ms: number): () => void {
-    this.#slowMs += ms;
+    this.#addedLatencyMs += ms;
     return () => {
-      this.#slowMs -= ms;
+      this.#addedLatencyMs -= ms;
     };
   }
 
   /** Returns how many of `bytes` fit in the remaining capacity. */
-  fitting(inode: SimulatedInode, bytes: number): number {
+  bytesThatFit(inode: SimulatedInode, bytes: number): number {
     return inode.isLinked ? Math.min(bytes, this.#capacityBytes - this.#usedBytes) : bytes;
   }
 
-  use(inode: SimulatedInode, bytes: number): void {
+  addUsedBytes(inode: SimulatedInode, bytes: number): void {
     if (inode.isLinked) this.#usedBytes += bytes;
   }
 
   /** Frees the space of a file that has been unlinked. */
-  unlinked(inode: SimulatedInode): void {
-    this.use(inode, -inode.content.length);
+  onUnlinked(inode: SimulatedInode): void {
+    this.addUsedBytes(inode, -inode.content.length);
     inode.isLinked = false;
   }
 
@@ -88,14 +88,14 @@ export class SimulatedDiskCore {
     return this.#clock?.nowMs() ?? 0;
   }
 
-  note(event: string, path: string): void {
+  traceEvent(event: string, path: string): void {
     this.#trace?.note(`disk ${event} ${path}`);
   }
 
   /** Counts a call, and returns the error to inject, if any. */
-  enter(kind: DiskCallKind, path: string): DiskError | undefined {
-    const code = this.faults.next(kind, path);
-    this.note(code === undefined ? kind : `${kind} ${code}`, path);
+  beginCall(kind: DiskCallKind, path: string): DiskError | undefined {
+    const code = this.faults.recordCall(kind, path);
+    this.traceEvent(code === undefined ? kind : `${kind} ${code}`, path);
     return code === undefined ? undefined : injectedError(code, kind, path);
   }
 
@@ -103,21 +103,21 @@ export class SimulatedDiskCore {
    * Runs an asynchronous operation. `begin` runs immediately, and `effect` after the latency. If
    * the machine crashes in between, `effect` is skipped and the promise rejects.
    */
-  later<Result>(
+  runAsync<Result>(
     kind: DiskCallKind,
     path: string,
-    effect: (failed: DiskError | undefined) => Result,
+    effect: (faultError: DiskError | undefined) => Result,
     begin: () => void = () => {},
   ): Promise<Result> {
     return new Promise((resolve, reject) => {
-      const failed = this.enter(kind, path);
-      if (failed === undefined) begin();
+      const faultError = this.beginCall(kind, path);
+      if (faultError === undefined) begin();
 
       const finish = (): void => {
         try {
           this.faults.throwIfCrashed(path);
-          this.note(`${kind} done`, path);
-          resolve(effect(failed));
+          this.traceEvent(`${kind} done`, path);
+          resolve(effect(faultError));
         } catch (error) {
           reject(error);
         }
@@ -125,7 +125,7 @@ export class SimulatedDiskCore {
 
       // A volatile disk completes in the next event-loop iteration, so that back-to-back calls
       // cannot starve other work. A real timer would add a millisecond.
-      if (this.#isVolatile) void microtasksDone().then(finish);
+      if (this.#isVolatile) void nextEventLoopIteration().then(finish);
       else {
         const delayMs = this.#latencyMs();
         if (this.#clock === undefined || delayMs === 0) finish();
@@ -135,8 +135,9 @@ export class SimulatedDiskCore {
   }
 
   #latencyMs(): number {
-    const latencyMs = this.#latencyMsMax === 0 ? 0 : this.#latency.next() * this.#latencyMsMax;
-    return latencyMs + this.#slowMs;
+    const latencyMs =
+      this.#latencyMsMax === 0 ? 0 : this.#latencyRandom.next() * this.#latencyMsMax;
+    return latencyMs + this.#addedLatencyMs;
   }
 }
 

@@ -30,42 +30,45 @@ export class SimulatedDiskFile implements DiskFile {
   }
 
   append(chunks: readonly Uint8Array[]): void {
-    const failed = this.#enter("append");
+    const faultError = this.#beginCall("append");
     let total = 0;
     for (const chunk of chunks) total += chunk.byteLength;
     // A failed append may be a partial write, which the caller must truncate.
-    const wanted = failed === undefined ? total : this.#core.random.integer(total + 1);
-    let left = this.#core.fitting(this.#inode, wanted);
-    const isFull = left < wanted;
+    const bytesToWrite = faultError === undefined ? total : this.#core.random.integer(total + 1);
+    let left = this.#core.bytesThatFit(this.#inode, bytesToWrite);
+    const isFull = left < bytesToWrite;
     for (const chunk of chunks) {
       if (left <= 0) break;
       const part = chunk.byteLength <= left ? chunk : chunk.subarray(0, left);
       this.#inode.write(this.bytes, part, this.#core.nowMs());
-      this.#core.use(this.#inode, part.byteLength);
+      this.#core.addUsedBytes(this.#inode, part.byteLength);
       left -= part.byteLength;
     }
     this.#inode.modifiedMs = this.#core.nowMs();
-    if (failed !== undefined) throw failed;
+    if (faultError !== undefined) throw faultError;
     if (isFull) throw this.#error("ENOSPC", "append failed: no space left on the device");
   }
 
   appendInBackground(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void {
     const position = this.bytes;
-    const write = (failed: DiskError | undefined): boolean => {
+    const write = (faultError: DiskError | undefined): boolean => {
       // Read the chunks only now, to expose a caller that reuses them too early.
       const bytes = Buffer.concat(chunks);
       const growth = Math.max(0, position + bytes.length - this.bytes);
-      if (failed !== undefined || this.#core.fitting(this.#inode, growth) < growth) return false;
+      if (faultError !== undefined || this.#core.bytesThatFit(this.#inode, growth) < growth)
+        return false;
       this.#inode.write(position, bytes, this.#core.nowMs());
-      this.#core.use(this.#inode, growth);
+      this.#core.addUsedBytes(this.#inode, growth);
       this.#inode.modifiedMs = this.#core.nowMs();
       return true;
     };
     // After a crash, `callback` is never called.
-    this.#runAsync("append", (failed) => callback(write(failed))).catch((error: unknown) => {
-      if (isDiskError(error)) callback(false);
-      else if (!(error instanceof CrashError)) throw error;
-    });
+    this.#runAsync("append", (faultError) => callback(write(faultError))).catch(
+      (error: unknown) => {
+        if (isDiskError(error)) callback(false);
+        else if (!(error instanceof CrashError)) throw error;
+      },
+    );
   }
 
   writeAt(bytes: Uint8Array, position: number): void {
@@ -73,19 +76,19 @@ export class SimulatedDiskFile implements DiskFile {
       position >= 0 && position + bytes.byteLength <= this.bytes,
       `${this.#path}: a write inside the file passes its end`,
     );
-    this.#enterOrThrow("writeAt");
+    this.#beginCallOrThrow("writeAt");
     this.#inode.write(position, bytes, this.#core.nowMs());
     this.#inode.modifiedMs = this.#core.nowMs();
   }
 
   readAt(target: Uint8Array, position: number): number {
-    this.#enterOrThrow("readAt");
+    this.#beginCallOrThrow("readAt");
     return this.#inode.content.read(target, position);
   }
 
   readCold(target: Uint8Array, position: number): Promise<number> {
-    return this.#runAsync("readCold", (failed) => {
-      if (failed !== undefined) throw failed;
+    return this.#runAsync("readCold", (faultError) => {
+      if (faultError !== undefined) throw faultError;
       return this.#inode.content.read(target, position);
     });
   }
@@ -95,21 +98,21 @@ export class SimulatedDiskFile implements DiskFile {
   }
 
   truncate(bytes: number): void {
-    this.#enterOrThrow("truncate");
-    this.#core.use(this.#inode, bytes - this.bytes);
+    this.#beginCallOrThrow("truncate");
+    this.#core.addUsedBytes(this.#inode, bytes - this.bytes);
     this.#inode.truncate(bytes, this.#core.nowMs());
     this.#inode.modifiedMs = this.#core.nowMs();
   }
 
   sync(): Promise<void> {
-    const covered = this.#inode.changeCount;
-    return this.#runAsync("sync", (failed) => {
-      if (failed === undefined) {
-        this.#inode.synced(covered);
+    const lastChange = this.#inode.changeCount;
+    return this.#runAsync("sync", (faultError) => {
+      if (faultError === undefined) {
+        this.#inode.synced(lastChange);
         return;
       }
-      this.#inode.syncFailed(covered);
-      throw failed;
+      this.#inode.syncFailed(lastChange);
+      throw faultError;
     });
   }
 
@@ -126,32 +129,32 @@ export class SimulatedDiskFile implements DiskFile {
 
   #runAsync<Result>(
     kind: DiskCallKind,
-    effect: (failed: DiskError | undefined) => Result,
+    effect: (faultError: DiskError | undefined) => Result,
   ): Promise<Result> {
     if (this.#isClosed) return Promise.reject(this.#closedError());
 
     const release = this.#core.openFiles?.hold(this.#inode);
-    return this.#core.later(kind, this.#path, (failed) => {
+    return this.#core.runAsync(kind, this.#path, (faultError) => {
       release?.();
-      return effect(failed);
+      return effect(faultError);
     });
   }
 
-  #enterOrThrow(kind: DiskCallKind): void {
-    const failed = this.#enter(kind);
-    if (failed !== undefined) throw failed;
+  #beginCallOrThrow(kind: DiskCallKind): void {
+    const faultError = this.#beginCall(kind);
+    if (faultError !== undefined) throw faultError;
   }
 
-  #enter(kind: DiskCallKind): DiskError | undefined {
+  #beginCall(kind: DiskCallKind): DiskError | undefined {
     if (this.#isClosed) throw this.#closedError();
-    return this.#core.enter(kind, this.#path);
+    return this.#core.beginCall(kind, this.#path);
   }
 
   #closedError(): DiskError {
     return this.#error("CLOSED", "the file was used after it had been closed");
   }
 
-  #error(code: "ENOSPC" | "CLOSED", found: string): DiskError {
-    return new DiskError(`${this.#path}: ${found}.`, { code, path: this.#path });
+  #error(code: "ENOSPC" | "CLOSED", reason: string): DiskError {
+    return new DiskError(`${this.#path}: ${reason}.`, { code, path: this.#path });
   }
 }

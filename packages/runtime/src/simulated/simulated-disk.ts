@@ -9,10 +9,10 @@ import type { DiskCallKind, DiskCallMatch } from "./disk-faults.ts";
 import type { OpenFileRules } from "./open-files.ts";
 import { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import { SimulatedDiskFile } from "./simulated-disk-file.ts";
-import { SimulatedFolder, writtenBack } from "./simulated-folder.ts";
+import { SimulatedFolder, treeAfterWriteBack } from "./simulated-folder.ts";
 import type { SimulatedNode } from "./simulated-folder.ts";
 import { SimulatedInode } from "./simulated-inode.ts";
-import { clean, SimulatedTree } from "./simulated-tree.ts";
+import { normalizePath, SimulatedTree } from "./simulated-tree.ts";
 import type { Trace } from "./trace.ts";
 
 /** Options of a `SimulatedDisk`. */
@@ -105,46 +105,46 @@ export class SimulatedDisk implements Disk {
   crash(random: Random = this.#core.random.fork("crash")): SimulatedDisk {
     assert(this.#options.isVolatile !== true, "a volatile disk cannot crash");
     this.#core.faults.crash();
-    this.#core.note("crash", "/");
+    this.#core.traceEvent("crash", "/");
     const { writeBackMs } = this.#options;
     const root =
       writeBackMs === undefined
         ? this.#tree.afterCrash(random)
-        : writtenBack(this.#tree.root, this.#core.nowMs() - writeBackMs);
+        : treeAfterWriteBack(this.#tree.root, this.#core.nowMs() - writeBackMs);
     return new SimulatedDisk({ ...this.#options, random: random.fork("after") }, root);
   }
 
   /** Simulates `kill -9`, and returns the disk for the next process. Unsynced writes are kept. */
   kill(): SimulatedDisk {
     this.#core.faults.crash();
-    this.#core.note("kill", "/");
+    this.#core.traceEvent("kill", "/");
     const random = this.#core.random.fork("after a kill");
     return new SimulatedDisk({ ...this.#options, random }, this.#tree);
   }
 
   open(path: string, options: OpenOptions): ReturnType<BuiltInRuntime["disk"]["open"]> {
-    this.#enter("open", path);
+    this.#beginCall("open", path);
     let node = this.#tree.find(path);
     if (node === undefined) {
-      if (options.mode === "existing") throw failure("ENOENT", path, "no such file");
+      if (options.mode === "existing") throw diskError("ENOENT", path, "no such file");
       const { isVolatile = false } = this.#options;
       node = new SimulatedInode({ modifiedMs: this.#core.nowMs(), isVolatile });
       this.#tree.put(path, node);
     } else if (options.mode === "new") {
-      throw failure("EEXIST", path, "exists already");
+      throw diskError("EEXIST", path, "exists already");
     }
-    if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
+    if (node.kind === "folder") throw diskError("OTHER", path, "is a directory");
     return new SimulatedDiskFile(this.#core, path, node);
   }
 
   stat(path: string): DiskEntry | undefined {
-    this.#enter("stat", path);
+    this.#beginCall("stat", path);
     const node = this.#tree.find(path);
     return node === undefined ? undefined : toEntry(path.split("/").at(-1)!, node);
   }
 
   list(path: string): DiskEntry[] {
-    this.#enter("list", path);
+    this.#beginCall("list", path);
     const entries = [...this.#tree.directory(path).names].map(([name, node]) =>
       toEntry(name, node),
     );
@@ -152,12 +152,12 @@ export class SimulatedDisk implements Disk {
   }
 
   makeFolder(path: string): void {
-    this.#enter("makeFolder", path);
+    this.#beginCall("makeFolder", path);
     this.#tree.makeFolder(path);
   }
 
   rename(from: string, to: string): void {
-    this.#enter("rename", from);
+    this.#beginCall("rename", from);
     this.#core.openFiles?.checkRename(from, this.#tree.existing(from));
     this.#core.openFiles?.checkRemoval(to, this.#tree.find(to));
     this.#tree.rename(from, to);
@@ -172,26 +172,26 @@ export class SimulatedDisk implements Disk {
 
   /** Simulates a hard link with a copy that is as durable as its source. Counts as an "open". */
   link(from: string, to: string): void {
-    this.#enter("open", to);
+    this.#beginCall("open", to);
     const source = this.#tree.existing(from);
-    if (source.kind === "folder") throw failure("OTHER", from, "is a directory");
-    if (this.#tree.find(to) !== undefined) throw failure("EEXIST", to, "exists already");
+    if (source.kind === "folder") throw diskError("OTHER", from, "is a directory");
+    if (this.#tree.find(to) !== undefined) throw diskError("EEXIST", to, "exists already");
     const { content, syncedContent, modifiedMs } = source;
-    if (this.#core.fitting(source, content.length) < content.length) {
-      throw failure("ENOSPC", to, "no space left on the device");
+    if (this.#core.bytesThatFit(source, content.length) < content.length) {
+      throw diskError("ENOSPC", to, "no space left on the device");
     }
 
     const { isVolatile = false } = this.#options;
     const copy = new SimulatedInode({ content: syncedContent.copy(), modifiedMs, isVolatile });
     copy.write(0, content.toBytes(), modifiedMs);
     this.#tree.put(to, copy);
-    this.#core.use(copy, content.length);
+    this.#core.addUsedBytes(copy, content.length);
   }
 
   unlink(path: string): Promise<void> {
     return this.#remove("unlink", path, () => {
       const node = this.#tree.existing(path);
-      if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
+      if (node.kind === "folder") throw diskError("OTHER", path, "is a directory");
       this.#tree.remove(path);
     });
   }
@@ -202,24 +202,24 @@ export class SimulatedDisk implements Disk {
 
   syncFolder(path: string): Promise<void> {
     // A sync covers only the changes that were made before it started.
-    let covered = 0;
+    let lastChange = 0;
     let directory: SimulatedFolder | undefined;
-    return this.#core.later(
+    return this.#core.runAsync(
       "syncFolder",
       path,
-      (failed) => {
-        if (failed !== undefined) throw failed;
-        this.#tree.syncNames(directory ?? this.#tree.directory(path), covered);
+      (faultError) => {
+        if (faultError !== undefined) throw faultError;
+        this.#tree.syncNames(directory ?? this.#tree.directory(path), lastChange);
       },
       () => {
         directory = this.#tree.directory(path);
-        covered = this.#tree.changeCount;
+        lastChange = this.#tree.changeCount;
       },
     );
   }
 
   space(path: string): DiskSpace {
-    this.#enter("space", path);
+    this.#beginCall("space", path);
     const { capacityBytes } = this.#options;
     if (capacityBytes === undefined) return { totalBytes: -1, usableBytes: -1 };
     const usableBytes = Math.max(0, capacityBytes - this.#core.usedBytes);
@@ -227,12 +227,12 @@ export class SimulatedDisk implements Disk {
   }
 
   readWhole(path: string, maxBytes: number): Uint8Array {
-    this.#enter("readWhole", path);
+    this.#beginCall("readWhole", path);
     const node = this.#tree.existing(path);
-    if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
+    if (node.kind === "folder") throw diskError("OTHER", path, "is a directory");
     const bytes = node.content.length;
     if (bytes > maxBytes) {
-      throw failure("TOO_LARGE", path, `has ${bytes} bytes, at most ${maxBytes} were expected`);
+      throw diskError("TOO_LARGE", path, `has ${bytes} bytes, at most ${maxBytes} were expected`);
     }
     return node.content.toBytes();
   }
@@ -251,10 +251,10 @@ export class SimulatedDisk implements Disk {
   }
 
   lock(path: string): DiskLock {
-    this.#enter("lock", path);
+    this.#beginCall("lock", path);
     if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" }).close();
-    const key = clean(path);
-    if (this.#locked.has(key)) throw failure("LOCKED", path, "locked by another process");
+    const key = normalizePath(path);
+    if (this.#locked.has(key)) throw diskError("LOCKED", path, "locked by another process");
     this.#locked.add(key);
     let isHeld = true;
     return {
@@ -267,8 +267,8 @@ export class SimulatedDisk implements Disk {
 
   #remove(kind: DiskCallKind, path: string, remove: () => void): Promise<void> {
     return this.#whenFree(() =>
-      this.#core.later(kind, path, (failed) => {
-        if (failed !== undefined) throw failed;
+      this.#core.runAsync(kind, path, (faultError) => {
+        if (faultError !== undefined) throw faultError;
         this.#core.openFiles?.checkRemoval(path, this.#tree.find(path));
         remove();
       }),
@@ -279,14 +279,14 @@ export class SimulatedDisk implements Disk {
     return retryWhileInUse(attempt, async (ms) => await this.#options.clock?.after(ms));
   }
 
-  #enter(kind: DiskCallKind, path: string): void {
-    const failed = this.#core.enter(kind, path);
-    if (failed !== undefined) throw failed;
+  #beginCall(kind: DiskCallKind, path: string): void {
+    const faultError = this.#core.beginCall(kind, path);
+    if (faultError !== undefined) throw faultError;
   }
 }
 
-function failure(code: DiskErrorCode, path: string, found: string): DiskError {
-  return new DiskError(`${path}: ${found}.`, { code, path });
+function diskError(code: DiskErrorCode, path: string, reason: string): DiskError {
+  return new DiskError(`${path}: ${reason}.`, { code, path });
 }
 
 function toEntry(name: string, node: SimulatedNode): DiskEntry {

@@ -23,7 +23,7 @@ export interface EntryUpdate {
 }
 
 /** Entry changes that take effect atomically. A rename has two. */
-interface NameChange {
+interface EntryChange {
   readonly number: number;
   readonly updates: readonly EntryUpdate[];
 }
@@ -33,8 +33,8 @@ interface NameChange {
  * prefix of them. POSIX guarantees only what a directory sync covered, so this simulation may keep
  * any subset. Each change is atomic.
  */
-export class UnsyncedNames {
-  #changes: NameChange[] = [];
+export class UnsyncedEntries {
+  #changes: EntryChange[] = [];
   #changeCount = 0;
   readonly #isVolatile: boolean;
 
@@ -50,7 +50,7 @@ export class UnsyncedNames {
 
   /** Applies a change to the visible entries immediately. */
   change(updates: readonly EntryUpdate[]): void {
-    for (const { directory, name, node } of updates) set(directory.names, name, node);
+    for (const { directory, name, node } of updates) setEntry(directory.names, name, node);
     if (this.#isVolatile) return;
     this.#changeCount += 1;
     this.#changes.push({ number: this.#changeCount, updates });
@@ -59,9 +59,9 @@ export class UnsyncedNames {
   /**
    * Makes the directory's changes up to `upTo` durable, with the earlier changes they depend on.
    */
-  synced(directory: SimulatedFolder, upTo: number): void {
+  markSynced(directory: SimulatedFolder, upTo: number): void {
     const directories = new Set([directory]);
-    const durable = new Set<NameChange>();
+    const durable = new Set<EntryChange>();
     for (const change of this.#changes.toReversed()) {
       const isAffected = change.updates.some((update) => directories.has(update.directory));
       if (change.number > upTo || !isAffected) continue;
@@ -83,20 +83,20 @@ export class UnsyncedNames {
       if (outcome === 1) return true;
       return outcome === 2 ? at < prefix : random.integer(2) === 0;
     });
-    return new Survivors(kept, random).directory(root);
+    return new CrashTreeCopier(kept, random).directory(root);
   }
 }
 
 /**
  * Returns the tree after a crash, with all entries, and with files as written back by `untilMs`.
  */
-export function writtenBack(directory: SimulatedFolder, untilMs: number): SimulatedFolder {
+export function treeAfterWriteBack(directory: SimulatedFolder, untilMs: number): SimulatedFolder {
   const copy = new SimulatedFolder(directory.modifiedMs);
   for (const [name, node] of directory.names) {
     const { modifiedMs } = node;
     const survivor =
       node.kind === "folder"
-        ? writtenBack(node, untilMs)
+        ? treeAfterWriteBack(node, untilMs)
         : new SimulatedInode({ content: node.writtenBack(untilMs), modifiedMs, isVolatile: false });
     copy.names.set(name, survivor);
     copy.durableNames.set(name, survivor);
@@ -105,12 +105,12 @@ export function writtenBack(directory: SimulatedFolder, untilMs: number): Simula
 }
 
 /** Copies the directories and files that survive a crash. */
-class Survivors {
-  readonly #kept: readonly NameChange[];
+class CrashTreeCopier {
+  readonly #kept: readonly EntryChange[];
   readonly #random: Random;
   readonly #copies = new Map<SimulatedNode, SimulatedNode>();
 
-  constructor(kept: readonly NameChange[], random: Random) {
+  constructor(kept: readonly EntryChange[], random: Random) {
     this.#kept = kept;
     this.#random = random;
   }
@@ -118,7 +118,7 @@ class Survivors {
   directory(directory: SimulatedFolder): SimulatedFolder {
     const names = new Map(directory.durableNames);
     for (const update of this.#kept.flatMap((change) => change.updates)) {
-      if (update.directory === directory) set(names, update.name, update.node);
+      if (update.directory === directory) setEntry(names, update.name, update.node);
     }
     const copy = new SimulatedFolder(directory.modifiedMs);
     this.#copies.set(directory, copy);
@@ -140,11 +140,12 @@ class Survivors {
   }
 }
 
-function applyDurably(change: NameChange): void {
-  for (const { directory, name, node } of change.updates) set(directory.durableNames, name, node);
+function applyDurably(change: EntryChange): void {
+  for (const { directory, name, node } of change.updates)
+    setEntry(directory.durableNames, name, node);
 }
 
-function set(
+function setEntry(
   names: Map<string, SimulatedNode>,
   name: string,
   node: SimulatedNode | undefined,

@@ -60,7 +60,7 @@ export class SimulatedInode {
   }
 
   synced(upTo: number): void {
-    for (const change of this.#take(upTo)) apply(this.#durable!, change);
+    for (const change of this.#takeUnsynced(upTo)) apply(this.#durable!, change);
   }
 
   /** The bytes that survive any crash. */
@@ -69,7 +69,7 @@ export class SimulatedInode {
   }
 
   syncFailed(upTo: number): void {
-    this.#take(upTo);
+    this.#takeUnsynced(upTo);
   }
 
   /** Returns the contents after a crash, if all changes up to `untilMs` were written back. */
@@ -90,23 +90,23 @@ export class SimulatedInode {
       for (const change of changes) apply(image, change);
     } else if (outcome === 2) {
       // Keep a prefix of the changes, and tear the next one.
-      const whole = random.integer(changes.length);
-      for (const change of changes.slice(0, whole)) apply(image, change);
-      tear(image, changes[whole]!, random);
+      const intactCount = random.integer(changes.length);
+      for (const change of changes.slice(0, intactCount)) apply(image, change);
+      applyTornWrite(image, changes[intactCount]!, random);
     } else {
       for (const change of changes) {
         const choice = random.integer(3);
         if (choice === 1) apply(image, change);
-        else if (choice === 2) tear(image, change, random);
+        else if (choice === 2) applyTornWrite(image, change, random);
       }
     }
 
-    this.#lengthen(image, random);
+    this.#extendWithZeros(image, random);
     return image;
   }
 
   /** Simulates a file size that became durable before its data, which then reads as zeros. */
-  #lengthen(image: ChunkedBytes, random: Random): void {
+  #extendWithZeros(image: ChunkedBytes, random: Random): void {
     const length = image.length;
     if (length >= this.content.length) return;
     const blockEnd = Math.ceil((length + 1) / BLOCK_BYTES) * BLOCK_BYTES;
@@ -115,7 +115,7 @@ export class SimulatedInode {
     if (choice === 1) image.truncate(this.content.length);
   }
 
-  #take(upTo: number): Change[] {
+  #takeUnsynced(upTo: number): Change[] {
     const taken = this.#unsynced.filter((change) => change.number <= upTo);
     this.#unsynced = this.#unsynced.filter((change) => change.number > upTo);
     return taken;
@@ -128,7 +128,7 @@ function apply(image: ChunkedBytes, change: Change): void {
 }
 
 /** Applies a random subset of a write's sectors. A truncation is atomic. */
-function tear(image: ChunkedBytes, change: Change, random: Random): void {
+function applyTornWrite(image: ChunkedBytes, change: Change, random: Random): void {
   if (change.kind === "truncate") {
     if (random.integer(2) === 0) image.truncate(change.length);
     return;

@@ -16,7 +16,7 @@ import type { Trace } from "./trace.ts";
 
 const FIRST_FREE_PORT = 40_000;
 /** Host names that refer to the local machine, including the wildcard addresses. */
-const ownNames = new Set(["localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""]);
+const localHostNames = new Set(["localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""]);
 
 /** Options of a `SimulatedNetwork`. */
 export interface SimulatedNetworkOptions {
@@ -37,7 +37,7 @@ export class SimulatedNetwork {
   readonly #listeners = new Map<string, { readonly port: number; readonly accept: Accept }>();
   readonly #connections = new Set<SimulatedConnection>();
   readonly #blocked = new Set<string>();
-  readonly #silent = new WeakSet<SimulatedConnection>();
+  readonly #silencedConnections = new WeakSet<SimulatedConnection>();
   /** Paused machines, which accept connections but do not read. */
   readonly #paused = new Set<string>();
   readonly #unplugged = new Set<string>();
@@ -63,7 +63,7 @@ export class SimulatedNetwork {
   /** Blocks traffic from one machine to another, in that direction only. */
   block(from: string, to: string): void {
     this.#options.trace?.note(`net block ${from} ${to}`);
-    this.#blocked.add(link(from, to));
+    this.#blocked.add(linkKey(from, to));
   }
 
   /** Blocks traffic between two groups of machines in both directions. */
@@ -112,8 +112,9 @@ export class SimulatedNetwork {
   silence(a: string, b: string): void {
     this.#options.trace?.note(`net silence ${a} ${b}`);
     for (const connection of this.#connections) {
-      const used = link(connection.localHost, connection.remoteHost);
-      if (used === link(a, b) || used === link(b, a)) this.#silent.add(connection);
+      const connectionLink = linkKey(connection.localHost, connection.remoteHost);
+      if (connectionLink === linkKey(a, b) || connectionLink === linkKey(b, a))
+        this.#silencedConnections.add(connection);
     }
   }
 
@@ -129,7 +130,7 @@ export class SimulatedNetwork {
   }
 
   #resumeDelivery(): void {
-    for (const connection of this.#connections) connection.unblocked();
+    for (const connection of this.#connections) connection.resumeDelivery();
     for (const attempt of this.#attempts) this.#afterLatency(attempt);
     this.#attempts.clear();
   }
@@ -156,26 +157,26 @@ export class SimulatedNetwork {
   #connect(from: string, address: ConnectAddress, receiver: Receiver): Promise<Connection> {
     const { clock } = this.#options;
     if (this.#unplugged.delete(from)) this.#resumeDelivery();
-    const to = ownNames.has(address.host) ? from : address.host;
+    const to = localHostNames.has(address.host) ? from : address.host;
     const remote: Address = { host: to, port: address.port };
     const { signal } = address;
 
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
 
-      const settled = (): void => {
+      const cleanUp = (): void => {
         timeout.cancel();
         signal?.removeEventListener("abort", onAbort);
       };
       const onAbort = (): void => {
         isWaiting = false;
-        settled();
+        cleanUp();
         reject(signal?.reason);
       };
       signal?.addEventListener("abort", onAbort);
 
       const fail = (code: string, reason: string): void => {
-        settled();
+        cleanUp();
         const endpoint = `${address.host}:${address.port}`;
         reject(new NetworkError(`cannot connect to ${endpoint}: ${reason}.`, { code }));
       };
@@ -190,10 +191,10 @@ export class SimulatedNetwork {
       }
 
       // Retried until the link is unblocked in both directions.
-      const arrive = (): void => {
+      const tryConnect = (): void => {
         if (!isWaiting) return;
         if (this.#isBlocked(from, to) || this.#isBlocked(to, from)) {
-          this.#attempts.add(arrive);
+          this.#attempts.add(tryConnect);
           return;
         }
         isWaiting = false;
@@ -203,25 +204,28 @@ export class SimulatedNetwork {
           return;
         }
 
-        settled();
-        const [clientEnd, serverEnd] = this.#pair({ host: from, port: this.#freePort() }, remote);
+        cleanUp();
+        const [clientEnd, serverEnd] = this.#createPair(
+          { host: from, port: this.#freePort() },
+          remote,
+        );
         clientEnd.start(receiver);
         serverEnd.start(listener.accept(serverEnd));
         this.#afterLatency(() => resolve(clientEnd));
       };
 
-      this.#afterLatency(arrive);
+      this.#afterLatency(tryConnect);
     });
   }
 
-  #pair(local: Address, remote: Address): [SimulatedConnection, SimulatedConnection] {
-    const clientEnd = this.#end(local, remote);
-    const serverEnd = this.#end(remote, local);
+  #createPair(local: Address, remote: Address): [SimulatedConnection, SimulatedConnection] {
+    const clientEnd = this.#createEndpoint(local, remote);
+    const serverEnd = this.#createEndpoint(remote, local);
     clientEnd.joinTo(serverEnd);
     return [clientEnd, serverEnd];
   }
 
-  #end(local: Address, remote: Address): SimulatedConnection {
+  #createEndpoint(local: Address, remote: Address): SimulatedConnection {
     const connection: SimulatedConnection = new SimulatedConnection({
       clock: this.#options.clock,
       random: this.#options.random.fork(`${local.host}:${local.port}>${remote.port}`),
@@ -232,21 +236,21 @@ export class SimulatedNetwork {
       isBlocked: () =>
         this.#isBlocked(local.host, remote.host) ||
         this.#paused.has(remote.host) ||
-        this.#silent.has(connection),
-      forget: (closed) => this.#connections.delete(closed),
+        this.#silencedConnections.has(connection),
+      unregister: (closed) => this.#connections.delete(closed),
     });
     this.#connections.add(connection);
     return connection;
   }
 
-  #afterLatency(arrive: () => void): void {
+  #afterLatency(callback: () => void): void {
     const { clock, random, latencyMsMax } = this.#options;
-    clock.schedule(random.next() * latencyMsMax, arrive);
+    clock.schedule(random.next() * latencyMsMax, callback);
   }
 
   #isBlocked(from: string, to: string): boolean {
     if (this.#unplugged.has(from) || this.#unplugged.has(to)) return true;
-    return this.#blocked.size > 0 && this.#blocked.has(link(from, to));
+    return this.#blocked.size > 0 && this.#blocked.has(linkKey(from, to));
   }
 
   #freePort(): number {
@@ -255,6 +259,6 @@ export class SimulatedNetwork {
   }
 }
 
-function link(from: string, to: string): string {
+function linkKey(from: string, to: string): string {
   return `${from} > ${to}`;
 }

@@ -28,15 +28,15 @@ export class SimulatedNode implements Runtime {
   readonly network: Network;
   readonly random: Random;
   readonly workers: Workers;
-  readonly #parts: SimulatedNodeParts;
+  readonly #options: SimulatedNodeParts;
 
   constructor(options: SimulatedNodeParts) {
-    this.#parts = options;
+    this.#options = options;
     this.name = options.name;
     this.disk = options.disk;
     this.random = options.random;
     this.clock = new MachineClock(options.clock);
-    this.network = networkWhile(() => this.clock.isOn, options);
+    this.network = guardedNetwork(() => this.clock.isOn, options);
     this.workers = new SimulatedWorkers({
       clock: this.clock,
       random: options.random.fork("workers"),
@@ -53,19 +53,19 @@ export class SimulatedNode implements Runtime {
 
   /** Like `crash`, but peers see no reset until the machine is running again. */
   losePower(): SimulatedNode {
-    this.#parts.network.unplug(this.name);
+    this.#options.network.unplug(this.name);
     return this.crash();
   }
 
   /** Simulates SIGSTOP. Timers and reads are suspended, but connections are still accepted. */
   pause(): void {
     this.clock.pause();
-    this.#parts.network.pause(this.name);
+    this.#options.network.pause(this.name);
   }
 
   /** Resumes the timers and the network of a paused node. */
   resume(): void {
-    this.#parts.network.resume(this.name);
+    this.#options.network.resume(this.name);
     this.clock.resume();
   }
 
@@ -76,24 +76,24 @@ export class SimulatedNode implements Runtime {
 
   #turnOff(disk: () => SimulatedDisk): SimulatedNode {
     this.clock.turnOff();
-    this.#parts.network.crash(this.name);
+    this.#options.network.crash(this.name);
     const random = this.random.fork("after a crash");
-    return new SimulatedNode({ ...this.#parts, disk: disk(), random });
+    return new SimulatedNode({ ...this.#options, disk: disk(), random });
   }
 }
 
-function networkWhile(isOn: () => boolean, parts: SimulatedNodeParts): Network {
-  const network = parts.network.host(parts.name);
-  const check = (): void => {
-    if (!isOn()) throw new CrashError(`${parts.name}: the simulated machine is off.`);
+function guardedNetwork(isOn: () => boolean, options: SimulatedNodeParts): Network {
+  const network = options.network.host(options.name);
+  const throwIfOff = (): void => {
+    if (!isOn()) throw new CrashError(`${options.name}: the simulated machine is off.`);
   };
   return {
     async listen(address, accept) {
-      check();
+      throwIfOff();
       return network.listen(address, accept);
     },
     async connect(address, receiver) {
-      check();
+      throwIfOff();
       return network.connect(address, receiver);
     },
     addressesOf: (name) => network.addressesOf(name),

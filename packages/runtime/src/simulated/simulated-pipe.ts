@@ -3,7 +3,7 @@ import type { Random } from "../random.ts";
 
 /** Maximum bytes in flight or unread in one direction. Models the send and receive buffers. */
 const WINDOW_BYTES = 262_144;
-const PIECE_BYTES_MAX = 65_536;
+const CHUNK_BYTES_MAX = 65_536;
 
 export interface PipeOptions {
   readonly clock: Clock;
@@ -13,11 +13,11 @@ export interface PipeOptions {
   readonly isBlocked: () => boolean;
   /** Returns the number of bytes consumed. The rest is delivered later. */
   readonly deliver: (bytes: Uint8Array) => number;
-  readonly ended: () => void;
+  readonly onEnded: () => void;
   /** Called when the end of the stream has been sent. */
-  readonly endSent: () => void;
+  readonly onEndSent: () => void;
   /** Called when all written bytes have left the queue. */
-  readonly drained: () => void;
+  readonly onDrained: () => void;
 }
 
 /**
@@ -28,9 +28,9 @@ export interface PipeOptions {
 export class SimulatedPipe {
   readonly #options: PipeOptions;
   readonly #queue: Uint8Array[] = [];
-  readonly #wire: { bytes: Uint8Array; readonly arriveMs: number }[] = [];
+  readonly #inFlight: { bytes: Uint8Array; readonly arriveMs: number }[] = [];
   #queuedBytes = 0;
-  #wireBytes = 0;
+  #inFlightBytes = 0;
   #lastArriveMs = 0;
   /** The end of the stream: "queued", in flight ("sent") or delivered ("arrived"). */
   #end: "none" | "queued" | "sent" | "arrived" = "none";
@@ -50,7 +50,7 @@ export class SimulatedPipe {
   }
 
   /** Whether the end of the stream has been sent, so that the writer is finished. */
-  get isSent(): boolean {
+  get isEndSent(): boolean {
     return this.#end === "sent" || this.#end === "arrived";
   }
 
@@ -77,12 +77,12 @@ export class SimulatedPipe {
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    this.#defer(this.#arrive);
+    this.#defer(this.#deliverDue);
   }
 
   /** Resumes delivery after the link is unblocked. */
-  unblocked(): void {
-    this.#defer(this.#arrive);
+  resumeDelivery(): void {
+    this.#defer(this.#deliverDue);
   }
 
   /** Discards the bytes that have not been sent yet. */
@@ -94,7 +94,7 @@ export class SimulatedPipe {
   /** Discards all bytes, and stops delivery permanently. */
   break(): void {
     this.#isBroken = true;
-    this.#wire.length = 0;
+    this.#inFlight.length = 0;
     this.dropQueue();
   }
 
@@ -102,23 +102,23 @@ export class SimulatedPipe {
     if (this.#isBroken) return;
 
     const hadQueue = this.#queuedBytes > 0;
-    while (this.#queue.length > 0 && this.#wireBytes < WINDOW_BYTES) {
+    while (this.#queue.length > 0 && this.#inFlightBytes < WINDOW_BYTES) {
       const first = this.#queue[0]!;
       // Copy as late as possible, to expose a writer that modifies its buffer too early.
-      const bytes = new Uint8Array(first.subarray(0, this.#pieceBytes()));
+      const bytes = new Uint8Array(first.subarray(0, this.#randomChunkBytes()));
       if (bytes.byteLength === first.byteLength) this.#queue.shift();
       else this.#queue[0] = first.subarray(bytes.byteLength);
       this.#queuedBytes -= bytes.byteLength;
-      this.#wireBytes += bytes.byteLength;
+      this.#inFlightBytes += bytes.byteLength;
       this.#transmit(bytes);
     }
 
     if (this.#queue.length > 0) return;
-    if (hadQueue) this.#options.drained();
+    if (hadQueue) this.#options.onDrained();
     if (this.#end === "queued" && !this.#isBroken) {
       this.#end = "sent";
       this.#transmit(new Uint8Array(0));
-      this.#options.endSent();
+      this.#options.onEndSent();
     }
   };
 
@@ -127,31 +127,31 @@ export class SimulatedPipe {
     const nowMs = clock.monotonicMs();
     const arriveMs = Math.max(this.#lastArriveMs, nowMs + random.next() * latencyMsMax);
     this.#lastArriveMs = arriveMs;
-    this.#wire.push({ bytes, arriveMs });
-    clock.schedule(arriveMs - nowMs, this.#arrive);
+    this.#inFlight.push({ bytes, arriveMs });
+    clock.schedule(arriveMs - nowMs, this.#deliverDue);
   }
 
-  readonly #arrive = (): void => {
-    const { clock, isBlocked, deliver, ended } = this.#options;
+  readonly #deliverDue = (): void => {
+    const { clock, isBlocked, deliver, onEnded } = this.#options;
     if (this.#isBroken || this.#isPaused || isBlocked()) return;
-    const first = this.#wire[0];
+    const first = this.#inFlight[0];
     // The tolerance absorbs floating-point rounding in the arrival time.
     if (first === undefined || first.arriveMs > clock.monotonicMs() + 1e-6) return;
 
     if (first.bytes.byteLength > 0) {
       const takenBytes = deliver(first.bytes);
-      this.#wireBytes -= takenBytes;
+      this.#inFlightBytes -= takenBytes;
       first.bytes = first.bytes.subarray(takenBytes);
-      if (first.bytes.byteLength === 0) this.#wire.shift();
+      if (first.bytes.byteLength === 0) this.#inFlight.shift();
       // Several chunks may be due after a block. Deliver each in its own event.
-      if (this.#wire.length > 0) this.#defer(this.#arrive);
+      if (this.#inFlight.length > 0) this.#defer(this.#deliverDue);
       if (this.#queue.length > 0) this.#defer(this.#send);
       return;
     }
 
-    this.#wire.shift();
+    this.#inFlight.shift();
     this.#end = "arrived";
-    ended();
+    onEnded();
   };
 
   #defer(action: () => void): void {
@@ -159,9 +159,9 @@ export class SimulatedPipe {
   }
 
   /** Returns a random chunk size, sometimes only a few bytes, so that frames split anywhere. */
-  #pieceBytes(): number {
+  #randomChunkBytes(): number {
     const { random } = this.#options;
     const isTiny = random.integer(8) === 0;
-    return 1 + random.integer(isTiny ? 16 : PIECE_BYTES_MAX);
+    return 1 + random.integer(isTiny ? 16 : CHUNK_BYTES_MAX);
   }
 }

@@ -47,32 +47,32 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
   const random = new SimulatedRandom(options.seed);
   const trace = new Trace(options.onEvent);
   const { isFast = false } = options;
-  const traced = isFast ? {} : { trace };
+  const traceOption = isFast ? {} : { trace };
   const { startMs, networkLatencyMsMax, diskCapacityBytes, diskLatencyMsMax = 5 } = options;
 
   const clock = new SimulatedClock({
     random,
     isFast,
-    ...traced,
+    ...traceOption,
     ...(startMs === undefined ? {} : { startMs }),
   });
   const links = new SimulatedNetwork({
     clock,
     random: random.fork("network"),
-    ...traced,
+    ...traceOption,
     ...(networkLatencyMsMax === undefined ? {} : { latencyMsMax: networkLatencyMsMax }),
   });
 
-  const counts = new Map<string, number>();
+  const nodeCountsByName = new Map<string, number>();
   const node = (name: string): SimulatedNode => {
     // A machine that replaces one with the same name must not generate the same ids.
-    const count = counts.get(name) ?? 0;
-    counts.set(name, count + 1);
+    const count = nodeCountsByName.get(name) ?? 0;
+    nodeCountsByName.set(name, count + 1);
     const ownRandom = random.fork(`node ${name}${"'".repeat(count)}`);
     const disk = new SimulatedDisk({
       random: ownRandom.fork("disk"),
       clock,
-      ...traced,
+      ...traceOption,
       latencyMsMax: diskLatencyMsMax,
       writeBackMs: options.diskWriteBackMs,
       openFileRules: options.diskOpenFileRules,

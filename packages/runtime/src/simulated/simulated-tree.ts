@@ -1,24 +1,30 @@
 import { DiskError } from "../disk.ts";
 import type { Random } from "../random.ts";
 import type { SimulatedDiskCore } from "./simulated-disk-core.ts";
-import { SimulatedFolder, UnsyncedNames } from "./simulated-folder.ts";
+import { SimulatedFolder, UnsyncedEntries } from "./simulated-folder.ts";
 import type { EntryUpdate, SimulatedNode } from "./simulated-folder.ts";
 
 /** The directory tree of a simulated disk, which resolves paths to files and directories. */
 export class SimulatedTree {
   readonly #core: SimulatedDiskCore;
   readonly root: SimulatedFolder;
-  readonly #unsynced: UnsyncedNames;
+  readonly #unsynced: UnsyncedEntries;
 
-  /** `left` is the root after a crash, or a killed process's tree with its unsynced changes. */
+  /**
+   * `survivingTree` is the root after a crash, or a killed process's tree with its unsynced
+   * changes.
+   */
   constructor(
     core: SimulatedDiskCore,
-    left: SimulatedFolder | SimulatedTree,
+    survivingTree: SimulatedFolder | SimulatedTree,
     options: { isVolatile: boolean },
   ) {
     this.#core = core;
-    this.root = left instanceof SimulatedTree ? left.root : left;
-    this.#unsynced = left instanceof SimulatedTree ? left.#unsynced : new UnsyncedNames(options);
+    this.root = survivingTree instanceof SimulatedTree ? survivingTree.root : survivingTree;
+    this.#unsynced =
+      survivingTree instanceof SimulatedTree
+        ? survivingTree.#unsynced
+        : new UnsyncedEntries(options);
     countBytes(this.root, core);
   }
 
@@ -29,7 +35,7 @@ export class SimulatedTree {
 
   find(path: string): SimulatedNode | undefined {
     let node: SimulatedNode | undefined = this.root;
-    for (const name of namesOf(path)) {
+    for (const name of pathSegments(path)) {
       if (node?.kind !== "folder") return undefined;
       node = node.names.get(name);
     }
@@ -38,13 +44,13 @@ export class SimulatedTree {
 
   existing(path: string): SimulatedNode {
     const node = this.find(path);
-    if (node === undefined) throw failure("ENOENT", path, "no such file or directory");
+    if (node === undefined) throw diskError("ENOENT", path, "no such file or directory");
     return node;
   }
 
   directory(path: string): SimulatedFolder {
     const node = this.existing(path);
-    if (node.kind !== "folder") throw failure("OTHER", path, "is not a directory");
+    if (node.kind !== "folder") throw diskError("OTHER", path, "is not a directory");
     return node;
   }
 
@@ -54,12 +60,13 @@ export class SimulatedTree {
   }
 
   makeFolder(path: string): void {
-    let at = "";
-    for (const name of namesOf(path)) {
-      at += `/${name}`;
-      const node = this.find(at);
-      if (node === undefined) this.put(at, new SimulatedFolder(this.#core.nowMs()));
-      else if (node.kind === "file") throw failure("EEXIST", at, "is a file, not a directory");
+    let ancestorPath = "";
+    for (const name of pathSegments(path)) {
+      ancestorPath += `/${name}`;
+      const node = this.find(ancestorPath);
+      if (node === undefined) this.put(ancestorPath, new SimulatedFolder(this.#core.nowMs()));
+      else if (node.kind === "file")
+        throw diskError("EEXIST", ancestorPath, "is a file, not a directory");
     }
   }
 
@@ -67,20 +74,20 @@ export class SimulatedTree {
     const node = this.existing(from);
     const replaced = this.find(to);
     if (replaced === node) return;
-    if (node.kind === "folder" && `${clean(to)}/`.startsWith(`${clean(from)}/`)) {
-      throw failure("OTHER", from, "a directory cannot be moved into itself");
+    if (node.kind === "folder" && `${normalizePath(to)}/`.startsWith(`${normalizePath(from)}/`)) {
+      throw diskError("OTHER", from, "a directory cannot be moved into itself");
     }
     if (replaced !== undefined && (replaced.kind === "folder" || node.kind === "folder")) {
-      throw failure("EEXIST", to, "exists already");
+      throw diskError("EEXIST", to, "exists already");
     }
     this.#change([this.#entryUpdate(from, undefined), this.#entryUpdate(to, node)]);
-    if (replaced !== undefined) this.#core.unlinked(replaced);
+    if (replaced !== undefined) this.#core.onUnlinked(replaced);
   }
 
   remove(path: string): void {
     const node = this.existing(path);
     this.#change([this.#entryUpdate(path, undefined)]);
-    if (node.kind === "file") this.#core.unlinked(node);
+    if (node.kind === "file") this.#core.onUnlinked(node);
   }
 
   /** Removes the entries one by one, so that a crash can leave a partial result. */
@@ -94,7 +101,7 @@ export class SimulatedTree {
 
   /** Makes the directory's changes durable, up to change number `upTo`. */
   syncNames(directory: SimulatedFolder, upTo: number): void {
-    this.#unsynced.synced(directory, upTo);
+    this.#unsynced.markSynced(directory, upTo);
   }
 
   afterCrash(random: Random): SimulatedFolder {
@@ -107,9 +114,9 @@ export class SimulatedTree {
   }
 
   #entryUpdate(path: string, node: SimulatedNode | undefined): EntryUpdate {
-    const names = namesOf(path);
+    const names = pathSegments(path);
     const name = names.pop();
-    if (name === undefined) throw failure("OTHER", path, "the root directory cannot be renamed");
+    if (name === undefined) throw diskError("OTHER", path, "the root directory cannot be renamed");
     return { directory: this.directory(names.join("/")), name, node };
   }
 }
@@ -117,21 +124,21 @@ export class SimulatedTree {
 function countBytes(directory: SimulatedFolder, core: SimulatedDiskCore): void {
   for (const node of directory.names.values()) {
     if (node.kind === "folder") countBytes(node, core);
-    else core.use(node, node.content.length);
+    else core.addUsedBytes(node, node.content.length);
   }
 }
 
-function namesOf(path: string): string[] {
+function pathSegments(path: string): string[] {
   // On Windows, `path.resolve` turns /data into C:\data.
   const posix = path[1] === ":" ? path.slice(2).replaceAll("\\", "/") : path;
   return posix.split("/").filter((name) => name !== "" && name !== ".");
 }
 
 /** Returns the same text for every spelling of a path. */
-export function clean(path: string): string {
-  return namesOf(path).join("/");
+export function normalizePath(path: string): string {
+  return pathSegments(path).join("/");
 }
 
-function failure(code: "ENOENT" | "EEXIST" | "OTHER", path: string, found: string): DiskError {
-  return new DiskError(`${path}: ${found}.`, { code, path });
+function diskError(code: "ENOENT" | "EEXIST" | "OTHER", path: string, reason: string): DiskError {
+  return new DiskError(`${path}: ${reason}.`, { code, path });
 }

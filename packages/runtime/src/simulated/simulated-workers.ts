@@ -26,14 +26,14 @@ export class SimulatedWorkers implements Workers {
       if (this.#isClosed) throw new Error("workers: cannot run a job because the pool is closed.");
 
       // Clone and transfer values as between real threads, so that no memory is shared.
-      const arrived = structuredClone(input, { transfer });
+      const clonedInput = structuredClone(input, { transfer });
       this.#clock.schedule(this.#random.next() * JOB_MS_MAX, () => {
         if (this.#isClosed) {
           reject(new Error("workers: the pool was closed before the job finished."));
           return;
         }
         const run = async (): Promise<Awaited<Output>> =>
-          structuredClone(await job.run(arrived, signal));
+          structuredClone(await job.run(clonedInput, signal));
         run().then(resolve, reject);
       });
     });

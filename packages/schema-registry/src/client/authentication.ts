@@ -7,7 +7,7 @@ const TOKEN_REFRESH_FACTOR = 0.8;
 export type Authenticate = (url: URL) => Promise<Record<string, string>>;
 
 /** Selects basic or bearer authentication. Throws a ConfigError for incomplete credentials. */
-export function authentication(settings: RegistrySettings): Authenticate {
+export function createAuthenticator(settings: RegistrySettings): Authenticate {
   const {
     basicAuthCredentialsSource: source,
     bearerAuthLogicalCluster: cluster,
@@ -15,7 +15,7 @@ export function authentication(settings: RegistrySettings): Authenticate {
   } = settings;
   if (source === "USER_INFO") requireSetting(settings, "basicAuthUserInfo");
   const userInfo = source === "URL" ? null : settings.basicAuthUserInfo;
-  const token = bearerToken(settings);
+  const token = bearerTokenProvider(settings);
   if (token !== undefined && userInfo !== null)
     throw invalidOption(
       "basicAuthUserInfo",
@@ -29,13 +29,13 @@ export function authentication(settings: RegistrySettings): Authenticate {
 
   return async (url) => {
     if (token !== undefined) return { ...headers, authorization: `Bearer ${await token()}` };
-    const credentials = userInfo ?? percentDecoded(`${url.username}:${url.password}`);
+    const credentials = userInfo ?? percentDecode(`${url.username}:${url.password}`);
     if (credentials === ":") return headers;
     return { ...headers, authorization: `Basic ${Buffer.from(credentials).toString("base64")}` };
   };
 }
 
-function bearerToken(settings: RegistrySettings): (() => Promise<string>) | undefined {
+function bearerTokenProvider(settings: RegistrySettings): (() => Promise<string>) | undefined {
   const source = settings.bearerAuthCredentialsSource;
   if (source === "STATIC_TOKEN" || (source === null && settings.bearerAuthToken !== null)) {
     const token = requireSetting(settings, "bearerAuthToken");
@@ -67,7 +67,7 @@ function requireSetting(settings: RegistrySettings, key: keyof RegistrySettings)
 }
 
 /** Unlike `decodeURIComponent`, this keeps a `%` that is not followed by two hex digits. */
-function percentDecoded(text: string): string {
+function percentDecode(text: string): string {
   return text.replace(/(?:%[\da-f]{2})+/gi, (run) =>
     Buffer.from(run.replaceAll("%", ""), "hex").toString(),
   );

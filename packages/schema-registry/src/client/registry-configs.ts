@@ -1,7 +1,7 @@
 import type { ConfigTable } from "@naru/config";
 
-const effective = { importance: "medium", state: "has-effect" } as const;
-const text = { ...effective, type: "string", default: null } as const;
+const baseDefinition = { importance: "medium", state: "has-effect" } as const;
+const text = { ...baseDefinition, type: "string", default: null } as const;
 const secret = { ...text, type: "password" } as const;
 const flag = { ...text, type: "boolean" } as const;
 const count = { ...text, type: "int", valid: { kind: "range", min: 0 } } as const;

@@ -12,7 +12,7 @@ import { nodeRuntime, stderrLogger, storeFileReader } from "@naru/runtime/node";
 import { registryConfigs } from "./registry-configs.ts";
 
 const SOURCE = "schema registry options";
-const HEADER = "request.header.";
+const HEADER_KEY_PREFIX = "request.header.";
 const JAVA_PACKAGE = /^io\.confluent\.kafka\.serializers\.(?:subject|schema\.id)\./;
 
 /** Connection options, and defaults for the serdes that use the client. */
@@ -46,34 +46,37 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
     properties = {},
     logger = stderrLogger(),
     runtime = nodeRuntime(),
-    ...keys
+    ...configOptions
   } = options;
   const entries = entriesOf(properties);
   const tlsEntries = entries.filter(({ key }) => key.startsWith("ssl."));
-  const headerEntries = entries.filter(({ key }) => key.startsWith(HEADER));
+  const headerEntries = entries.filter(({ key }) => key.startsWith(HEADER_KEY_PREFIX));
 
-  const file = readProperties(
+  const fromProperties = readProperties(
     registryConfigs,
     entries.filter((entry) => !tlsEntries.includes(entry) && !headerEntries.includes(entry)),
   );
   const configured = Object.fromEntries(
-    Object.entries(keys).filter(([, value]) => value !== undefined),
+    Object.entries(configOptions).filter(([, value]) => value !== undefined),
   );
 
   const { values, notes } = readOptions(
     registryConfigs,
-    { ...file.options, ...configured },
+    { ...fromProperties.options, ...configured },
     { place: SOURCE },
   );
-  for (const note of [...file.notes, ...notes]) advise({ logger }, "NARU_CONFIGURATION", note);
+  for (const note of [...fromProperties.notes, ...notes])
+    advise({ logger }, "NARU_CONFIGURATION", note);
   if ((values.proxyHost === null) !== (values.proxyPort === -1))
     throw invalidOption("proxyHost", "proxyHost and proxyPort must be set together.");
-  const inFile = headerEntries.map(({ key, value }) => [key.slice(HEADER.length), value] as const);
+  const propertyHeaders = headerEntries.map(
+    ({ key, value }) => [key.slice(HEADER_KEY_PREFIX.length), value] as const,
+  );
   return {
     ...values,
     urls: (values.url ?? "").split(/,(?=\s*\w+:\/\/)/).map(registryUrl),
     ssl: ssl ?? tlsOf(tlsEntries, logger),
-    headers: { ...Object.fromEntries(inFile), ...headers },
+    headers: { ...Object.fromEntries(propertyHeaders), ...headers },
     logger,
     runtime,
   };

@@ -1,7 +1,7 @@
 import { withCurrentStores } from "@naru/connection";
 import { escapeControls, exponentialBackoffMs, isMarkedRetriable, messageOf } from "@naru/runtime";
 import { sendHttp } from "../node/send-http.ts";
-import { authentication, type Authenticate } from "./authentication.ts";
+import { createAuthenticator, type Authenticate } from "./authentication.ts";
 import {
   registrySettings,
   type RegistrySettings,
@@ -24,13 +24,13 @@ export class RestClient {
   readonly #authenticate: Authenticate;
   readonly #send: typeof sendHttp;
   /** Index of the URL that most recently returned a successful response. */
-  #preferred = 0;
+  #preferredUrlIndex = 0;
   /** When each URL's `Retry-After` ends. It also delays new requests, because callers retry too. */
   readonly #throttledUntilMs = new Map<URL, number>();
 
   constructor(options: SchemaRegistryClientOptions, send = sendHttp) {
     this.settings = registrySettings(options);
-    this.#authenticate = authentication(this.settings);
+    this.#authenticate = createAuthenticator(this.settings);
     this.#send = send;
   }
 
@@ -38,12 +38,12 @@ export class RestClient {
   async request<Response>(method: string, path: string, body?: object): Promise<Response> {
     const { urls, maxRetries, retriesWaitMs, retriesMaxWaitMs, runtime } = this.settings;
     const call = { method, path, body: body && JSON.stringify(body) };
-    const first = this.#preferred;
+    const first = this.#preferredUrlIndex;
     for (let attempt = 1; ; attempt += 1) {
       const index = (first + attempt - 1) % urls.length;
       try {
         const response = await this.#attempt(urls[index]!, call);
-        this.#preferred = index;
+        this.#preferredUrlIndex = index;
         return response as Response;
       } catch (error) {
         if (!isMarkedRetriable(error) || attempt === (maxRetries + 1) * urls.length) throw error;
@@ -57,7 +57,7 @@ export class RestClient {
 
   async #attempt(url: URL, call: Call): Promise<unknown> {
     const { status, text } = await this.#throttledExchange(url, call);
-    const json = status === 204 ? null : jsonOf(text);
+    const json = status === 204 ? null : tryParseJson(text);
     if (status < 300 && json !== undefined) return json;
 
     const { error_code: errorCode, message } = (json ?? {}) as {
@@ -132,7 +132,7 @@ export function subjectPath(subject: string): string {
   return `/subjects/${encodeURIComponent(subject)}`;
 }
 
-function jsonOf(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

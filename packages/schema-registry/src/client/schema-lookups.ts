@@ -12,7 +12,7 @@ import type {
 
 const REFERENCE_COUNT_MAX = 1_000;
 /** The subject, version or schema does not exist. */
-const NOT_FOUND: readonly unknown[] = [40401, 40402, 40403];
+const NOT_FOUND_CODES: readonly unknown[] = [40401, 40402, 40403];
 
 /** The response to a lookup by ID. Only newer registries include the subject. */
 type FoundSchema = Omit<SchemaVersion, "id" | "subject" | "version"> & {
@@ -22,7 +22,7 @@ type FoundSchema = Omit<SchemaVersion, "id" | "subject" | "version"> & {
 /** How a local schema gets its ID. */
 export interface Registration {
   /** If false, the schema is only looked up. */
-  readonly registers: boolean;
+  readonly autoRegister: boolean;
   readonly normalize: boolean;
 }
 
@@ -63,7 +63,7 @@ export class SchemaLookups {
       if (!(cause instanceof SchemaRegistryError) || cause.code !== "REGISTRY_REJECTED")
         throw cause;
       const { message, status, errorCode } = cause;
-      const code = NOT_FOUND.includes(errorCode) ? "INVALID_RECORD" : "REGISTRY_UNAVAILABLE";
+      const code = NOT_FOUND_CODES.includes(errorCode) ? "INVALID_RECORD" : "REGISTRY_UNAVAILABLE";
       throw new SchemaRegistryError(code, message, { cause, status, errorCode });
     }
   }
@@ -84,10 +84,10 @@ export class SchemaLookups {
   }
 
   /** Returns the rules of a schema from `identify`. Older registries return only its ID. */
-  async rulesOf(identified: SchemaVersion, subject: string): Promise<RuleSet | undefined> {
-    if (identified.schema !== undefined) return identified.ruleSet;
+  async rulesOf(schemaVersion: SchemaVersion, subject: string): Promise<RuleSet | undefined> {
+    if (schemaVersion.schema !== undefined) return schemaVersion.ruleSet;
     try {
-      return (await this.byId(identified.id, subject)).ruleSet;
+      return (await this.byId(schemaVersion.id, subject)).ruleSet;
     } catch (error) {
       if (isMarkedRetriable(error)) throw error;
       // A producer may lack read permission, or reach a follower that does not have the ID yet.
@@ -117,7 +117,7 @@ export class SchemaLookups {
 
     const visit = async (schema: FoundSchema, parent: string): Promise<void> => {
       for (const { name, subject: referencedSubject, version } of schema.references ?? []) {
-        const subject = inContext(referencedSubject, { parent });
+        const subject = qualifySubject(referencedSubject, { parent });
         const key = JSON.stringify([name, subject, version]);
         if (seen.has(key)) continue;
         if (seen.add(key).size > REFERENCE_COUNT_MAX)
@@ -132,7 +132,7 @@ export class SchemaLookups {
       }
     };
 
-    await visit(root, inContext(root.subject ?? "", { parent: rootSubject }));
+    await visit(root, qualifySubject(root.subject ?? "", { parent: rootSubject }));
     return { type: root.schemaType ?? "AVRO", text: root.schema, references };
   }
 
@@ -140,7 +140,7 @@ export class SchemaLookups {
   identify(
     subject: string,
     root: LocalSchema,
-    { registers, normalize }: Registration,
+    { autoRegister, normalize }: Registration,
   ): Promise<SchemaVersion> {
     const query = normalize ? "?normalize=true" : "";
     const versions = new Map<LocalSchema, number>();
@@ -150,12 +150,12 @@ export class SchemaLookups {
       const references = [];
       for (const each of schema.imports) {
         if (!versions.has(each))
-          versions.set(each, (await visit(inContext(each.subject, { parent }), each)).version);
+          versions.set(each, (await visit(qualifySubject(each.subject, { parent }), each)).version);
         references.push({ name: each.name, subject: each.subject, version: versions.get(each) });
       }
 
       const body = { schemaType: schema.type, schema: schema.text, references };
-      if (registers) {
+      if (autoRegister) {
         const registered = await this.#cachedLookup(`${path}/versions${query}`, body);
         // Older registries return only the ID, but a reference needs the version.
         if (schema === root || registered.version !== undefined) return registered;
@@ -181,7 +181,7 @@ export class SchemaLookups {
 }
 
 /** A reference without a context, such as `:.europe:`, is in the context of its parent. */
-function inContext(subject: string, { parent }: { parent: string }): string {
+function qualifySubject(subject: string, { parent }: { parent: string }): string {
   const [context = ""] = /^:\.[^:]*:/.exec(parent) ?? [];
   return subject.startsWith(":.") ? subject : context + subject;
 }

@@ -31,14 +31,14 @@ export function withPathPrefix(segment: string | number, problems: Problems): Pr
 /** The result of a pair that is still being compared, and counts as compatible meanwhile. */
 const IN_PROGRESS: Problems = [];
 /** The same, once a recursive comparison has relied on that assumption. */
-const ASSUMED: Problems = [];
+const ASSUMED_COMPATIBLE: Problems = [];
 
 /** Applies a compatibility rule to recursive types, with cached results and bounded work. */
 export class Comparison<Type> {
   readonly #rule: (reader: Type, writer: Type) => Problems;
   readonly #results = new Map<Type, Map<Type, Problems>>();
   /** The pairs that were found compatible, oldest first. */
-  readonly #compatible: [reader: Type, writer: Type][] = [];
+  readonly #compatiblePairs: [reader: Type, writer: Type][] = [];
   #depth = 0;
   #pairCount = 0;
 
@@ -48,26 +48,26 @@ export class Comparison<Type> {
 
   compare(reader: Type, writer: Type): Problems {
     const results = this.#results.get(reader) ?? new Map<Type, Problems>();
-    const known = results.get(writer);
-    if (known === IN_PROGRESS) results.set(writer, ASSUMED);
-    if (known !== undefined) return known;
+    const cached = results.get(writer);
+    if (cached === IN_PROGRESS) results.set(writer, ASSUMED_COMPATIBLE);
+    if (cached !== undefined) return cached;
     this.#results.set(reader, results.set(writer, IN_PROGRESS));
     this.#depth += 1;
     this.#pairCount += 1;
     if (this.#depth > DEPTH_MAX) throwLimitExceeded(`${DEPTH_MAX} levels`);
     if (this.#pairCount > PAIRS_MAX) throwLimitExceeded(`${PAIRS_MAX} pairs of types`);
-    const start = this.#compatible.length;
+    const start = this.#compatiblePairs.length;
     const problems = this.#rule(reader, writer).slice(0, PROBLEMS_MAX);
     this.#depth -= 1;
-    if (problems.length === 0) this.#compatible.push([reader, writer]);
-    else if (results.get(writer) === ASSUMED) this.#forgetCompatibleFrom(start);
+    if (problems.length === 0) this.#compatiblePairs.push([reader, writer]);
+    else if (results.get(writer) === ASSUMED_COMPATIBLE) this.#forgetCompatibleFrom(start);
     results.set(writer, problems);
     return problems;
   }
 
   /** Discards the results that may depend on an assumption that proved false. */
   #forgetCompatibleFrom(start: number): void {
-    for (const [reader, writer] of this.#compatible.splice(start))
+    for (const [reader, writer] of this.#compatiblePairs.splice(start))
       this.#results.get(reader)!.delete(writer);
   }
 }

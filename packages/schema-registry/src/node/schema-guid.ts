@@ -30,7 +30,7 @@ function guidOf(
 
 function metadataText(metadata: object): string {
   const { tags, properties, sensitive } = metadata as Record<string, unknown>;
-  return concatenated(tags, properties, sensitive);
+  return concatenate(tags, properties, sensitive);
 }
 
 function ruleSetText(ruleSet: object): string {
@@ -39,26 +39,26 @@ function ruleSetText(ruleSet: object): string {
     unknown
   >;
   const rules = [migrationRules, domainRules, encodingRules].flat().filter(isObject);
-  return rules.map(ruleText).join("") + concatenated(enableAt);
+  return rules.map(ruleText).join("") + concatenate(enableAt);
 }
 
 function ruleText(rule: Record<string, unknown>): string {
   const { name, doc, kind, mode, type, tags, params, expr, onSuccess, onFailure, disabled } = rule;
   return (
-    concatenated(name, doc, kind ?? "TRANSFORM", mode ?? "WRITEREAD", type, tags, params) +
-    concatenated(expr, onSuccess, onFailure, disabled === true ? "\x01" : "")
+    concatenate(name, doc, kind ?? "TRANSFORM", mode ?? "WRITEREAD", type, tags, params) +
+    concatenate(expr, onSuccess, onFailure, disabled === true ? "\x01" : "")
   );
 }
 
 /** Joins values without separators. An array is a sorted set, and an object a sorted map. */
-function concatenated(...values: unknown[]): string {
+function concatenate(...values: unknown[]): string {
   const textOf = (value: unknown): unknown => {
     if (Array.isArray(value))
-      return [...new Set(value.map((item) => concatenated(item)))].sort().join("");
+      return [...new Set(value.map((item) => concatenate(item)))].sort().join("");
     if (!isObject(value)) return value;
     return Object.keys(value)
       .sort()
-      .map((key) => concatenated(key, value[key]))
+      .map((key) => concatenate(key, value[key]))
       .join("");
   };
   return values.map(textOf).join("");

@@ -52,12 +52,12 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 /* oxlint-disable no-restricted-globals -- an HTTP date refers to the real clock */
 /** A date is compared with the server's own time, because the clocks may differ. */
 function retryAfterMs({
-  "retry-after": after = "",
+  "retry-after": retryAfter = "",
   date = "",
 }: http.IncomingHttpHeaders): number | undefined {
-  const delayMs = /^[\d.]+$/.test(after)
-    ? 1_000 * Number(after)
-    : Date.parse(after) - (Date.parse(date) || Date.now());
+  const delayMs = /^[\d.]+$/.test(retryAfter)
+    ? 1_000 * Number(retryAfter)
+    : Date.parse(retryAfter) - (Date.parse(date) || Date.now());
   return delayMs > 0 ? delayMs : undefined;
 }
 /* oxlint-enable no-restricted-globals */
@@ -73,16 +73,19 @@ async function open(request: HttpRequest): Promise<http.ClientRequest> {
   }
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || 443);
-  const secure = { host, port, ...nodeTlsOptions(request.ssl, host) };
+  const tlsOptions = { host, port, ...nodeTlsOptions(request.ssl, host) };
   const socket = proxy && (await tunnel(request, `${url.hostname}:${port}`));
-  const createConnection = (): Socket => tls.connect({ ...secure, socket });
+  const createConnection = (): Socket => tls.connect({ ...tlsOptions, socket });
   return https.request(url, { ...options, createConnection });
 }
 
 async function tunnel({ proxy, signal }: HttpRequest, target: string): Promise<Socket> {
   const options = { ...proxy, method: "CONNECT", path: target, headers: { host: target } };
-  const connecting = http.request({ ...options, signal, agent: false }).end();
-  const [response, socket] = (await once(connecting, "connect")) as [http.IncomingMessage, Socket];
+  const connectRequest = http.request({ ...options, signal, agent: false }).end();
+  const [response, socket] = (await once(connectRequest, "connect")) as [
+    http.IncomingMessage,
+    Socket,
+  ];
   if (response.statusCode === 200) return socket;
   socket.destroy();
   throw new Error(`the proxy returned status ${response.statusCode}`);

@@ -63,13 +63,17 @@ export async function startSchemaRegistry(
     tls,
     authenticate,
     insecureListen,
-    ...client
+    ...clientOptions
   } = options;
   const problems = problemsOf({ ...options, host, port });
   if (problems.length > 0) throw new ConfigError(problems);
   const newServer = tls === undefined ? createServer : await httpsServerFactory(tls);
 
-  const kafka = new Kafka({ clientId: "naru-schema-registry", ...client, producer: undefined });
+  const kafka = new Kafka({
+    clientId: "naru-schema-registry",
+    ...clientOptions,
+    producer: undefined,
+  });
   let store: SchemaStore | undefined;
   let listener: HttpListener | undefined;
   const close = async (): Promise<void> => {

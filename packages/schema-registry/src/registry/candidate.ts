@@ -7,7 +7,7 @@ import type { SchemaContent, SchemaReference } from "../store/schema-records.ts"
 import type { SchemaResolver } from "./schema-resolver.ts";
 import { configOf } from "./settings.ts";
 import { hasVersionProperty, withVersionProperty } from "./version-property.ts";
-import { LATEST, visible } from "./versions.ts";
+import { LATEST, visibleVersions } from "./versions.ts";
 
 const MESSAGES_MAX = 20;
 
@@ -20,7 +20,7 @@ export interface SchemaRequest extends SchemaContent {
 }
 
 /** A requested schema in the form in which it would be stored. */
-export class Candidate {
+export class CandidateSchema {
   readonly content: SchemaContent;
   readonly #resolver: SchemaResolver;
   readonly #request: SchemaRequest;
@@ -37,11 +37,11 @@ export class Candidate {
     this.#resolver = resolver;
     this.#config = configOf(resolver.state, request.subject);
     this.#form = request.normalize || this.#config.normalize ? "normalized" : "canonical";
-    const references = this.#ordered(
+    const references = this.#orderReferences(
       request.references?.map((reference) => {
         const latest =
           reference.version === LATEST
-            ? visible(resolver.state.versions(reference.subject)).at(-1)
+            ? visibleVersions(resolver.state.versions(reference.subject)).at(-1)
             : undefined;
         return { ...reference, version: (latest ?? reference).version };
       }),
@@ -88,8 +88,8 @@ export class Candidate {
       const { schema } = this.legacyContent();
       prefer((stored) => this.#resolver.formOf(stored, "legacyNormalized") === schema);
     }
-    const isNumbered = hasVersionProperty(this.content.metadata);
-    prefer(({ metadata }) => hasVersionProperty(metadata) === isNumbered);
+    const usesVersionProperty = hasVersionProperty(this.content.metadata);
+    prefer(({ metadata }) => hasVersionProperty(metadata) === usesVersionProperty);
     return found.at(-1);
   }
 
@@ -100,12 +100,12 @@ export class Candidate {
     // Java's Avro serializer sends referenced types inline.
     const isInlined =
       schemaType === "AVRO" && references === undefined && stored.references !== undefined;
-    const hasText = isInlined
+    const hasSameText = isInlined
       ? this.#resolver.formOf(stored, "resolved") === this.#parsed.canonical()
       : stored.schema === schema || this.#resolver.formOf(stored, this.#form) === schema;
-    const storedReferences = isInlined ? undefined : this.#ordered(stored.references);
+    const storedReferences = isInlined ? undefined : this.#orderReferences(stored.references);
     return (
-      hasText &&
+      hasSameText &&
       this.#hasMetadataOf(stored) &&
       sortedJson([references, ruleSet]) === sortedJson([storedReferences, stored.ruleSet])
     );
@@ -117,8 +117,10 @@ export class Candidate {
     if (level === "NONE") return [];
     const groupOf = ({ metadata }: SchemaContent): unknown =>
       group && metadata?.properties?.[group];
-    const peers = versions.filter((stored) => groupOf(stored) === groupOf(this.content));
-    for (const stored of level.endsWith("TRANSITIVE") ? peers.toReversed() : peers.slice(-1)) {
+    const versionsInGroup = versions.filter((stored) => groupOf(stored) === groupOf(this.content));
+    for (const stored of level.endsWith("TRANSITIVE")
+      ? versionsInGroup.toReversed()
+      : versionsInGroup.slice(-1)) {
       const messages = this.#compare(stored);
       if (messages.length > 0) return messages.slice(0, MESSAGES_MAX);
     }
@@ -128,20 +130,22 @@ export class Candidate {
   /** If only one side has `confluent:version`, the other defaults to the stored version. */
   #hasMetadataOf(stored: StoredVersion): boolean {
     const metadataPair = [this.content.metadata ?? stored.metadata, stored.metadata];
-    const isNumbered = metadataPair.some(hasVersionProperty);
+    const usesVersionProperty = metadataPair.some(hasVersionProperty);
 
     const [ownMetadata, other] = metadataPair.map((each) =>
-      isNumbered && !hasVersionProperty(each) ? withVersionProperty(each, stored.version) : each,
+      usesVersionProperty && !hasVersionProperty(each)
+        ? withVersionProperty(each, stored.version)
+        : each,
     );
     return sortedJson([ownMetadata]) === sortedJson([other]);
   }
 
   #compare(stored: StoredVersion): string[] {
     const { compatibilityLevel: level, compatibilityPolicy } = this.#config;
-    const old = `version ${stored.version}`;
+    const label = `version ${stored.version}`;
     if (stored.schemaType !== this.content.schemaType)
       return [
-        `SCHEMA_TYPE_CHANGED: The type of ${old} is ${stored.schemaType}. Use another subject, or set the compatibility level to NONE.`,
+        `SCHEMA_TYPE_CHANGED: The type of ${label} is ${stored.schemaType}. Use another subject, or set the compatibility level to NONE.`,
       ];
 
     const options = { isLenient: compatibilityPolicy === "LENIENT" };
@@ -154,10 +158,10 @@ export class Candidate {
     return [
       ...(level.startsWith("FORWARD")
         ? []
-        : check(this.#parsed, previous, `reader: new schema, writer: ${old}`)),
+        : check(this.#parsed, previous, `reader: new schema, writer: ${label}`)),
       ...(level.startsWith("BACKWARD")
         ? []
-        : check(previous, this.#parsed, `reader: ${old}, writer: new schema`)),
+        : check(previous, this.#parsed, `reader: ${label}, writer: new schema`)),
     ];
   }
 
@@ -173,7 +177,7 @@ export class Candidate {
     }
   }
 
-  #ordered(
+  #orderReferences(
     references: readonly SchemaReference[] | undefined,
   ): readonly SchemaReference[] | undefined {
     return this.#form === "normalized"

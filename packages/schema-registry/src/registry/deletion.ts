@@ -10,25 +10,31 @@ import {
   type SchemaRecord,
 } from "../store/schema-records.ts";
 import { requireWritable } from "./settings.ts";
-import { LATEST, referrersOf, requireSubject, requireVersion, visible } from "./versions.ts";
+import {
+  LATEST,
+  referrersOf,
+  requireSubject,
+  requireVersion,
+  visibleVersions,
+} from "./versions.ts";
 
 interface Deletion {
   readonly subject: string;
   readonly isPermanent: boolean;
 }
 
-const SOFT_FIRST = "must be soft-deleted before it can be deleted permanently.";
-const ALREADY_SOFT = "is already soft-deleted. Delete it permanently to remove it.";
+const SOFT_DELETE_FIRST_TEXT = "must be soft-deleted before it can be deleted permanently.";
+const ALREADY_DELETED_TEXT = "is already soft-deleted. Delete it permanently to remove it.";
 
 /** Deletes all versions of a subject, and returns their numbers. */
 export function deleteSubject(state: RegistryState, deletion: Deletion): Change<number[]> {
   const { subject, isPermanent } = deletion;
   const all = requireSubject(state, subject, { deleted: true });
-  const live = visible(all);
+  const live = visibleVersions(all);
   if (isPermanent && live.length > 0)
-    reject("SUBJECT_NOT_SOFT_DELETED", `Subject ${quoted(subject)} ${SOFT_FIRST}`);
+    reject("SUBJECT_NOT_SOFT_DELETED", `Subject ${quoted(subject)} ${SOFT_DELETE_FIRST_TEXT}`);
   if (!isPermanent && live.length === 0)
-    reject("SUBJECT_SOFT_DELETED", `Subject ${quoted(subject)} ${ALREADY_SOFT}`);
+    reject("SUBJECT_SOFT_DELETED", `Subject ${quoted(subject)} ${ALREADY_DELETED_TEXT}`);
   const targets = isPermanent ? all : live;
   return {
     records: deletionRecords(state, targets, deletion),
@@ -48,15 +54,17 @@ export function deleteVersion(
     version,
   );
   const name = `Version ${target.version} of ${quoted(subject)}`;
-  if (isPermanent && !target.deleted) reject("VERSION_NOT_SOFT_DELETED", `${name} ${SOFT_FIRST}`);
-  if (!isPermanent && target.deleted) reject("VERSION_SOFT_DELETED", `${name} ${ALREADY_SOFT}`);
+  if (isPermanent && !target.deleted)
+    reject("VERSION_NOT_SOFT_DELETED", `${name} ${SOFT_DELETE_FIRST_TEXT}`);
+  if (!isPermanent && target.deleted)
+    reject("VERSION_SOFT_DELETED", `${name} ${ALREADY_DELETED_TEXT}`);
   return { records: deletionRecords(state, [target], deletion), result: target.version };
 }
 
 /** Returns the records that purge soft-deleted versions before an import. */
 export function clearForImport(state: RegistryState, subject: string | undefined): SchemaRecord[] {
   const versions = subject === undefined ? state.allVersions() : state.versions(subject);
-  if (visible(versions).length > 0)
+  if (visibleVersions(versions).length > 0)
     reject(
       "NOT_PERMITTED",
       "IMPORT mode requires an empty registry or subject. Delete the schemas, or add force=true.",
@@ -71,7 +79,7 @@ function deletionRecords(
 ): SchemaRecord[] {
   requireWritable(state, subject);
   if (!isPermanent) {
-    requireUnreferenced(targets, visible(referrersOf(state, targets)));
+    requireUnreferenced(targets, visibleVersions(referrersOf(state, targets)));
     return targets.map((target) => versionRecord({ ...target, deleted: true }));
   }
   const settings =

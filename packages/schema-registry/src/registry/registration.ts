@@ -9,11 +9,11 @@ import {
   versionTombstone,
   type SchemaContent,
 } from "../store/schema-records.ts";
-import { Candidate, type SchemaRequest } from "./candidate.ts";
+import { CandidateSchema, type SchemaRequest } from "./candidate.ts";
 import type { SchemaResolver } from "./schema-resolver.ts";
 import { configOf, modeOf, requireWritable } from "./settings.ts";
 import { hasVersionProperty, withVersionProperty } from "./version-property.ts";
-import { referrersOf, visible } from "./versions.ts";
+import { referrersOf, visibleVersions } from "./versions.ts";
 
 /** Maximum size of a stored version. It fits Kafka's default `max.message.bytes`. */
 export const SCHEMA_BYTES_MAX = 1_000_000;
@@ -22,7 +22,7 @@ export const SCHEMA_BYTES_MAX = 1_000_000;
 export function register(resolver: SchemaResolver, original: SchemaRequest): Change<StoredVersion> {
   const { state } = resolver;
   const { subject, id, version } = original;
-  const live = visible(state.versions(subject));
+  const live = visibleVersions(state.versions(subject));
   const latest = live.at(-1);
   const request =
     original.schema === "" && latest !== undefined
@@ -33,7 +33,7 @@ export function register(resolver: SchemaResolver, original: SchemaRequest): Cha
           references: latest.references,
         }
       : original;
-  const candidate = new Candidate(resolver, request);
+  const candidate = new CandidateSchema(resolver, request);
   const existing = candidate.findIn(
     live.filter(
       (stored) => stored.id === (id ?? stored.id) && stored.version === (version ?? stored.version),
@@ -43,11 +43,11 @@ export function register(resolver: SchemaResolver, original: SchemaRequest): Cha
 
   requireMode(state, request);
   if (id !== undefined) return storeChange(state, importVersion(state, request, candidate));
-  const inherits = latest?.metadata ?? latest?.ruleSet;
-  const complete = inherits
-    ? new Candidate(resolver, withInheritedMetadata(state, request))
+  const inheritedFields = latest?.metadata ?? latest?.ruleSet;
+  const mergedCandidate = inheritedFields
+    ? new CandidateSchema(resolver, withInheritedMetadata(state, request))
     : candidate;
-  return storeChange(state, appendVersion(state, request, complete));
+  return storeChange(state, appendVersion(state, request, mergedCandidate));
 }
 
 function requireMode(state: RegistryState, { subject, id }: SchemaRequest): void {
@@ -67,7 +67,7 @@ function requireMode(state: RegistryState, { subject, id }: SchemaRequest): void
 
 /** Fills in the metadata and rule set of the latest version where a request omits them. */
 export function withInheritedMetadata(state: RegistryState, request: SchemaRequest): SchemaRequest {
-  const latest = visible(state.versions(request.subject)).at(-1);
+  const latest = visibleVersions(state.versions(request.subject)).at(-1);
   return {
     ...request,
     metadata: request.metadata ?? latest?.metadata,
@@ -78,7 +78,7 @@ export function withInheritedMetadata(state: RegistryState, request: SchemaReque
 function appendVersion(
   state: RegistryState,
   request: SchemaRequest,
-  candidate: Candidate,
+  candidate: CandidateSchema,
 ): StoredVersion {
   const { subject } = request;
   candidate.validate();
@@ -89,7 +89,7 @@ function appendVersion(
       `The next version of ${quoted(subject)} is ${version}. Use that version, or omit it.`,
     );
 
-  const live = visible(state.versions(subject));
+  const live = visibleVersions(state.versions(subject));
   const messages = candidate.incompatibilities(live);
   if (messages.length > 0) {
     const level = configOf(state, subject).compatibilityLevel;
@@ -119,8 +119,8 @@ function assignId(
 ): SchemaContent & Pick<StoredVersion, "id" | "guid"> {
   for (const content of forms) {
     const guid = schemaGuid(content);
-    const holder = state.holders(guid).find((stored) => isSame(stored, content));
-    if (holder !== undefined) return { ...content, guid, id: holder.id };
+    const existingVersion = state.versionsWithId(guid).find((stored) => isSame(stored, content));
+    if (existingVersion !== undefined) return { ...content, guid, id: existingVersion.id };
   }
 
   const content = forms.at(-1)!;
@@ -130,7 +130,7 @@ function assignId(
 function importVersion(
   state: RegistryState,
   request: SchemaRequest,
-  candidate: Candidate,
+  candidate: CandidateSchema,
 ): StoredVersion {
   const { subject, version = nextVersion(state, subject) } = request;
   const id = request.id!;
@@ -138,8 +138,8 @@ function importVersion(
   const keepsText = !request.normalize && /[{;"]/.test(request.schema);
   const content = keepsText ? { ...candidate.content, schema: request.schema } : candidate.content;
 
-  const [holder] = state.holders(id);
-  if (holder !== undefined && !candidate.matches(holder))
+  const [existingVersion] = state.versionsWithId(id);
+  if (existingVersion !== undefined && !candidate.matches(existingVersion))
     reject(
       "NOT_PERMITTED",
       `Id ${id} already belongs to a different schema. Import with another id.`,
@@ -151,7 +151,7 @@ function importVersion(
     );
 
   return {
-    ...(holder ?? { ...content, guid: schemaGuid(content) }),
+    ...(existingVersion ?? { ...content, guid: schemaGuid(content) }),
     subject,
     version,
     id,
@@ -197,7 +197,7 @@ function nextVersion(state: RegistryState, subject: string): number {
 
 /** Equal guids are not enough: a guid omits the schema type, and MD5 has known collisions. */
 function isSame(a: SchemaContent, b: SchemaContent): boolean {
-  const rest = (each: SchemaContent): string =>
+  const attributesJson = (each: SchemaContent): string =>
     sortedJson([each.schemaType, each.references, each.metadata, each.ruleSet]);
-  return a.schema === b.schema && rest(a) === rest(b);
+  return a.schema === b.schema && attributesJson(a) === attributesJson(b);
 }

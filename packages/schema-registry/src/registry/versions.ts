@@ -12,7 +12,7 @@ export interface Visibility {
 }
 
 /** Filters versions. By default, only live versions remain. */
-export function visible(
+export function visibleVersions(
   versions: readonly StoredVersion[],
   { deleted, deletedOnly }: Visibility = {},
 ): StoredVersion[] {
@@ -25,7 +25,7 @@ export function requireSubject(
   subject: string,
   visibility?: Visibility,
 ): StoredVersion[] {
-  const versions = visible(state.versions(subject), visibility);
+  const versions = visibleVersions(state.versions(subject), visibility);
   return versions.length > 0
     ? versions
     : reject("SUBJECT_NOT_FOUND", `Subject ${quoted(subject)} does not exist.`);
@@ -47,8 +47,8 @@ export function referrersOf(
   state: RegistryState,
   targets: readonly StoredVersion[],
 ): StoredVersion[] {
-  const wanted = new Set<StoredVersion | undefined>(targets);
+  const targetSet = new Set<StoredVersion | undefined>(targets);
   return state
     .allVersions()
-    .filter(({ references }) => references?.some((each) => wanted.has(state.version(each))));
+    .filter(({ references }) => references?.some((each) => targetSet.has(state.version(each))));
 }

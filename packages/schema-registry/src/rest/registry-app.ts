@@ -73,14 +73,14 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
 }
 
 function authorizedChange(store: SchemaStore, access: Access): Registry["change"] {
-  return async (target, decide) => {
+  return async (target, computeChange) => {
     if (access !== "write") {
       // Serializers register on first use, so any user may register a schema that already exists.
-      const { records, result } = decide();
+      const { records, result } = computeChange();
       if (records.length === 0) return result;
       await authorize(access, target);
     }
-    return store.change(decide);
+    return store.change(computeChange);
   };
 }
 

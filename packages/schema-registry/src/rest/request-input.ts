@@ -31,7 +31,7 @@ export function visibilityOf(c: Context): Visibility {
 }
 
 /** Applies the `offset` and `limit` query parameters. */
-export function page<Item>(c: Context, items: readonly Item[], limitMax = Infinity): Item[] {
+export function paginate<Item>(c: Context, items: readonly Item[], limitMax = Infinity): Item[] {
   const integer = (name: string): number => {
     const text = c.req.query(name) || "-1";
     return /^-?\d+$/.test(text)
@@ -43,7 +43,7 @@ export function page<Item>(c: Context, items: readonly Item[], limitMax = Infini
 }
 
 /** Removes the prefix of the default or wildcard context, and rejects any other context. */
-export function unqualified(name: string): string {
+export function stripContext(name: string): string {
   const subject = name.replace(/^:[.*]:/, "");
   return subject.startsWith(":.")
     ? reject(
@@ -55,7 +55,7 @@ export function unqualified(name: string): string {
 
 /** Validates a subject name. */
 export function subjectName(name: string): string {
-  const subject = unqualified(name);
+  const subject = stripContext(name);
   if (["", "__GLOBAL", "__EMPTY", MAX_ID_SUBJECT].includes(subject))
     reject("INVALID_SUBJECT", `The subject name ${quoted(subject)} is reserved. Choose another.`);
   if (subject.length > SUBJECT_LENGTH_MAX || /\p{Cc}/u.test(subject))
@@ -88,9 +88,9 @@ export async function bodyOf(
       "Set Content-Type to application/vnd.schemaregistry.v1+json or application/json.",
     );
 
-  const declared = req.header("content-length");
-  if (Number(declared) > BODY_BYTES_MAX) rejectTooLarge();
-  const text = declared === undefined ? await chunkedText(req.raw) : await req.text();
+  const contentLength = req.header("content-length");
+  if (Number(contentLength) > BODY_BYTES_MAX) rejectTooLarge();
+  const text = contentLength === undefined ? await chunkedText(req.raw) : await req.text();
 
   try {
     parseJson(text);
@@ -143,12 +143,13 @@ export async function schemaRequestOf(c: Context, subject: string): Promise<Sche
 }
 
 function referencesOf(input: unknown = []): SchemaReference[] | undefined {
-  const expected = '"references" must be an array of objects with a name, a subject and a version.';
-  if (!Array.isArray(input) || !input.every(isObject)) reject("INVALID_SCHEMA", expected);
+  const errorMessage =
+    '"references" must be an array of objects with a name, a subject and a version.';
+  if (!Array.isArray(input) || !input.every(isObject)) reject("INVALID_SCHEMA", errorMessage);
   if (input.length === 0) return undefined;
   return input.map(({ name, subject, version }) => {
     if (typeof name !== "string" || typeof subject !== "string" || version === undefined)
-      reject("INVALID_SCHEMA", expected);
+      reject("INVALID_SCHEMA", errorMessage);
     return {
       name,
       subject: subjectName(subject),

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import type { SchemaResolver } from "../registry/schema-resolver.ts";
-import type { Decide } from "../store/fenced-writer.ts";
+import type { ComputeChange } from "../store/fenced-writer.ts";
 import type { RegistryState, StoredVersion } from "../store/registry-state.ts";
 import type { ChangeTarget } from "./request-access.ts";
 
@@ -9,7 +9,10 @@ export interface Registry {
   readonly state: RegistryState;
   readonly resolver: SchemaResolver;
   /** Commits a change. Rejects the request if it has records and the caller is not authorized. */
-  readonly change: <Result>(target: ChangeTarget, decide: Decide<Result>) => Promise<Result>;
+  readonly change: <Result>(
+    target: ChangeTarget,
+    computeChange: ComputeChange<Result>,
+  ) => Promise<Result>;
 }
 
 /** Handlers by method and path. A string result is sent unchanged, and any other as JSON. */

@@ -12,7 +12,7 @@ import {
 } from "../registry/settings.ts";
 import { settingRecord, type SubjectConfig } from "../store/schema-records.ts";
 import type { ChangeTarget } from "./request-access.ts";
-import { bodyOf, flag, subjectName, unqualified } from "./request-input.ts";
+import { bodyOf, flag, subjectName, stripContext } from "./request-input.ts";
 import type { Routes } from "./route.ts";
 
 /** The type or the choices of each field of `PUT /config`. */
@@ -31,7 +31,7 @@ export const settingRoutes: Routes = {
     const subject = scopeOf(c);
     if (flag(c, "defaultToGlobal")) return configOf(state, subject);
     if (subject !== undefined && !state.configs.has(subject))
-      reject("CONFIG_NOT_FOUND", noSetting(subject, "configuration"));
+      reject("CONFIG_NOT_FOUND", noSettingMessage(subject, "configuration"));
     return ownConfigOf(state, subject);
   },
 
@@ -57,7 +57,7 @@ export const settingRoutes: Routes = {
     change(configureTarget(scopeOf(c)), () => {
       const subject = scopeOf(c);
       if (subject !== undefined && !state.configs.has(subject))
-        reject("SUBJECT_NOT_FOUND", noSetting(subject, "configuration"));
+        reject("SUBJECT_NOT_FOUND", noSettingMessage(subject, "configuration"));
       requireWritable(state, subject);
       return {
         records: [settingRecord("CONFIG", subject, undefined)],
@@ -68,7 +68,7 @@ export const settingRoutes: Routes = {
   "GET /mode/:subject?": (c, { state }) => {
     const subject = scopeOf(c);
     if (subject !== undefined && !state.modes.has(subject) && !flag(c, "defaultToGlobal"))
-      reject("MODE_NOT_FOUND", noSetting(subject, "mode"));
+      reject("MODE_NOT_FOUND", noSettingMessage(subject, "mode"));
     return { mode: modeOf(state, subject) };
   },
 
@@ -87,10 +87,11 @@ export const settingRoutes: Routes = {
     // Requires registry-wide access, because IMPORT mode purges versions and assigns ids, and a
     // subject's mode overrides a global READONLY.
     return change("registry", () => {
-      const clears = mode === "IMPORT" && modeOf(state, subject) !== mode && !flag(c, "force");
+      const purgesVersions =
+        mode === "IMPORT" && modeOf(state, subject) !== mode && !flag(c, "force");
       return {
         records: [
-          ...(clears ? clearForImport(state, subject) : []),
+          ...(purgesVersions ? clearForImport(state, subject) : []),
           settingRecord("MODE", subject, { mode }),
         ],
         result: { mode },
@@ -102,7 +103,7 @@ export const settingRoutes: Routes = {
     change("registry", () => {
       const subject = scopeOf(c);
       if (subject !== undefined && !state.modes.has(subject))
-        reject("SUBJECT_NOT_FOUND", noSetting(subject, "mode"));
+        reject("SUBJECT_NOT_FOUND", noSettingMessage(subject, "mode"));
       const scopes =
         subject === undefined && flag(c, "recursive") ? [...state.modes.keys()] : [subject];
       return {
@@ -113,7 +114,7 @@ export const settingRoutes: Routes = {
 };
 
 function scopeOf(c: Context): string | undefined {
-  const name = unqualified(c.req.param("subject") ?? "");
+  const name = stripContext(c.req.param("subject") ?? "");
   return name === "" ? undefined : subjectName(name);
 }
 
@@ -121,7 +122,7 @@ function configureTarget(subject: string | undefined): ChangeTarget {
   return subject === undefined ? "registry" : { operation: "configure", subject };
 }
 
-function noSetting(subject: string, setting: "configuration" | "mode"): string {
+function noSettingMessage(subject: string, setting: "configuration" | "mode"): string {
   return `Subject ${quoted(subject)} has no ${setting} of its own, so the global one applies.`;
 }
 

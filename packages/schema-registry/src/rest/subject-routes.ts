@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import { InvalidSchemaError, quoted } from "../formats/invalid-schema-error.ts";
 import { schemaTypes } from "../formats/parse-schema.ts";
 import { reject } from "../registry-error.ts";
-import { Candidate, type SchemaRequest } from "../registry/candidate.ts";
+import { CandidateSchema, type SchemaRequest } from "../registry/candidate.ts";
 import { deleteSubject, deleteVersion } from "../registry/deletion.ts";
 import { withInheritedMetadata, register } from "../registry/registration.ts";
 import {
@@ -10,15 +10,15 @@ import {
   referrersOf,
   requireSubject,
   requireVersion,
-  visible,
+  visibleVersions,
 } from "../registry/versions.ts";
 import type { StoredVersion } from "../store/registry-state.ts";
 import {
   flag,
-  page,
+  paginate,
   schemaRequestOf,
   subjectName,
-  unqualified,
+  stripContext,
   versionOf,
   visibilityOf,
 } from "./request-input.ts";
@@ -27,10 +27,11 @@ import { versionResponse, type Registry, type Routes } from "./route.ts";
 /** The routes under `/subjects` and `/compatibility`. */
 export const subjectRoutes: Routes = {
   "GET /subjects": (c, { state }) => {
-    const prefix = unqualified(c.req.query("subjectPrefix") ?? "");
+    const prefix = stripContext(c.req.query("subjectPrefix") ?? "");
     const { deleted, deletedOnly } = visibilityOf(c);
-    const isLive = (subject: string): boolean => visible(state.versions(subject)).length > 0;
-    return page(
+    const isLive = (subject: string): boolean =>
+      visibleVersions(state.versions(subject)).length > 0;
+    return paginate(
       c,
       state
         .subjects()
@@ -43,14 +44,14 @@ export const subjectRoutes: Routes = {
   },
 
   "GET /subjects/:subject/versions": (c, registry) => {
-    const negates = flag(c, "deletedAsNegative");
+    const deletedAsNegative = flag(c, "deletedAsNegative");
     const versions = requireSubject(registry.state, subjectOf(c, registry), {
       ...visibilityOf(c),
-      ...(negates && { deleted: true }),
+      ...(deletedAsNegative && { deleted: true }),
     });
-    return page(
+    return paginate(
       c,
-      versions.map(({ version, deleted }) => (deleted && negates ? -version : version)),
+      versions.map(({ version, deleted }) => (deleted && deletedAsNegative ? -version : version)),
     );
   },
 
@@ -61,11 +62,11 @@ export const subjectRoutes: Routes = {
     (await versionResponse(c, registry, requestedVersion(c, registry))).schema,
 
   "GET /subjects/:subject/versions/:version/referencedby": (c, registry) => {
-    const referrers = visible(
+    const referrers = visibleVersions(
       referrersOf(registry.state, [requestedVersion(c, registry)]),
       visibilityOf(c),
     );
-    return page(
+    return paginate(
       c,
       [...new Set(referrers.map(({ id }) => id))].sort((a, b) => a - b),
     );
@@ -87,7 +88,7 @@ export const subjectRoutes: Routes = {
   "POST /subjects/:subject": async (c, registry) => {
     const request = await requestOf(c, registry);
     const versions = requireSubject(registry.state, request.subject, visibilityOf(c));
-    const candidate = new Candidate(registry.resolver, request);
+    const candidate = new CandidateSchema(registry.resolver, request);
     const found = candidate.findIn(versions);
     return versionResponse(
       c,
@@ -129,14 +130,14 @@ export const subjectRoutes: Routes = {
 
   "POST /compatibility/subjects/:subject/versions/:version?": async (c, registry) => {
     const request = await requestOf(c, registry);
-    let versions = visible(registry.state.versions(request.subject));
+    let versions = visibleVersions(registry.state.versions(request.subject));
     if (c.req.param("version") !== undefined)
       versions =
         versionOf(c) === LATEST ? versions.slice(-1) : [requireVersion(versions, versionOf(c))];
 
     const isVerbose = flag(c, "verbose");
     try {
-      const candidate = new Candidate(
+      const candidate = new CandidateSchema(
         registry.resolver,
         withInheritedMetadata(registry.state, request),
       );
@@ -160,7 +161,7 @@ function subjectOf(c: Context, { state }: Registry): string {
 function requestedVersion(c: Context, registry: Registry): StoredVersion {
   const version = versionOf(c);
   const versions = requireSubject(registry.state, subjectOf(c, registry), visibilityOf(c));
-  const live = visible(versions);
+  const live = visibleVersions(versions);
   return requireVersion(version === LATEST && live.length > 0 ? live : versions, version);
 }
 

@@ -33,11 +33,11 @@ export interface Codec {
 }
 
 /** Runs `compile`, and converts its failure to INVALID_SCHEMA. */
-export function compileOrReject<Result>(subject: string, compile: () => Result): Result {
+export function compileOrReject<Result>(schemaLabel: string, compile: () => Result): Result {
   try {
     return compile();
   } catch (cause) {
-    throw serdeError("INVALID_SCHEMA", `Cannot use ${subject}`, cause);
+    throw serdeError("INVALID_SCHEMA", `Cannot use ${schemaLabel}`, cause);
   }
 }
 

@@ -59,7 +59,9 @@ export function jsonRecordEncoder(
   const serdeFor = (part: Part): Serde<string> | undefined => {
     const check = { isStrict, onUnknownField: (name: string) => onUnknownField(name, part) };
     const schema = schemas[part];
-    return schema === undefined ? undefined : jsonTextSerde(rest, selectionOf(schema), check);
+    return schema === undefined
+      ? undefined
+      : jsonTextSerde(rest, parseSchemaSelector(schema), check);
   };
   const serdes = { key: serdeFor("key"), value: serdeFor("value") };
 
@@ -79,7 +81,7 @@ export function jsonRecordEncoder(
   };
 }
 
-function selectionOf(text: string): ProtobufOptions {
+function parseSchemaSelector(text: string): ProtobufOptions {
   const [schema = "", message] = text.split(/#(?=[\w.]+$)/);
   const isId = /^\d+$/.test(schema);
   return {

@@ -3,7 +3,7 @@ import { decodeText } from "@naru/config";
 import { invalidOption } from "../client/registry-options.ts";
 import type { LocalSchema, SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compileOrReject } from "./codec.ts";
-import { withoutValidator } from "./json/standard-schema.ts";
+import { validatorToJsonSchema } from "./json/standard-schema.ts";
 import type { SchemaInput, SchemaOptions } from "./serde-options.ts";
 
 /** A serde's own schema, in the forms for registering and for compiling. */
@@ -13,7 +13,7 @@ type Import = LocalSchema["imports"][number];
 type Reference = Pick<Import, "name" | "subject" | "text">;
 
 /** How the schemas of one format refer to each other. */
-export interface Linking {
+export interface LinkRules {
   readonly type: SchemaType;
   /** Returns the names of the other schemas that a text may refer to. */
   readonly namesIn: (text: string) => readonly string[];
@@ -30,7 +30,7 @@ export interface Linking {
 
 /** Links a schema to the references that it uses. */
 export function ownSchema(
-  format: Linking,
+  format: LinkRules,
   { schema, references = [] }: Pick<SchemaOptions, "schema" | "references">,
 ): OwnSchema | undefined {
   if (schema === undefined) {
@@ -52,11 +52,11 @@ export function ownSchema(
 }
 
 class Linker {
-  readonly #format: Linking;
+  readonly #format: LinkRules;
   readonly #references: readonly Reference[];
   readonly #imports = new Map<string, Import>();
 
-  constructor(format: Linking, references: readonly Reference[]) {
+  constructor(format: LinkRules, references: readonly Reference[]) {
     this.#format = format;
     this.#references = references;
   }
@@ -77,11 +77,12 @@ class Linker {
     };
     const findReference = (name: string) => references.find((each) => each.name === name);
 
-    const literal = linkWith(findReference);
+    const linkedByExactName = linkWith(findReference);
     try {
       // References are part of a schema's identity, so none is added unless it is needed.
-      if (literal.imports.length < names.length) search?.check(withReferences(literal));
-      return literal;
+      if (linkedByExactName.imports.length < names.length)
+        search?.check(withReferences(linkedByExactName));
+      return linkedByExactName;
     } catch {
       return linkWith((name) => findReference(name) ?? search?.find(name, { from, references }));
     }
@@ -120,7 +121,7 @@ function withReferences(root: LocalSchema): OwnSchema {
 export function schemaText(input: SchemaInput, type: SchemaType): string {
   if (ArrayBuffer.isView(input))
     return schemaText(decodeText(input as Uint8Array, "the schema"), type);
-  if (typeof input !== "string") return stringifyExact(withoutValidator(input, type));
+  if (typeof input !== "string") return stringifyExact(validatorToJsonSchema(input, type));
   const text = input.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
   // A bare Avro primitive type name is a valid schema, and needs quotes to be JSON.
   return /^(?!true|false)[a-z]+$/.test(text) ? `"${text}"` : text;

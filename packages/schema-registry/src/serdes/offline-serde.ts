@@ -12,22 +12,22 @@ const FIRST_ID = 2 ** 30;
 
 /** A synchronous serde that needs no registry. Without its own schema, it can only deserialize. */
 type OfflineSerde = Partial<Serde<unknown>>;
-type OfflineForms = (use: "topic" | "state") => OfflineSerde;
+type OfflineSerdeFactory = (use: "topic" | "state") => OfflineSerde;
 
 /** The distinct schemas that tests in this process have written with. */
 const ids = new Map<string, number>();
 const schemas = new Map<SchemaId, SchemaSource>();
 
 /** Attaches offline forms. A spread does not copy them, because it may replace the methods. */
-export function withOfflineForms<S extends object>(serde: S, create: OfflineForms): S {
+export function withOfflineSerdes<S extends object>(serde: S, create: OfflineSerdeFactory): S {
   const forms: { topic?: OfflineSerde; state?: OfflineSerde } = {};
-  const value: OfflineForms = (use) => (forms[use] ??= create(use));
+  const value: OfflineSerdeFactory = (use) => (forms[use] ??= create(use));
   return Object.defineProperty(serde, OFFLINE_SERDE, { value });
 }
 
-/** Returns the function that `withOfflineForms` attached. */
-export function offlineFormsOf(serde: object): OfflineForms {
-  return Reflect.get(serde, OFFLINE_SERDE) as OfflineForms;
+/** Returns the function that `withOfflineSerdes` attached. */
+export function offlineSerdesOf(serde: object): OfflineSerdeFactory {
+  return Reflect.get(serde, OFFLINE_SERDE) as OfflineSerdeFactory;
 }
 
 /** Creates a serde that writes with its own schema, and reads the data of any offline serde. */

@@ -3,15 +3,15 @@ import { lookupsOf, type SchemaRegistryClient } from "../client/schema-registry-
 import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compileOrReject, type Codec } from "./codec.ts";
 import { deserializersByTopic } from "./deserializer.ts";
-import { ownSchema, type Linking } from "./local-schema.ts";
-import { offlineSerde, withOfflineForms } from "./offline-serde.ts";
+import { ownSchema, type LinkRules } from "./local-schema.ts";
+import { offlineSerde, withOfflineSerdes } from "./offline-serde.ts";
 import { RuleGuard } from "./rule-guard.ts";
 import { serdeSettings, type SchemaOptions, type SerdeSettings } from "./serde-options.ts";
 import { Serializer, type SerdeParts } from "./serializer.ts";
 import { synchronousSerde } from "./synchronous-serde.ts";
 
 /** The part of a serde that depends on the schema format. */
-export interface SerdeFormat extends Linking {
+export interface SerdeFormat extends LinkRules {
   /** `localSchema` is the reader schema. It describes the values that encoders receive. */
   readonly codec: (localSchema: SchemaSource | undefined, settings: SerdeSettings) => Codec;
 }
@@ -39,27 +39,27 @@ export function registrySerde<In, Out>(
 /** Assembles a serde. State stores can use it only if it has its own schema. */
 export function serdeOf<In, Out = In>(baseParts: Omit<SerdeParts, "rules">): Serde<In, Out> {
   const parts = { ...baseParts, rules: new RuleGuard(baseParts.settings) };
-  const keys = new Serializer(parts, "key");
-  const values = new Serializer(parts, "value");
-  const keysOf = deserializersByTopic(parts, "key");
-  const valuesOf = deserializersByTopic(parts, "value");
+  const keySerializer = new Serializer(parts, "key");
+  const valueSerializer = new Serializer(parts, "value");
+  const keyDeserializerOf = deserializersByTopic(parts, "key");
+  const valueDeserializerOf = deserializersByTopic(parts, "value");
   const serde: Serde<unknown> = {
     async: true,
-    serialize: (value, to) => (to.isKey ? keys : values).serialize(value, to),
+    serialize: (value, to) => (to.isKey ? keySerializer : valueSerializer).serialize(value, to),
     deserialize: (bytes, from) =>
-      (from.isKey ? keysOf : valuesOf)(from.topic).deserialize(bytes, from),
+      (from.isKey ? keyDeserializerOf : valueDeserializerOf)(from.topic).deserialize(bytes, from),
     ...(parts.own && { synchronous: (target) => synchronousSerde(parts, target) }),
   };
-  return withOfflineForms(serde as Serde<In, Out>, () => offlineSerde(parts));
+  return withOfflineSerdes(serde as Serde<In, Out>, () => offlineSerde(parts));
 }
 
 function restrictToType(type: SchemaType, codec: Codec): Codec {
-  const checked = (schema: SchemaSource): SchemaSource => {
+  const requireType = (schema: SchemaSource): SchemaSource => {
     if (schema.type === type) return schema;
     throw new TypeError(`its type is ${schema.type}, but the serde is for ${type}`);
   };
   return {
-    encoder: (schema) => codec.encoder(checked(schema)),
-    decoder: (schema) => codec.decoder(checked(schema)),
+    encoder: (schema) => codec.encoder(requireType(schema)),
+    decoder: (schema) => codec.decoder(requireType(schema)),
   };
 }

@@ -35,17 +35,19 @@ export interface SerdeSettings extends RegistrySettings {
 
 /** Validates the options of a serde. Throws a ConfigError. */
 export function serdeSettings(defaults: RegistrySettings, options: SchemaOptions): SerdeSettings {
-  const { schema: _schema, references: _references, subject, ...keys } = options;
-  const { values, given, notes } = readOptions(serdeConfigs, keys, { place: "serde options" });
+  const { schema: _schema, references: _references, subject, ...configOptions } = options;
+  const { values, given, notes } = readOptions(serdeConfigs, configOptions, {
+    place: "serde options",
+  });
   for (const note of notes) advise(defaults, "NARU_CONFIGURATION", note);
-  const choices = ["autoRegisterSchemas", "useLatestVersion", "useSchemaId"] as const;
+  const schemaSelectors = ["autoRegisterSchemas", "useLatestVersion", "useSchemaId"] as const;
   const overrides = Object.fromEntries([...given].map((name) => [name, values[name]]));
   const settings = { ...defaults, ...overrides, subject };
-  const chosen = choices.filter((name) => Number(settings[name]) > 0);
-  if (chosen.length > 1)
+  const enabledSelectors = schemaSelectors.filter((name) => Number(settings[name]) > 0);
+  if (enabledSelectors.length > 1)
     throw invalidOption(
-      chosen[0]!,
-      `${chosen.join(" and ")} each select the schema to write with. Set only one.`,
+      enabledSelectors[0]!,
+      `${enabledSelectors.join(" and ")} each select the schema to write with. Set only one.`,
     );
   return settings;
 }

@@ -49,19 +49,19 @@ export class Serializer {
   }
 
   serialize(value: unknown, to: SerdeContext): Buffer | Promise<Buffer> {
-    const schema = this.#byTopic.get(to.topic, this.#select);
+    const schema = this.#byTopic.get(to.topic, this.#selectSchema);
     if (schema instanceof Promise) return schema.then((loaded) => write(loaded, value, to));
     if (schema.isExpired) this.#refresh(to.topic, schema);
     return write(schema, value, to);
   }
 
   /** Registers or looks up the serde's own schema. */
-  async identify(subject: string): Promise<WriterSchema> {
+  async registerOrLookUp(subject: string): Promise<WriterSchema> {
     const { lookups, settings, own } = this.#parts;
     if (own === undefined)
       throw invalidOption("schema", "To serialize, set schema, useLatestVersion or useSchemaId.");
     const registration = {
-      registers: settings.autoRegisterSchemas ?? true,
+      autoRegister: settings.autoRegisterSchemas ?? true,
       normalize: settings.normalizeSchemas,
     };
     const found = await lookups.identify(subject, own, registration);
@@ -80,12 +80,12 @@ export class Serializer {
     );
   }
 
-  readonly #select = async (topic: string): Promise<WriterSchema> => {
+  readonly #selectSchema = async (topic: string): Promise<WriterSchema> => {
     const { lookups, settings, codec, own } = this.#parts;
     const subject = this.subjectOf(topic);
     const id = settings.useSchemaId;
     if (id === -1 && !(settings.useLatestVersion ?? own === undefined))
-      return this.identify(subject);
+      return this.registerOrLookUp(subject);
     const found =
       id === -1 ? await lookups.latest(subject) : { ...(await lookups.byId(id, subject)), id };
     const source = await lookups.sourceOf(found, subject);
@@ -122,16 +122,16 @@ export class Serializer {
    */
   #refresh(topic: string, old: WriterSchema): void {
     const outages = (old.refreshOutages ??= new OutageLog(this.#parts.settings.logger));
-    const subject = `Refreshing subject ${old.subject}`;
+    const operation = `Refreshing subject ${old.subject}`;
 
     old.isExpired = false;
-    this.#select(topic).then(
+    this.#selectSchema(topic).then(
       (latest) => {
-        outages.recovered(subject);
+        outages.recovered(operation);
         this.#byTopic.set(topic, latest);
       },
       (error: unknown) => {
-        outages.failed(subject, `Cannot refresh subject ${old.subject}. ${messageOf(error)}`);
+        outages.failed(operation, `Cannot refresh subject ${old.subject}. ${messageOf(error)}`);
         this.#expireLater(old);
       },
     );

@@ -20,24 +20,24 @@ export async function synchronousSerde(
   // A fixed subject belongs to the application's topic, and must not gain versions from a store.
   const settings = { ...parts.settings, subject: undefined };
   const serializer = new Serializer({ ...parts, settings }, isKey ? "key" : "value");
-  const writerSchema = await serializer.identify(serializer.subjectOf(topic));
+  const writerSchema = await serializer.registerOrLookUp(serializer.subjectOf(topic));
   const deserializer = new Deserializer(parts, writerSchema.subject);
   const decodeOwn = await deserializer.decoderOf(readSchemaId(writerSchema.prefix));
 
   // A key must keep the bytes that it has in other topics, or joins would not be co-partitioned.
-  const isBare = isKey && writerSchema.header !== undefined;
+  const omitsPrefix = isKey && writerSchema.header !== undefined;
   const schema = {
     ...writerSchema,
     header: undefined,
-    prefix: isBare ? NO_PREFIX : writerSchema.prefix,
+    prefix: omitsPrefix ? NO_PREFIX : writerSchema.prefix,
   };
-  if (!isBare) await preload(parts, deserializer, writerSchema.subject);
+  if (!omitsPrefix) await preload(parts, deserializer, writerSchema.subject);
 
   return {
     serialize: (value, to) => write(schema, value, to),
-    deserialize: isBare
+    deserialize: omitsPrefix
       ? (bytes) => decodeOwn(bytes, writerSchema.header)
-      : withoutWaiting(parts, deserializer),
+      : nonBlockingDeserialize(parts, deserializer),
   };
 }
 
@@ -59,7 +59,7 @@ async function preload(
 }
 
 /** Fetches an uncached schema, as in a rolling upgrade, and throws a retriable error meanwhile. */
-function withoutWaiting(
+function nonBlockingDeserialize(
   { settings }: SerdeParts,
   deserializer: Deserializer,
 ): (bytes: Buffer) => unknown {

@@ -4,7 +4,7 @@ import type { SchemaRegistryClient } from "../client/schema-registry-client.ts";
 import type { AvroInput, AvroOutput } from "./avro/avro-inference.ts";
 import type { JsonSchemaInput, JsonSchemaOutput } from "./json/json-inference.ts";
 import { typedJsonFormat } from "./json/typed-json-codec.ts";
-import { offlineFormsOf, withOfflineForms } from "./offline-serde.ts";
+import { offlineSerdesOf, withOfflineSerdes } from "./offline-serde.ts";
 import type { GeneratedMessageSchema, ProtobufInput } from "./protobuf/protobuf-inference.ts";
 import { registrySerde } from "./registry-serde.ts";
 import type { SchemaOptions, SchemaReference } from "./serde-options.ts";
@@ -44,9 +44,9 @@ export function typedJsonSchema<const Schema extends object>(
     throw invalidOption("schema", "typedJsonSchema requires an object. For text, use jsonSchema.");
   const serdeFor = (use: "topic" | "state"): Serde<never> =>
     registrySerde(registry, typedJsonFormat(options.schema, use), options);
-  return withOfflineForms<Serde<never>>(
+  return withOfflineSerdes<Serde<never>>(
     { ...serdeFor("topic"), synchronous: (target) => serdeFor("state").synchronous!(target) },
-    (use) => offlineFormsOf(serdeFor(use))(use),
+    (use) => offlineSerdesOf(serdeFor(use))(use),
   );
 }
 

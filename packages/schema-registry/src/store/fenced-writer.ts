@@ -30,10 +30,10 @@ export interface Change<Result> {
 }
 
 /** Computes a change from the current state. May be called several times. */
-export type Decide<Result> = () => Change<Result>;
+export type ComputeChange<Result> = () => Change<Result>;
 
 interface Write<Result> {
-  readonly decide: Decide<Result>;
+  readonly computeChange: ComputeChange<Result>;
   readonly signal: AbortSignal;
   /** The last attempt that reached its commit. */
   sent?: { readonly offset: number; readonly result: Result; isCommitted: boolean };
@@ -57,10 +57,10 @@ export class FencedWriter {
   }
 
   /** Retries until the change is committed or rejected, or until the signal aborts. */
-  async write<Result>(decide: Decide<Result>, signal: AbortSignal): Promise<Result> {
+  async write<Result>(computeChange: ComputeChange<Result>, signal: AbortSignal): Promise<Result> {
     const { runtime, logger } = this.#kafka;
-    const write: Write<Result> = { decide, signal };
-    const subject = `Writing to ${this.#topic}`;
+    const write: Write<Result> = { computeChange, signal };
+    const operation = `Writing to ${this.#topic}`;
     const warnAtMs = runtime.clock.monotonicMs() + WARN_AFTER_MS;
 
     for (let retryIndex = 0; ; retryIndex += 1) {
@@ -70,15 +70,15 @@ export class FencedWriter {
         const outcome = await abortable({ signal }, () => this.#attempt(write));
         if (isTakeover) this.#takeoverMs = runtime.clock.monotonicMs() - startMs;
         if (outcome !== undefined) {
-          this.#outages.recovered(subject);
+          this.#outages.recovered(operation);
           return outcome.result;
         }
       } catch (error) {
         if (isRejection(error) && !signal.aborted) throw error;
         void this.#producer?.close({ timeoutMs: 0 }).catch(() => undefined);
         this.#producer = undefined;
-        if (runtime.clock.monotonicMs() >= warnAtMs && this.#outages.isNew(subject, error))
-          logger.warn(`${subject} failed: ${messageOf(error)}`);
+        if (runtime.clock.monotonicMs() >= warnAtMs && this.#outages.isNew(operation, error))
+          logger.warn(`${operation} failed: ${messageOf(error)}`);
         if (!isRetried(error)) throw error;
       }
       // Gives the other instance time to complete its write, so that a busy instance cannot starve
@@ -122,7 +122,7 @@ export class FencedWriter {
 
     await reader.catchUp();
     const { revision } = reader.state;
-    const { records, result } = write.decide();
+    const { records, result } = write.computeChange();
     if (records.length === 0) return { result };
 
     const sent = await transaction.send(
@@ -134,7 +134,7 @@ export class FencedWriter {
 
     signal.throwIfAborted();
     write.sent = { offset, result, isCommitted: false };
-    reader.watched = write.sent;
+    reader.watchedRecord = write.sent;
     await transaction.commit();
     await this.#replayTo(offset + 1, signal);
     return write.sent.isCommitted ? write.sent : undefined;

@@ -34,10 +34,10 @@ export class RegistryState {
   revision = 0;
   readonly #subjects = new Map<string, Map<number, StoredVersion>>();
   /** Versions by id and by guid. */
-  readonly #holders = new Map<number | string, Set<StoredVersion>>();
+  readonly #versionsById = new Map<number | string, Set<StoredVersion>>();
   readonly #abortedKeys = new Set<string>();
   /** Maps Naru's encoding of a key to the other encodings that other registries have written. */
-  readonly #foreignKeys = new Map<string, Set<string>>();
+  readonly #alternateKeys = new Map<string, Set<string>>();
 
   subjects(): string[] {
     return [...this.#subjects.keys()].sort();
@@ -58,8 +58,8 @@ export class RegistryState {
   }
 
   /** Returns the versions with an id or a guid. */
-  holders(idOrGuid: number | string): StoredVersion[] {
-    return [...(this.#holders.get(idOrGuid) ?? [])];
+  versionsWithId(idOrGuid: number | string): StoredVersion[] {
+    return [...(this.#versionsById.get(idOrGuid) ?? [])];
   }
 
   /** Applies a committed record. Throws if the record is malformed or not supported. */
@@ -75,11 +75,11 @@ export class RegistryState {
     if (keytype === "SCHEMA") this.#replayVersion(key as Required<RecordKey>, value);
     else if (keytype === "CONFIG" || keytype === "MODE") this.#replaySetting(key, value);
     else return value && this.#replayDeletion(key, value);
-    const ownKey = this.#current(key).key;
+    const ownKey = this.#currentRecord(key).key;
     if (ownKey !== record.key)
-      this.#foreignKeys.set(
+      this.#alternateKeys.set(
         ownKey,
-        (this.#foreignKeys.get(ownKey) ?? new Set<string>()).add(record.key),
+        (this.#alternateKeys.get(ownKey) ?? new Set<string>()).add(record.key),
       );
   }
 
@@ -97,16 +97,18 @@ export class RegistryState {
    */
   withRepairs(records: readonly SchemaRecord[]): SchemaRecord[] {
     const repairs = Array.from(this.#abortedKeys, (key) => ({
-      ...this.#current(parseObject(key)),
+      ...this.#currentRecord(parseObject(key)),
       key,
     }));
-    const foreign = records.flatMap(({ key, value }) =>
-      value === null ? Array.from(this.#foreignKeys.get(key) ?? [], (key) => ({ key, value })) : [],
+    const extraTombstones = records.flatMap(({ key, value }) =>
+      value === null
+        ? Array.from(this.#alternateKeys.get(key) ?? [], (key) => ({ key, value }))
+        : [],
     );
-    return [...repairs, ...records, ...foreign];
+    return [...repairs, ...records, ...extraTombstones];
   }
 
-  #current(key: RecordKey): SchemaRecord {
+  #currentRecord(key: RecordKey): SchemaRecord {
     const { keytype, subject } = key;
     if (subject === MAX_ID_SUBJECT) return maxIdRecord(this.maxId);
     if (keytype === "CONFIG") return settingRecord(keytype, subject, this.configs.get(subject));
@@ -120,7 +122,7 @@ export class RegistryState {
   #replayVersion({ subject, version }: Required<RecordKey>, value: object | undefined): void {
     if (value === undefined) return this.#remove({ subject, version });
 
-    const read = {
+    const parsed = {
       schemaType: "AVRO",
       deleted: false,
       ...value,
@@ -128,17 +130,21 @@ export class RegistryState {
       version,
     } as SchemaVersion;
     const isValid =
-      [subject, read.schema].every((text) => typeof text === "string") &&
-      [version, read.id].every(Number.isInteger);
-    if (!isValid || !schemaTypes.includes(read.schemaType))
+      [subject, parsed.schema].every((text) => typeof text === "string") &&
+      [version, parsed.id].every(Number.isInteger);
+    if (!isValid || !schemaTypes.includes(parsed.schemaType))
       throw new Error("the schema record is incomplete or has an unknown type");
 
-    const [holder] = this.#holders.get(read.id) ?? [];
-    if (holder !== undefined && holder.schema !== read.schema)
-      throw new Error(`id ${read.id} already belongs to another schema`);
+    const [existingVersion] = this.#versionsById.get(parsed.id) ?? [];
+    if (existingVersion !== undefined && existingVersion.schema !== parsed.schema)
+      throw new Error(`id ${parsed.id} already belongs to another schema`);
     const guid =
-      read.md5 === undefined ? schemaGuid(read) : uuidOf(Buffer.from(read.md5, "base64"));
-    this.#put({ ...read, references: read.references?.length ? read.references : undefined, guid });
+      parsed.md5 === undefined ? schemaGuid(parsed) : uuidOf(Buffer.from(parsed.md5, "base64"));
+    this.#put({
+      ...parsed,
+      references: parsed.references?.length ? parsed.references : undefined,
+      guid,
+    });
   }
 
   #replaySetting(
@@ -169,7 +175,10 @@ export class RegistryState {
     const versions = this.#subjects.get(stored.subject) ?? new Map<number, StoredVersion>();
     this.#subjects.set(stored.subject, versions.set(stored.version, stored));
     for (const key of identifiersOf(stored))
-      this.#holders.set(key, (this.#holders.get(key) ?? new Set<StoredVersion>()).add(stored));
+      this.#versionsById.set(
+        key,
+        (this.#versionsById.get(key) ?? new Set<StoredVersion>()).add(stored),
+      );
   }
 
   #remove(subjectVersion: { subject: string; version: number }): void {
@@ -179,9 +188,9 @@ export class RegistryState {
     versions.delete(stored.version);
     if (versions.size === 0) this.#subjects.delete(stored.subject);
     for (const key of identifiersOf(stored)) {
-      const holders = this.#holders.get(key)!;
-      holders.delete(stored);
-      if (holders.size === 0) this.#holders.delete(key);
+      const versionsWithId = this.#versionsById.get(key)!;
+      versionsWithId.delete(stored);
+      if (versionsWithId.size === 0) this.#versionsById.delete(key);
     }
   }
 }

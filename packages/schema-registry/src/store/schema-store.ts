@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import { clusterBehind, OutageLog } from "@naru/client/tools";
 import { messageOf, waitAtMost, type Timer } from "@naru/runtime";
 import { isRejection, RegistryError, reject } from "../registry-error.ts";
-import { FencedWriter, type Decide } from "./fenced-writer.ts";
+import { FencedWriter, type ComputeChange } from "./fenced-writer.ts";
 import type { RegistryState } from "./registry-state.ts";
 import { prepareTopic } from "./schemas-topic.ts";
 import { TopicReader } from "./topic-reader.ts";
@@ -61,10 +61,10 @@ export class SchemaStore {
   }
 
   /** Commits a change. A request that is rejected or changes nothing fences no other instance. */
-  async change<Result>(decide: Decide<Result>): Promise<Result> {
+  async change<Result>(computeChange: ComputeChange<Result>): Promise<Result> {
     const { revision, maxId } = this.state;
-    const first = decide();
-    if (first.records.length === 0) return first.result;
+    const initialChange = computeChange();
+    if (initialChange.records.length === 0) return initialChange.result;
     if (this.#writes.size >= QUEUED_WRITES_MAX)
       reject("TOO_MANY_REQUESTS", `${QUEUED_WRITES_MAX} writes are already queued. Retry later.`);
 
@@ -72,14 +72,18 @@ export class SchemaStore {
     const timer = this.#kafka.runtime.clock.schedule(WRITE_TIMEOUT_MS, () =>
       abort.abort(this.#timeoutError()),
     );
-    const current: Decide<Result> = () =>
-      this.state.revision === revision && this.state.maxId === maxId ? first : decide();
-    const written = this.#lastWrite.then(() => this.#writer.write(current, abort.signal));
-    this.#lastWrite = written.catch(() => undefined);
+    const recomputeIfStale: ComputeChange<Result> = () =>
+      this.state.revision === revision && this.state.maxId === maxId
+        ? initialChange
+        : computeChange();
+    const writeResult = this.#lastWrite.then(() =>
+      this.#writer.write(recomputeIfStale, abort.signal),
+    );
+    this.#lastWrite = writeResult.catch(() => undefined);
     this.#writes.add(abort);
 
     try {
-      return await written;
+      return await writeResult;
     } catch (cause) {
       if (isRejection(cause)) throw cause;
       throw new RegistryError(

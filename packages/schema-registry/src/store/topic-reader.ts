@@ -21,11 +21,11 @@ export class TopicReader {
   /** The next offset to replay. */
   position: number;
   /** The record whose outcome the writer needs. `isCommitted` is set when it is replayed. */
-  watched: { readonly offset: number; isCommitted: boolean } | undefined;
+  watchedRecord: { readonly offset: number; isCommitted: boolean } | undefined;
   readonly #cluster: Cluster;
   readonly #topic: string;
-  #current: Promise<unknown> = Promise.resolve();
-  #next: Promise<void> | undefined;
+  #currentCatchUp: Promise<unknown> = Promise.resolve();
+  #queuedCatchUp: Promise<void> | undefined;
   #topicId: string | undefined;
   #confirmedEpoch = 0;
   #skippedCount = 0;
@@ -38,13 +38,13 @@ export class TopicReader {
 
   /** Replays all records that were stable at the time of the call. Callers share fetches. */
   catchUp(): Promise<void> {
-    this.#next ??= this.#current.then(async () => {
-      this.#next = undefined;
+    this.#queuedCatchUp ??= this.#currentCatchUp.then(async () => {
+      this.#queuedCatchUp = undefined;
       const end = await this.#replayNext();
       while (this.position < end) await this.#replayNext();
     });
-    this.#current = this.#next.catch(() => undefined);
-    return this.#next;
+    this.#currentCatchUp = this.#queuedCatchUp.catch(() => undefined);
+    return this.#queuedCatchUp;
   }
 
   /** Replays one fetch response, and returns the last stable offset. */
@@ -67,7 +67,7 @@ export class TopicReader {
   #replay(batch: RecordBatch, { isAborted }: { isAborted: boolean }): void {
     for (const { offset, key, value } of readRecords(batch)) {
       if (offset < this.position || key === null) continue;
-      if (offset === this.watched?.offset) this.watched.isCommitted = !isAborted;
+      if (offset === this.watchedRecord?.offset) this.watchedRecord.isCommitted = !isAborted;
       const record = { key: utf8.decode(key), value: value && utf8.decode(value) };
       try {
         if (isAborted) this.state.replayAborted(record);

@@ -23,14 +23,15 @@ export class Declarations {
     { key, name, side, doc }: { key: unknown; name: string; side: Side; doc?: string | undefined },
     define: () => string,
   ): string {
-    const known = this.#namesByKey[side].get(key);
-    if (known !== undefined) return known;
-    let unique = typeName(name, side);
-    for (let count = 2; this.#names.has(unique); count += 1) unique = typeName(name + count, side);
-    this.#names.add(unique);
-    this.#namesByKey[side].set(key, unique);
-    this.#printers.push(() => `${comment(doc)}export type ${unique} = ${define()};`);
-    return unique;
+    const existingName = this.#namesByKey[side].get(key);
+    if (existingName !== undefined) return existingName;
+    let uniqueName = typeName(name, side);
+    for (let count = 2; this.#names.has(uniqueName); count += 1)
+      uniqueName = typeName(name + count, side);
+    this.#names.add(uniqueName);
+    this.#namesByKey[side].set(key, uniqueName);
+    this.#printers.push(() => `${comment(doc)}export type ${uniqueName} = ${define()};`);
+    return uniqueName;
   }
 
   /** Gives a type another name, unless it has that name already. */
@@ -47,21 +48,21 @@ export class Declarations {
   }
 }
 
-/** Prints an object type. `others` is the type of its index signature. */
-export function objectType(properties: readonly Property[], others?: string): string {
+/** Prints an object type. `indexType` is the type of its index signature. */
+export function objectType(properties: readonly Property[], indexType?: string): string {
   if (properties.length === 0)
-    return others === undefined ? "object" : `{ [key: string]: ${others} }`;
+    return indexType === undefined ? "object" : `{ [key: string]: ${indexType} }`;
   const members = properties.map(({ name, type, isOptional, doc }) => {
     const key = /^[a-z_$][\w$]*$/i.test(name) ? name : JSON.stringify(name);
     return `${comment(doc)}${key}${isOptional ? `?: ${type} | undefined` : `: ${type}`};`;
   });
-  if (others !== undefined) members.push(`[key: string]: ${others};`);
+  if (indexType !== undefined) members.push(`[key: string]: ${indexType};`);
   return `{\n  ${members.join("\n").replaceAll("\n", "\n  ")}\n}`;
 }
 
 /** Prints an array type. A producer may pass a read-only array. */
 export function arrayType(item: string, side: Side): string {
-  return `${side === "input" ? "readonly " : ""}${operand(item)}[]`;
+  return `${side === "input" ? "readonly " : ""}${parenthesize(item)}[]`;
 }
 
 /** Prints a union without repeated members. */
@@ -72,11 +73,11 @@ export function unionType(members: readonly string[]): string {
 /** Prints an intersection of the members that constrain a value. */
 export function intersectionType(members: readonly (string | undefined)[]): string {
   const parts = members.filter((part): part is string => part !== undefined && part !== "unknown");
-  return parts.length > 1 ? parts.map(operand).join(" & ") : (parts[0] ?? "unknown");
+  return parts.length > 1 ? parts.map(parenthesize).join(" & ") : (parts[0] ?? "unknown");
 }
 
 /** Adds parentheses if an operator could otherwise apply to only a part of the type. */
-function operand(type: string): string {
+function parenthesize(type: string): string {
   return /^readonly |^\S.*[|&]/m.test(type) ? `(${type})` : type;
 }
 

@@ -121,8 +121,8 @@ function propertiesType(schema: Keywords, resolve: Resolve): string {
       additionalProperties || patterns.length > 0 ? "unknown" : undefined,
     );
 
-  const others = [...patterns, additionalProperties ?? true];
-  return objectType([], unionType(others.map((each) => typeOf(each, resolve))));
+  const indexSchemas = [...patterns, additionalProperties ?? true];
+  return objectType([], unionType(indexSchemas.map((each) => typeOf(each, resolve))));
 }
 
 function itemsType(
@@ -133,7 +133,7 @@ function itemsType(
   if (prefixItems === undefined) return rest;
   const elements = prefixItems.map((item) => typeOf(item, resolve));
   // TypeScript rejects some recursive types in an optional element, so each length is listed.
-  const shorter = elements.map((_, length) => elements.slice(0, length)).slice(minItems);
-  const longest = items === false ? elements : [...elements, `...${rest}`];
-  return unionType([...shorter, longest].map((each) => `[${each.join(", ")}]`));
+  const shorterTuples = elements.map((_, length) => elements.slice(0, length)).slice(minItems);
+  const longestTuple = items === false ? elements : [...elements, `...${rest}`];
+  return unionType([...shorterTuples, longestTuple].map((each) => `[${each.join(", ")}]`));
 }

@@ -65,7 +65,7 @@ async function registerGraph(
   for (let left = random.between(3, 6); left > 0; left -= 1) {
     const directory = left === 1 ? "" : random.pick(["", "a/", "a/b/", "c/"]);
     const name = nameOf(`${directory}T${random.below(1e9)}`);
-    const used = random.some(nodes, Math.min(nodes.length, random.between(1, 3)));
+    const used = random.sample(nodes, Math.min(nodes.length, random.between(1, 3)));
     const references = used.map((to) => ({
       name: refOf(name, to.name),
       subject: to.name,
@@ -78,7 +78,7 @@ async function registerGraph(
     await registry.request("POST", `/subjects/${encodeURIComponent(name)}/versions`, {
       schemaType,
       schema: JSON.stringify(schema),
-      references: random.some(references, references.length),
+      references: random.sample(references, references.length),
     });
     const value = { ...members(used.map((each) => each.value)), shared: { n: left } };
     nodes.push({
@@ -98,7 +98,7 @@ for (const type of ["AVRO", "JSON"] as const) {
       const random = new SeededRandom(seed);
       const nodes = await registerGraph(type, random);
       const { name, schema, value, invalid } = nodes.pop()!;
-      const references = random.some(nodes, nodes.length);
+      const references = random.sample(nodes, nodes.length);
       const context = contextOf(name);
       const serdes = [{ subject: name }, { schema, references }].map((options) =>
         create(registry, { ...options, jsonFailInvalidSchema: true }),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RestClient, SchemaLookups } from "@naru/schema-registry/tools";
-import { record, registryTest, type SimulatedRegistry } from "./simulated-registry.ts";
+import { avroRecordBody, registryTest, type SimulatedRegistry } from "./simulated-registry.ts";
 
 /** Registers a JSON Schema with references to subjects, and returns the error message. */
 async function register(
@@ -37,8 +37,8 @@ registryTest("references are limited to 500 schemas and 4,000,000 characters", a
 registryTest("a subject has at most 1,000 characters, and a type name 512", async (r) => {
   assert.equal(await register(r, "s".repeat(1_000)), "");
   assert.match(await register(r, "s".repeat(1_001)), /1000/);
-  await r.expect("POST /subjects/a/versions", { version: 1 }, record("R".repeat(512)));
-  await r.rejects("POST /subjects/b/versions", 42201, record("R".repeat(513)));
+  await r.expect("POST /subjects/a/versions", { version: 1 }, avroRecordBody("R".repeat(512)));
+  await r.rejects("POST /subjects/b/versions", 42201, avroRecordBody("R".repeat(513)));
 });
 
 test("a cache evicts its oldest entry beyond maxSchemasPerSubject", async () => {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { record, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
+import { avroRecordBody, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
 
 const REGISTER = "POST /subjects/s/versions";
-const [first, second] = [record("R", "a", "b"), record("R", "a")];
+const [first, second] = [avroRecordBody("R", "a", "b"), avroRecordBody("R", "a")];
 
 registryTest("a schema has one id under every subject, regardless of whitespace", async (r) => {
   await r.expect(REGISTER, { id: 1, version: 1 }, first);
@@ -20,7 +20,7 @@ registryTest("a schema has one id under every subject, regardless of whitespace"
   await r.expect("GET /subjects/s/versions/-1/schema", { name: "R" });
   const { guid } = await r.send("POST /subjects/s", first);
   await r.expect(`GET /schemas/guids/${String(guid)}`, first);
-  await r.rejects("POST /subjects/s", 40403, record("Other"));
+  await r.rejects("POST /subjects/s", 40403, avroRecordBody("Other"));
   await r.rejects("POST /subjects/none", 40401, first);
   await r.rejects("GET /subjects/s/versions/3", 40402);
   await r.rejects("GET /subjects/s/versions/0", 42202);
@@ -153,9 +153,9 @@ registryTest("normalization, aliases and validation follow the configuration", a
     json({ title: "t", type: "object" }),
   );
   await r.expect(REGISTER, { id: 2 }, json({ properties: { a: { type: "string" } } }));
-  await r.rejects("POST /subjects/old/versions", 42201, record("a-b"));
+  await r.rejects("POST /subjects/old/versions", 42201, avroRecordBody("a-b"));
   await r.expect("PUT /config/old", {}, { validateNewSchemas: false });
-  await r.expect("POST /subjects/old/versions", { id: 3 }, record("a-b"));
+  await r.expect("POST /subjects/old/versions", { id: 3 }, avroRecordBody("a-b"));
 });
 
 registryTest(
@@ -242,7 +242,7 @@ registryTest("invalid, oversized and unsupported requests are rejected", async (
     await r.rejects(REGISTER, 42201, { ...first, ...field });
   await r.rejects(REGISTER, 400, [first]);
   for (const length of [999_990, 3_000_000])
-    await r.rejects(REGISTER, 42209, record("R", "a".repeat(length - 70)));
+    await r.rejects(REGISTER, 42209, avroRecordBody("R", "a".repeat(length - 70)));
   for (const subject of [":.prod:s", "__GLOBAL", "a%00"])
     await r.rejects(`POST /subjects/${subject}/versions`, 42208, first);
   await r.rejects("PUT /config", 42203, { compatibility: "SIDEWAYS" });
@@ -316,7 +316,7 @@ registryTest("a subject inherits each global setting that it does not override",
   await r.expect("PUT /config/s", {}, own);
   assert.deepEqual(await r.send("GET /config/s"), own);
   assert.deepEqual(await r.send("GET /config/s?defaultToGlobal=true"), { ...global, ...own });
-  await r.expect(REGISTER, { id: 1 }, record("invalid-name"));
+  await r.expect(REGISTER, { id: 1 }, avroRecordBody("invalid-name"));
   await r.expect("PUT /config", {}, { compatibility: "FORWARD" });
   await r.expect("PUT /config/other", {}, { normalize: false });
   await r.expect("GET /config/other", { compatibilityLevel: "FORWARD" });

@@ -5,13 +5,13 @@ import { bySize } from "@naru/harness/test-size";
 import { RegistryState } from "../../src/store/registry-state.ts";
 import { versionRecord, type SchemaRecord } from "../../src/store/schema-records.ts";
 import { SchemaStore } from "../../src/store/schema-store.ts";
-import { record, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
+import { avroRecordBody, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
 
 const topic = "_schemas";
 const REGISTER = "POST /subjects/s/versions";
 const stored = (subject: string, id: number): SchemaRecord =>
   versionRecord({
-    ...record(subject),
+    ...avroRecordBody(subject),
     schemaType: "AVRO",
     subject,
     version: 1,
@@ -76,7 +76,7 @@ registryTest(
     await r.expect("GET /config", { compatibilityLevel: "FULL" });
     await r.expect("GET /subjects", ["a"]);
     await r.expect("GET /subjects?deleted=true", ["a", "b"]);
-    await r.expect(REGISTER, { id: 4 }, record("R"));
+    await r.expect(REGISTER, { id: 4 }, avroRecordBody("R"));
   },
 );
 
@@ -101,7 +101,7 @@ registryTest("a write fences a stalled writer and undoes its uncommitted records
     .beginTransaction();
   await stalled.send({ ...stored("lost", 1), topic });
   await r.rejects("GET /schemas/ids/1", 40403);
-  await r.expect(REGISTER, { id: 2 }, record("R"));
+  await r.expect(REGISTER, { id: 2 }, avroRecordBody("R"));
   await assert.rejects(stalled.commit(), { code: "PRODUCER_FENCED" });
   assert.deepEqual(replayed(await readUncommitted(r.kafka)).subjects(), ["s"]);
 });
@@ -109,7 +109,7 @@ registryTest("a write fences a stalled writer and undoes its uncommitted records
 registryTest("a write is recomputed if earlier records become visible late", async (r) => {
   const earlier = await r.kafka.producer({ transactionalId: "other" }).beginTransaction();
   await earlier.send({ ...stored("a", 1), topic });
-  const registering = r.expect(REGISTER, { id: 2 }, record("R"));
+  const registering = r.expect(REGISTER, { id: 2 }, avroRecordBody("R"));
   await r.kafka.runtime.clock.after(5_000);
   await earlier.commit();
   await registering;
@@ -118,15 +118,15 @@ registryTest("a write is recomputed if earlier records become visible late", asy
 registryTest(
   "without Kafka, known schemas are served and unknown ones are a server error",
   async (r, cluster) => {
-    await r.expect(REGISTER, {}, record("R", "a"));
+    await r.expect(REGISTER, {}, avroRecordBody("R", "a"));
     cluster.disconnect(["clients"], [1]);
-    await r.expect("GET /schemas/ids/1", record("R", "a"));
+    await r.expect("GET /schemas/ids/1", avroRecordBody("R", "a"));
     await r.rejects("GET /schemas/ids/2", 50001);
-    await r.rejects(REGISTER, 50002, record("R"));
+    await r.rejects(REGISTER, 50002, avroRecordBody("R"));
     await cluster.heal();
     await r.kafka.runtime.clock.after(60_000);
     await r.rejects("GET /schemas/ids/9", 40403);
-    await r.expect(REGISTER, { version: 2 }, record("R"));
+    await r.expect(REGISTER, { version: 2 }, avroRecordBody("R"));
   },
 );
 
@@ -148,7 +148,7 @@ registryTest("the ids of skipped records are not reused", async (r) => {
   for (const [index, each] of skipped.entries()) {
     const id = 10 * (index + 1);
     await r.kafka.producer().send({ ...each, topic });
-    await r.expect(`POST /subjects/s${id}/versions`, { id: id + 1 }, record(`R${id}`));
+    await r.expect(`POST /subjects/s${id}/versions`, { id: id + 1 }, avroRecordBody(`R${id}`));
     await r.rejects(`GET /schemas/ids/${id}`, 40403);
   }
 });
@@ -160,12 +160,12 @@ registryTest("the GUID is stored if earlier releases would compute a different o
 });
 
 registryTest("an instance stops writing if its topic is recreated", async (r, cluster) => {
-  await r.expect(REGISTER, {}, record("R", "a"));
+  await r.expect(REGISTER, {}, avroRecordBody("R", "a"));
   await r.kafka.admin().deleteTopic(topic);
   await r.kafka.runtime.clock.after(2_000);
   const other = await SimulatedRegistry.start(cluster, "other");
-  await other.expect(REGISTER, { id: 1 }, record("Other"));
-  await r.rejects(REGISTER, 50001, record("R"));
+  await other.expect(REGISTER, { id: 1 }, avroRecordBody("Other"));
+  await r.rejects(REGISTER, 50001, avroRecordBody("R"));
 });
 
 registryTest("a topic with retention or several partitions is rejected", async (r, cluster) => {
@@ -184,7 +184,7 @@ registryTest(
     await (await cluster.leader(topic, 0)).kill();
     const healed = r.kafka.runtime.clock.after(30_000).then(() => cluster.heal());
     const fresh = await SimulatedRegistry.start(cluster, "fresh");
-    await fresh.expect("GET /schemas/ids/1", record("R"));
+    await fresh.expect("GET /schemas/ids/1", avroRecordBody("R"));
     await healed;
   },
   { brokers: 3 },
@@ -205,7 +205,7 @@ for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3 }
           const name = `R${writer}_${index}`;
           const request = instances[writer % 2]!.send(
             `POST /subjects/${name}/versions`,
-            record(name),
+            avroRecordBody(name),
           );
           const id = (await Promise.race([request, clock.after(5_000)]))?.["id"];
           if (typeof id === "number") acknowledged.push({ name, id });
@@ -226,7 +226,7 @@ for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3 }
       assert.ok(acknowledged.length > 10);
       const fresh = await SimulatedRegistry.start(cluster, "fresh");
       for (const { name, id } of acknowledged)
-        await fresh.expect(`GET /schemas/ids/${id}`, record(name));
+        await fresh.expect(`GET /schemas/ids/${id}`, avroRecordBody(name));
     },
     { brokers: 3, seed },
   );
@@ -239,7 +239,7 @@ for (const [api, error, expected] of [
   registryTest(`a lasting ${api} failure and its recovery are logged`, async (r, cluster) => {
     const { clock } = r.kafka.runtime;
     const fault = cluster.failNext({ api, error, times: Infinity });
-    const response = r.send("POST /subjects/s/versions", record("R"));
+    const response = r.send("POST /subjects/s/versions", avroRecordBody("R"));
     await clock.after(20_000);
     fault.clear();
     await Promise.all([response, clock.after(10_000)]);

@@ -87,7 +87,7 @@ export function registryTest(
 }
 
 /** Returns a request body with an Avro record of `int` fields. */
-export function record(name: string, ...fields: string[]): { schema: string } {
+export function avroRecordBody(name: string, ...fields: string[]): { schema: string } {
   return {
     schema: JSON.stringify({
       type: "record",

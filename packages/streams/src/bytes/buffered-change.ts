@@ -19,7 +19,7 @@ export interface BufferedChange extends Omit<StreamRecord, "key" | "value"> {
 }
 
 export const BUFFERED_CHANGE_HEADERS = recordHeaders([{ key: "v", value: "\x03" }]);
-const AS_PRIOR = -2;
+const SAME_AS_PRIOR_VALUE = -2;
 
 export function encodeBufferedChange(change: BufferedChange, windowEnd: number): Bytes {
   const { timestamp, headers, priorValue, oldValue, newValue } = change;
@@ -35,7 +35,9 @@ export function encodeBufferedChange(change: BufferedChange, windowEnd: number):
         withLengthPrefix(bytesOf(name)) + withLengthPrefix(value && bytesOf(value)),
     ),
     withLengthPrefix(priorValue),
-    oldValue !== null && oldValue === priorValue ? int32(AS_PRIOR) : withLengthPrefix(oldValue),
+    oldValue !== null && oldValue === priorValue
+      ? int32(SAME_AS_PRIOR_VALUE)
+      : withLengthPrefix(oldValue),
     withLengthPrefix(newValue),
     int64(windowEnd),
   ].join("");
@@ -46,15 +48,15 @@ export function decodeBufferedChange(bytes: Bytes): BufferedChange {
   const timestamp = reader.int64();
   const location = {
     offset: reader.int64(),
-    topic: reader.sized() ?? "",
+    topic: reader.lengthPrefixed() ?? "",
     partition: reader.int32(),
   };
   const headers = reader.list(() => {
-    const name = reader.sized() ?? "";
-    const value = reader.sized();
+    const name = reader.lengthPrefixed() ?? "";
+    const value = reader.lengthPrefixed();
     return { key: bufferOf(name).toString(), value: value === null ? null : bufferOf(value) };
   });
-  const priorValue = reader.sized();
+  const priorValue = reader.lengthPrefixed();
   const oldLength = reader.int32();
 
   return {
@@ -62,7 +64,7 @@ export function decodeBufferedChange(bytes: Bytes): BufferedChange {
     headers: recordHeaders(headers),
     origin: location.offset < 0 ? undefined : { ...location, input: undefined },
     priorValue,
-    oldValue: oldLength === AS_PRIOR ? priorValue : reader.sized(oldLength),
-    newValue: reader.sized(),
+    oldValue: oldLength === SAME_AS_PRIOR_VALUE ? priorValue : reader.lengthPrefixed(oldLength),
+    newValue: reader.lengthPrefixed(),
   };
 }

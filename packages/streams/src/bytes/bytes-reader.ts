@@ -5,21 +5,21 @@ import { int32At, int64At, type Bytes } from "./bytes.ts";
  */
 export class BytesReader {
   readonly #bytes: Bytes;
-  #at = 0;
+  #position = 0;
 
   constructor(bytes: Bytes) {
     this.#bytes = bytes;
   }
 
   take(length: number): Bytes {
-    const left = this.#bytes.length - this.#at;
-    if (length < 0 || length > left) {
+    const remaining = this.#bytes.length - this.#position;
+    if (length < 0 || length > remaining) {
       throw new RangeError(
-        `a field at byte ${this.#at} has ${length} bytes, expected 0 to ${left}.`,
+        `a field at byte ${this.#position} has ${length} bytes, expected 0 to ${remaining}.`,
       );
     }
-    this.#at += length;
-    return this.#bytes.slice(this.#at - length, this.#at);
+    this.#position += length;
+    return this.#bytes.slice(this.#position - length, this.#position);
   }
 
   int32(): number {
@@ -30,7 +30,7 @@ export class BytesReader {
     return int64At(this.take(8), 0);
   }
 
-  sized(length = this.int32()): Bytes | null {
+  lengthPrefixed(length = this.int32()): Bytes | null {
     return length === -1 ? null : this.take(length);
   }
 
@@ -39,7 +39,7 @@ export class BytesReader {
    */
   list<Item>(read: () => Item): Item[] {
     const items: Item[] = [];
-    for (let left = this.int32(); left > 0; left -= 1) items.push(read());
+    for (let remaining = this.int32(); remaining > 0; remaining -= 1) items.push(read());
     return items;
   }
 }

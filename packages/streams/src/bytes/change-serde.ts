@@ -10,30 +10,33 @@ import type { Serde } from "@naru/client";
 import { VarintCursor } from "@naru/protocol";
 import type { Change } from "../stream-record.ts";
 import { bufferOf, bytesOf, type Bytes } from "./bytes.ts";
-import { serializeNow, type AnySerde } from "./codec.ts";
+import { serializeSync, type AnySerde } from "./codec.ts";
 import { registerWrapper } from "./prepared-serde.ts";
 
 export function changeSerde(inner: AnySerde): Serde<Change> {
   return registerWrapper<Serde<Change>>(inner, {
     serialize: ({ newValue, oldValue }, to) => {
-      const write = (value: unknown): Bytes => bytesOf(serializeNow(inner, value, to));
+      const write = (value: unknown): Bytes => bytesOf(serializeSync(inner, value, to));
       if (newValue === null) return bufferOf(`${write(oldValue)}\x00`);
-      const added = write(newValue);
-      if (oldValue === null) return bufferOf(`${added}\x01`);
-      return bufferOf(`${unsignedVarint(added.length * 2)}${added}${write(oldValue)}\x02`);
+      const newValueBytes = write(newValue);
+      if (oldValue === null) return bufferOf(`${newValueBytes}\x01`);
+      return bufferOf(
+        `${unsignedVarint(newValueBytes.length * 2)}${newValueBytes}${write(oldValue)}\x02`,
+      );
     },
     deserialize: (bytes, from) => {
       const read = (start: number, end: number): unknown =>
         inner.deserialize(bytes.subarray(start, end), from);
 
-      const form = bytes.at(-1);
-      if (form === 0) return { newValue: null, oldValue: read(0, -1) };
-      if (form === 1) return { newValue: read(0, -1), oldValue: null };
-      if (form !== 2) throw new RangeError(`a table's change ends in ${form}, expected 0, 1 or 2.`);
+      const formatByte = bytes.at(-1);
+      if (formatByte === 0) return { newValue: null, oldValue: read(0, -1) };
+      if (formatByte === 1) return { newValue: read(0, -1), oldValue: null };
+      if (formatByte !== 2)
+        throw new RangeError(`a table's change ends in ${formatByte}, expected 0, 1 or 2.`);
 
       const cursor = new VarintCursor(bytes, 0);
-      const oldAt = cursor.varint() + cursor.position;
-      return { newValue: read(cursor.position, oldAt), oldValue: read(oldAt, -1) };
+      const oldValueStart = cursor.varint() + cursor.position;
+      return { newValue: read(cursor.position, oldValueStart), oldValue: read(oldValueStart, -1) };
     },
   });
 }

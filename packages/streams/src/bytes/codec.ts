@@ -1,6 +1,6 @@
 import { serdes, type Payload, type Serde, type SerdeContext } from "@naru/client";
 import { NO_HEADERS } from "../stream-record.ts";
-import { invalid, serdeFailure } from "../streams-error.ts";
+import { throwInvalidTopology, serdeFailure } from "../streams-error.ts";
 import { bufferOf, bytesOf, int64, int64At, isAscii, type Bytes } from "./bytes.ts";
 import { typedJson } from "./typed-json.ts";
 
@@ -28,13 +28,13 @@ export interface Codec {
 }
 
 /** Creates a codec. Strings and longs, the most common types, bypass the intermediate Buffer. */
-export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Codec {
-  const context = { ...of, headers: NO_HEADERS };
+export function codecOf(serde: AnySerde, baseContext: Omit<SerdeContext, "headers">): Codec {
+  const context = { ...baseContext, headers: NO_HEADERS };
   const encode = (value: unknown): Bytes => {
     try {
-      return bytesOf(serializeNow(serde, value, context));
+      return bytesOf(serializeSync(serde, value, context));
     } catch (error) {
-      throw serdeFailure(of.topic, error);
+      throw serdeFailure(baseContext.topic, error);
     }
   };
 
@@ -42,7 +42,7 @@ export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Cod
     try {
       return serde.deserialize(bufferOf(bytes), context);
     } catch (error) {
-      throw serdeFailure(of.topic, error);
+      throw serdeFailure(baseContext.topic, error);
     }
   };
 
@@ -62,7 +62,7 @@ export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Cod
 /**
  * Serializes synchronously, as stores and repartition topics require. Throws for an async serde.
  */
-export function serializeNow(serde: AnySerde, value: unknown, context: SerdeContext): Payload {
+export function serializeSync(serde: AnySerde, value: unknown, context: SerdeContext): Payload {
   const payload = serde.serialize(value, context);
   if (typeof payload === "string" || ArrayBuffer.isView(payload)) return payload;
   const part = context.isKey ? "key" : "value";
@@ -77,7 +77,7 @@ export function serializeNow(serde: AnySerde, value: unknown, context: SerdeCont
 }
 
 export function rejectAsyncSerde(subject: string, part: keyof Serdes): never {
-  invalid(
+  throwInvalidTopology(
     `${subject}: the ${part} serde is asynchronous, which only source and target topics ` +
       `support. Specify a synchronous serde, such as { ${part}: serdes.json() }, ` +
       "or give a schema registry serde a schema.",

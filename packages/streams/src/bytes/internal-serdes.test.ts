@@ -7,7 +7,7 @@ import { TopologyTestDriver } from "../driver/topology-test-driver.ts";
 import { StreamsBuilder } from "../dsl/streams-builder.ts";
 import { NO_HEADERS } from "../stream-record.ts";
 import type { AnySerde } from "./codec.ts";
-import { inheritedSerdes, namedSerde, warningOfJsonLoss } from "./internal-serdes.ts";
+import { inheritedSerdes, adaptExplicitSerde, withJsonLossWarning } from "./internal-serdes.ts";
 import { typedJson } from "./typed-json.ts";
 
 const context = { topic: "t", isKey: false, headers: NO_HEADERS };
@@ -54,8 +54,11 @@ test("dates required by a topic's schema survive a store, and an explicit serde 
   const dated = parsing((row: { at: Date }) => ({ at: new Date(row.at.getTime()) }));
   const json = '{"at":"1970-01-01T00:00:00.000Z"}';
   assert.deepEqual(stored(dated, json), { at: new Date(0) });
-  assert.equal(namedSerde(dated).serialize({ at: new Date(0) }, context), json);
-  assert.deepEqual(namedSerde(dated).deserialize(Buffer.from(json), context), JSON.parse(json));
+  assert.equal(adaptExplicitSerde(dated).serialize({ at: new Date(0) }, context), json);
+  assert.deepEqual(
+    adaptExplicitSerde(dated).deserialize(Buffer.from(json), context),
+    JSON.parse(json),
+  );
 });
 
 test("storing a schema's output throws if it cannot be restored from JSON, as with a Set", () => {
@@ -73,7 +76,7 @@ test("a previously stored value gets the defaults of a newer schema", () => {
 });
 
 test("an operator's explicit schema validates writes and does not transform stored values", () => {
-  const serde = namedSerde(parsing((text: string) => `${text.trim()}!`));
+  const serde = adaptExplicitSerde(parsing((text: string) => `${text.trim()}!`));
   assert.throws(() => serde.serialize(1, context), /does not match its schema/);
   assert.equal(serde.deserialize(Buffer.from('"a"'), context), "a");
 });
@@ -82,7 +85,7 @@ test("a value that does not survive a JSON round trip is logged once", () => {
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
   const [named, byDefault] = [serdes.json(), typedJson].map((each) =>
-    warningOfJsonLoss(each, logger),
+    withJsonLossWarning(each, logger),
   );
   for (const serde of [named!, named!, byDefault!])
     void serde.serialize({ at: new Date(0) }, context);

@@ -7,14 +7,14 @@
 import { isPlainData, isPlainObject } from "@naru/client/parts";
 import { advise, type Logger } from "@naru/runtime";
 import type { AnySerde, Serdes } from "./codec.ts";
-import { lossIn } from "./json-loss.ts";
+import { describeJsonLoss } from "./json-loss.ts";
 import { preparedSerde } from "./prepared-serde.ts";
 import { typedJson } from "./typed-json.ts";
 
 /** Set by `serdes.json`, in every copy of the client. */
 const JSON_SERDE = Symbol.for("naru.serdes.json");
 
-interface JsonMark {
+interface JsonSerdeInfo {
   readonly hasSchema: boolean;
   readonly lossy?: boolean;
   /** `parse` and `stringify` preserve large integers if the serde does. */
@@ -24,21 +24,21 @@ interface JsonMark {
   readonly forState?: AnySerde;
 }
 
-type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonMark };
+type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonSerdeInfo };
 
 /**
  * Returns the serdes that operators inherit from a source topic, which has validated the record.
  */
 export function inheritedSerdes({ key, value }: Serdes): Serdes {
-  return { key: internal(key, "inherited"), value: internal(value, "inherited") };
+  return { key: toInternalSerde(key, "inherited"), value: toInternalSerde(value, "inherited") };
 }
 
 /** Adapts a serde from an operator's options. Its schema validates each write. */
-export function namedSerde(serde: AnySerde): AnySerde {
-  return internal(serde, "named");
+export function adaptExplicitSerde(serde: AnySerde): AnySerde {
+  return toInternalSerde(serde, "named");
 }
 
-function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
+function toInternalSerde(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
   if (serde.synchronous !== undefined) return preparedSerde(serde);
   const forState = serde[JSON_SERDE]?.forState ?? serde;
   if (serde[JSON_SERDE]?.hasSchema !== true) return forState;
@@ -61,7 +61,7 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
     const text = stringify(value);
     if (isPlainData(value)) return text;
     const part = to.isKey ? "key" : "value";
-    const loss = lossIn(value, deserialize(Buffer.from(text), to), part);
+    const loss = describeJsonLoss(value, deserialize(Buffer.from(text), to), part);
     try {
       return loss === undefined ? text : forState.serialize(value, to);
     } catch (cause) {
@@ -78,11 +78,14 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
  */
 function withTypesOf(parsed: unknown, stored: unknown): unknown {
   if (isPlainObject(parsed) && isPlainObject(stored)) {
-    const kept = Object.entries(stored).map(([key, item]) => [key, withTypesOf(parsed[key], item)]);
+    const storedEntries = Object.entries(stored).map(([key, item]) => [
+      key,
+      withTypesOf(parsed[key], item),
+    ]);
     const added = Object.entries(parsed).filter(
       ([key, item]) => !Object.hasOwn(stored, key) && item !== undefined,
     );
-    return Object.fromEntries([...kept, ...added]);
+    return Object.fromEntries([...storedEntries, ...added]);
   }
 
   if (Array.isArray(parsed) && Array.isArray(stored))
@@ -107,7 +110,7 @@ export function isLossy(serde: MaybeJson): boolean {
 }
 
 /** Wraps a JSON serde so that it warns once about a value that does not survive a round trip. */
-export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
+export function withJsonLossWarning(serde: MaybeJson, logger: Logger): AnySerde {
   if (serde !== typedJson && serde[JSON_SERDE] === undefined) return serde;
   if (isLossy(serde)) return serde;
   let checksLeft = LOSS_CHECK_COUNT_MAX;
@@ -118,7 +121,7 @@ export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
       if (checksLeft === 0 || typeof text !== "string" || isPlainData(value)) return text;
       checksLeft -= 1;
       const part = to.isKey ? "key" : "value";
-      const loss = lossIn(value, serde.deserialize(Buffer.from(text), to), part);
+      const loss = describeJsonLoss(value, serde.deserialize(Buffer.from(text), to), part);
       if (loss === undefined) return text;
       checksLeft = 0;
       advise({ logger }, "NARU_STREAMS_JSON_LOSS", `streams: ${lossMessage(to.topic, loss, part)}`);

@@ -3,13 +3,17 @@ import { isPlainData, isPlainObject } from "@naru/client/parts";
 /**
  * Describes the first part of `value` whose type differs in `restored`: "value.tags[0] is a Set".
  */
-export function lossIn(value: unknown, restored: unknown, path: string): string | undefined {
+export function describeJsonLoss(
+  value: unknown,
+  restored: unknown,
+  path: string,
+): string | undefined {
   if (isPlainData(value ?? null)) return undefined;
   const type = typeOf(value);
   if (type !== typeOf(restored)) return `${path} is ${type}`;
   const [before, after] = [partsOf(value), partsOf(restored)];
   for (const [key, item] of Object.entries(before)) {
-    const loss = lossIn(
+    const loss = describeJsonLoss(
       item,
       after[key],
       Array.isArray(before) ? `${path}[${key}]` : `${path}.${key}`,

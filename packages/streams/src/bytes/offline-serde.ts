@@ -5,9 +5,9 @@ import type { AnySerde } from "./codec.ts";
 const OFFLINE_SERDE = Symbol.for("naru.serdes.offline");
 
 /** A synchronous form of a serde that needs no registry. It serializes only if it has a schema. */
-type OfflineForm = Pick<AnySerde, "deserialize"> & Partial<AnySerde>;
+type OfflineSerde = Pick<AnySerde, "deserialize"> & Partial<AnySerde>;
 type MaybeOffline = AnySerde & {
-  readonly [OFFLINE_SERDE]?: (use: "topic" | "state") => OfflineForm;
+  readonly [OFFLINE_SERDE]?: (use: "topic" | "state") => OfflineSerde;
 };
 
 export interface OfflineOptions {
@@ -21,7 +21,10 @@ export interface OfflineContext extends SerdeContext, OfflineOptions {
 }
 
 /** Returns the form of an asynchronous serde that the test driver can run, if there is one. */
-export function offlineForm(serde: MaybeOffline, use: "topic" | "state"): OfflineForm | undefined {
+export function offlineSerdeOf(
+  serde: MaybeOffline,
+  use: "topic" | "state",
+): OfflineSerde | undefined {
   return serde[OFFLINE_SERDE]?.(use);
 }
 
@@ -30,14 +33,14 @@ export function withOfflineContext(
   serde: AnySerde,
   { skipRegistrySerdes }: OfflineOptions = {},
 ): AnySerde {
-  const offline = (context: SerdeContext): OfflineContext => ({
+  const toOfflineContext = (context: SerdeContext): OfflineContext => ({
     ...context,
     isOffline: true,
     skipRegistrySerdes,
   });
 
   return {
-    serialize: (value, to) => serde.serialize(value, offline(to)),
-    deserialize: (bytes, from) => serde.deserialize(bytes, offline(from)),
+    serialize: (value, to) => serde.serialize(value, toOfflineContext(to)),
+    deserialize: (bytes, from) => serde.deserialize(bytes, toOfflineContext(from)),
   };
 }

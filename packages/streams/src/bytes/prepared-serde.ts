@@ -1,7 +1,7 @@
 import type { SerdeContext } from "@naru/client";
 import { assert } from "@naru/runtime";
 import type { AnySerde } from "./codec.ts";
-import { offlineForm, type OfflineContext } from "./offline-serde.ts";
+import { offlineSerdeOf, type OfflineContext } from "./offline-serde.ts";
 import { typedJson } from "./typed-json.ts";
 
 /** Where a serde is used. For a store restored from a source topic, `internalTopic` differs. */
@@ -22,7 +22,7 @@ export function preparedSerde(serde: AnySerde): AnySerde {
   const values = new Map<string, AnySerde>();
   const serdeFor = ({ topic, isKey, isOffline, skipRegistrySerdes }: OfflineContext): AnySerde => {
     if (skipRegistrySerdes) return jsonFallback;
-    if (isOffline) return { ...jsonFallback, ...offlineForm(serde, "state") };
+    if (isOffline) return { ...jsonFallback, ...offlineSerdeOf(serde, "state") };
 
     const found = (isKey ? keys : values).get(topic);
     assert(found !== undefined, "a serde is prepared for all its topics");

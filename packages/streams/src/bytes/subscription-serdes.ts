@@ -12,7 +12,7 @@ import type { Serde } from "@naru/client";
 import { crc32c } from "@naru/protocol";
 import { BytesReader } from "./bytes-reader.ts";
 import { bufferOf, bytesOf, int32, type Bytes } from "./bytes.ts";
-import { serializeNow, type AnySerde } from "./codec.ts";
+import { serializeSync, type AnySerde } from "./codec.ts";
 import { registerWrapper } from "./prepared-serde.ts";
 
 /** In the order of their codes. "subscribe" gets a response only if the foreign row exists. */
@@ -72,7 +72,7 @@ export const subscriptionSerde: Serde<Subscription> = {
 export function responseSerde(inner: AnySerde): Serde<SubscriptionResponse> {
   return registerWrapper<Serde<SubscriptionResponse>>(inner, {
     serialize({ hash, foreignValue }, to) {
-      const value = foreignValue === null ? "" : bytesOf(serializeNow(inner, foreignValue, to));
+      const value = foreignValue === null ? "" : bytesOf(serializeSync(inner, foreignValue, to));
       return bufferOf(versionByte(0, hash) + (hash ?? "") + value);
     },
     deserialize(bytes, from) {

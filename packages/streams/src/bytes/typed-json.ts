@@ -13,7 +13,7 @@
 import { serdes, type Serde } from "@naru/client";
 import { isPlainData, isPlainObject } from "@naru/client/parts";
 
-const TAGGED = " ";
+const TAGGED_PREFIX = " ";
 
 interface Tag {
   readonly $type: keyof typeof revivers;
@@ -38,7 +38,7 @@ const jsonSerde = serdes.json();
 export const typedJson: Serde<unknown> = {
   serialize: (value) => (isPlainData(value) ? JSON.stringify(value) : stringify(value)),
   deserialize: (bytes, from) =>
-    bytes[0] === TAGGED.charCodeAt(0)
+    bytes[0] === TAGGED_PREFIX.charCodeAt(0)
       ? (JSON.parse(bytes.toString(), revive) as unknown)
       : jsonSerde.deserialize(bytes, from),
 };
@@ -49,12 +49,12 @@ function stringify(value: unknown): string {
   const text = JSON.stringify(
     value,
     function (this: Record<string, unknown>, key, converted: unknown) {
-      const tag = tagOf(this[key]) ?? escaped(converted);
+      const tag = tagOf(this[key]) ?? escapeTypeProperty(converted);
       hasTags ||= tag !== undefined;
       return tag ?? converted;
     },
   );
-  return hasTags ? TAGGED + text : text;
+  return hasTags ? TAGGED_PREFIX + text : text;
 }
 
 function tagOf(value: unknown): Tag | undefined {
@@ -71,7 +71,7 @@ function tagOf(value: unknown): Tag | undefined {
   return { $type: Buffer.isBuffer(value) ? "Buffer" : type, value: base64 };
 }
 
-function escaped(value: unknown): Tag | undefined {
+function escapeTypeProperty(value: unknown): Tag | undefined {
   if (typeof value !== "object" || value === null || !Object.hasOwn(value, "$type"))
     return undefined;
   return { $type: "Object", value: Object.entries(value).filter(([, item]) => item !== undefined) };

@@ -1,6 +1,6 @@
 import type { Serde } from "@naru/client";
 import { bufferOf, bytesOf, int64, int64At, type Bytes } from "./bytes.ts";
-import { serializeNow, type AnySerde } from "./codec.ts";
+import { serializeSync, type AnySerde } from "./codec.ts";
 import { registerWrapper } from "./prepared-serde.ts";
 
 /**
@@ -22,7 +22,7 @@ export interface Windowed<K> {
 export const windowedSerdes = {
   /** Encodes the key followed by the window start in eight bytes. `sizeMs` determines the end. */
   time<K>(inner: Serde<K>, sizeMs: number): Serde<Windowed<K>> {
-    const serde = windowed(
+    const serde = windowedSerde(
       inner,
       8,
       ({ start }) => int64(start),
@@ -32,7 +32,7 @@ export const windowedSerdes = {
   },
   /** Encodes the key followed by the session's end and start, in eight bytes each. */
   session<K>(inner: Serde<K>): Serde<Windowed<K>> {
-    return windowed(
+    return windowedSerde(
       inner,
       16,
       ({ start, end }) => int64(end) + int64(start),
@@ -51,16 +51,16 @@ export function windowSizeMsOf(serde: AnySerde): number | undefined {
   return "windowSizeMs" in serde ? Number(serde.windowSizeMs) : undefined;
 }
 
-function windowed<K>(
+function windowedSerde<K>(
   inner: Serde<K>,
   windowBytes: number,
   write: (window: Window) => Bytes,
   read: (bytes: Bytes) => Window,
 ): Serde<Windowed<K>> & { readonly windowBytes: number } {
-  return registerWrapper<ReturnType<typeof windowed<K>>>(inner, {
+  return registerWrapper<ReturnType<typeof windowedSerde<K>>>(inner, {
     windowBytes,
     serialize: ({ key, window }, to) =>
-      bufferOf(bytesOf(serializeNow(inner, key, to)) + write(window)),
+      bufferOf(bytesOf(serializeSync(inner, key, to)) + write(window)),
     deserialize: (bytes, from) => {
       if (bytes.length < windowBytes) {
         throw new RangeError(

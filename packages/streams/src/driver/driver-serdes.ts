@@ -1,9 +1,9 @@
 import type { SerdeContext } from "@naru/client";
 import { asBuffer } from "../bytes/bytes.ts";
 import { isPromise, type AnySerde } from "../bytes/codec.ts";
-import { offlineForm, withOfflineContext, type OfflineOptions } from "../bytes/offline-serde.ts";
+import { offlineSerdeOf, withOfflineContext, type OfflineOptions } from "../bytes/offline-serde.ts";
 import type { OutputRecord } from "../stream-record.ts";
-import { rejectingJsonLoss } from "./json-check.ts";
+import { withJsonLossCheck } from "./json-check.ts";
 
 /** The values that asynchronous serdes were given, by their bytes or by an empty placeholder. */
 const originals = new WeakMap<Buffer, unknown>();
@@ -15,13 +15,13 @@ export function driverSerde(
   options: OfflineOptions,
 ): AnySerde {
   if (!serde.async)
-    return withOfflineContext(use === "embedded" ? serde : rejectingJsonLoss(serde), options);
+    return withOfflineContext(use === "embedded" ? serde : withJsonLossCheck(serde), options);
 
-  const form = options.skipRegistrySerdes ? undefined : offlineForm(serde, "topic");
+  const offlineSerde = options.skipRegistrySerdes ? undefined : offlineSerdeOf(serde, "topic");
   return {
     serialize: (value, to) =>
-      placeholderFor(value, form?.serialize?.(value, to) as Buffer | undefined),
-    deserialize: (bytes, from) => deserialized(serde, bytes, from, options),
+      placeholderFor(value, offlineSerde?.serialize?.(value, to) as Buffer | undefined),
+    deserialize: (bytes, from) => deserializeOffline(serde, bytes, from, options),
   };
 }
 
@@ -32,7 +32,7 @@ export function bytesOrPlaceholder(payload: OutputRecord["key"], value: unknown)
 }
 
 /** Reads a key or value. It passes through unchanged if its writer or reader cannot run offline. */
-export function deserialized(
+export function deserializeOffline(
   serde: AnySerde,
   bytes: Buffer | null,
   from: SerdeContext,
@@ -40,7 +40,7 @@ export function deserialized(
 ): unknown {
   if (bytes === null) return null;
 
-  const reader = serde.async ? offlineForm(serde, "topic") : withOfflineContext(serde, options);
+  const reader = serde.async ? offlineSerdeOf(serde, "topic") : withOfflineContext(serde, options);
   const passesThrough = originals.has(bytes) && (bytes.length === 0 || reader === undefined);
   return passesThrough ? originals.get(bytes) : (reader ?? serde).deserialize(bytes, from);
 }

@@ -6,18 +6,18 @@ import type { WaitingSteps } from "../state/steps.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { NO_HEADERS, type InputRecord, type OutputRecord } from "../stream-record.ts";
 import { CallSlots } from "../task/call-slots.ts";
 import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
-import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
+import { createStore, zeroMetrics, type TaskHost } from "../task/task-host.ts";
 import { Task } from "../task/task.ts";
 import { subTopologyOf, topicName } from "../topology/plan.ts";
-import { bytesOrPlaceholder, deserialized } from "./driver-serdes.ts";
+import { bytesOrPlaceholder, deserializeOffline } from "./driver-serdes.ts";
 
 /** A record in a topic of the test driver. */
-export interface LoopedRecord {
+export interface DriverRecord {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly timestamp: number;
@@ -36,12 +36,12 @@ export class Loopback {
   readonly task: Task;
   readonly stores = new Map<string, Store>();
   /** Unread output records, by topic. */
-  readonly written = new Map<string, LoopedRecord[]>();
+  readonly written = new Map<string, DriverRecord[]>();
   readonly #offline: OfflineOptions;
-  readonly #sent: OutputRecord[] = [];
+  readonly #pendingOutputs: OutputRecord[] = [];
   readonly #inputs = new Map<string, { readonly serdes: Topic; nextOffset: number }>();
   /** The work that waits for a `mapValuesAsync` call, oldest first. */
-  readonly #unsettled: WaitingSteps[] = [];
+  readonly #pendingWork: WaitingSteps[] = [];
   #awaitedCall: Promise<void> | undefined;
 
   constructor(
@@ -51,22 +51,22 @@ export class Loopback {
     this.#offline = offline;
 
     const { plan, settings } = options;
-    const send = (record: OutputRecord): void => void this.#sent.push(record);
+    const send = (record: OutputRecord): void => void this.#pendingOutputs.push(record);
     this.host = {
       ...options,
       send,
       logger: silentLogger,
-      metrics: noMetrics(),
+      metrics: zeroMetrics(),
       globalStores: new Map(),
       callSlots: new CallSlots(nodeRuntime().clock),
     };
     this.host.callSlots.retries.skipsBackoff = true;
 
-    const marks = new TaskMarks();
+    const offsetMetadata = new TaskOffsetMetadata();
     const open = (spec: StoreSpec): Store => {
       const store = createStore(this.host, {
         spec,
-        marks,
+        marks: offsetMetadata,
         partition: 0,
         storage: new MemoryStorage(),
       });
@@ -92,35 +92,35 @@ export class Loopback {
       id: "0_0",
       subTopology,
       stores: subTopology.stores.map(open),
-      marks,
+      offsetMetadata,
     });
   }
 
   /** Processes a record and all records that result from it. */
-  pipe(topic: string, record: LoopedRecord): void {
+  pipe(topic: string, record: DriverRecord): void {
     if (!this.#inputs.has(topic)) {
       throw new RangeError(
         `The topology does not read topic ${topic}. It reads ${[...this.#inputs.keys()].join(", ")}.`,
       );
     }
-    this.settle(() => this.#append(topic, record));
+    this.settle(() => this.#feedInput(topic, record));
   }
 
   /** Runs `work` and processes all records that result from it, up to the first pending call. */
   settle(work: () => void): void {
-    if (this.#unsettled.push(this.#stepsOf(work)) === 1) this.#resume();
+    if (this.#pendingWork.push(this.#stepsOf(work)) === 1) this.#resume();
   }
 
   /** Completes the work that waits for calls. */
   async settled(): Promise<void> {
-    const alive = this.host.callSlots.clock.keepAlive();
+    const keepAlive = this.host.callSlots.clock.keepAlive();
     try {
-      while (this.#unsettled.length > 0) {
+      while (this.#pendingWork.length > 0) {
         await this.#awaitedCall;
         this.#resume();
       }
     } finally {
-      alive.cancel();
+      keepAlive.cancel();
     }
   }
 
@@ -130,16 +130,16 @@ export class Loopback {
     throw new Error("A mapValuesAsync call is in flight. Call 'await driver.settled()' first.");
   }
 
-  recordsOf(topic: string): LoopedRecord[] {
+  recordsOf(topic: string): DriverRecord[] {
     this.checkSettled();
     return this.written.get(topic) ?? [];
   }
 
   /** Deserializes the key and value of a record with a topic's serdes. */
-  decode(topic: Topic, record: LoopedRecord): { key: unknown; value: unknown } {
+  decode(topic: Topic, record: DriverRecord): { key: unknown; value: unknown } {
     const read = (part: "key" | "value"): unknown => {
       const from = { topic: topic.name, headers: record.headers, isKey: part === "key" };
-      return deserialized(topic[part], record[part], from, this.#offline) ?? null;
+      return deserializeOffline(topic[part], record[part], from, this.#offline) ?? null;
     };
 
     return { key: read("key"), value: read("value") };
@@ -148,15 +148,15 @@ export class Loopback {
   #resume(): void {
     this.#awaitedCall = undefined;
     try {
-      while (this.#unsettled.length > 0 && this.#awaitedCall === undefined) {
-        const step = this.#unsettled[0]!.next();
-        if (step.done === true) this.#unsettled.shift();
+      while (this.#pendingWork.length > 0 && this.#awaitedCall === undefined) {
+        const step = this.#pendingWork[0]!.next();
+        if (step.done === true) this.#pendingWork.shift();
         else this.#awaitedCall = step.value ?? undefined;
       }
     } catch (error) {
-      this.#unsettled.length = 0;
+      this.#pendingWork.length = 0;
       // The pending records include the failure's dead letter.
-      for (const output of this.#sent.splice(0)) this.#keep(output);
+      for (const output of this.#pendingOutputs.splice(0)) this.#storeOutput(output);
       throw error;
     }
   }
@@ -172,29 +172,30 @@ export class Loopback {
 
   *#flush(): WaitingSteps {
     yield* this.task.pipeline.flush({ awaitsCalls: true });
-    for (const output of this.#sent.splice(0)) this.#append(output.topic, this.#keep(output));
+    for (const output of this.#pendingOutputs.splice(0))
+      this.#feedInput(output.topic, this.#storeOutput(output));
   }
 
-  #keep({
+  #storeOutput({
     topic,
     key,
     value,
     timestamp = this.host.nowMs(),
     headers = NO_HEADERS,
     record,
-  }: OutputRecord): LoopedRecord {
-    const looped = {
+  }: OutputRecord): DriverRecord {
+    const driverRecord = {
       key: bytesOrPlaceholder(key, record?.key),
       value: bytesOrPlaceholder(value, record?.value),
       timestamp,
       headers,
     };
     this.written.set(topic, this.recordsOf(topic));
-    this.recordsOf(topic).push(looped);
-    return looped;
+    this.recordsOf(topic).push(driverRecord);
+    return driverRecord;
   }
 
-  #append(topic: string, record: LoopedRecord): void {
+  #feedInput(topic: string, record: DriverRecord): void {
     const target = this.#inputs.get(topic);
     if (target === undefined) return;
 
@@ -205,14 +206,14 @@ export class Loopback {
     const [name, source] = [...this.host.plan.restoredFrom].find(
       ([, { topics }]) => topics[0]!.name === topic,
     )!;
-    const failures = new TaskErrorHandler(this.host, "global");
-    new SourceReader({ source, topic: source.topics[0]!, failures }).restore(
+    const errorHandler = new TaskErrorHandler(this.host, "global");
+    new SourceReader({ source, topic: source.topics[0]!, errorHandler }).restore(
       this.stores.get(name)!,
       input,
     );
   }
 
-  #decodeOrError(topic: Topic, record: LoopedRecord): NonNullable<InputRecord["decoded"]> {
+  #decodeOrError(topic: Topic, record: DriverRecord): NonNullable<InputRecord["decoded"]> {
     try {
       return this.decode(topic, record);
     } catch (error) {

@@ -2,7 +2,7 @@ import type { HeadersInit, Topic } from "@naru/client";
 import { headersOf } from "../bytes/bytes.ts";
 import type { ProcessorRecord } from "../processors/user-processor.ts";
 import { bytesOrPlaceholder, identityOf } from "./driver-serdes.ts";
-import type { Loopback, LoopedRecord } from "./loopback.ts";
+import type { Loopback, DriverRecord } from "./loopback.ts";
 
 /** A record for an input topic. `timestamp` defaults to the input topic's current time. */
 export interface TestRecord<K, V> {
@@ -49,7 +49,7 @@ export class TestInputTopic<K, V> {
 
   /** Processes one record through the topology. */
   pipeRecord({ key = null, value, timestamp, headers: headersInit = [] }: TestRecord<K, V>): void {
-    const plain = {
+    const unserialized = {
       key,
       value,
       timestamp: timestamp ?? this.#timeMs,
@@ -59,12 +59,16 @@ export class TestInputTopic<K, V> {
     const { name } = this.#topic;
     const serialize = (part: "key" | "value") => {
       const serde = this.#loopback.host.wrapSerde(this.#topic[part]);
-      const to = { topic: name, isKey: part === "key", headers: plain.headers };
-      return plain[part] === null
+      const to = { topic: name, isKey: part === "key", headers: unserialized.headers };
+      return unserialized[part] === null
         ? null
-        : bytesOrPlaceholder(serde.serialize(plain[part], to), plain[part]);
+        : bytesOrPlaceholder(serde.serialize(unserialized[part], to), unserialized[part]);
     };
-    this.#loopback.pipe(name, { ...plain, key: serialize("key"), value: serialize("value") });
+    this.#loopback.pipe(name, {
+      ...unserialized,
+      key: serialize("key"),
+      value: serialize("value"),
+    });
   }
 
   /** Processes each record through the topology, in order. */
@@ -94,7 +98,7 @@ export class TestInputTopic<K, V> {
 
   /** Advances the timestamps of later records. Stream time advances with the next record. */
   advanceTime(ms: number): void {
-    this.#timeMs += forward(ms);
+    this.#timeMs += checkTimeStep(ms);
   }
 }
 
@@ -147,10 +151,10 @@ export class TestOutputTopic<K, V> {
   /** Returns the last value of each key. Keys are compared by their serialized bytes. */
   readKeyValuesToMap(): Map<K | null, V | null> {
     const records = this.#queue.splice(0);
-    const last = new Map(
+    const lastByKey = new Map(
       records.map((record) => [identityOf(record.key), this.#deserialize(record)]),
     );
-    return new Map(Array.from(last.values(), ({ key, value }) => [key, value]));
+    return new Map(Array.from(lastByKey.values(), ({ key, value }) => [key, value]));
   }
 
   /** Returns the number of unread records. */
@@ -163,11 +167,11 @@ export class TestOutputTopic<K, V> {
     return this.#queue.length === 0;
   }
 
-  get #queue(): LoopedRecord[] {
+  get #queue(): DriverRecord[] {
     return this.#loopback.recordsOf(this.#topic.name);
   }
 
-  #deserialize(record: LoopedRecord): ProcessorRecord<K | null, V | null> {
+  #deserialize(record: DriverRecord): ProcessorRecord<K | null, V | null> {
     const { timestamp, headers } = record;
     const { key, value } = this.#loopback.decode(this.#topic, record);
     return { key: key as K | null, value: value as V | null, timestamp, headers };
@@ -175,7 +179,7 @@ export class TestOutputTopic<K, V> {
 }
 
 /** Validates that a time step is not negative. */
-export function forward(ms: number): number {
+export function checkTimeStep(ms: number): number {
   if (ms >= 0) return ms;
   throw new RangeError(`Time cannot advance by ${ms} ms, expected 0 or more.`);
 }

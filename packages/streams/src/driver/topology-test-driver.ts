@@ -20,7 +20,7 @@ import type { StreamsMetrics } from "../task/task-host.ts";
 import type { Topology } from "../topology/topology.ts";
 import { driverSerde } from "./driver-serdes.ts";
 import { Loopback } from "./loopback.ts";
-import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
+import { checkTimeStep, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
 
 /** The application's options. `applicationId` defaults to "test". */
 export interface TestDriverOptions extends Partial<StreamsOptions> {
@@ -102,7 +102,7 @@ export class TopologyTestDriver implements Disposable {
    */
   advanceWallClockTime(ms: number): void {
     this.#loopback.checkSettled();
-    this.#nowMs += forward(ms);
+    this.#nowMs += checkTimeStep(ms);
     this.#loopback.settle(() => this.#loopback.task.pipeline.advanceWallClock(this.#nowMs));
   }
 
@@ -195,11 +195,11 @@ export class TopologyTestDriver implements Disposable {
     const { stores } = this.#loopback;
     const store = stores.get(name) ?? unknownStore(name, stores.keys());
 
-    const found = store.options.spec.shape.kind;
-    if (found !== (kind ?? found))
+    const actualKind = store.options.spec.shape.kind;
+    if (actualKind !== (kind ?? actualKind))
       throw new StreamsError(
         "UNKNOWN_STORE",
-        `store ${name}: it is a ${found} store, expected a ${kind} store.`,
+        `store ${name}: it is a ${actualKind} store, expected a ${kind} store.`,
       );
 
     return stateStoreOf(

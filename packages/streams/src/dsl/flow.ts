@@ -1,8 +1,8 @@
 import type { Serdes } from "../bytes/codec.ts";
-import { namedSerde } from "../bytes/internal-serdes.ts";
+import { adaptExplicitSerde } from "../bytes/internal-serdes.ts";
 import type { Lookup, NodeFactory } from "../processors/node-context.ts";
 import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
-import { invalid, throwUnsupported } from "../streams-error.ts";
+import { throwInvalidTopology, throwUnsupported } from "../streams-error.ts";
 import { checkedName, type Graph, type GraphNode } from "../topology/graph.ts";
 import type { ProcessorNode } from "../topology/plan.ts";
 import type { Stored } from "./options.ts";
@@ -44,7 +44,7 @@ export function flowOf(streamOrTable: unknown): StreamFlow | TableFlow {
   const flow = (streamOrTable as { [FLOW]?: StreamFlow | TableFlow } | undefined)?.[FLOW];
   return (
     flow ??
-    invalid(
+    throwInvalidTopology(
       "An operator expected a stream or table. Create one with builder.stream or builder.table.",
     )
   );
@@ -68,11 +68,11 @@ export function addProcessor(
 /** Returns the serdes from the options, falling back to the inherited ones. */
 export function serdesOf(
   overrides: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
-  flowing: Serdes,
+  inherited: Serdes,
 ): Serdes {
   return {
-    key: overrides.key ? namedSerde(overrides.key) : flowing.key,
-    value: overrides.value ? namedSerde(overrides.value) : flowing.value,
+    key: overrides.key ? adaptExplicitSerde(overrides.key) : inherited.key,
+    value: overrides.value ? adaptExplicitSerde(overrides.value) : inherited.value,
   };
 }
 
@@ -100,13 +100,13 @@ export function storeSpec(
   if (String(type) === "versioned")
     throwUnsupported("A versioned store", "A join uses the latest row of a table.");
   if (![undefined, "disk", "memory"].includes(type))
-    invalid(`store ${name}: its type is ${type}, expected disk or memory.`);
+    throwInvalidTopology(`store ${name}: its type is ${type}, expected disk or memory.`);
 
   const spec = { name: checkedName(name), key, value, shape, type, caching, logging };
   if (retentionMs === undefined) return spec;
 
   if (!("retentionMs" in shape))
-    invalid(`store ${name}: retentionMs applies only to windowed stores. Remove it.`);
+    throwInvalidTopology(`store ${name}: retentionMs applies only to windowed stores. Remove it.`);
   return {
     ...spec,
     shape: { ...shape, retentionMs: checkedInteger("retentionMs", retentionMs, shape.retentionMs) },
@@ -115,5 +115,5 @@ export function storeSpec(
 
 export function checkedInteger(name: string, value: number | undefined, min: number): number {
   if (value !== undefined && Number.isSafeInteger(value) && value >= min) return value;
-  return invalid(`${name} is ${value}, expected an integer of at least ${min}.`);
+  return throwInvalidTopology(`${name} is ${value}, expected an integer of at least ${min}.`);
 }

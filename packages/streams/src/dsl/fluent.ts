@@ -1,9 +1,9 @@
 // Implements the interfaces of `kstream.ts`. Each method delegates to an operator.
 import { printRecord } from "../node/machine.ts";
 import type { UserFunction } from "../processors/node-context.ts";
-import { synchronous, type AnySupplier } from "../processors/user-processor.ts";
+import { requireSync, type AnySupplier } from "../processors/user-processor.ts";
 import type { JoinKind } from "../processors/window-join.ts";
-import { invalid, throwUnsupported } from "../streams-error.ts";
+import { throwInvalidTopology, throwUnsupported } from "../streams-error.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { FLOW, flowOf, type AnyStored, type StreamFlow, type TableFlow } from "./flow.ts";
 import { joinOnForeignKey, type ForeignKeyOptions } from "./foreign-key-operator.ts";
@@ -23,7 +23,7 @@ import {
   processWith,
   repartition,
   split,
-  stateless,
+  addStateless,
   to,
   type SerdeOptions,
   type StatelessOperator,
@@ -42,7 +42,7 @@ const transformValues = (): never =>
 export function kstream(flow: StreamFlow): object {
   const statelessMethod =
     (operator: StatelessOperator) => (callback: UserFunction, options?: SerdeOptions) =>
-      kstream(stateless(flow, operator, callback, options));
+      kstream(addStateless(flow, operator, callback, options));
   const join =
     (kind: JoinKind) =>
     (other: unknown, ...rest: unknown[]) =>
@@ -60,9 +60,9 @@ export function kstream(flow: StreamFlow): object {
     flatMapValues: statelessMethod("flatMapValues"),
     peek: statelessMethod("peek"),
     foreach: (action: UserFunction, options?: Named) =>
-      void stateless(flow, "foreach", action, options),
+      void addStateless(flow, "foreach", action, options),
     print({ label = flow.node.name, ...options }: Named & { label?: string } = {}) {
-      stateless(flow, "print", (key, value) => printRecord(label, key, value), options);
+      addStateless(flow, "print", (key, value) => printRecord(label, key, value), options);
     },
     split: (branches: Record<string, UserFunction>, options?: Named) =>
       Object.fromEntries(
@@ -74,7 +74,9 @@ export function kstream(flow: StreamFlow): object {
     to: to.bind(undefined, flow),
     toTable: (options?: AnyStored) => ktable(toTable(flow, options)),
     groupBy: (selector: UserFunction, options?: SerdeOptions) =>
-      groupedStream(groupStream(stateless(flow, "groupBy", selector, options), "groupBy", options)),
+      groupedStream(
+        groupStream(addStateless(flow, "groupBy", selector, options), "groupBy", options),
+      ),
     groupByKey: (options?: SerdeOptions) => groupedStream(groupStream(flow, "groupByKey", options)),
     join: join("join"),
     leftJoin: join("leftJoin"),
@@ -95,7 +97,7 @@ export function ktable(flow: TableFlow): object {
   };
   if (flow.kind === "globalTable") return { isGlobal: true, queryableStoreName, [FLOW]: flow };
 
-  const derived =
+  const derivedTableMethod =
     (operator: "filter" | "filterNot" | "mapValues") =>
     (callback: UserFunction, options?: AnyStored) =>
       ktable(derivedTable(flow, operator, callback, options));
@@ -105,18 +107,18 @@ export function ktable(flow: TableFlow): object {
       ktable(joinAnyTable(flow, kind, requireFlowKind("table", other) as TableFlow, rest));
 
   const methods: Methods<KTable<unknown, unknown>> = {
-    filter: derived("filter"),
-    filterNot: derived("filterNot"),
-    mapValues: derived("mapValues"),
+    filter: derivedTableMethod("filter"),
+    filterNot: derivedTableMethod("filterNot"),
+    mapValues: derivedTableMethod("mapValues"),
     toStream(first?: Named | UserFunction, options: SerdeOptions = {}) {
       if (typeof first !== "function") return kstream(toStream(flow, first));
       const { name: _, ...serdes } = options;
       return kstream(
-        stateless(toStream(flow, options), "selectKey", first as UserFunction, serdes),
+        addStateless(toStream(flow, options), "selectKey", first as UserFunction, serdes),
       );
     },
     groupBy: (selector: UserFunction, options?: SerdeOptions) =>
-      groupedTable(groupTable(flow, synchronous(selector), options)),
+      groupedTable(groupTable(flow, requireSync(selector), options)),
     join: join("join"),
     leftJoin: join("leftJoin"),
     outerJoin: join("outerJoin"),
@@ -132,7 +134,7 @@ function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
     ktable(grouping(call, options, windowing));
 
   return {
-    count: (options?: AnyStored) => table(counting, options),
+    count: (options?: AnyStored) => table(COUNT_CALL, options),
     reduce: (reducer: UserFunction, options?: AnyStored) => table(reduceCall(reducer), options),
     aggregate:
       windowing.shape.kind === "session"
@@ -141,7 +143,7 @@ function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
             adder: UserFunction,
             merger: UserFunction,
             options?: AnyStored,
-          ) => table({ ...aggregateCall(initializer, adder), merge: synchronous(merger) }, options)
+          ) => table({ ...aggregateCall(initializer, adder), merge: requireSync(merger) }, options)
         : (initializer: UserFunction, adder: UserFunction, options?: AnyStored) =>
             table(aggregateCall(initializer, adder), options),
     windowedBy: (windows: Windows) => groupedStream(grouping, windowingOf(windows)),
@@ -155,7 +157,7 @@ function groupedTable(grouping: Grouping): object {
   const table = (call: AggregateCall, options: AnyStored = {}): object =>
     ktable(grouping(call, options, NO_WINDOWS));
   return {
-    count: (options?: AnyStored) => table(counting, options),
+    count: (options?: AnyStored) => table(COUNT_CALL, options),
     reduce: (adder: UserFunction, subtractor: UserFunction, options?: AnyStored) =>
       table({ ...reduceCall(adder), subtract: reduceCall(subtractor).add }, options),
     aggregate: (
@@ -164,11 +166,11 @@ function groupedTable(grouping: Grouping): object {
       subtractor: UserFunction,
       options?: AnyStored,
     ) =>
-      table({ ...aggregateCall(initializer, adder), subtract: synchronous(subtractor) }, options),
+      table({ ...aggregateCall(initializer, adder), subtract: requireSync(subtractor) }, options),
   };
 }
 
-const counting: AggregateCall = {
+const COUNT_CALL: AggregateCall = {
   operator: "count",
   initialize: () => 0,
   add: (_key, _value, count) => Number(count) + 1,
@@ -177,7 +179,7 @@ const counting: AggregateCall = {
 };
 
 function reduceCall(callback: UserFunction): AggregateCall {
-  const reducer = synchronous(callback);
+  const reducer = requireSync(callback);
   const add: UserFunction = (_key, value, sum) =>
     sum === null ? value : (reducer(sum, value) ?? null);
   return {
@@ -189,7 +191,7 @@ function reduceCall(callback: UserFunction): AggregateCall {
 }
 
 function aggregateCall(initializer: UserFunction, adder: UserFunction): AggregateCall {
-  return { operator: "aggregate", initialize: synchronous(initializer), add: synchronous(adder) };
+  return { operator: "aggregate", initialize: requireSync(initializer), add: requireSync(adder) };
 }
 
 function joinAny(
@@ -203,16 +205,16 @@ function joinAny(
     UserFunction,
     JoinOptions?,
   ];
-  const join = { kind, joiner: synchronous(joiner) };
+  const join = { kind, joiner: requireSync(joiner) };
 
   if (other.kind === "stream") return joinStreams(from, other, join, options);
   if (kind === "outerJoin")
-    invalid("outerJoin of a stream got a table, expected a stream. Use leftJoin.");
+    throwInvalidTopology("outerJoin of a stream got a table, expected a stream. Use leftJoin.");
   if (other.kind === "table") return joinTable(from, other, join, options);
   return joinGlobalTable(
     from,
     other,
-    { ...join, keySelector: synchronous(rest[0] as UserFunction) },
+    { ...join, keySelector: requireSync(rest[0] as UserFunction) },
     options,
   );
 }
@@ -225,9 +227,9 @@ function joinAnyTable(
 ): TableFlow {
   const hasForeignKey = typeof rest[1] === "function";
   const [joiner, options] = rest.slice(hasForeignKey ? 1 : 0) as [UserFunction, ForeignKeyOptions?];
-  const join = { kind, joiner: synchronous(joiner) };
+  const join = { kind, joiner: requireSync(joiner) };
   if (!hasForeignKey) return joinTables(left, right, join, options);
-  const extractor = synchronous(rest[0] as UserFunction);
+  const extractor = requireSync(rest[0] as UserFunction);
   return joinOnForeignKey(left, right, { ...join, extractor }, options);
 }
 
@@ -235,5 +237,5 @@ function requireFlowKind(kind: "stream" | "table", streamOrTable: unknown): Stre
   const flow = flowOf(streamOrTable);
   return flow.kind === kind
     ? flow
-    : invalid(`${flow.node.name} is a ${flow.kind}, expected a ${kind}.`);
+    : throwInvalidTopology(`${flow.node.name} is a ${flow.kind}, expected a ${kind}.`);
 }

@@ -8,11 +8,11 @@ import {
 } from "../processors/foreign-key-join.ts";
 import type { UserFunction } from "../processors/node-context.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { invalid } from "../streams-error.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 import type { Graph } from "../topology/graph.ts";
 import type { Plan, SinkNode } from "../topology/plan.ts";
 import { serdesOf, storeNameOf, storeSpec, type AnyStored, type TableFlow } from "./flow.ts";
-import { storedTable, writeTableSource } from "./table-operators.ts";
+import { materializedTable, writeTableSource } from "./table-operators.ts";
 
 export type ForeignKeyOptions = AnyStored & { readonly otherPartitioner?: UserFunction<number> };
 type Join = Pick<ForeignKeyJoinOptions, "kind" | "joiner" | "extractor">;
@@ -43,12 +43,12 @@ export function joinOnForeignKey(
   options: ForeignKeyOptions = {},
 ): TableFlow {
   if (join.kind === "outerJoin")
-    invalid("outerJoin does not support a foreign key. Use join or leftJoin.");
+    throwInvalidTopology("outerJoin does not support a foreign key. Use join or leftJoin.");
   right.sendOldValues("must");
   left.sendOldValues("must");
 
   const { graph } = left;
-  const names = namesIn(graph, options.name);
+  const names = generateNames(graph, options.name);
   const writeJoin = joinWriter({ left, right }, join, names, options);
   const serdes = serdesOf(options, { key: left.node.serdes.key, value: defaultJson });
   const store = storeSpec(
@@ -71,7 +71,7 @@ export function joinOnForeignKey(
       writeTableSource({ ...position, parents: [names.resolve] }, names.result, state);
     },
   });
-  return storedTable(graph, node, state, store);
+  return materializedTable(graph, node, state, store);
 }
 
 function joinWriter(
@@ -80,20 +80,20 @@ function joinWriter(
   names: Names,
   { otherPartitioner }: ForeignKeyOptions,
 ): (plan: Plan) => void {
-  const [leftSerdes, other] = [left.node.serdes, right.node.serdes];
+  const [leftSerdes, rightSerdes] = [left.node.serdes, right.node.serdes];
   const subscriptions = {
     name: `${names.subscriptions}-topic`,
-    key: other.key,
+    key: rightSerdes.key,
     value: subscriptionSerde,
   };
   const responses = {
     name: `${names.responses}-topic`,
     key: leftSerdes.key,
-    value: responseSerde(other.value),
+    value: responseSerde(rightSerdes.value),
   };
   const serdes = {
     primaryKey: { serde: leftSerdes.key, topic: `${subscriptions.name}-pk`, isKey: true },
-    foreignKey: { serde: other.key, topic: `${subscriptions.name}-fk`, isKey: true },
+    foreignKey: { serde: rightSerdes.key, topic: `${subscriptions.name}-fk`, isKey: true },
     leftValue: { serde: leftSerdes.value, topic: `${subscriptions.name}-vh`, isKey: false },
   };
   const store: StoreSpec = {
@@ -143,7 +143,7 @@ function addTopic(
   plan.add({ kind: "source", name: sourceName, topics: [topic], isInternal: true });
 }
 
-function namesIn(graph: Graph, customName: string | undefined): Names {
+function generateNames(graph: Graph, customName: string | undefined): Names {
   const entries = Object.entries(NAMES).map(([part, [prefix, suffix]]) => [
     part,
     graph.name(`KTABLE-${prefix}`, customName, `-${suffix}`),

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "../node/machine.ts";
 import { aggregateTable, type Aggregation } from "../processors/aggregates.ts";
 import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { derive, type Change } from "../stream-record.ts";
+import { deriveRecord, type Change } from "../stream-record.ts";
 import type { Graph, GraphNode } from "../topology/graph.ts";
 import {
   addProcessor,
@@ -18,7 +18,7 @@ import {
   type TableFlow,
 } from "./flow.ts";
 import { NEW_SERDES, newRepartition, type SerdeOptions } from "./stream-operators.ts";
-import { storedTable, tableStore } from "./table-operators.ts";
+import { materializedTable, tableStore } from "./table-operators.ts";
 import { NO_WINDOWS, type Windowing } from "./windowing.ts";
 
 export interface AggregateCall extends Aggregation {
@@ -37,7 +37,7 @@ export function groupStream(
 ): Grouping {
   const { graph } = from;
   const serdes = serdesOf(grouped, from.node.serdes);
-  let shared: GraphNode | undefined;
+  let sharedRepartition: GraphNode | undefined;
 
   return (call, options, windowing) => {
     const prefix = call.operator === "reduce" ? "KSTREAM-REDUCE" : "KSTREAM-AGGREGATE";
@@ -56,7 +56,10 @@ export function groupStream(
     let parent = from.node;
     if (from.needsRepartition) {
       const repartition = newRepartition(from, grouped.name ?? storeName, { operator, serdes });
-      parent = addAgain(graph, grouped.name === undefined ? repartition : (shared ??= repartition));
+      parent = addOrMoveToEnd(
+        graph,
+        grouped.name === undefined ? repartition : (sharedRepartition ??= repartition),
+      );
     }
     return addAggregation(graph, { name, parent, store }, call, windowing);
   };
@@ -78,7 +81,7 @@ export function groupTable(
   if (serdes.value.async) rejectAsyncSerde(select.name, "value");
   from.sendOldValues("must");
 
-  let shared: GraphNode | undefined;
+  let sharedRepartition: GraphNode | undefined;
   return (call, options) => {
     const store = storeSpec(
       graph.storeName("KTABLE-AGGREGATE", storeNameOf(options)),
@@ -109,9 +112,9 @@ export function groupTable(
       },
     };
 
-    const parent = addAgain(
+    const parent = addOrMoveToEnd(
       graph,
-      grouped.name === undefined ? repartition : (shared ??= repartition),
+      grouped.name === undefined ? repartition : (sharedRepartition ??= repartition),
     );
     return addAggregation(graph, { name, parent, store }, call, {
       ...NO_WINDOWS,
@@ -121,7 +124,7 @@ export function groupTable(
 }
 
 /** Java places a shared repartition at its last use, which determines sub-topology numbering. */
-function addAgain(graph: Graph, node: GraphNode): GraphNode {
+function addOrMoveToEnd(graph: Graph, node: GraphNode): GraphNode {
   graph.nodes.delete(node);
   return graph.add(node);
 }
@@ -143,7 +146,12 @@ function addAggregation(
   };
   const create: NodeFactory = (context) =>
     windowing.aggregate(call, tableStore(context, state), context);
-  return storedTable(graph, addProcessor(graph, node, create, { stores: [store] }), state, store);
+  return materializedTable(
+    graph,
+    addProcessor(graph, node, create, { stores: [store] }),
+    state,
+    store,
+  );
 }
 
 function resultSerdes(
@@ -175,12 +183,13 @@ function regroup(selector: UserFunction): NodeFactory {
       const removed = select(record.key, oldValue);
       if (added && removed && isDeepStrictEqual(added.key, removed.key)) {
         return forward(
-          derive(record, added.key, { newValue: added.value, oldValue: removed.value }),
+          deriveRecord(record, added.key, { newValue: added.value, oldValue: removed.value }),
         );
       }
 
       if (removed)
-        forward(derive(record, removed.key, { newValue: null, oldValue: removed.value }));
-      if (added) forward(derive(record, added.key, { newValue: added.value, oldValue: null }));
+        forward(deriveRecord(record, removed.key, { newValue: null, oldValue: removed.value }));
+      if (added)
+        forward(deriveRecord(record, added.key, { newValue: added.value, oldValue: null }));
     };
 }

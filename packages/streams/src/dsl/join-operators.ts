@@ -24,7 +24,7 @@ import {
   type TableFlow,
 } from "./flow.ts";
 import { newRepartition, streamAt } from "./stream-operators.ts";
-import { storedTable, storesOf, tableOutput } from "./table-operators.ts";
+import { materializedTable, storesOf, tableOutput } from "./table-operators.ts";
 
 export type JoinOptions = AnyStored &
   Partial<Record<"leftValue" | "rightValue", AnySerde>> &
@@ -62,17 +62,19 @@ export function joinStreams(
   };
   const nodes = new WindowJoin({ ...join, reachMs, graceMs, storeNames: names.stores });
 
-  const joined: GraphNode = {
+  const joinNode: GraphNode = {
     ...resultNode(names.merge, kind, [inputs.left.node, inputs.right.node], options),
     write({ plan, isSelfJoin }) {
       plan.joined.push([names.merge]);
-      if (isSelfJoin(joined)) {
-        plan.addProcessor(names.merge, [names.keep.left], nodes.joinWithItself(), [stores.left]);
+      if (isSelfJoin(joinNode)) {
+        plan.addProcessor(names.merge, [names.windowed.left], nodes.joinWithItself(), [
+          stores.left,
+        ]);
         return;
       }
       bothSides((side, otherSide) => {
-        const read = kind === "join" ? [stores[otherSide]] : [stores[otherSide], unmatched];
-        plan.addProcessor(names.join[side], [names.keep[side]], nodes.join(side), read);
+        const readStores = kind === "join" ? [stores[otherSide]] : [stores[otherSide], unmatched];
+        plan.addProcessor(names.join[side], [names.windowed[side]], nodes.join(side), readStores);
       });
       plan.addProcessor(names.merge, [names.join.left, names.join.right], passThrough);
     },
@@ -80,17 +82,17 @@ export function joinStreams(
 
   bothSides((side) =>
     graph.add({
-      name: names.keep[side],
+      name: names.windowed[side],
       operator: kind,
       parents: [inputs[side].node],
       serdes: serdes[side],
       write({ plan, parents, isSelfJoin }) {
-        if (side === "right" && isSelfJoin(joined)) return;
-        plan.addProcessor(names.keep[side], parents, nodes.keep(side), [stores[side]]);
+        if (side === "right" && isSelfJoin(joinNode)) return;
+        plan.addProcessor(names.windowed[side], parents, nodes.storeRecords(side), [stores[side]]);
       },
     }),
   );
-  return streamAt(inputs.left, graph.add(joined));
+  return streamAt(inputs.left, graph.add(joinNode));
 }
 
 export function joinTable(
@@ -209,7 +211,7 @@ export function joinTables(
   return {
     ...(store === undefined
       ? { ...left, node, state, view: () => view }
-      : storedTable(graph, node, state, store)),
+      : materializedTable(graph, node, state, store)),
     sendOldValues: () =>
       (state.sendsOldValues = left.sendOldValues("must") && right.sendOldValues("must")),
   };
@@ -263,28 +265,28 @@ function joinWindowsOf({ withinMs, beforeMs, afterMs, graceMs: grace }: JoinOpti
 function windowJoinNames(graph: Graph, kind: JoinKind, options: JoinOptions) {
   const name = options.name;
   const store = storeNameOf(options);
-  const keep = {
+  const windowed = {
     left: graph.name("KSTREAM-WINDOWED", name, "-this-windowed"),
     right: graph.name("KSTREAM-WINDOWED", name, "-other-windowed"),
   };
 
-  const naming = (generated: string, suffix: string) => (customName: string | undefined) =>
+  const nameWithDefault = (generated: string, suffix: string) => (customName: string | undefined) =>
     customName === undefined ? generated : customName + suffix;
   const left =
     kind === "outerJoin"
-      ? naming(graph.name("KSTREAM-OUTERTHIS"), "-outer-this-join")
-      : naming(graph.name("KSTREAM-JOINTHIS"), "-this-join");
+      ? nameWithDefault(graph.name("KSTREAM-OUTERTHIS"), "-outer-this-join")
+      : nameWithDefault(graph.name("KSTREAM-JOINTHIS"), "-this-join");
   const right =
     kind === "join"
-      ? naming(graph.name("KSTREAM-JOINOTHER"), "-other-join")
-      : naming(graph.name("KSTREAM-OUTEROTHER"), "-outer-other-join");
-  const shared = naming(
+      ? nameWithDefault(graph.name("KSTREAM-JOINOTHER"), "-other-join")
+      : nameWithDefault(graph.name("KSTREAM-OUTEROTHER"), "-outer-other-join");
+  const shared = nameWithDefault(
     `KSTREAM-OUTERSHARED-${left(undefined).slice(-10)}`,
     kind === "outerJoin" ? "-outer-shared-join" : "-left-shared-join",
   );
 
   return {
-    keep,
+    windowed,
     join: { left: left(name), right: right(name) },
     merge: graph.name("KSTREAM-MERGE", name, "-merge"),
     stores: {

@@ -3,12 +3,12 @@ import { defaultJson, type Serdes } from "../bytes/codec.ts";
 import type { NodeFactory, Process, UserFunction } from "../processors/node-context.ts";
 import {
   checkFunction,
-  synchronous,
+  requireSync,
   userProcessor,
   type AnySupplier,
 } from "../processors/user-processor.ts";
-import { derive, type StreamRecord } from "../stream-record.ts";
-import { invalid } from "../streams-error.ts";
+import { deriveRecord, type StreamRecord } from "../stream-record.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 import { checkedName, type GraphNode } from "../topology/graph.ts";
 import { passThrough, repartitionNode, type Repartition } from "../topology/repartition-node.ts";
 import { addProcessor, serdesOf, checkedInteger, type StreamFlow } from "./flow.ts";
@@ -17,7 +17,7 @@ import type { AsyncMapped, Named, Processed } from "./options.ts";
 export type SerdeOptions = Named & Partial<Serdes>;
 type Pair = readonly [key: unknown, value: unknown];
 
-interface Stateless {
+interface StatelessSpec {
   /** The operator's part of Java's node name, such as FILTER in KSTREAM-FILTER-0000000001. */
   readonly prefix: string;
   /** The record fields that the operator replaces, with their default serdes. */
@@ -30,14 +30,14 @@ export const NEW_SERDES: Serdes = { key: builtIn.string, value: defaultJson };
 
 const DEFAULT_CONCURRENCY = 10;
 
-const selectKey: Stateless = {
+const selectKey: StatelessSpec = {
   prefix: "KEY-SELECT",
   outputSerdes: { key: builtIn.string },
   run: (mapper, record, forward) =>
-    forward(derive(record, mapper(record.key, record.value), record.value)),
+    forward(deriveRecord(record, mapper(record.key, record.value), record.value)),
 };
 
-const peek: Stateless = {
+const peek: StatelessSpec = {
   prefix: "PEEK",
   hasEffects: true,
   run(action, record, forward) {
@@ -66,7 +66,7 @@ const statelessOperators = {
     outputSerdes: NEW_SERDES,
     run(mapper, record, forward) {
       const [key, value] = mapper(record.key, record.value) as Pair;
-      forward(derive(record, key, value));
+      forward(deriveRecord(record, key, value));
     },
   },
   flatMap: {
@@ -74,43 +74,43 @@ const statelessOperators = {
     outputSerdes: NEW_SERDES,
     run(mapper, record, forward) {
       for (const [key, value] of mapper(record.key, record.value) as Pair[])
-        forward(derive(record, key, value));
+        forward(deriveRecord(record, key, value));
     },
   },
   mapValues: {
     prefix: "MAPVALUES",
     outputSerdes: { value: defaultJson },
     run: (mapper, record, forward) =>
-      forward(derive(record, record.key, mapper(record.value, record.key))),
+      forward(deriveRecord(record, record.key, mapper(record.value, record.key))),
   },
   flatMapValues: {
     prefix: "FLATMAPVALUES",
     outputSerdes: { value: defaultJson },
     run(mapper, record, forward) {
       for (const value of mapper(record.value, record.key) as unknown[])
-        forward(derive(record, record.key, value));
+        forward(deriveRecord(record, record.key, value));
     },
   },
   peek,
   foreach: { ...peek, prefix: "FOREACH" },
   print: { ...peek, prefix: "PRINTER" },
-} satisfies Record<string, Stateless>;
+} satisfies Record<string, StatelessSpec>;
 
 export type StatelessOperator = keyof typeof statelessOperators;
 
-export function stateless(
+export function addStateless(
   from: StreamFlow,
   operator: StatelessOperator,
   callback: UserFunction,
   options: SerdeOptions = {},
 ): StreamFlow {
-  const { prefix, outputSerdes, hasEffects, run }: Stateless = statelessOperators[operator];
-  const call = synchronous(callback);
+  const { prefix, outputSerdes, hasEffects, run }: StatelessSpec = statelessOperators[operator];
+  const call = requireSync(callback);
   const create: NodeFactory =
     ({ forward }) =>
     (record) =>
       run(call, record, forward);
-  const node = nodeBelow(from, { operator, prefix, outputSerdes }, options);
+  const node = childNode(from, { operator, prefix, outputSerdes }, options);
   return streamAt(
     from,
     addProcessor(from.graph, node, create, { withoutEffects: hasEffects && passThrough }),
@@ -128,13 +128,13 @@ export function mapValuesAsync(
   if (timeoutMs !== undefined) checkedInteger("timeoutMs", timeoutMs, 1);
 
   // The node is named like that of mapValues, so either operator can replace the other.
-  const node = nodeBelow(
+  const node = childNode(
     from,
     { ...statelessOperators.mapValues, operator: "mapValuesAsync" },
     options,
   );
   const retryIf =
-    options.retryIf === undefined ? undefined : synchronous(options.retryIf as UserFunction);
+    options.retryIf === undefined ? undefined : requireSync(options.retryIf as UserFunction);
   const mapping = { mapper, concurrency, timeoutMs, retryIf };
   return streamAt(
     from,
@@ -153,7 +153,9 @@ export function processWith(
   const stores = (options.stores ?? []).map((store) =>
     typeof store === "string"
       ? (graph.addedStores.get(store) ??
-        invalid(`${operator}: store ${store} is unknown. Call builder.addStateStore first.`))
+        throwInvalidTopology(
+          `${operator}: store ${store} is unknown. Call builder.addStateStore first.`,
+        ))
       : store.spec,
   );
   const rules = {
@@ -165,7 +167,7 @@ export function processWith(
   const kind = keepsKey
     ? { prefix: "PROCESSVALUES", outputSerdes: { value: defaultJson } }
     : { prefix: "PROCESSOR", outputSerdes: NEW_SERDES };
-  const node = nodeBelow(from, { operator, ...kind }, options);
+  const node = childNode(from, { operator, ...kind }, options);
   return streamAt(
     from,
     addProcessor(graph, node, userProcessor(supplier, rules), {
@@ -183,17 +185,17 @@ export function split(
   const { graph } = from;
   const entries = Object.entries(branches);
   if (entries.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
-    invalid('split: a branch after "rest" would receive no records. Put "rest" last.');
+    throwInvalidTopology('split: a branch after "rest" would receive no records. Put "rest" last.');
   }
 
-  const node = nodeBelow(from, { operator: "split", prefix: "BRANCH" }, options);
+  const node = childNode(from, { operator: "split", prefix: "BRANCH" }, options);
   const splitter = addProcessor(graph, node, ({ children }) => {
     const routes = entries.map(([branch, predicate]) => ({
-      takes: predicate === "rest" ? () => true : synchronous(predicate),
+      matches: predicate === "rest" ? () => true : requireSync(predicate),
       child: node.name + branch,
     }));
     return (record) => {
-      const route = routes.find(({ takes }) => takes(record.key, record.value));
+      const route = routes.find(({ matches }) => matches(record.key, record.value));
       if (route !== undefined) children.get(route.child)!(record);
     };
   });
@@ -216,7 +218,7 @@ export function split(
 
 export function merge(from: StreamFlow, other: StreamFlow, options: SerdeOptions = {}): StreamFlow {
   const node = {
-    ...nodeBelow(from, { operator: "merge", prefix: "MERGE" }, options),
+    ...childNode(from, { operator: "merge", prefix: "MERGE" }, options),
     parents: [from.node, other.node],
   };
   return streamAt(
@@ -230,7 +232,7 @@ export function to(
   target: Topic | UserFunction<Topic>,
   options: Named & Pick<Repartition, "partitioner"> = {},
 ): void {
-  const node = nodeBelow(from, { operator: "to", prefix: "SINK" }, options);
+  const node = childNode(from, { operator: "to", prefix: "SINK" }, options);
   const topic = typeof target === "function" ? target : checkedTopic(target);
   const { partitioner } = options;
   from.graph.add({
@@ -274,26 +276,27 @@ export function newRepartition(
 
 /** Returns the stream that a downstream node produces. */
 export function streamAt(
-  { graph, needsRepartition: before }: StreamFlow,
+  { graph, needsRepartition: neededRepartition }: StreamFlow,
   node: GraphNode,
 ): StreamFlow {
   return {
     kind: "stream",
     graph,
     node,
-    needsRepartition: node.changes === "key" || (before && node.repartition === undefined),
+    needsRepartition:
+      node.changes === "key" || (neededRepartition && node.repartition === undefined),
   };
 }
 
 export function checkedTopic(topic: Topic): Topic {
   if (typeof topic.name === "string") return topic;
-  return invalid(
+  return throwInvalidTopology(
     `${JSON.stringify(topic)} is not a topic with serdes. Create one with topic(name, { ` +
       "key, value }) from @naru/client.",
   );
 }
 
-function nodeBelow(
+function childNode(
   { graph, node }: StreamFlow,
   {
     operator,

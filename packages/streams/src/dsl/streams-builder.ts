@@ -1,7 +1,7 @@
 import type { Topic } from "@naru/client";
 import { inheritedSerdes } from "../bytes/internal-serdes.ts";
 import type { StoreBuilder } from "../processors/user-processor.ts";
-import { invalid, throwUnsupported } from "../streams-error.ts";
+import { throwInvalidTopology, throwUnsupported } from "../streams-error.ts";
 import { Graph } from "../topology/graph.ts";
 import type { SourceNode } from "../topology/plan.ts";
 import { Topology } from "../topology/topology.ts";
@@ -10,7 +10,7 @@ import { kstream, ktable } from "./fluent.ts";
 import type { GlobalKTable, KStream, KTable } from "./kstream.ts";
 import type { Consumed, Read, Stored } from "./options.ts";
 import { checkedTopic } from "./stream-operators.ts";
-import { storedTable, writeTableSource } from "./table-operators.ts";
+import { materializedTable, writeTableSource } from "./table-operators.ts";
 
 type Key<T extends Topic> = Read<T["key"]>;
 type Value<T extends Topic> = Read<T["value"]>;
@@ -56,7 +56,8 @@ export class StreamsBuilder {
     const name = graph.name("KSTREAM-SOURCE", options.name);
     const source = sourceNode(name, [topics].flat() as Topic[], options as SourceOptions);
     const serdes = inheritedSerdes(
-      source.topics[0] ?? invalid("stream got an empty list, expected at least one topic."),
+      source.topics[0] ??
+        throwInvalidTopology("stream got an empty list, expected at least one topic."),
     );
 
     const node = graph.add({
@@ -134,7 +135,7 @@ export class StreamsBuilder {
           position.plan.restoredFrom.set(store.name, source);
       },
     });
-    return ktable({ ...storedTable(graph, node, state, store), kind });
+    return ktable({ ...materializedTable(graph, node, state, store), kind });
   }
 }
 
@@ -146,7 +147,7 @@ export function topologyOf(source: StreamsBuilder | Topology, options: BuildOpti
   if ("build" in source) return source.build(options);
   const { topologyOptimization: requested = source.optimization } = options;
   if (requested === source.optimization) return source;
-  return invalid(
+  return throwInvalidTopology(
     `topologyOptimization is '${requested}', but the topology was built with ` +
       `'${source.optimization}'. Pass the builder instead of the built topology.`,
   );

@@ -8,11 +8,11 @@ import type {
   UserFunction,
 } from "../processors/node-context.ts";
 import { suppressedLookup, suppressUntilClosed } from "../processors/suppress.ts";
-import { synchronous } from "../processors/user-processor.ts";
+import { requireSync } from "../processors/user-processor.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
-import { derive, type Change } from "../stream-record.ts";
-import { invalid, throwUnsupported } from "../streams-error.ts";
+import { deriveRecord, type Change } from "../stream-record.ts";
+import { throwInvalidTopology, throwUnsupported } from "../streams-error.ts";
 import type { Graph, GraphNode, OperatorPosition } from "../topology/graph.ts";
 import {
   addProcessor,
@@ -29,7 +29,7 @@ import type { Named, Suppressed } from "./options.ts";
 import { newRepartition } from "./stream-operators.ts";
 
 /** Returns a table that is materialized, or will be once an operator needs rows or old values. */
-export function storedTable(
+export function materializedTable(
   graph: Graph,
   node: GraphNode,
   state: TableState,
@@ -79,17 +79,17 @@ export function writeTableSource(
   state: TableState,
 ): void {
   // Operators that are added to the builder later must not change this topology.
-  const built = { ...state };
+  const stateSnapshot = { ...state };
   const create: NodeFactory = (context) => {
-    const output = tableOutput(context, built);
-    const store = built.store && context.task.store(built.store.name);
+    const output = tableOutput(context, stateSnapshot);
+    const store = stateSnapshot.store && context.task.store(stateSnapshot.store.name);
     return (record) => {
       const { key, value: newValue } = record;
       if (key === null) return context.drop(record, NULL_KEY);
-      output(derive(record, key, { newValue, oldValue: store?.oldValue(key) ?? null }));
+      output(deriveRecord(record, key, { newValue, oldValue: store?.oldValue(key) ?? null }));
     };
   };
-  plan.addProcessor(name, parents, create, storesOf(built));
+  plan.addProcessor(name, parents, create, storesOf(stateSnapshot));
 }
 
 export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
@@ -117,7 +117,7 @@ export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
     serdes,
     write: (position) => writeTableSource(position, name, state),
   });
-  return storedTable(graph, node, state, store);
+  return materializedTable(graph, node, state, store);
 }
 
 /**
@@ -142,18 +142,23 @@ export function derivedTable(
   const store = storeName === undefined ? undefined : storeSpec(storeName, options, serdes);
   const state = { store, sendsOldValues: isFilter && from.sendOldValues("may") };
 
-  const call = synchronous(callback);
+  const call = requireSync(callback);
   const compute: UserFunction = (key, value) => {
     if (value === null) return null;
     if (!isFilter) return call(value, key) ?? null;
     return Boolean(call(key, value)) === (operator === "filter") ? value : null;
   };
 
-  const shape = { name: graph.name(prefix, options.name), operator, parents: [from.node], serdes };
-  const node = addProcessor(graph, shape, deriveRows(compute, state, { isFilter }), {
+  const nodeSpec = {
+    name: graph.name(prefix, options.name),
+    operator,
+    parents: [from.node],
+    serdes,
+  };
+  const node = addProcessor(graph, nodeSpec, deriveRows(compute, state, { isFilter }), {
     stores: storesOf(state),
   });
-  if (store !== undefined) return storedTable(graph, node, state, store);
+  if (store !== undefined) return materializedTable(graph, node, state, store);
 
   return {
     ...from,
@@ -172,7 +177,7 @@ export function toStream({ graph, node: parent }: TableFlow, options: Named = {}
   const create: NodeFactory =
     ({ forward }) =>
     (record) =>
-      forward(derive(record, record.key, (record.value as Change).newValue));
+      forward(deriveRecord(record, record.key, (record.value as Change).newValue));
   const node = addProcessor(
     graph,
     { name, operator: "toStream", parents: [parent], serdes: parent.serdes },
@@ -211,7 +216,7 @@ export function suppress(from: TableFlow, options: Suppressed): TableFlow {
 function closeAfterMsAt(node: GraphNode): number {
   if (node.closeAfterMs !== undefined) return node.closeAfterMs;
   if (node.parents.length === 0)
-    invalid(
+    throwInvalidTopology(
       `suppress: the records of ${node.name} are not windowed. Use suppress after windowedBy.`,
     );
   return Math.max(...node.parents.map(closeAfterMsAt));
@@ -230,12 +235,13 @@ function deriveRows(
       const key = record.key;
       const change = record.value as Change;
       const newValue = compute(key, change.newValue);
-      if (!state.sendsOldValues) return output(derive(record, key, { newValue, oldValue: null }));
+      if (!state.sendsOldValues)
+        return output(deriveRecord(record, key, { newValue, oldValue: null }));
 
       const oldValue =
         store === undefined ? compute(key, change.oldValue) : (store.get(key)?.value ?? null);
       if (!isFilter || newValue !== null || oldValue !== null)
-        output(derive(record, key, { newValue, oldValue }));
+        output(deriveRecord(record, key, { newValue, oldValue }));
     };
   };
 }

@@ -40,7 +40,7 @@ export function windowingOf(windows: Windows): Windowing {
     };
   }
 
-  const timed = (aggregate: Aggregate, sizeMs: number, retentionMs: number): Windowing => ({
+  const timeWindowing = (aggregate: Aggregate, sizeMs: number, retentionMs: number): Windowing => ({
     aggregate,
     shape: { kind: "window", sizeMs, retentionMs, retainDuplicates: false },
     closeAfterMs: graceMs,
@@ -49,7 +49,7 @@ export function windowingOf(windows: Windows): Windowing {
   if ("differenceMs" in windows) {
     const sizeMs = checkedInteger("differenceMs", windows.differenceMs, 1);
     return {
-      ...timed(aggregateSlidingWindows(windows), sizeMs, 2 * sizeMs + graceMs),
+      ...timeWindowing(aggregateSlidingWindows(windows), sizeMs, 2 * sizeMs + graceMs),
       isSliding: true,
     };
   }
@@ -60,7 +60,7 @@ export function windowingOf(windows: Windows): Windowing {
     checkedInteger("advanceMs", windows.advanceMs ?? 1, 1),
   );
 
-  return timed(
+  return timeWindowing(
     aggregateTimeWindows({ sizeMs, advanceMs: windows.advanceMs ?? sizeMs, graceMs }),
     sizeMs,
     sizeMs + graceMs,

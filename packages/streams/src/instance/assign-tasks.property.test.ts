@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { groupBy } from "@naru/runtime";
 import fc from "fast-check";
-import { assignTasks, type Affinity, type Assignable } from "./assign-tasks.ts";
+import { assignTasks, type Affinity, type AssignableTask } from "./assign-tasks.ts";
 
-type Task = Assignable<number> & { candidates: Map<number, Affinity> };
+type Task = AssignableTask<number> & { candidates: Map<number, Affinity> };
 
 const memberCounts = fc.integer({ min: 2, max: 5 });
 // For each task of each sub-topology: the member that owns it, and one that has its state.

@@ -14,7 +14,7 @@ import { addFlow, Vertex, type Edge } from "./flow-network.ts";
 export type Affinity = "none" | "stored" | "acquired" | "owned";
 
 /** A task, as the group leader sees it. */
-export interface Assignable<Member> {
+export interface AssignableTask<Member> {
   /** Tasks with the same value have the same candidates, and are all stateful or all stateless. */
   readonly subTopology: string;
   readonly isStateful: boolean;
@@ -22,7 +22,7 @@ export interface Assignable<Member> {
   readonly candidates: ReadonlyMap<Member, Affinity>;
 }
 
-const BALANCE = { increment: 1e9 };
+const BALANCING_COST = { increment: 1e9 };
 /**
  * A member releases its newest tasks first. In a rolling restart, those came from the returning
  * instance, whose other files are older.
@@ -38,32 +38,34 @@ const REWARDS = {
  * fewest stateful tasks move, and as many as possible move to a member that has their state.
  */
 export function assignTasks<Member>(
-  tasks: readonly Assignable<Member>[],
+  tasks: readonly AssignableTask<Member>[],
   members: readonly Member[],
-): Map<Assignable<Member>, Member> {
+): Map<AssignableTask<Member>, Member> {
   const sink = new Vertex();
-  const totals = new Map(members.map((member) => [member, balancingVertex(sink)]));
-  const stateful = new Map(members.map((member) => [member, balancingVertex(totals.get(member)!)]));
+  const totalLoads = new Map(members.map((member) => [member, balancingVertex(sink)]));
+  const statefulLoads = new Map(
+    members.map((member) => [member, balancingVertex(totalLoads.get(member)!)]),
+  );
 
   const placements = Array.from(groupBy(tasks, (task) => task.subTopology).values(), (group) =>
-    route(group, group[0]!.isStateful ? stateful : totals, sink),
+    route(group, group[0]!.isStateful ? statefulLoads : totalLoads, sink),
   );
-  return new Map(placements.flatMap((read) => read()));
+  return new Map(placements.flatMap((readPlacements) => readPlacements()));
 }
 
 /** Routes one sub-topology's tasks. Later ones can reroute them, so the result is read lazily. */
 function route<Member>(
-  tasks: readonly Assignable<Member>[],
+  tasks: readonly AssignableTask<Member>[],
   loads: ReadonlyMap<Member, Vertex>,
   sink: Vertex,
-): () => [Assignable<Member>, Member][] {
+): () => [AssignableTask<Member>, Member][] {
   const { candidates, isStateful } = tasks[0]!;
   const members = [...candidates.keys()];
   const shares = members.map((member) => balancingVertex(loads.get(member)!));
   const anyMember = new Vertex();
   const fallbacks = shares.map((share) => anyMember.connect(share));
   const rewards = REWARDS[isStateful ? "stateful" : "stateless"];
-  const rewardsOf = (task: Assignable<Member>): number[] =>
+  const rewardsOf = (task: AssignableTask<Member>): number[] =>
     members.map((member) => rewards[task.candidates.get(member)!]);
 
   // Interchangeable tasks share a vertex, which keeps the network small.
@@ -74,18 +76,18 @@ function route<Member>(
       reward === 0 ? undefined : source.connect(shares[at]!, { cost: -reward }),
     );
     for (const _ of group) addFlow({ source, sink });
-    return { alike: group, edges };
+    return { equivalentTasks: group, edges };
   });
 
-  const receivers = (edges: readonly (Edge | undefined)[]): Member[] =>
+  const assignedMembers = (edges: readonly (Edge | undefined)[]): Member[] =>
     members.flatMap((member, at) => Array<Member>(edges[at]?.flow ?? 0).fill(member));
   return () => {
-    const others = receivers(fallbacks);
-    return routes.flatMap(({ alike, edges }) => {
-      const preferred = receivers(edges);
-      return alike.map((task, at): [typeof task, Member] => [
+    const fallbackMembers = assignedMembers(fallbacks);
+    return routes.flatMap(({ equivalentTasks, edges }) => {
+      const preferred = assignedMembers(edges);
+      return equivalentTasks.map((task, at): [typeof task, Member] => [
         task,
-        preferred[at] ?? others.shift()!,
+        preferred[at] ?? fallbackMembers.shift()!,
       ]);
     });
   };
@@ -93,6 +95,6 @@ function route<Member>(
 
 function balancingVertex(next: Vertex): Vertex {
   const vertex = new Vertex();
-  vertex.connect(next, BALANCE);
+  vertex.connect(next, BALANCING_COST);
   return vertex;
 }

@@ -3,7 +3,7 @@ import { toError } from "@naru/runtime";
 import type { Storage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { createStore } from "../task/task-host.ts";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { consumerOf, type InstanceParts } from "./instance-parts.ts";
@@ -39,7 +39,7 @@ export class AssignedTask {
   readonly #resetOffsets = new Map<string, number>();
   #restore: { readonly controller: AbortController; readonly done: Promise<void> } | undefined;
   #beganAtLatest = false;
-  #outcome: RestoredTask | Error | undefined;
+  #restoreResult: RestoredTask | Error | undefined;
 
   constructor(layout: TaskLayout, options: AssignedTaskOptions) {
     this.layout = layout;
@@ -52,9 +52,9 @@ export class AssignedTask {
       const controller = new AbortController();
       this.#restore = { controller, done: this.#restoreInBackground(controller.signal) };
     }
-    if (this.running !== undefined || this.#outcome === undefined) return;
-    if (!("offsets" in this.#outcome)) throw this.#outcome;
-    this.running = new RunningTask(this.#options, this.#options.consumer, this.#outcome);
+    if (this.running !== undefined || this.#restoreResult === undefined) return;
+    if (!("offsets" in this.#restoreResult)) throw this.#restoreResult;
+    this.running = new RunningTask(this.#options, this.#options.consumer, this.#restoreResult);
     // Commit the start offset, or a restart after a crash would reset to a later log end.
     if (this.#beganAtLatest) this.running.task.requestCommit();
   }
@@ -67,7 +67,7 @@ export class AssignedTask {
     this.#restore?.controller.abort();
     await this.#restore?.done;
     this.#restore = undefined;
-    this.#outcome = undefined;
+    this.#restoreResult = undefined;
     for (const storage of this.#storages.values()) storage.close();
   }
 
@@ -82,7 +82,7 @@ export class AssignedTask {
       const offsets = await Promise.all(
         partitions.map(
           async (each) =>
-            committed.find(({ topic }) => topic === each.topic) ?? this.#reset(each, signal),
+            committed.find(({ topic }) => topic === each.topic) ?? this.#resetOffset(each, signal),
         ),
       );
 
@@ -90,7 +90,7 @@ export class AssignedTask {
         id,
         subTopology,
         offsets,
-        marks: new TaskMarks(committed),
+        offsetMetadata: new TaskOffsetMetadata(committed),
         stores: [] as Store[],
       };
       for (const spec of subTopology.stores)
@@ -98,7 +98,7 @@ export class AssignedTask {
       return task;
     };
 
-    this.#outcome = await new Retries(kafka, host.settings.taskTimeoutMs, signal)
+    this.#restoreResult = await new Retries(kafka, host.settings.taskTimeoutMs, signal)
       .run(attempt)
       .catch(toError);
     onRestored();
@@ -106,14 +106,14 @@ export class AssignedTask {
 
   async #restoreStore(
     spec: StoreSpec,
-    { id, marks, offsets }: RestoredTask,
+    { id, offsetMetadata, offsets }: RestoredTask,
     signal: AbortSignal,
   ): Promise<Store> {
     const { host, stateDirectory, layout, withRestoreSlot } = this.#options;
     const { partition } = this.layout;
     const storage = await stateDirectory.open(id, spec, this.#storages.get(spec.name));
     this.#storages.set(spec.name, storage);
-    const store = createStore(host, { spec, storage, partition, marks });
+    const store = createStore(host, { spec, storage, partition, marks: offsetMetadata });
     if (layout.topic(store.options.topic)?.partitions[partition] === undefined) {
       await migrateStore(this.#options, store, signal);
       return store;
@@ -124,7 +124,7 @@ export class AssignedTask {
       offsets.find(({ topic }) => topic === store.options.topic)?.offset,
     );
 
-    let reading: Promise<void> | undefined;
+    let pendingRead: Promise<void> | undefined;
     const read = async (): Promise<void> => {
       signal.throwIfAborted();
       // Use read_committed even with at-least-once, since an earlier run may have been
@@ -139,17 +139,20 @@ export class AssignedTask {
       // A suspension waits for a read that has started, but not for one that is still queued.
       try {
         await unlessAborted(
-          withRestoreSlot(() => (reading = read())),
+          withRestoreSlot(() => (pendingRead = read())),
           signal,
         );
       } finally {
-        await reading;
+        await pendingRead;
       }
     });
     return store;
   }
 
-  async #reset({ topic, partition }: TopicPartition, signal: AbortSignal): Promise<OffsetToCommit> {
+  async #resetOffset(
+    { topic, partition }: TopicPartition,
+    signal: AbortSignal,
+  ): Promise<OffsetToCommit> {
     const { consumer, host } = this.#options;
     if (!this.#resetOffsets.has(topic)) {
       const source = this.layout.subTopology.sources.find(({ topics }) =>

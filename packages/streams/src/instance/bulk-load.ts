@@ -13,18 +13,18 @@ export class BulkLoad {
   readonly #parts: InstanceParts;
   readonly #store: Store;
   readonly #runs: SortedRuns;
-  readonly #dueMs: number;
+  readonly #mergeAtMs: number;
   #isMerged = false;
 
   constructor(parts: InstanceParts, store: Store, file: SpillFile) {
     this.#parts = parts;
     this.#store = store;
     this.#runs = new SortedRuns(file);
-    this.#dueMs = parts.kafka.runtime.clock.monotonicMs() + MERGE_INTERVAL_MS;
+    this.#mergeAtMs = parts.kafka.runtime.clock.monotonicMs() + MERGE_INTERVAL_MS;
   }
 
   get isMergeDue(): boolean {
-    return this.#runs.isFull || this.#parts.kafka.runtime.clock.monotonicMs() >= this.#dueMs;
+    return this.#runs.isFull || this.#parts.kafka.runtime.clock.monotonicMs() >= this.#mergeAtMs;
   }
 
   /** Moves the store's pending writes to a new run. The store cannot read them until `merge`. */
@@ -34,10 +34,11 @@ export class BulkLoad {
   }
 
   /**
-   * Writes the runs and the pending writes to the storage. Each batch is committed with `before`,
-   * the checkpoint that precedes the runs, so restoring from it repairs an interrupted merge.
+   * Writes the runs and the pending writes to the storage. Each batch is committed with
+   * `priorCheckpoint`, the checkpoint that precedes the runs, so restoring from it repairs an
+   * interrupted merge.
    */
-  async merge(before: Checkpoint, signal: AbortSignal): Promise<void> {
+  async merge(priorCheckpoint: Checkpoint, signal: AbortSignal): Promise<void> {
     const { timeSlicer, kafka } = this.#parts;
     const { logged } = this.#store;
     await timeSlicer.run(this.spill());
@@ -46,7 +47,7 @@ export class BulkLoad {
     while (!this.#isMerged) {
       signal.throwIfAborted();
       await timeSlicer.run(this.#writeBatch(writes));
-      logged.commit(before);
+      logged.commit(priorCheckpoint);
       await logged.storage.afterCommit?.(kafka.runtime.workers);
     }
   }

@@ -4,7 +4,7 @@ import type { LocalTasks } from "./local-tasks.ts";
 
 const CHECK_INTERVAL_MS = 250;
 /** A rebalance or a shutdown stops waiting for a call that has been failing for this long. */
-const OUTAGE_MS = 5_000;
+const ABANDON_AFTER_MS = 5_000;
 
 /** Ends a commit that waits for failing calls. The tasks must then roll back. */
 export class CallsAbandonedError extends Error {
@@ -13,10 +13,10 @@ export class CallsAbandonedError extends Error {
 
 interface CallWaitOptions {
   readonly slots: CallSlots;
-  readonly local: LocalTasks;
-  readonly stop: AbortSignal;
+  readonly localTasks: LocalTasks;
+  readonly stopSignal: AbortSignal;
   /** Applies an assignment that revokes no running task, and starts restored tasks. */
-  readonly arrangeTasks: () => Promise<void>;
+  readonly applyAssignment: () => Promise<void>;
 }
 
 /** Keeps the instance in its group while a flush waits for calls and so blocks the stream loop. */
@@ -31,7 +31,7 @@ export class CallWait {
 
   /** Called before each wait for a call. Ends that wait when the next check is due. */
   async check(): Promise<void> {
-    const { slots, local, stop, arrangeTasks } = this.#options;
+    const { slots, localTasks, stopSignal, applyAssignment } = this.#options;
     this.#timer ??= slots.clock.schedule(CHECK_INTERVAL_MS, () => {
       this.#timer = undefined;
       this.#isCheckDue = true;
@@ -40,15 +40,16 @@ export class CallWait {
     if (!this.#isCheckDue) return;
     this.#isCheckDue = false;
 
-    if (local.interruption !== undefined) throw local.interruption;
-    await local.resetPollTimer();
-    if (!stop.aborted && !local.isRevokingRunningTask) return arrangeTasks();
+    if (localTasks.interruption !== undefined) throw localTasks.interruption;
+    await localTasks.resetPollTimer();
+    if (!stopSignal.aborted && !localTasks.isRevokingRunningTask) return applyAssignment();
 
     const { oldest } = slots.retries;
-    if (oldest === undefined || slots.clock.monotonicMs() < oldest.sinceMs + OUTAGE_MS) return;
+    if (oldest === undefined || slots.clock.monotonicMs() < oldest.sinceMs + ABANDON_AFTER_MS)
+      return;
     throw new CallsAbandonedError(
-      `The ${stop.aborted ? "shutdown" : "rebalance"} continues without a commit, because a ` +
-        `mapValuesAsync call of node ${oldest.node} has been failing for at least ${OUTAGE_MS} ms.`,
+      `The ${stopSignal.aborted ? "shutdown" : "rebalance"} continues without a commit, because a ` +
+        `mapValuesAsync call of node ${oldest.node} has been failing for at least ${ABANDON_AFTER_MS} ms.`,
     );
   }
 

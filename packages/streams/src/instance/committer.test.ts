@@ -11,8 +11,8 @@ import { a, b, ScriptedTasks } from "./scripted-tasks.fixture.ts";
 /** The size of a row whose key has one character, without its value. */
 const ROW_BYTES = 65;
 const NO_CACHE = { statestoreCacheMaxBytes: 0 };
-const REGULAR = { isLast: false };
-const LAST = { isLast: true };
+const REGULAR = { isClosing: false };
+const LAST = { isClosing: true };
 
 /** Two tasks with one store each. The task of the store "y" reads a repartition topic. */
 function define(builder: StreamsBuilder): void {
@@ -33,7 +33,7 @@ function run(
         script.events.push(`commit ${offsets.map((it) => `${it.topic}@${it.offset}`).join(" ")}`);
       },
     };
-    for (const task of script.tasks) task.committed(task.offsets());
+    for (const task of script.tasks) task.markCommitted(task.offsets());
     const local = { running: script.tasks } as unknown as LocalTasks;
     await program(
       new Committer(script.parts, local, collector as unknown as RecordCollector),

@@ -1,4 +1,4 @@
-import { interleaved, type WaitingSteps } from "../state/steps.ts";
+import { interleave, type WaitingSteps } from "../state/steps.ts";
 import type { CallWait } from "./call-wait.ts";
 import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
@@ -30,13 +30,13 @@ const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
  */
 export class Committer {
   readonly #parts: InstanceParts;
-  readonly #local: LocalTasks;
+  readonly #localTasks: LocalTasks;
   readonly #collector: RecordCollector;
   readonly #callWait: CallWait | undefined;
   #buffersRecords = false;
   /** When a full buffer started the current transaction. */
-  #overflowedMs: number | undefined;
-  #committedMs: number;
+  #bufferOverflowAtMs: number | undefined;
+  #lastCommitMs: number;
   #checkpointDueMs: number;
 
   constructor(
@@ -47,9 +47,9 @@ export class Committer {
   ) {
     this.#callWait = callWait;
     this.#parts = parts;
-    this.#local = local;
+    this.#localTasks = local;
     this.#collector = collector;
-    this.#committedMs = this.#nowMs;
+    this.#lastCommitMs = this.#nowMs;
     this.#checkpointDueMs = this.#nowMs + CHECKPOINT_INTERVAL_MS;
   }
 
@@ -61,7 +61,7 @@ export class Committer {
     if (tasks.some(holdsFullReadAhead)) return 0;
     if (tasks.some(({ needsCommit }) => needsCommit)) {
       if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
-      return this.#committedMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
+      return this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
     }
     return pendingBytes > 0 ? this.#checkpointDueMs - this.#nowMs : Infinity;
   }
@@ -75,14 +75,14 @@ export class Committer {
   /** Also commits, because other tasks may have started a transaction. */
   async startBuffering(): Promise<void> {
     this.#buffersRecords = true;
-    await this.commit({ isLast: false });
+    await this.commit({ isClosing: false });
   }
 
   /** Sends the records that the tasks have produced, unless they are buffered until the commit. */
   async drain(): Promise<void> {
-    if (this.#buffersRecords && this.#overflowedMs === undefined) {
+    if (this.#buffersRecords && this.#bufferOverflowAtMs === undefined) {
       if (this.#collector.outboxBytes <= BUFFER_BYTES_MAX) return;
-      this.#overflowedMs = this.#nowMs;
+      this.#bufferOverflowAtMs = this.#nowMs;
     }
     await this.#collector.drain();
   }
@@ -90,11 +90,11 @@ export class Committer {
   /** Called before a rollback. Returns an explanation if the transaction outlasted its timeout. */
   abandonTransaction(): string | undefined {
     const { transactionTimeoutMs } = this.#parts.host.settings;
-    const openMs = Math.round(this.#nowMs - (this.#overflowedMs ?? Infinity));
-    this.#overflowedMs = undefined;
+    const openMs = Math.round(this.#nowMs - (this.#bufferOverflowAtMs ?? Infinity));
+    this.#bufferOverflowAtMs = undefined;
     if (openMs < transactionTimeoutMs) return undefined;
 
-    const nodes = this.#local.running
+    const nodes = this.#localTasks.running
       .flatMap(({ task: { pipeline } }) => (pipeline.hasStateAhead ? pipeline.stages : []))
       .flatMap(({ mappers }) => mappers.map(({ node }) => node));
     return (
@@ -106,19 +106,19 @@ export class Committer {
   }
 
   expireInterval(): void {
-    this.#committedMs = -Infinity;
+    this.#lastCommitMs = -Infinity;
   }
 
   /**
-   * Commits all running tasks, which share one transaction. `isLast` means that some are about to
-   * close, and forces a checkpoint.
+   * Commits all running tasks, which share one transaction. `isClosing` means that some are about
+   * to close, and forces a checkpoint.
    */
-  async commit({ isLast }: { readonly isLast: boolean }): Promise<void> {
-    const tasks = this.#local.running;
+  async commit({ isClosing }: { readonly isClosing: boolean }): Promise<void> {
+    const tasks = this.#localTasks.running;
     const flushes = tasks.map((each) =>
       this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
     );
-    await this.#run(interleaved(flushes));
+    await this.#run(interleave(flushes));
 
     const changed = tasks
       .filter(({ needsCommit }) => needsCommit)
@@ -126,19 +126,24 @@ export class Committer {
     if (changed.length > 0) {
       await this.#collector.commit(
         changed.flatMap(({ offsets }) => offsets),
-        this.#local.consumer,
+        this.#localTasks.consumer,
       );
-      this.#overflowedMs = undefined;
-      for (const { task, offsets } of changed) task.committed(offsets);
+      this.#bufferOverflowAtMs = undefined;
+      for (const { task, offsets } of changed) task.markCommitted(offsets);
       this.#parts.host.metrics["commit-total"] += 1;
-      this.#committedMs = this.#nowMs;
+      this.#lastCommitMs = this.#nowMs;
     }
     const isDue =
-      isLast || pendingBytesOf(tasks) > PENDING_BYTES_MAX || this.#nowMs >= this.#checkpointDueMs;
-    const beganMs = this.#nowMs;
+      isClosing ||
+      pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
+      this.#nowMs >= this.#checkpointDueMs;
+    const startMs = this.#nowMs;
     for (const task of tasks) await task.checkpoint({ isDue });
-    const restMs = Math.max(CHECKPOINT_INTERVAL_MS, (this.#nowMs - beganMs) / CHECKPOINT_SHARE_MAX);
-    if (isDue) this.#checkpointDueMs = this.#nowMs + restMs;
+    const intervalMs = Math.max(
+      CHECKPOINT_INTERVAL_MS,
+      (this.#nowMs - startMs) / CHECKPOINT_SHARE_MAX,
+    );
+    if (isDue) this.#checkpointDueMs = this.#nowMs + intervalMs;
   }
 
   /**
@@ -148,7 +153,7 @@ export class Committer {
     const idle = tasks.filter(({ hasBacklog, task }) => !hasBacklog && task.pipeline.acceptsInput);
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
       const expectsMore = task.readsRepartition && idle.length < tasks.length;
-      if (!expectsMore || this.#nowMs >= task.flushedMs + BUSY_FLUSH_INTERVAL_MS)
+      if (!expectsMore || this.#nowMs >= task.lastFlushMs + BUSY_FLUSH_INTERVAL_MS)
         await this.flush(task, { awaitsCalls: false });
     }
 
@@ -178,7 +183,7 @@ export class Committer {
     if (!running.hasDirtyCache && pipeline.isIdle) return;
 
     yield* pipeline.flush(options);
-    running.flushedMs = this.#nowMs;
+    running.lastFlushMs = this.#nowMs;
   }
 
   async #run(steps: WaitingSteps): Promise<void> {

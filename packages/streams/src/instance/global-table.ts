@@ -1,7 +1,7 @@
 import { deferred } from "@naru/runtime";
 import type { Storage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { createStore } from "../task/task-host.ts";
 import { CHECKPOINT_INTERVAL_MS, consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { Retries } from "./retries.ts";
@@ -40,19 +40,19 @@ export class GlobalTable {
         spec,
         storage: this.#storage,
         partition: 0,
-        marks: new TaskMarks(),
+        marks: new TaskOffsetMetadata(),
       });
 
-      const attempt = new StoreRestore(parts, store, { signal, taskId: "global" });
-      await attempt.plan(
+      const restore = new StoreRestore(parts, store, { signal, taskId: "global" });
+      await restore.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
       );
-      await attempt.track(() => attempt.run(consumer));
+      await restore.track(() => restore.run(consumer));
 
       host.globalStores.set(spec.name, store);
       this.#restored.resolve();
-      retries.succeeded();
-      return attempt.follow(consumer, CHECKPOINT_INTERVAL_MS);
+      retries.onSuccess();
+      return restore.follow(consumer, CHECKPOINT_INTERVAL_MS);
     });
   }
 

@@ -1,6 +1,6 @@
 import type { TopicPartition } from "@naru/client";
 import { groupBy } from "@naru/runtime";
-import type { Affinity, Assignable } from "./assign-tasks.ts";
+import type { Affinity, AssignableTask } from "./assign-tasks.ts";
 
 /** The parts of a sub-topology that a member reports to the group leader. */
 export interface SubTopologySummary {
@@ -30,7 +30,7 @@ export interface GroupMember {
 }
 
 /** Partitions that must be assigned to the same member. */
-export interface GroupTask extends Assignable<GroupMember> {
+export interface GroupTask extends AssignableTask<GroupMember> {
   readonly partitions: readonly TopicPartition[];
 }
 
@@ -55,12 +55,14 @@ export class TopologyVersion {
     });
 
     for (const task of this.tasks)
-      for (const each of task.partitions) this.#byPartition.set(nameOf(each), task);
+      for (const each of task.partitions) this.#byPartition.set(partitionName(each), task);
   }
 
   /** Returns the tasks that together read exactly these partitions, or none. */
   tasksReading(partitions: readonly TopicPartition[]): VersionTask[] {
-    const tasks = [...new Set(partitions.map((each) => this.#byPartition.get(nameOf(each))))];
+    const tasks = [
+      ...new Set(partitions.map((each) => this.#byPartition.get(partitionName(each)))),
+    ];
     if (!tasks.every((task) => task !== undefined)) return [];
     return tasks.flatMap((task) => task.partitions).length === partitions.length ? tasks : [];
   }
@@ -70,34 +72,34 @@ export class TopologyVersion {
  * Selects the tasks that the group runs. Where tasks of two versions share a partition, the
  * one that reads more partitions is selected, then the one that more members can run.
  */
-export function groupTasks(members: readonly GroupMember[]): {
+export function selectGroupTasks(members: readonly GroupMember[]): {
   tasks: GroupTask[];
-  unread: TopicPartition[];
+  unassigned: TopicPartition[];
 } {
   const versions = [...groupBy(members, ({ version }) => version)];
   const proposed = versions
-    .flatMap(([version]) => version.tasks.map((task) => groupTask(task, versions)))
+    .flatMap(([version]) => version.tasks.map((task) => toGroupTask(task, versions)))
     .sort(
       (a, b) => b.partitions.length - a.partitions.length || b.candidates.size - a.candidates.size,
     );
 
   const tasks: GroupTask[] = [];
-  const unread = new Map(
-    proposed.flatMap(({ partitions }) => partitions.map((each) => [nameOf(each), each])),
+  const unassigned = new Map(
+    proposed.flatMap(({ partitions }) => partitions.map((each) => [partitionName(each), each])),
   );
   for (const task of proposed) {
-    if (!task.partitions.every((each) => unread.has(nameOf(each)))) continue;
+    if (!task.partitions.every((each) => unassigned.has(partitionName(each)))) continue;
     tasks.push(task);
-    for (const each of task.partitions) unread.delete(nameOf(each));
+    for (const each of task.partitions) unassigned.delete(partitionName(each));
   }
-  return { tasks, unread: [...unread.values()] };
+  return { tasks, unassigned: [...unassigned.values()] };
 }
 
-function groupTask(
+function toGroupTask(
   { subTopology, partitions }: VersionTask,
   versions: readonly (readonly [TopologyVersion, readonly GroupMember[]])[],
 ): GroupTask {
-  const names = partitions.map(nameOf);
+  const names = partitions.map(partitionName);
   const tasksByVersion = versions.map(([version]) => version.tasksReading(partitions));
   const isStateful = tasksByVersion.flat().some((task) => task.subTopology.stores.length > 0);
 
@@ -107,8 +109,12 @@ function groupTask(
     for (const member of versions[at]![1]) candidates.set(member, affinityOf(member, tasks, names));
   }
 
-  const kind = [subTopology.topics, isStateful, tasksByVersion.map(({ length }) => length)];
-  return { subTopology: JSON.stringify(kind), isStateful, candidates, partitions };
+  const equivalenceKey = [
+    subTopology.topics,
+    isStateful,
+    tasksByVersion.map(({ length }) => length),
+  ];
+  return { subTopology: JSON.stringify(equivalenceKey), isStateful, candidates, partitions };
 }
 
 function affinityOf(
@@ -122,6 +128,6 @@ function affinityOf(
 }
 
 /** Returns a partition's name, as in "orders-3". */
-export function nameOf({ topic, partition }: TopicPartition): string {
+export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }

@@ -6,7 +6,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { streamsSettings } from "../options/streams-options.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { housekeeping } from "./housekeeping.ts";
+import { startHousekeeping } from "./housekeeping.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import { StateDirectory } from "./state-directory.ts";
@@ -32,7 +32,7 @@ function start() {
     isSettled: true,
     running: [{ committedOffsets }],
     assignor: { layout: "old" },
-    layoutChanged: () => events.push("rebalance"),
+    onLayoutChanged: () => events.push("rebalance"),
   };
   const deleteRecords = async (records: unknown[], { signal }: { signal: AbortSignal }) => {
     await sim.clock.after(DELETE_MS, signal);
@@ -48,7 +48,11 @@ function start() {
 
   const stop = new AbortController();
   void Promise.allSettled(
-    housekeeping(parts as unknown as InstanceParts, local as unknown as LocalTasks, stop.signal),
+    startHousekeeping(
+      parts as unknown as InstanceParts,
+      local as unknown as LocalTasks,
+      stop.signal,
+    ),
   );
   /** Advances the time, and returns the events of that period. */
   const pass = (ms: number) => sim.run(sim.clock.after(ms).then(() => events.splice(0)));

@@ -11,7 +11,7 @@ const INTERVAL_MS_MIN = 100;
  * Starts the periodic background jobs. Each promise rejects when the signal aborts, or with a
  * StreamsError.
  */
-export function housekeeping(
+export function startHousekeeping(
   parts: InstanceParts,
   local: LocalTasks | undefined,
   signal: AbortSignal,
@@ -19,7 +19,7 @@ export function housekeeping(
   const { settings, logger } = parts.host;
   const outages = new OutageLog(logger);
 
-  const every = async (
+  const runPeriodically = async (
     intervalMs: number,
     name: string,
     job: () => Promise<void>,
@@ -42,21 +42,21 @@ export function housekeeping(
     }
   };
 
-  const watch = every(WATCH_INTERVAL_MS, "checking the topics", async () => {
-    const before = local?.assignor.layout;
+  const topicWatcher = runPeriodically(WATCH_INTERVAL_MS, "checking the topics", async () => {
+    const previousLayout = local?.assignor.layout;
     await parts.layout.refresh();
-    if (local?.assignor.layout !== before) local?.layoutChanged();
+    if (local?.assignor.layout !== previousLayout) local?.onLayoutChanged();
   });
-  if (local === undefined) return [watch];
+  if (local === undefined) return [topicWatcher];
 
   return [
-    watch,
-    every(
+    topicWatcher,
+    runPeriodically(
       settings.repartitionPurgeIntervalMs,
       "purging repartition topics",
       purgeJob(parts, local, signal),
     ),
-    every(
+    runPeriodically(
       settings.stateCleanupDelayMs / 10,
       "deleting the files of moved tasks",
       cleanupJob(parts, local),
@@ -69,16 +69,17 @@ function purgeJob(
   local: LocalTasks,
   signal: AbortSignal,
 ): () => Promise<void> {
-  let purged = "[]";
+  let lastPurgedJson = "[]";
   return async () => {
-    const done = local.running
+    const purgeOffsets = local.running
       .flatMap(({ committedOffsets }) => committedOffsets)
       .filter(
         ({ topic, offset }) => offset > 0 && layout.internal.some(({ name }) => name === topic),
       )
       .map(({ topic, partition, offset }) => ({ topic, partition, beforeOffset: offset }));
-    if (JSON.stringify(done) !== purged) await kafka.admin().deleteRecords(done, { signal });
-    purged = JSON.stringify(done);
+    if (JSON.stringify(purgeOffsets) !== lastPurgedJson)
+      await kafka.admin().deleteRecords(purgeOffsets, { signal });
+    lastPurgedJson = JSON.stringify(purgeOffsets);
   };
 }
 
@@ -86,12 +87,13 @@ function cleanupJob(
   { kafka, host, stateDirectory }: InstanceParts,
   local: LocalTasks,
 ): () => Promise<void> {
-  const ownedMs = new Map<string, number>();
+  const lastOwnedMs = new Map<string, number>();
   return async () => {
     const nowMs = kafka.runtime.clock.monotonicMs();
     for (const id of stateDirectory.storedTasks()) {
-      if (local.tasks.has(id) || !local.isSettled || !ownedMs.has(id)) ownedMs.set(id, nowMs);
-      else if (nowMs >= ownedMs.get(id)! + host.settings.stateCleanupDelayMs)
+      if (local.tasks.has(id) || !local.isSettled || !lastOwnedMs.has(id))
+        lastOwnedMs.set(id, nowMs);
+      else if (nowMs >= lastOwnedMs.get(id)! + host.settings.stateCleanupDelayMs)
         await stateDirectory.remove(id);
     }
   };

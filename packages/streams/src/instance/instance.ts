@@ -1,17 +1,17 @@
 import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
-import { warningOfJsonLoss } from "../bytes/internal-serdes.ts";
+import { withJsonLossWarning } from "../bytes/internal-serdes.ts";
 import { KeyChecks } from "../key-checks/key-checks.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { codeOf, StreamsError } from "../streams-error.ts";
 import { CallSlots } from "../task/call-slots.ts";
-import { noMetrics, type TaskHost } from "../task/task-host.ts";
+import { zeroMetrics, type TaskHost } from "../task/task-host.ts";
 import { TopicLayout } from "../topics/topic-layout.ts";
 import type { Plan } from "../topology/plan.ts";
 import { checkBrokerSupport } from "./broker-support.ts";
 import { GlobalTable } from "./global-table.ts";
-import { housekeeping } from "./housekeeping.ts";
+import { startHousekeeping } from "./housekeeping.ts";
 import type { InstanceParts, Restoration } from "./instance-parts.ts";
 import { Listeners, type StreamsState } from "./listeners.ts";
 import type { LocalTasks } from "./local-tasks.ts";
@@ -52,7 +52,7 @@ export class Instance implements QueriedInstance {
   failure: Error | undefined;
   readonly #kafka: Kafka;
   readonly #collector: RecordCollector;
-  readonly #stopping = new AbortController();
+  readonly #stopController = new AbortController();
   /** Aborts when the close timeout expires. */
   readonly #closeTimeout = new AbortController();
   #deadline: { readonly atMs: number; readonly timer: Timer } | undefined;
@@ -74,11 +74,11 @@ export class Instance implements QueriedInstance {
       settings,
       logger,
       send,
-      metrics: noMetrics(),
+      metrics: zeroMetrics(),
       globalStores: new Map(),
       callSlots: new CallSlots(clock),
       nowMs: () => clock.nowMs(),
-      wrapSerde: (serde, use) => (use === undefined ? warningOfJsonLoss(serde, logger) : serde),
+      wrapSerde: (serde, use) => (use === undefined ? withJsonLossWarning(serde, logger) : serde),
     };
 
     this.layout = new TopicLayout(this.host, kafka.admin());
@@ -115,8 +115,8 @@ export class Instance implements QueriedInstance {
     const { host, layout, timeSlicer, restorations, listeners } = this;
     const stopObserving = observeInstance(this);
     const kafka = this.#kafka;
-    const alive = kafka.runtime.clock.keepAlive();
-    this.#enter("running");
+    const keepAlive = kafka.runtime.clock.keepAlive();
+    this.#setPhase("running");
 
     let stateDirectory: StateDirectory | undefined;
     try {
@@ -125,7 +125,7 @@ export class Instance implements QueriedInstance {
         host.settings,
         layout.subTopologies.flatMap(({ stores }) => stores),
       );
-      const { signal } = this.#stopping;
+      const { signal } = this.#stopController;
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
       );
@@ -145,30 +145,30 @@ export class Instance implements QueriedInstance {
     stopObserving();
     stateDirectory?.release();
     this.#deadline?.timer.cancel();
-    alive.cancel();
-    this.#enter("ended");
+    keepAlive.cancel();
+    this.#setPhase("ended");
   }
 
   stop({ timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup = this.#leavesGroup }: CloseOptions = {}): void {
     const { clock } = this.#kafka.runtime;
     const { closeClock } = clusterBehind(this.#kafka).testHooks;
     if (this.phase === "created") {
-      this.#enter("stopping");
-      this.#enter("ended");
+      this.#setPhase("stopping");
+      this.#setPhase("ended");
     }
-    if (this.phase === "ended" || timeoutMs > this.#leftMs) return;
-    this.#enter("stopping");
+    if (this.phase === "ended" || timeoutMs > this.#remainingCloseMs) return;
+    this.#setPhase("stopping");
     this.#leavesGroup = leaveGroup;
     this.#deadline?.timer.cancel();
     this.#deadline = {
       atMs: clock.monotonicMs() + timeoutMs,
       timer: closeClock.schedule(timeoutMs, () => this.#closeTimeout.abort()),
     };
-    this.#stopping.abort();
+    this.#stopController.abort();
     this.#notifyWaiters();
   }
 
-  async until<Result>(
+  async waitUntil<Result>(
     attempt: (local: LocalTasks | undefined) => Result | undefined,
   ): Promise<Result> {
     while (this.phase === "running") {
@@ -183,19 +183,20 @@ export class Instance implements QueriedInstance {
       }
       await (this.#tasksChanged ??= deferred()).promise;
     }
-    throw this.notRunning();
+    throw this.notRunningError();
   }
 
-  notRunning(): StreamsError {
-    const found = this.phase === "created" ? "has not started. Call start() first" : "has stopped";
+  notRunningError(): StreamsError {
+    const stateText =
+      this.phase === "created" ? "has not started. Call start() first" : "has stopped";
     return new StreamsError(
       "NOT_RUNNING",
-      `This instance of ${this.host.settings.applicationId} ${found}.`,
+      `This instance of ${this.host.settings.applicationId} ${stateText}.`,
       { cause: this.failure },
     );
   }
 
-  get #leftMs(): number {
+  get #remainingCloseMs(): number {
     return Math.max(
       0,
       (this.#deadline?.atMs ?? Infinity) - this.#kafka.runtime.clock.monotonicMs(),
@@ -208,14 +209,14 @@ export class Instance implements QueriedInstance {
         return await this.layout.prepare();
       } catch (error) {
         if (codeOf(error) !== "MISSING_SOURCE_TOPIC") throw error;
-        await this.#kafka.runtime.clock.after(backoffMs, this.#stopping.signal);
+        await this.#kafka.runtime.clock.after(backoffMs, this.#stopController.signal);
       }
     }
     await this.layout.prepare();
   }
 
   async #runParts(parts: InstanceParts): Promise<void> {
-    const { signal } = this.#stopping;
+    const { signal } = this.#stopController;
     const tables = this.layout.subTopologies
       .filter(({ isGlobal }) => isGlobal)
       .map(({ stores }) => new GlobalTable(parts, stores[0]!));
@@ -233,20 +234,20 @@ export class Instance implements QueriedInstance {
 
     await this.local?.suspend();
     // The transaction ends first, so that the next owner of the tasks need not wait for it.
-    await this.#collector.close(this.#leftMs);
+    await this.#collector.close(this.#remainingCloseMs);
     await this.local?.close({
-      timeoutMs: this.#leftMs,
+      timeoutMs: this.#remainingCloseMs,
       ...(this.#leavesGroup && { leaveGroup: true }),
     });
     for (const table of tables) table.close();
   }
 
   async #runTasks(parts: InstanceParts): Promise<void> {
-    const { signal } = this.#stopping;
+    const { signal } = this.#stopController;
     this.#hasOnlyGlobals = this.layout.tasks.length === 0;
     const loop = this.#hasOnlyGlobals ? undefined : new StreamLoop(parts, this.#collector, signal);
     this.local = loop?.local;
-    for (const job of housekeeping(parts, this.local, signal))
+    for (const job of startHousekeeping(parts, this.local, signal))
       job.catch((error: unknown) => this.#fail(error));
     this.#notifyWaiters();
     if (loop === undefined) return;
@@ -256,7 +257,7 @@ export class Instance implements QueriedInstance {
   }
 
   #fail(error: unknown): void {
-    if (this.#stopping.signal.aborted && error === this.#stopping.signal.reason) return;
+    if (this.#stopController.signal.aborted && error === this.#stopController.signal.reason) return;
     if (this.#closeTimeout.signal.aborted) {
       this.host.logger.warn(
         "streams: closing timed out. Records after the last commit will be reprocessed at " +
@@ -269,7 +270,7 @@ export class Instance implements QueriedInstance {
     this.stop();
   }
 
-  #enter(phase: Instance["phase"]): void {
+  #setPhase(phase: Instance["phase"]): void {
     this.phase = phase;
     this.listeners.reportState();
   }

@@ -83,7 +83,7 @@ export class KafkaStreams implements AsyncDisposable {
     });
 
     try {
-      this.#hasStarted = await instance.until(() => instance.isReady || undefined);
+      this.#hasStarted = await instance.waitUntil(() => instance.isReady || undefined);
     } catch (error) {
       await this.#runPromise;
       throw instance.failure ?? error;
@@ -106,13 +106,13 @@ export class KafkaStreams implements AsyncDisposable {
   ): ReadOnlyWindowStore<K, V>;
   store(handle: object | string): unknown {
     const name = storeNameFor(handle);
-    const all = this.#instance.layout.subTopologies.flatMap(({ stores }) => stores);
+    const storeSpecs = this.#instance.layout.subTopologies.flatMap(({ stores }) => stores);
     return new StoreQueries(
       this.#instance,
-      all.find((each) => each.name === name) ??
+      storeSpecs.find((each) => each.name === name) ??
         unknownStore(
           name,
-          all.map((each) => each.name),
+          storeSpecs.map((each) => each.name),
         ),
     );
   }
@@ -148,7 +148,7 @@ export class KafkaStreams implements AsyncDisposable {
    */
   metadataForAllStreamsClients(): StreamsMetadata[] {
     const { phase, layout, local, host, isReady } = this.#instance;
-    if (phase !== "running") throw this.#instance.notRunning();
+    if (phase !== "running") throw this.#instance.notRunningError();
 
     // An instance with only global tables joins no group.
     const localOnly = { allServers: isReady ? [host.settings.applicationServer] : [] };

@@ -2,9 +2,9 @@ import type { Consumer, TopicPartition } from "@naru/client";
 import { deferred, type Deferred } from "@naru/runtime";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { AssignedTask } from "./assigned-task.ts";
-import { nameOf } from "./group-tasks.ts";
+import { partitionName } from "./group-tasks.ts";
 import { consumerOf, type InstanceParts } from "./instance-parts.ts";
-import { tasksLost } from "./record-collector.ts";
+import { tasksLostError } from "./record-collector.ts";
 import type { RunningTask } from "./running-task.ts";
 import { TaskAssignor } from "./task-assignor.ts";
 
@@ -13,7 +13,7 @@ const RESTORE_COUNT_MAX = 4;
 
 /**
  * This instance's group membership and its tasks. Rebalance callbacks only record the change and
- * wake the stream loop, which applies it between records by calling `rearrange`.
+ * wake the stream loop, which applies it between records by calling `applyAssignment`.
  */
 export class LocalTasks {
   readonly consumer: Consumer;
@@ -28,7 +28,7 @@ export class LocalTasks {
   interruption: Error | undefined;
   readonly #parts: InstanceParts;
   readonly #wake: () => void;
-  readonly #owned = new Set<string>();
+  readonly #ownedPartitions = new Set<string>();
   readonly #byPartition = new Map<string, AssignedTask>();
   readonly #restores = new Set<Promise<unknown>>();
   /** Resolved when revoked tasks are closed. The rebalance waits for it. */
@@ -70,7 +70,7 @@ export class LocalTasks {
       onPartitionsAssigned: (partitions) => this.#onAssigned(partitions),
       onPartitionsRevoked: (partitions) => this.#revoke(partitions),
       onPartitionsLost: (partitions) => {
-        this.interrupt(tasksLost());
+        this.interrupt(tasksLostError());
         return this.#revoke(partitions);
       },
     });
@@ -90,7 +90,7 @@ export class LocalTasks {
     return this.isSettled && this.running.length === this.tasks.size;
   }
 
-  /** Whether `rearrange` would commit. */
+  /** Whether `applyAssignment` would commit. */
   get isRevokingRunningTask(): boolean {
     return (
       this.#hasPendingChange &&
@@ -100,8 +100,8 @@ export class LocalTasks {
 
   /** Polls without receiving records, so that `maxPollIntervalMs` does not expire. */
   async resetPollTimer(): Promise<void> {
-    const paused = new Set(this.consumer.paused().map(nameOf));
-    const fetching = this.consumer.assignment().filter((each) => !paused.has(nameOf(each)));
+    const paused = new Set(this.consumer.paused().map(partitionName));
+    const fetching = this.consumer.assignment().filter((each) => !paused.has(partitionName(each)));
 
     this.consumer.pause(...fetching);
     await this.consumer.poll({ timeoutMs: 0 });
@@ -109,7 +109,7 @@ export class LocalTasks {
   }
 
   taskOf(partition: TopicPartition): RunningTask | undefined {
-    return this.#byPartition.get(nameOf(partition))?.running;
+    return this.#byPartition.get(partitionName(partition))?.running;
   }
 
   interrupt(reason: Error): void {
@@ -118,7 +118,7 @@ export class LocalTasks {
   }
 
   /** Triggers a rebalance after source topics have gained partitions. */
-  layoutChanged(): void {
+  onLayoutChanged(): void {
     this.consumer.enforceRebalance("the topics of the application have new partitions");
     this.#recordChange();
   }
@@ -127,16 +127,16 @@ export class LocalTasks {
    * Applies the assignment: commits and closes revoked tasks, adds new ones and starts restored
    * ones.
    */
-  async rearrange(commit: () => Promise<void>): Promise<void> {
+  async applyAssignment(commit: () => Promise<void>): Promise<void> {
     if (this.#hasPendingChange) {
       this.#allRunning = undefined;
-      const wanted = this.#ownedTasks();
+      const assigned = this.#ownedTasks();
       const revocation = this.#revocation;
       const changeCount = this.#changeCount;
-      const leaving = this.#tasksOutside(wanted);
-      if (leaving.some(({ running }) => running !== undefined)) await commit();
-      for (const task of leaving) await this.#remove(task);
-      for (const layout of wanted) if (!this.tasks.has(layout.id)) this.#add(layout);
+      const revokedTasks = this.#tasksOutside(assigned);
+      if (revokedTasks.some(({ running }) => running !== undefined)) await commit();
+      for (const task of revokedTasks) await this.#remove(task);
+      for (const layout of assigned) if (!this.tasks.has(layout.id)) this.#add(layout);
       this.#handledCount = changeCount;
       revocation?.resolve();
     }
@@ -176,21 +176,21 @@ export class LocalTasks {
 
   #ownedTasks(): TaskLayout[] {
     return this.#parts.layout.tasks.filter(({ partitions }) =>
-      partitions.every((each) => this.#owned.has(nameOf(each))),
+      partitions.every((each) => this.#ownedPartitions.has(partitionName(each))),
     );
   }
 
-  #tasksOutside(wanted: readonly TaskLayout[]): AssignedTask[] {
-    const isWanted = ({ layout }: AssignedTask): boolean =>
-      wanted.some(
+  #tasksOutside(assigned: readonly TaskLayout[]): AssignedTask[] {
+    const isStillAssigned = ({ layout }: AssignedTask): boolean =>
+      assigned.some(
         ({ id, partitions }) => id === layout.id && partitions.length === layout.partitions.length,
       );
-    return [...this.tasks.values()].filter((task) => !isWanted(task));
+    return [...this.tasks.values()].filter((task) => !isStillAssigned(task));
   }
 
   #onAssigned(partitions: readonly TopicPartition[]): void {
     this.consumer.pause(...partitions);
-    for (const each of partitions) this.#owned.add(nameOf(each));
+    for (const each of partitions) this.#ownedPartitions.add(partitionName(each));
 
     const { layout, isComplete = false, servers, allServers } = this.assignor.assignmentData;
     const { applicationServer } = this.#parts.host.settings;
@@ -214,7 +214,7 @@ export class LocalTasks {
 
   async #revoke(partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#isClosed) return;
-    for (const each of partitions) this.#owned.delete(nameOf(each));
+    for (const each of partitions) this.#ownedPartitions.delete(partitionName(each));
     this.#isAssigned = false;
     this.#revocation?.resolve();
     this.#revocation = deferred();
@@ -230,13 +230,13 @@ export class LocalTasks {
       onRestored: this.#wake,
     });
     this.tasks.set(layout.id, task);
-    for (const each of layout.partitions) this.#byPartition.set(nameOf(each), task);
+    for (const each of layout.partitions) this.#byPartition.set(partitionName(each), task);
   }
 
   async #remove(task: AssignedTask): Promise<void> {
     await task.suspend();
     this.tasks.delete(task.layout.id);
-    for (const each of task.layout.partitions) this.#byPartition.delete(nameOf(each));
+    for (const each of task.layout.partitions) this.#byPartition.delete(partitionName(each));
   }
 
   async #withRestoreSlot(read: () => Promise<void>): Promise<void> {

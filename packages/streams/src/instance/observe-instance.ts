@@ -56,24 +56,27 @@ export function observeInstance(instance: ObservedInstance): () => void {
   });
 
   instanceCount += 1;
-  const common = {
+  const commonAttributes = {
     "messaging.system": "kafka",
     "messaging.consumer.group.name": instance.host.settings.applicationId,
     "naru.streams.instance": instanceCount,
   };
   const attributesOf = ({ topic, partition }: TopicPartition): Attributes => ({
-    ...common,
+    ...commonAttributes,
     "messaging.destination.name": topic,
     "messaging.destination.partition.id": String(partition),
   });
 
   const collect: BatchObservableCallback = (result) => {
     for (const [at, [, key]] of counters.entries())
-      result.observe(totals[at]!, instance.host.metrics[key] ?? 0, common);
+      result.observe(totals[at]!, instance.host.metrics[key] ?? 0, commonAttributes);
     for (const input of instance.local?.running.flatMap((task) => task.lags()) ?? [])
       result.observe(lag, input.lag, attributesOf(input));
-    const left = [...instance.restorations].reduce((sum, each) => sum + each.remainingCount, 0);
-    result.observe(remaining, left, common);
+    const remainingOffsets = [...instance.restorations].reduce(
+      (sum, each) => sum + each.remainingCount,
+      0,
+    );
+    result.observe(remaining, remainingOffsets, commonAttributes);
   };
 
   const instruments = [...totals, lag, remaining];

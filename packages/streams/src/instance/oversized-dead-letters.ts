@@ -13,13 +13,16 @@ const omittedHeaders = { all: [], message: [STACK_TRACE], none: [STACK_TRACE, ME
  * Writes a dead letter that was too large for the instance's producer, first compressed and then
  * with fewer headers. Uses a separate, non-transactional producer, so delivery is at-least-once.
  */
-export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord): Promise<void> {
-  const { topic, key, value } = letter;
+export async function sendOversizedDeadLetter(
+  kafka: Kafka,
+  deadLetter: OutputRecord,
+): Promise<void> {
+  const { topic, key, value } = deadLetter;
   let cause: unknown;
 
   for (const { compression, keeps } of smallerCopyForms) {
     const omitted: readonly string[] = omittedHeaders[keeps];
-    const headers = letter.headers?.filter(([name]) => !omitted.includes(name));
+    const headers = deadLetter.headers?.filter(([name]) => !omitted.includes(name));
     try {
       await using producer = kafka.producer({ ...compressedCopyOptions(compression), acks: "all" });
       // The timestamp is omitted, because the topic may reject it as too old.

@@ -41,7 +41,7 @@ export class RecordCollector {
    * Otherwise a crash could persist the state that marks a window or duplicate as handled, but lose
    * its output.
    */
-  #held: { readonly records: readonly OutputRecord[]; isFree: boolean }[] = [];
+  #heldChangelogs: { readonly records: readonly OutputRecord[]; isReleased: boolean }[] = [];
   readonly #inFlight = new Set<Promise<void>>();
   #inFlightBytes = 0;
   #failures: [record: OutputRecord, error: Error][] = [];
@@ -51,7 +51,7 @@ export class RecordCollector {
    */
   readonly #rejected = new Map<
     string,
-    { readonly error: Error; seenIn?: Transaction | undefined }
+    { readonly error: Error; replayedIn?: Transaction | undefined }
   >();
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
@@ -86,26 +86,26 @@ export class RecordCollector {
 
   /** Sends the outbox to the producer. Throws if an earlier record has failed. */
   async drain(): Promise<void> {
-    if (this.#failures.length > 0) await this.#settle();
+    if (this.#failures.length > 0) await this.#awaitInFlight();
     while (this.#outbox.length > 0) await this.#sendOutbox();
-    while (this.#held[0]?.isFree === true && this.#failures.length === 0) {
-      this.#send(this.#held.shift()!.records);
+    while (this.#heldChangelogs[0]?.isReleased === true && this.#failures.length === 0) {
+      this.#send(this.#heldChangelogs.shift()!.records);
     }
     while (this.#inFlightBytes > IN_FLIGHT_BYTES_MAX) await Promise.race(this.#inFlight);
-    if (this.#held.length > HELD_COUNT_MAX) await this.#settle();
+    if (this.#heldChangelogs.length > HELD_COUNT_MAX) await this.#awaitInFlight();
   }
 
   /** Resolves when all records are acknowledged. */
   async flush(): Promise<void> {
     do {
       await this.drain();
-      await this.#settle();
-    } while (this.#outbox.length > 0 || this.#held.length > 0);
+      await this.#awaitInFlight();
+    } while (this.#outbox.length > 0 || this.#heldChangelogs.length > 0);
   }
 
   /** After a failure, sends output records and dead letters but drops pending changelog records. */
   flushResults(): Promise<void> {
-    this.#held = [];
+    this.#heldChangelogs = [];
     this.#outbox = this.#outbox.filter(({ changelog }) => changelog === undefined);
     return this.flush();
   }
@@ -119,15 +119,15 @@ export class RecordCollector {
     // A member that lost its tasks gets no new generation until the loop has closed them.
     const currentGroup = (): GroupMetadata => {
       // The coordinator would accept offsets without a generation as an administrative commit.
-      if (consumer.groupMetadata().generationId < 0) throw tasksLost();
+      if (consumer.groupMetadata().generationId < 0) throw tasksLostError();
       return consumer.groupMetadata();
     };
     const member = currentGroup();
     if (!("commit" in writer)) return consumer.commit(offsets);
     await writer.sendOffsets(offsets, member, { currentGroup });
     await writer.commit();
-    for (const [key, { seenIn }] of this.#rejected)
-      if (seenIn === writer) this.#rejected.delete(key);
+    for (const [key, { replayedIn }] of this.#rejected)
+      if (replayedIn === writer) this.#rejected.delete(key);
     this.#transaction = undefined;
   }
 
@@ -139,7 +139,7 @@ export class RecordCollector {
     this.#transaction = undefined;
     this.#outbox = [];
     this.outboxBytes = 0;
-    this.#held = [];
+    this.#heldChangelogs = [];
     this.#failures = [];
   }
 
@@ -150,13 +150,14 @@ export class RecordCollector {
     this.outboxBytes = 0;
     for (const record of this.#outbox.splice(0)) {
       if (record.changelog !== undefined) changelogs.push(record);
-      else if (this.#isComplete(record) || (await this.#complete(record))) results.push(record);
+      else if (this.#isReadyToSend(record) || (await this.#prepareToSend(record)))
+        results.push(record);
     }
     if (results.length > 0) this.#send(results);
     if (changelogs.length === 0) return;
-    const held = { records: changelogs, isFree: this.#settings.isExactlyOnce };
-    this.#held.push(held);
-    if (!held.isFree) void Promise.all(this.#inFlight).then(() => (held.isFree = true));
+    const held = { records: changelogs, isReleased: this.#settings.isExactlyOnce };
+    this.#heldChangelogs.push(held);
+    if (!held.isReleased) void Promise.all(this.#inFlight).then(() => (held.isReleased = true));
   }
 
   async #writer(): Promise<Producer | Transaction> {
@@ -164,7 +165,7 @@ export class RecordCollector {
     return (this.#transaction ??= await this.#producer!.beginTransaction());
   }
 
-  #isComplete({ key, value, partition }: OutputRecord): boolean {
+  #isReadyToSend({ key, value, partition }: OutputRecord): boolean {
     return (
       this.#rejected.size === 0 &&
       typeof partition !== "function" &&
@@ -174,9 +175,9 @@ export class RecordCollector {
   }
 
   /** Awaits serdes and calls the partitioner. Returns false if the record is dropped. */
-  async #complete(output: OutputRecord): Promise<boolean> {
+  async #prepareToSend(output: OutputRecord): Promise<boolean> {
     const { topic, partition, sink, record } = output;
-    if (sink === undefined) return this.#completeDeadLetter(output);
+    if (sink === undefined) return this.#prepareDeadLetter(output);
     const count = typeof partition === "function" ? await this.#partitionCount(topic) : 0;
     try {
       [output.key, output.value] = [await output.key, await output.value];
@@ -184,7 +185,7 @@ export class RecordCollector {
         output.partition = checkedPartition(partition(count), count);
       const rejection = this.#rejected.get(identityOf(output));
       if (rejection === undefined) return true;
-      rejection.seenIn = this.#transaction;
+      rejection.replayedIn = this.#transaction;
       throw rejection.error;
     } catch (error) {
       sink.failed(toError(serdeFailure(topic, error)), record!);
@@ -193,18 +194,19 @@ export class RecordCollector {
   }
 
   /** If an earlier transaction rejected the dead letter, sends it separately and returns false. */
-  async #completeDeadLetter(output: OutputRecord): Promise<boolean> {
+  async #prepareDeadLetter(output: OutputRecord): Promise<boolean> {
     const rejection = this.#rejected.get(identityOf(output));
     if (rejection === undefined) return true;
-    rejection.seenIn = this.#transaction;
+    rejection.replayedIn = this.#transaction;
     await sendOversizedDeadLetter(this.#kafka, output);
     return false;
   }
 
   async #partitionCount(topic: string): Promise<number> {
-    const known = this.#partitionCounts.get(topic);
+    const cached = this.#partitionCounts.get(topic);
     const atMs = this.#kafka.runtime.clock.monotonicMs();
-    if (known !== undefined && atMs < known.atMs + PARTITION_COUNT_AGE_MS_MAX) return known.count;
+    if (cached !== undefined && atMs < cached.atMs + PARTITION_COUNT_AGE_MS_MAX)
+      return cached.count;
     const { length: count } = await this.#producer!.partitionsFor(topic);
     this.#partitionCounts.set(topic, { count, atMs });
     return count;
@@ -214,18 +216,18 @@ export class RecordCollector {
     const sending = (this.#transaction ?? this.#producer!).send(records as ProducerRecord[]);
     const bytes = records.reduce((sum, record) => sum + RECORD_BYTES + valueBytes(record), 0);
 
-    const acknowledged = (sent: SentRecords): void => {
+    const onAcknowledged = (sent: SentRecords): void => {
       for (const [index, { changelog }] of records.entries()) {
         if (changelog === undefined || changelog === records[index + 1]?.changelog) continue;
         changelog.nextOffset = Math.max(changelog.nextOffset, sent.at(index)!.offset + 1);
       }
     };
-    const failed = (error: Error | PartialFailureError): void => {
+    const onFailure = (error: Error | PartialFailureError): void => {
       for (const [index, each] of "failures" in error ? error.failures : new Map([[0, error]]))
         this.#failures.push([records[index]!, each]);
     };
 
-    const settled = sending.then(acknowledged, failed).then(() => {
+    const settled = sending.then(onAcknowledged, onFailure).then(() => {
       this.#inFlight.delete(settled);
       this.#inFlightBytes -= bytes;
     });
@@ -234,7 +236,7 @@ export class RecordCollector {
   }
 
   /** Waits for all in-flight records, and handles those that failed. */
-  async #settle(): Promise<void> {
+  async #awaitInFlight(): Promise<void> {
     await Promise.all([this.#producer!.flush(), ...this.#inFlight]);
     const failures = this.#failures.splice(0);
     const rejections = failures.filter(([, error]) => isRejection(error));
@@ -258,12 +260,12 @@ export class RecordCollector {
         `An output record was rejected: ${rejections[0]![1].message}`,
       );
     }
-    const other = failures.find(([, error]) => !isRejection(error));
-    if (other !== undefined) throw other[1];
+    const otherFailure = failures.find(([, error]) => !isRejection(error));
+    if (otherFailure !== undefined) throw otherFailure[1];
   }
 }
 
-export function tasksLost(): ProtocolError {
+export function tasksLostError(): ProtocolError {
   return new ProtocolError("ILLEGAL_GENERATION", "This instance was removed from the group.");
 }
 
@@ -289,14 +291,14 @@ function sessionFence(consumer: Consumer): () => Error | undefined {
 function isRejection(error: Error): boolean {
   return (
     !isRecoverable(error) &&
-    !isOfAnotherRecord(error) &&
+    !isCausedByOtherRecord(error) &&
     !isErrorNamed(error, "TransactionError") &&
     !/AUTH|CLOSED/.test(String(codeOf(error)))
   );
 }
 
 /** Whether a valid record failed with its batch. The invalid record's error is then the cause. */
-function isOfAnotherRecord(error: Error): boolean {
+function isCausedByOtherRecord(error: Error): boolean {
   return (
     error.cause !== undefined &&
     codeOf(error.cause) === codeOf(error) &&

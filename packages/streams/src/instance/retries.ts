@@ -7,7 +7,7 @@ import { codeOf, StreamsError } from "../streams-error.ts";
  * Errors that mean this instance was fenced or lost its transaction. A new producer and a rejoin
  * recover from them.
  */
-const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
+const TASK_MIGRATED_CODES: ReadonlySet<unknown> = new Set([
   "ILLEGAL_GENERATION",
   "UNKNOWN_MEMBER_ID",
   "GROUP_ID_NOT_FOUND",
@@ -27,7 +27,7 @@ const BACKOFF = { initialMs: 20, maxMs: 1_000 };
 export function isRecoverable(error: unknown): boolean {
   return (
     (error as { retriable?: unknown } | null)?.retriable === true ||
-    MIGRATION_CODES.has(codeOf(error))
+    TASK_MIGRATED_CODES.has(codeOf(error))
   );
 }
 
@@ -37,7 +37,7 @@ export class Retries {
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal;
   readonly #outages: OutageLog;
-  #sinceMs = 0;
+  #failingSinceMs = 0;
   #count = 0;
 
   constructor(kafka: Kafka, timeoutMs: number, signal: AbortSignal = new AbortController().signal) {
@@ -52,12 +52,12 @@ export class Retries {
     for (;;) {
       try {
         const result = await work();
-        this.succeeded();
+        this.onSuccess();
         return result;
       } catch (error) {
         this.#signal.throwIfAborted();
         if (!isRecoverable(error)) throw error;
-        await this.wait(error, messageOf(error));
+        await this.backOff(error, messageOf(error));
       }
     }
   }
@@ -65,13 +65,13 @@ export class Retries {
   /**
    * Logs a warning and backs off. Throws TASK_TIMED_OUT if errors have persisted past the timeout.
    */
-  async wait(cause: unknown, warning: string): Promise<void> {
+  async backOff(cause: unknown, warning: string): Promise<void> {
     const {
       runtime: { clock },
       logger,
     } = this.#kafka;
-    if (this.#count === 0) this.#sinceMs = clock.monotonicMs();
-    if (clock.monotonicMs() - this.#sinceMs > this.#timeoutMs) {
+    if (this.#count === 0) this.#failingSinceMs = clock.monotonicMs();
+    if (clock.monotonicMs() - this.#failingSinceMs > this.#timeoutMs) {
       throw new StreamsError(
         "TASK_TIMED_OUT",
         `The instance made no progress for ${this.#timeoutMs} ms (taskTimeoutMs): ${warning}`,
@@ -83,7 +83,7 @@ export class Retries {
     await clock.after(exponentialBackoffMs(this.#count - 1, BACKOFF), this.#signal);
   }
 
-  succeeded(): void {
+  onSuccess(): void {
     this.#count = 0;
     this.#outages.recovered("streams");
   }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type OffsetToCommit } from "@naru/client";
 import type { StreamsBuilder } from "../index.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { StageContext } from "../task/stage-context.ts";
 import { a, b, out, ScriptedTasks, START_OFFSET, text } from "./scripted-tasks.fixture.ts";
 
@@ -23,7 +23,7 @@ test("a commit covers the processed records and skipped offsets, but no queued r
     const task = script.tasks[0]!;
     const commit = (): string[] => {
       assert.equal(task.needsCommit, true);
-      task.committed(task.offsets());
+      task.markCommitted(task.offsets());
       assert.equal(task.needsCommit, false);
       return offsetsOf(task.committedOffsets);
     };
@@ -33,7 +33,10 @@ test("a commit covers the processed records and skipped offsets, but no queued r
     assert.equal(task.needsCommit, false);
     await script.process("b", ["4"]);
     assert.deepEqual(commit(), ["a-0@11", "b-0@11"]);
-    assert.deepEqual([...new TaskMarks(task.offsets()).partitionTimes.values()], [1_000, 1_000]);
+    assert.deepEqual(
+      [...new TaskOffsetMetadata(task.offsets()).partitionTimes.values()],
+      [1_000, 1_000],
+    );
     script.consumer.positions.set("b", 15);
     assert.deepEqual(commit(), ["a-0@11", "b-0@15"]);
     script.consumer.positions.delete("b");
@@ -47,7 +50,7 @@ test("a wall-clock punctuation sets needsCommit, and committing clears its commi
       task.requestCommit(),
     );
     for (const isDue of [false, true, false]) {
-      running!.committed(running!.offsets());
+      running!.markCommitted(running!.offsets());
       await clock.after(30);
       running!.process();
       assert.deepEqual([running!.needsCommit, task.isCommitRequested], [isDue, isDue]);
@@ -182,7 +185,7 @@ test("a checkpoint records each store's position, and skips unchanged stores", (
       return script.takeEvents();
     };
     await script.process("b", ["1", "2"]);
-    task.committed(task.offsets());
+    task.markCommitted(task.offsets());
     task.task.store("logged").nextOffset = 77;
     assert.deepEqual(await checkpoint(false), ["checkpoint unlogged at @0"]);
     assert.deepEqual(await checkpoint(true), [

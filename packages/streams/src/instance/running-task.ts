@@ -5,7 +5,7 @@ import type { InputRecord } from "../stream-record.ts";
 import type { RecordQueue } from "../task/record-queue.ts";
 import { Task, type TaskOptions } from "../task/task.ts";
 import type { InstanceParts } from "./instance-parts.ts";
-import { tasksLost } from "./record-collector.ts";
+import { tasksLostError } from "./record-collector.ts";
 import { Retries } from "./retries.ts";
 
 /** A task whose stores are restored, and the offsets at which it resumes. */
@@ -26,12 +26,12 @@ export class RunningTask {
   readonly task: Task;
   readonly readsRepartition: boolean;
   /** When its caches were last flushed, on the monotonic clock. */
-  flushedMs = -Infinity;
+  lastFlushMs = -Infinity;
   readonly #parts: InstanceParts;
   readonly #consumer: Consumer;
   readonly #inputs: readonly Input[];
   /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
-  #isTouched = true;
+  #mayHaveWritten = true;
   /** Set from a wall-clock punctuation to the next record, so that it cannot starve input. */
   #hasPunctuated = false;
 
@@ -85,7 +85,7 @@ export class RunningTask {
   }
 
   get needsCommit(): boolean {
-    return this.#isTouched || this.hasAdvanced;
+    return this.#mayHaveWritten || this.hasAdvanced;
   }
 
   /** Whether the task has nothing to process, flush, commit or checkpoint. */
@@ -121,9 +121,9 @@ export class RunningTask {
         partition: input.partition,
         offset: records[0]!.offset,
       });
-      return input.serdeRetries.wait(error, messageOf(error));
+      return input.serdeRetries.backOff(error, messageOf(error));
     }
-    input.serdeRetries.succeeded();
+    input.serdeRetries.onSuccess();
     this.task.add(input.topic, prepared);
     if (this.#isFull(input)) this.#consumer.pause(input);
   }
@@ -135,7 +135,7 @@ export class RunningTask {
     const { task } = this;
     const { pipeline } = task;
     this.#hasPunctuated ||= pipeline.advanceWallClock(this.#parts.host.nowMs());
-    this.#isTouched ||= this.#hasPunctuated;
+    this.#mayHaveWritten ||= this.#hasPunctuated;
 
     const paused = this.#inputs.filter((input) => this.#isFull(input));
     let hasInput = this.#mayProcess();
@@ -167,9 +167,9 @@ export class RunningTask {
   }
 
   /** Records that the result of `offsets` was committed. */
-  committed(offsets: readonly OffsetToCommit[]): void {
+  markCommitted(offsets: readonly OffsetToCommit[]): void {
     for (const [at, input] of this.#inputs.entries()) input.committedOffset = offsets[at]!.offset;
-    this.#isTouched = false;
+    this.#mayHaveWritten = false;
     this.task.isCommitRequested = false;
   }
 
@@ -192,7 +192,7 @@ export class RunningTask {
 
   #nextOffset(input: Input): number {
     const position = this.#consumer.position(input);
-    if (position === undefined) throw tasksLost();
+    if (position === undefined) throw tasksLostError();
     return input.queue.inFlight[0]?.offset ?? input.queue.firstOffset ?? position;
   }
 

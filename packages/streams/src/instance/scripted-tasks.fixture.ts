@@ -4,10 +4,10 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { StreamsBuilder, topologyOf } from "../dsl/streams-builder.ts";
 import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
 import { MemoryStorage, type Checkpoint } from "../state/storage.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { NO_HEADERS } from "../stream-record.ts";
 import { CallSlots } from "../task/call-slots.ts";
-import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
+import { createStore, zeroMetrics, type TaskHost } from "../task/task-host.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { Listeners } from "./listeners.ts";
@@ -61,7 +61,7 @@ export class ScriptedTasks {
       plan: topologyOf(builder, options ?? {}).plan,
       settings: streamsSettings({ applicationId: "app", ...options }),
       logger: { ...silentLogger, warn: (line) => void this.events.push(line) },
-      metrics: noMetrics(),
+      metrics: zeroMetrics(),
       globalStores: new Map(),
       callSlots: new CallSlots(clock),
       nowMs: () => clock.monotonicMs(),
@@ -121,7 +121,7 @@ export class ScriptedTasks {
   }
 
   #start(subTopology: SubTopology): RunningTask {
-    const marks = new TaskMarks();
+    const offsetMetadata = new TaskOffsetMetadata();
     const stores = subTopology.stores.map((spec) => {
       const storage = Object.assign(new MemoryStorage(), {
         commit: ({ topicId, offsets }: Checkpoint) =>
@@ -130,14 +130,14 @@ export class ScriptedTasks {
           if (this.checkpointMs > 0) await this.clock.after(this.checkpointMs);
         },
       });
-      return createStore(this.parts.host, { spec, storage, partition: 0, marks });
+      return createStore(this.parts.host, { spec, storage, partition: 0, marks: offsetMetadata });
     });
     const offsets = topicsOf("app", subTopology.sources).map((name) => ({
       topic: name,
       partition: 0,
       offset: START_OFFSET,
     }));
-    const restored = { id: "0_0", subTopology, stores, marks, offsets };
+    const restored = { id: "0_0", subTopology, stores, offsetMetadata, offsets };
     return new RunningTask(this.parts, this.consumer as unknown as Consumer, restored);
   }
 }

@@ -64,15 +64,16 @@ export class StateDirectory {
   }
 
   /**
-   * Opens a store. `kept` is its storage from before an abort, which is reused if it is in memory.
+   * Opens a store. `previous` is its storage from before an abort, which is reused if it is in
+   * memory.
    */
-  async open(taskId: string, store: StoreSpec, kept?: Storage): Promise<Storage> {
+  async open(taskId: string, store: StoreSpec, previous?: Storage): Promise<Storage> {
     if (this.#openFile === undefined || isInMemory(store, this.#settings))
-      return kept ?? new MemoryStorage();
-    kept?.close();
+      return previous ?? new MemoryStorage();
+    previous?.close();
     await this.#removals.get(taskId);
     this.#disk.makeFolder(`${this.#path}/${taskId}`);
-    if (store.logging === false) await this.#followRenumbering(taskId, store);
+    if (store.logging === false) await this.#moveIfRenumbered(taskId, store);
     return this.#openFile(this.#fileOf(taskId, store));
   }
 
@@ -87,7 +88,7 @@ export class StateDirectory {
   }
 
   /** Moves a store that cannot be restored, if a deployment has renumbered its sub-topology. */
-  async #followRenumbering(taskId: string, store: StoreSpec): Promise<void> {
+  async #moveIfRenumbered(taskId: string, store: StoreSpec): Promise<void> {
     const exists = (path: string): boolean => this.#disk.stat(path) !== undefined;
     const target = this.#fileOf(taskId, store);
     if (exists(target)) return;

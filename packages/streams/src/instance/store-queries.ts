@@ -46,7 +46,9 @@ export interface QueriedInstance {
   readonly layout: TopicLayout;
   readonly timeSlicer: TimeSlicer;
   /** Calls `attempt` after each change of the tasks, until it returns a result. */
-  until<Result>(attempt: (local: LocalTasks | undefined) => Result | undefined): Promise<Result>;
+  waitUntil<Result>(
+    attempt: (local: LocalTasks | undefined) => Result | undefined,
+  ): Promise<Result>;
 }
 
 type Entry = [key: unknown, value: unknown];
@@ -91,7 +93,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
       }));
 
     for (;;) {
-      const pages = await this.#instance.until((local) => this.#stores(local)?.map(readPage));
+      const pages = await this.#instance.waitUntil((local) => this.#stores(local)?.map(readPage));
       // Yield only up to the lowest end of a full page, because that task may have more unread
       // rows.
       const [last] = pages.flatMap((page) => page[PAGE_ROWS - 1]?.row.key ?? []).sort();
@@ -110,7 +112,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
    */
   #queryByKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
     const { name } = this.#spec;
-    return this.#instance.until((local) => {
+    return this.#instance.waitUntil((local) => {
       const taskId = this.#taskIdOf(key);
       const store = local?.tasks.get(taskId)?.running?.task.store(name);
       const localItems = store === undefined ? [] : read(store);
@@ -133,11 +135,11 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
     const { host } = this.#instance;
     const tasks = this.#tasks;
     if (tasks.length === 0) return "";
-    const keys = codecOf(this.#spec.key, {
+    const keyCodec = codecOf(this.#spec.key, {
       topic: storeTopic(host, this.#spec),
       isKey: true,
     });
-    return tasks[partitionOf(bufferOf(keys.encode(key)), tasks.length)]!.id;
+    return tasks[partitionOf(bufferOf(keyCodec.encode(key)), tasks.length)]!.id;
   }
 
   /** Returns all local partitions of the store, or undefined during a rebalance or restore. */

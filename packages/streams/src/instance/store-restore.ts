@@ -4,7 +4,7 @@ import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
 import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
-import { noMetrics } from "../task/task-host.ts";
+import { zeroMetrics } from "../task/task-host.ts";
 import { BulkLoad } from "./bulk-load.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import { migrateStore } from "./migrate-store.ts";
@@ -24,7 +24,7 @@ export class StoreRestore {
   #partitions: readonly (TopicPartition & { offset: number; end: number })[] = [];
   /** The number of restored records of each partition, until the restore has ended. */
   readonly #restoredCounts = new Map<number, number>();
-  #reportMs = 0;
+  #nextReportMs = 0;
 
   constructor(
     parts: InstanceParts,
@@ -37,12 +37,12 @@ export class StoreRestore {
     this.#signal = options.signal;
     // A task's bad record was already counted and dead-lettered when it was first read. A global
     // table's is never dead-lettered, because every instance reads it.
-    const metrics = source?.isGlobal === true ? parts.host.metrics : noMetrics();
-    const failures = new TaskErrorHandler(
+    const metrics = source?.isGlobal === true ? parts.host.metrics : zeroMetrics();
+    const errorHandler = new TaskErrorHandler(
       { ...parts.host, metrics, send: () => {} },
       options.taskId,
     );
-    this.#reader = source && new SourceReader({ failures, source, topic: source.topics[0]! });
+    this.#reader = source && new SourceReader({ errorHandler, source, topic: source.topics[0]! });
   }
 
   get remainingCount(): number {
@@ -75,19 +75,21 @@ export class StoreRestore {
       start: starts[at]!.offset,
       end: Math.min(ends[at]!.offset, committedOffset ?? Infinity),
     }));
-    const offsetIn = ({ partition, start }: (typeof logs)[number]): number =>
+    const checkpointOffset = ({ partition, start }: (typeof logs)[number]): number =>
       storage.checkpoint?.offsets[partition] ?? start;
-    const highestIn = (log: (typeof logs)[number]): number =>
-      Math.max(offsetIn(log), storage.checkpoint?.restoringTo?.[log.partition] ?? 0);
-    const fits =
+    const maxRestoredOffset = (log: (typeof logs)[number]): number =>
+      Math.max(checkpointOffset(log), storage.checkpoint?.restoringTo?.[log.partition] ?? 0);
+    const isCheckpointValid =
       storage.checkpoint?.topicId === this.#topicId &&
       logs.every(
-        (log) => Math.min(log.start, log.end) <= offsetIn(log) && highestIn(log) <= log.end,
+        (log) =>
+          Math.min(log.start, log.end) <= checkpointOffset(log) &&
+          maxRestoredOffset(log) <= log.end,
       );
-    if (!fits) storage.clear();
+    if (!isCheckpointValid) storage.clear();
     await migrateStore(this.#parts, this.#store, this.#signal);
 
-    this.#partitions = logs.map((log) => ({ ...log, offset: offsetIn(log) }));
+    this.#partitions = logs.map((log) => ({ ...log, offset: checkpointOffset(log) }));
     this.#store.nextOffset = logs[0]!.end;
   }
 
@@ -98,8 +100,8 @@ export class StoreRestore {
     restorations.add(this);
     for (const { partition, offset, end } of this.#partitions) {
       this.#restoredCounts.set(partition, 0);
-      listeners.reportRestore((to) =>
-        to.onRestoreStart?.({ topic, partition }, spec.name, offset, end),
+      listeners.reportRestore((listener) =>
+        listener.onRestoreStart?.({ topic, partition }, spec.name, offset, end),
       );
     }
 
@@ -110,7 +112,9 @@ export class StoreRestore {
     } finally {
       restorations.delete(this);
       for (const [partition, count] of this.#restoredCounts)
-        listeners.reportRestore((to) => to[outcome]?.({ topic, partition }, spec.name, count));
+        listeners.reportRestore((listener) =>
+          listener[outcome]?.({ topic, partition }, spec.name, count),
+        );
       this.#restoredCounts.clear();
     }
   }
@@ -118,13 +122,13 @@ export class StoreRestore {
   /** Reads up to the end offsets found by `plan`. */
   async run(consumer: Consumer): Promise<void> {
     await this.#assign(consumer);
-    this.#reportMs = this.#parts.kafka.runtime.clock.monotonicMs() + REPORT_INTERVAL_MS;
+    this.#nextReportMs = this.#parts.kafka.runtime.clock.monotonicMs() + REPORT_INTERVAL_MS;
     const restoringTo = Object.fromEntries(
       this.#partitions.map(({ partition, end }) => [partition, end]),
     );
 
     while (!this.isDone) {
-      const before = { topicId: this.#topicId, offsets: this.#offsets, restoringTo };
+      const priorCheckpoint = { topicId: this.#topicId, offsets: this.#offsets, restoringTo };
       const countBefore = this.remainingCount;
       await this.#readBatch(consumer);
       if (!this.#isBatchFull) return;
@@ -132,7 +136,7 @@ export class StoreRestore {
       // Sorting in a file pays off only if more than one further batch follows.
       const isLarge = this.remainingCount > countBefore / 2;
       const file = isLarge ? this.#store.logged.storage.openSpillFile?.() : undefined;
-      if (file !== undefined) await this.#loadInBulk(consumer, file, before);
+      if (file !== undefined) await this.#loadInBulk(consumer, file, priorCheckpoint);
       await this.#checkpoint(restoringTo);
     }
   }
@@ -165,14 +169,18 @@ export class StoreRestore {
     }
   }
 
-  async #loadInBulk(consumer: Consumer, file: SpillFile, before: Checkpoint): Promise<void> {
+  async #loadInBulk(
+    consumer: Consumer,
+    file: SpillFile,
+    priorCheckpoint: Checkpoint,
+  ): Promise<void> {
     const load = new BulkLoad(this.#parts, this.#store, file);
     try {
       while (!this.isDone && !load.isMergeDue) {
         await this.#parts.timeSlicer.run(load.spill());
         await this.#readBatch(consumer);
       }
-      await load.merge(before, this.#signal);
+      await load.merge(priorCheckpoint, this.#signal);
     } finally {
       load.close();
     }
@@ -193,8 +201,8 @@ export class StoreRestore {
 
   #reportIfDue(): void {
     const nowMs = this.#parts.kafka.runtime.clock.monotonicMs();
-    if (nowMs < this.#reportMs) return;
-    this.#reportMs = nowMs + REPORT_INTERVAL_MS;
+    if (nowMs < this.#nextReportMs) return;
+    this.#nextReportMs = nowMs + REPORT_INTERVAL_MS;
 
     const positions = this.#partitions.map(
       (each) => `${each.topic}-${each.partition} at offset ${each.offset} of ${each.end}`,
@@ -239,8 +247,13 @@ export class StoreRestore {
     if (countBefore === undefined) return;
 
     this.#restoredCounts.set(partition, countBefore + count);
-    this.#parts.listeners.reportRestore((to) =>
-      to.onBatchRestored?.({ topic, partition }, this.#store.options.spec.name, offset, count),
+    this.#parts.listeners.reportRestore((listener) =>
+      listener.onBatchRestored?.(
+        { topic, partition },
+        this.#store.options.spec.name,
+        offset,
+        count,
+      ),
     );
   }
 

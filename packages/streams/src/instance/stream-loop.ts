@@ -17,7 +17,7 @@ const POLL_MS_MIN = 1;
 const WAITING_POLL_MS_MAX = 100;
 const IDLE_POLL_MS = 1_000;
 /** Time that the old producer gets to flush or abort before it is replaced after an error. */
-const ABORT_MS = 5_000;
+const ABORT_TIMEOUT_MS = 5_000;
 
 /**
  * The poll, process and commit loop, like Java's `StreamThread`.
@@ -32,10 +32,10 @@ export class StreamLoop {
   readonly #collector: RecordCollector;
   readonly #committer: Committer;
   readonly #retries: Retries;
-  readonly #stop: AbortSignal;
+  readonly #stopSignal: AbortSignal;
   readonly #busy = new BusyTasks();
-  #onTasks = (): void => {};
-  #woken = new AbortController();
+  #onTasksChanged = (): void => {};
+  #wakeup = new AbortController();
   /** Whether a poll is waiting for records. Interrupting other polls would starve input. */
   #isWaiting = false;
   #needsRestart = true;
@@ -45,42 +45,45 @@ export class StreamLoop {
   /** The round-robin position among the tasks. */
   #nextIndex = 0;
 
-  constructor(parts: InstanceParts, collector: RecordCollector, stop: AbortSignal) {
-    const wake = (): void => this.#woken.abort();
+  constructor(parts: InstanceParts, collector: RecordCollector, stopSignal: AbortSignal) {
+    const wake = (): void => this.#wakeup.abort();
     this.local = new LocalTasks(parts, wake);
     this.#parts = parts;
     this.#collector = collector;
 
     const callWait = new CallWait({
       slots: parts.host.callSlots,
-      local: this.local,
-      stop,
-      arrangeTasks: () => this.#rearrange(),
+      localTasks: this.local,
+      stopSignal,
+      applyAssignment: () => this.#applyAssignment(),
     });
     this.#committer = new Committer(parts, this.local, collector, callWait);
-    this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stop);
+    this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stopSignal);
 
-    this.#stop = stop;
-    stop.addEventListener("abort", wake);
+    this.#stopSignal = stopSignal;
+    stopSignal.addEventListener("abort", wake);
     parts.host.callSlots.onRelease = () => {
       if (this.#isWaiting) wake();
       this.#isWaiting = false;
     };
   }
 
-  /** Runs until stopped, then commits. `onTasks` is called whenever the tasks may have changed. */
-  async run(onTasks: () => void): Promise<void> {
-    this.#onTasks = onTasks;
-    while (!this.#stop.aborted) {
+  /**
+   * Runs until stopped, then commits. `onTasksChanged` is called whenever the tasks may have
+   * changed.
+   */
+  async run(onTasksChanged: () => void): Promise<void> {
+    this.#onTasksChanged = onTasksChanged;
+    while (!this.#stopSignal.aborted) {
       try {
-        await this.#arrangeTasks();
+        await this.#prepareTasks();
         await this.#runOnce();
       } catch (error) {
         await this.#recover(error);
       }
     }
     if (this.#needsRestart) return;
-    await this.#committer.commit({ isLast: true }).catch((error: unknown) => {
+    await this.#committer.commit({ isClosing: true }).catch((error: unknown) => {
       if (!isRecoverable(error)) throw error;
       this.#warnOfLastCommit(error);
     });
@@ -91,23 +94,23 @@ export class StreamLoop {
     if (!this.local.running.some(({ needsCommit }) => needsCommit)) return;
     this.#committer.expireInterval();
     this.#busy.invalidate();
-    this.#woken.abort();
+    this.#wakeup.abort();
   };
 
-  async #arrangeTasks(): Promise<void> {
-    if (this.#woken.signal.aborted) this.#woken = new AbortController();
+  async #prepareTasks(): Promise<void> {
+    if (this.#wakeup.signal.aborted) this.#wakeup = new AbortController();
     if (this.local.interruption !== undefined) throw this.local.interruption;
     if (this.#needsRestart) {
-      await unlessAborted(this.#collector.open(this.local), this.#stop);
+      await unlessAborted(this.#collector.open(this.local), this.#stopSignal);
       this.#needsRestart = false;
       this.#hasProcessed = false;
     }
-    await this.#rearrange();
+    await this.#applyAssignment();
   }
 
-  async #rearrange(): Promise<void> {
-    await this.local.rearrange(() => this.#committer.commit({ isLast: true }));
-    this.#onTasks();
+  async #applyAssignment(): Promise<void> {
+    await this.local.applyAssignment(() => this.#committer.commit({ isClosing: true }));
+    this.#onTasksChanged();
   }
 
   async #runOnce(): Promise<void> {
@@ -124,15 +127,15 @@ export class StreamLoop {
     await this.#maintainCaches(tasks);
     await this.#committer.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
-      await this.#committer.commit({ isLast: false });
+      await this.#committer.commit({ isClosing: false });
       // The first commit after an abort may precede the failing records, so it alone is not
       // progress.
       const hasProgress =
         this.#hasProcessed ||
         tasks.every(({ hasBacklog, task }) => !hasBacklog && task.pipeline.isIdle);
-      if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
+      if (hasProgress && this.local.areAllRunning) this.#retries.onSuccess();
     }
-    if (running.length === 0 && this.local.areAllRunning) this.#retries.succeeded();
+    if (running.length === 0 && this.local.areAllRunning) this.#retries.onSuccess();
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
@@ -154,7 +157,7 @@ export class StreamLoop {
   /** Processes one time slice. Returns whether any task had a record. */
   #process(tasks: readonly RunningTask[]): boolean {
     let hasProcessed = false;
-    for (let left = tasks.length; left > 0; left -= 1) {
+    for (let remaining = tasks.length; remaining > 0; remaining -= 1) {
       this.#nextIndex = (this.#nextIndex + 1) % tasks.length;
       if (!tasks[this.#nextIndex]!.process()) continue;
       hasProcessed = true;
@@ -183,7 +186,7 @@ export class StreamLoop {
 
   /** Waits for records, then queues all buffered ones until the time slice ends. */
   async #poll(firstTimeoutMs: number): Promise<void> {
-    const { signal } = this.#woken;
+    const { signal } = this.#wakeup;
     const { timeSlicer } = this.#parts;
     try {
       for (let timeoutMs = firstTimeoutMs; ; timeoutMs = 0) {
@@ -205,7 +208,7 @@ export class StreamLoop {
     const { applicationId, isExactlyOnce } = this.#parts.host.settings;
     const code = codeOf(error);
     if (code === "INCONSISTENT_GROUP_PROTOCOL") {
-      return this.#retries.wait(
+      return this.#retries.backOff(
         error,
         `group ${applicationId} has incompatible members, such as Java Kafka Streams ` +
           "instances, which stay in the group for 45 s after closing. This instance waits " +
@@ -219,7 +222,7 @@ export class StreamLoop {
       if (code === "DESERIALIZATION_FAILED") {
         for (const task of this.local.running)
           await this.#committer.flush(task, { awaitsCalls: true });
-        await this.#committer.commit({ isLast: true });
+        await this.#committer.commit({ isClosing: true });
       } else if (!isExactlyOnce && !this.#needsRestart) await this.#collector.flushResults();
     } catch (cause) {
       this.#warnOfLastCommit(cause);
@@ -233,11 +236,11 @@ export class StreamLoop {
 
     this.#needsRestart = true;
     await this.local.suspend();
-    await this.#collector.close(ABORT_MS);
+    await this.#collector.close(ABORT_TIMEOUT_MS);
 
     // Failing calls have their own timeout, which ends in the exception handler.
     if (error instanceof CallsAbandonedError) this.#parts.host.logger.warn(`streams: ${warning}`);
-    else await this.#retries.wait(error, warning);
+    else await this.#retries.backOff(error, warning);
   }
 
   #warnOfLastCommit(error: unknown): void {

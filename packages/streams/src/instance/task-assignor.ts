@@ -9,8 +9,8 @@ import { groupBy, type Logger } from "@naru/runtime";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { assignTasks } from "./assign-tasks.ts";
 import {
-  groupTasks,
-  nameOf,
+  selectGroupTasks,
+  partitionName,
   TopologyVersion,
   type GroupMember,
   type SubTopologySummary,
@@ -86,20 +86,21 @@ export class TaskAssignor implements PartitionAssignor {
 
   assign(group: GroupToAssign): GroupAssignment {
     const members = membersOf(group, this.#options.tasks());
-    const { tasks, unread } = groupTasks(members);
+    const { tasks, unassigned } = selectGroupTasks(members);
     const targets = assignTasks(tasks, members);
 
-    const free = tasks.filter((task) => {
-      const names = task.partitions.map(nameOf);
+    const assignableNow = tasks.filter((task) => {
+      const names = task.partitions.map(partitionName);
       const owners = members.filter(({ owned }) => names.some((name) => owned.has(name)));
       return owners.every((owner) => owner === targets.get(task));
     });
     const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
-    for (const task of free) assignment.get(targets.get(task)!.memberId)!.push(...task.partitions);
+    for (const task of assignableNow)
+      assignment.get(targets.get(task)!.memberId)!.push(...task.partitions);
 
     const servers = new Map(
       tasks.flatMap((task) =>
-        task.partitions.map((each) => [nameOf(each), targets.get(task)!.server]),
+        task.partitions.map((each) => [partitionName(each), targets.get(task)!.server]),
       ),
     );
     const versions = groupBy(members, ({ version }) => version);
@@ -107,15 +108,15 @@ export class TaskAssignor implements PartitionAssignor {
     for (const [version, peers] of versions) {
       const encoded = encode({
         layout: hashOf(version.tasks),
-        isComplete: free.length === tasks.length,
+        isComplete: assignableNow.length === tasks.length,
         servers: Object.fromEntries(
           version.tasks.map(({ id, partitions }) => [
             id,
-            servers.get(nameOf(partitions[0]!)) ?? null,
+            servers.get(partitionName(partitions[0]!)) ?? null,
           ]),
         ),
         allServers: [...new Set(members.map(({ server }) => server))],
-        ...(versions.size > 1 && { mixed: { unreadTopics: topicsIn(unread) } }),
+        ...(versions.size > 1 && { mixed: { unreadTopics: topicsIn(unassigned) } }),
       } satisfies AssignmentData);
       for (const { memberId } of peers) this.#encodedAssignments.set(memberId, encoded);
     }
@@ -132,15 +133,15 @@ export class TaskAssignor implements PartitionAssignor {
   }): void {
     this.assignmentData = decode<AssignmentData>(assignment.userData);
 
-    const names = new Set(assignment.partitions.map(nameOf));
-    const isAssigned = (partition: TopicPartition): boolean => names.has(nameOf(partition));
+    const names = new Set(assignment.partitions.map(partitionName));
+    const isAssigned = (partition: TopicPartition): boolean => names.has(partitionName(partition));
     const tasks = this.#options.tasks().filter(({ partitions }) => partitions.some(isAssigned));
     const ids = tasks.map(({ id }) => id);
     const added = ids.filter((id) => !this.#owned.has(id));
     if (added.length > 0) this.#acquired = added;
     this.#owned = new Set(ids);
 
-    this.#warning = this.#mismatch(assignment.partitions, isAssigned);
+    this.#warning = this.#mismatchWarning(assignment.partitions, isAssigned);
   }
 
   /** Logs a warning, once, if the last assignment shows that the group has several topologies. */
@@ -150,7 +151,7 @@ export class TaskAssignor implements PartitionAssignor {
     this.#loggedWarning = this.#warning;
   }
 
-  #mismatch(
+  #mismatchWarning(
     assigned: readonly TopicPartition[],
     isAssigned: (partition: TopicPartition) => boolean,
   ): string | undefined {
@@ -203,13 +204,13 @@ function membersOf(group: GroupToAssign, leaderTasks: readonly TaskLayout[]): Gr
 
   // A member of an earlier release is assumed to match a member that reads the same topics. If
   // there is none, its topics are kept together, because any of them may be joined.
-  const assumed = (topics: readonly string[]): readonly SubTopologySummary[] =>
+  const assumeSubTopologies = (topics: readonly string[]): readonly SubTopologySummary[] =>
     subscriptions.find((other) => other.subTopologies && other.topics.join() === topics.join())
       ?.subTopologies ?? [{ id: 0, topics, stores: [] }];
 
   const versions = new Map<string, TopologyVersion>();
   return subscriptions.map(({ memberId, server = null, topics, ...member }) => {
-    const { subTopologies = assumed(topics) } = member;
+    const { subTopologies = assumeSubTopologies(topics) } = member;
     const key = JSON.stringify(subTopologies);
     if (!versions.has(key)) versions.set(key, new TopologyVersion(subTopologies, partitionCountOf));
 
@@ -217,7 +218,7 @@ function membersOf(group: GroupToAssign, leaderTasks: readonly TaskLayout[]): Gr
       memberId,
       server,
       version: versions.get(key)!,
-      owned: new Set(member.ownedPartitions.map(nameOf)),
+      owned: new Set(member.ownedPartitions.map(partitionName)),
       acquired: new Set(member.acquired),
       stored: new Set(member.stored),
     };

@@ -39,13 +39,13 @@ interface JoinPartitioningOptions {
  */
 export class JoinPartitioning {
   readonly sourceTopics: readonly string[];
-  readonly #keys: Codec;
+  readonly #keyCodec: Codec;
   readonly #internal: JoinPartitioningOptions["internal"];
   readonly #samples = new Map<string, TopicSample>();
 
   constructor({ sourceTopics, keys, internal }: JoinPartitioningOptions) {
     this.sourceTopics = sourceTopics;
-    this.#keys = keys;
+    this.#keyCodec = keys;
     this.#internal = internal;
   }
 
@@ -68,18 +68,18 @@ export class JoinPartitioning {
     };
     this.#samples.set(topic, topicSample);
 
-    const ownBytes = this.#keys.encode(key);
+    const lookupBytes = this.#keyCodec.encode(key);
     const expected =
       this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
-      partitionOf(bufferOf(ownBytes), partitionCount);
+      partitionOf(bufferOf(lookupBytes), partitionCount);
 
     const keys = partition === expected ? topicSample.matching : topicSample.mismatching;
-    if (keys.size < KEPT_KEY_COUNT_MAX) keys.add(ownBytes);
+    if (keys.size < KEPT_KEY_COUNT_MAX) keys.add(lookupBytes);
     if (partition === expected) return;
 
     topicSample.description ??=
       `A key in partition ${partition} is looked up in partition ${expected}. ` +
-      `${this.#advice(sample, ownBytes)} The change applies to existing rows only after 'naru streams reset'.`;
+      `${this.#advice(sample, lookupBytes)} The change applies to existing rows only after 'naru streams reset'.`;
   }
 
   #differingTopicOf({ mismatching }: TopicSample): string | undefined {
@@ -93,7 +93,7 @@ export class JoinPartitioning {
     return [...this.#samples].find(([, other]) => differs(other))?.[0];
   }
 
-  #advice({ bytes }: SampledKey, ownBytes: Bytes): string {
+  #advice({ bytes }: SampledKey, lookupBytes: Bytes): string {
     const sink = this.#internal?.sink;
     if (sink?.partitioner !== undefined)
       return "Make otherPartitioner return the partition that the topic's producer chooses.";
@@ -103,7 +103,7 @@ export class JoinPartitioning {
       (sink?.isSubscription
         ? ""
         : ". A stream can overtake a repartitioned table, so set maxTaskIdleMs, or use a global table");
-    if (bytes !== undefined && bytes !== ownBytes)
+    if (bytes !== undefined && bytes !== lookupBytes)
       return (
         "The topic's producer serializes that key to other bytes than this application, as " +
         "happens with another schema ID. Use the producer's exact key schema and serde, or " +
@@ -122,7 +122,8 @@ export class JoinPartitioning {
 /** Returns the partitioning of each join for which it can be computed from a key. */
 export function joinPartitionings(host: TaskHost): JoinPartitioning[] {
   const { plan, settings } = host;
-  const keysOf = (serde: AnySerde, topic: string): Codec => codecOf(serde, { topic, isKey: true });
+  const keyCodecOf = (serde: AnySerde, topic: string): Codec =>
+    codecOf(serde, { topic, isKey: true });
   const sinks = [...plan.nodes.values()].filter((node) => node.kind === "sink");
 
   return plan.joined.flatMap((names) => {
@@ -134,19 +135,22 @@ export function joinPartitionings(host: TaskHost): JoinPartitioning[] {
     );
     const internalTopics = sources.flatMap(({ isInternal, topics }) => (isInternal ? topics : []));
 
-    for (const read of internalTopics) {
-      const sink = sinks.find((each) => each.isInternal && each.topic.name === read.name)!;
+    for (const internalTopic of internalTopics) {
+      const sink = sinks.find((each) => each.isInternal && each.topic.name === internalTopic.name)!;
       // Any other partitioner may depend on the value.
       const dependsOnKey = sink.partitioner === undefined || sink.isSubscription;
-      if (!dependsOnKey || windowBytesOf(read.key) > 0) continue;
+      if (!dependsOnKey || windowBytesOf(internalTopic.key) > 0) continue;
 
-      const topic = topicName(settings.applicationId, sink, read);
-      const keys = keysOf(read.key, topic);
+      const topic = topicName(settings.applicationId, sink, internalTopic);
+      const keys = keyCodecOf(internalTopic.key, topic);
       return new JoinPartitioning({ sourceTopics, keys, internal: { topic, sink } });
     }
 
     const [store] = plan.nodesAbove(names).flatMap(storesOf);
     if (store === undefined || sourceTopics.length < 2) return [];
-    return new JoinPartitioning({ sourceTopics, keys: keysOf(store.key, storeTopic(host, store)) });
+    return new JoinPartitioning({
+      sourceTopics,
+      keys: keyCodecOf(store.key, storeTopic(host, store)),
+    });
   });
 }

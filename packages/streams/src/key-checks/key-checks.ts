@@ -103,8 +103,8 @@ export class KeyChecks implements KeyChecker {
   /** Returns the source topic whose records are written directly to a store. */
   #sourceTopicOf({ options: { spec } }: Store): string | undefined {
     const { nodes } = this.#host.plan;
-    const users = [...nodes.values()].filter((node) => storesOf(node).includes(spec));
-    const parent = nodes.get(users.flatMap(parentsOf)[0]!);
+    const storeNodes = [...nodes.values()].filter((node) => storesOf(node).includes(spec));
+    const parent = nodes.get(storeNodes.flatMap(parentsOf)[0]!);
 
     const isOneTopic =
       parent?.kind === "source" && !parent.isInternal && parent.topics.length === 1;

@@ -14,7 +14,7 @@ import { messageOf, type Workers } from "@naru/runtime";
 import { bufferOf, bytesOf, type Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "../state/sorted-map.ts";
 import type { Checkpoint, Row, SpillFile, Storage, Write } from "../state/storage.ts";
-import { paged } from "../state/write-layer.ts";
+import { readInPages } from "../state/write-layer.ts";
 import { StreamsError } from "../streams-error.ts";
 import { mergeWal, mergeWalJob } from "./merge-wal.job.ts";
 import { openSpillFile } from "./spill-file.ts";
@@ -78,7 +78,7 @@ class SqliteStorage implements Storage {
 
   constructor(Database: typeof DatabaseSync, path: string) {
     this.#path = path;
-    this.#statements = this.#call(() => {
+    this.#statements = this.#runGuarded(() => {
       const database = (this.#database = new Database(path));
       database.exec(SCHEMA);
       const found = database.prepare("SELECT json FROM checkpoint WHERE json_valid(json)").get();
@@ -92,13 +92,15 @@ class SqliteStorage implements Storage {
   }
 
   get(key: Bytes): Row | undefined {
-    const found = this.#call(() => this.#statements.get.get(blob(key))) as Columns | undefined;
+    const found = this.#runGuarded(() => this.#statements.get.get(blob(key))) as
+      | Columns
+      | undefined;
     return found && { key, value: bytesOf(found.value), timestamp: found.timestamp };
   }
 
   range(range: KeyRange): Iterable<Row> {
-    return paged(({ from, to }, count) => {
-      const found = this.#call(() =>
+    return readInPages(({ from, to }, count) => {
+      const found = this.#runGuarded(() =>
         to === undefined
           ? this.#statements.from.all(blob(from), count)
           : this.#statements.between.all(blob(from), blob(to), count),
@@ -114,18 +116,18 @@ class SqliteStorage implements Storage {
   write({ key, value, timestamp }: Write): void {
     if (value !== null && value.length <= BATCHED_VALUE_BYTES_MAX) {
       if (this.#batch.push(blob(key), blob(value), timestamp) >= 3 * BATCH_ROW_COUNT)
-        this.#call(() => {});
+        this.#runGuarded(() => {});
       return;
     }
 
-    this.#call(() => {
+    this.#runGuarded(() => {
       if (value === null) this.#statements.delete.run(blob(key));
       else this.#statements.put.run(blob(key), blob(value), timestamp);
     });
   }
 
   commit(checkpoint: Checkpoint): void {
-    this.#call(() => {
+    this.#runGuarded(() => {
       const json = JSON.stringify(checkpoint);
       if (json !== JSON.stringify(this.checkpoint)) this.#statements.checkpoint.run(json);
       this.#database?.exec("COMMIT; BEGIN");
@@ -138,7 +140,7 @@ class SqliteStorage implements Storage {
     if ((fs.statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) < WAL_BYTES_MAX) return;
     // A bundled application may lack the job's file.
     const failure = await workers.run(mergeWalJob, path).catch(() => mergeWal(path));
-    this.#call(() => {
+    this.#runGuarded(() => {
       if (failure !== undefined) throw Object.assign(new Error(failure.message), failure);
       // The write-ahead log is reset only by a transaction that began after the merge.
       this.#database?.exec("COMMIT; BEGIN");
@@ -146,11 +148,11 @@ class SqliteStorage implements Storage {
   }
 
   openSpillFile(): SpillFile {
-    return openSpillFile(`${this.#path}-runs`, (work) => this.#call(work));
+    return openSpillFile(`${this.#path}-runs`, (work) => this.#runGuarded(work));
   }
 
   clear(): void {
-    this.#call(() =>
+    this.#runGuarded(() =>
       this.#database?.exec("DELETE FROM checkpoint; DELETE FROM entries; COMMIT; BEGIN"),
     );
     this.checkpoint = undefined;
@@ -161,14 +163,14 @@ class SqliteStorage implements Storage {
     this.#database = undefined;
   }
 
-  #call<Result>(work: () => Result): Result {
+  #runGuarded<Result>(work: () => Result): Result {
     if (this.#error !== undefined) throw this.#error;
     try {
       if (this.#batch.length > 0) this.#insertBatch();
       return work();
     } catch (cause) {
       this.close();
-      this.#error = this.#failure(cause);
+      this.#error = this.#handleFailure(cause);
       throw this.#error;
     }
   }
@@ -182,19 +184,19 @@ class SqliteStorage implements Storage {
     else for (let at = 0; at < columns.length; at += 3) put.run(...columns.slice(at, at + 3));
   }
 
-  #failure(cause: unknown): StreamsError {
-    const found = `${this.#path}: ${messageOf(cause)}.`;
+  #handleFailure(cause: unknown): StreamsError {
+    const errorText = `${this.#path}: ${messageOf(cause)}.`;
     if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255)) {
       const advice =
         "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
-      return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
+      return new StreamsError("STORE_FAILED", `${errorText} ${advice}`, { cause });
     }
     // On Windows, a virus scanner may hold the file briefly. Retries require `recursive`.
     const options = { force: true, recursive: true, maxRetries: 5 };
     for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, options);
     return new StreamsError(
       "STORE_DAMAGED",
-      `${found} The file will be deleted and restored from its changelog.`,
+      `${errorText} The file will be deleted and restored from its changelog.`,
       { cause },
     );
   }

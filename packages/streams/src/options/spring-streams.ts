@@ -15,7 +15,7 @@ const springKeys: Readonly<Record<string, string>> = {
   "streams.state-store-cache-max-size": "statestore.cache.max.bytes",
 };
 /** Keys for the lifecycle that Spring manages and that the application manages here. */
-const LIFECYCLE = /^streams\.(?:auto-startup|cleanup\.on-(?:startup|shutdown))$/;
+const LIFECYCLE_KEY = /^streams\.(?:auto-startup|cleanup\.on-(?:startup|shutdown))$/;
 const BUILT_IN_HANDLER =
   /^org\.apache\.kafka\.streams\.errors\.(?:LogAnd(Continue|Fail)|Default)\w+$/;
 
@@ -28,20 +28,20 @@ export function withSpringSettings(
 ): StreamsOptions {
   const problems: ConfigProblem[] = [];
   const entries = springEntries(kafka).flatMap(withTargets);
-  const entriesOf = (wanted: Target): ConfigEntry[] =>
-    entries.filter(({ target }) => target === wanted);
+  const entriesOf = (requestedTarget: Target): ConfigEntry[] =>
+    entries.filter(({ target }) => target === requestedTarget);
 
   const read = (target: Exclude<Target, "topic">, table: ConfigTable): object => {
-    const fixed: readonly string[] = target === "streams" ? [] : reserved[target];
+    const reservedKeys: readonly string[] = target === "streams" ? [] : reserved[target];
     const usable = entriesOf(target).filter(({ key, source }) => {
-      const isFixed = fixed.includes(camelCase(key));
-      if (isFixed)
+      const isReserved = reservedKeys.includes(camelCase(key));
+      if (isReserved)
         advise(
           kafka,
           "NARU_CONFIGURATION",
           `${source} is ignored, because Kafka Streams sets ${key}.`,
         );
-      return !isFixed;
+      return !isReserved;
     });
 
     const validated = judgeProperties(table, usable);
@@ -79,7 +79,7 @@ function springEntries(kafka: Kafka): ConfigEntry[] {
     else if (path in springKeys) typedSettings!.push({ key: springKeys[path]!, value, source });
     else {
       const nearest = nearestKey(path, Object.keys(springKeys));
-      const advice = LIFECYCLE.test(path)
+      const advice = LIFECYCLE_KEY.test(path)
         ? "The application calls start() and deletes its own state directory."
         : "Spring Boot has no such key.";
       const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;

@@ -92,14 +92,14 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     ...rest,
     commitIntervalMs: rest.commitIntervalMs ?? (isExactlyOnce ? 100 : undefined),
   });
-  const functions = configured.filter(
+  const handlerFunctions = configured.filter(
     ([key, value]) =>
       /^(deserialization|processing|production)ExceptionHandler$/.test(key) &&
       typeof value === "function",
   );
 
   const { transactionTimeoutMs = 10_000 } = producer;
-  const commitsInTime = check(
+  const commitIntervalCheck = check(
     "commitIntervalMs",
     (ms) =>
       isExactlyOnce &&
@@ -109,17 +109,17 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
 
   const { values } = readOptions(
     streamsConfigs,
-    Object.fromEntries(configured.filter((each) => !functions.includes(each))),
+    Object.fromEntries(configured.filter((each) => !handlerFunctions.includes(each))),
     {
       place: "streams options",
-      checks: [...checks, commitsInTime, ...reservedChecks(options)],
+      checks: [...checks, commitIntervalCheck, ...reservedChecks(options)],
     },
   );
   const { applicationId } = options;
 
   return {
     ...values,
-    ...Object.fromEntries(functions),
+    ...Object.fromEntries(handlerFunctions),
     applicationId,
     consumer,
     producer,
@@ -151,15 +151,15 @@ const checks = [
 ];
 
 function reservedChecks(options: StreamsOptions): ConfigCheck<Values>[] {
-  const found = (["consumer", "producer"] as const).flatMap((client) =>
+  const overriddenKeys = (["consumer", "producer"] as const).flatMap((client) =>
     reserved[client]
       .filter((key) => key in (options[client] ?? {}))
       .map((key) => `${client}.${key}`),
   );
   const { processingGuarantee, consumer } = options;
   if (processingGuarantee === "exactly_once_v2" && consumer?.isolationLevel === "read_uncommitted")
-    found.push("consumer.isolationLevel");
-  return found.map((key) =>
+    overriddenKeys.push("consumer.isolationLevel");
+  return overriddenKeys.map((key) =>
     check(
       key as keyof Values,
       () => `${key} is set by Streams and cannot be overridden. Remove it.`,

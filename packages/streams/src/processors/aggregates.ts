@@ -40,13 +40,13 @@ export const aggregateTable: Aggregate =
     const { key } = record;
     const { newValue, oldValue } = record.value as Change;
     const old = store.get(key);
-    const before = store.oldValue(key);
+    const oldAggregate = store.oldValue(key);
     let result = old?.value;
     if (oldValue !== null && old !== undefined) result = subtract!(key, oldValue, result);
     if (newValue !== null) result = add(key, newValue, result ?? initialize());
     store.update(
       key,
-      { newValue: result, oldValue: before },
+      { newValue: result, oldValue: oldAggregate },
       record,
       Math.max(record.timestamp, old?.timestamp ?? -1),
     );
@@ -60,16 +60,16 @@ export function aggregateTimeWindows(windows: {
 }): Aggregate {
   const { sizeMs, advanceMs, graceMs } = windows;
   return (aggregation, store, { task, drop }) => {
-    const time = observedStreamTime(task, store);
+    const streamTime = observedStreamTime(task, store);
     return (record) => {
       const { key, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
 
-      time.value = Math.max(time.value, timestamp);
+      streamTime.value = Math.max(streamTime.value, timestamp);
       const first = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
       for (let start = first; start <= timestamp; start += advanceMs) {
         const end = start + sizeMs;
-        if (end + graceMs <= time.value) drop(record, WINDOW_CLOSED);
+        if (end + graceMs <= streamTime.value) drop(record, WINDOW_CLOSED);
         else addTo(store, { key, window: { start, end } }, record, aggregation);
       }
     };
@@ -86,13 +86,13 @@ export function aggregateSessions(windows: {
   const { inactivityGapMs: gapMs, graceMs } = windows;
   return ({ initialize, add, merge }, untypedStore, { task, drop }) => {
     const store = untypedStore as SegmentedStore;
-    const time = observedStreamTime(task, store);
+    const streamTime = observedStreamTime(task, store);
 
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
 
-      time.value = Math.max(time.value, timestamp);
+      streamTime.value = Math.max(streamTime.value, timestamp);
       const nearbyWindows = store
         .fetch(key, timestamp - gapMs, Infinity)
         .map((row) => ({ row, ...store.keyOf(row.key).window }))
@@ -103,7 +103,7 @@ export function aggregateSessions(windows: {
         );
       const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
       const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
-      if (end + gapMs + graceMs < time.value) return drop(record, WINDOW_CLOSED);
+      if (end + gapMs + graceMs < streamTime.value) return drop(record, WINDOW_CLOSED);
 
       const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),

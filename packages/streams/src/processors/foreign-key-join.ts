@@ -27,7 +27,7 @@ import type {
   SubscriptionResponse,
 } from "../bytes/subscription-serdes.ts";
 import type { Steps } from "../state/steps.ts";
-import { derive, type Change, type StreamRecord } from "../stream-record.ts";
+import { deriveRecord, type Change, type StreamRecord } from "../stream-record.ts";
 import type {
   Lookup,
   NodeContext,
@@ -99,7 +99,7 @@ export class ForeignKeyJoin {
         foreignValue: instruction === "unsubscribeAndRespond" ? null : value,
       };
       context.forward(
-        derive(
+        deriveRecord(
           record,
           primaryKeys.decode(primaryKey),
           response,
@@ -123,7 +123,7 @@ export class ForeignKeyJoin {
         if (!row.key.startsWith(prefix)) return;
         const subscription = store.values.decode(row.value) as Subscription;
         yield forward(
-          derive(record, primaryKeys.decode(subscription.primaryKey), {
+          deriveRecord(record, primaryKeys.decode(subscription.primaryKey), {
             ...subscription,
             foreignValue,
           }),
@@ -145,15 +145,15 @@ export class ForeignKeyJoin {
       const value = get(key)?.value ?? null;
       const isUnmatched = kind === "join" && foreignValue === null;
 
-      const verdict = subscriber.receive(record, value);
-      if (verdict === "current") {
+      const responseStatus = subscriber.classifyResponse(record, value);
+      if (responseStatus === "current") {
         const joined = isUnmatched || value === null ? null : joiner(value, foreignValue, key);
-        return context.forward(derive(record, key, joined));
+        return context.forward(deriveRecord(record, key, joined));
       }
 
       context.drop(record);
-      if (verdict === "redundant") return;
-      if (!subscriber.resubscribe(record, value)) context.forward(derive(record, key, null));
+      if (responseStatus === "redundant") return;
+      if (!subscriber.resubscribe(record, value)) context.forward(deriveRecord(record, key, null));
     };
   };
 }
@@ -212,13 +212,13 @@ export class Subscriber {
       return;
     }
 
-    if (newKey !== null || isLeftJoin) return this.#move(send, oldKey, newKey);
+    if (newKey !== null || isLeftJoin) return this.#moveSubscription(send, oldKey, newKey);
     if (newValue !== null) this.#context.drop(record, "its foreign key is null");
     if (oldKey !== null) send(oldKey, "unsubscribeAndRespond");
   };
 
   /** Classifies a response to a row. After a "doubtful" one, the row must resubscribe. */
-  receive(record: StreamRecord, value: unknown): "current" | "redundant" | "doubtful" {
+  classifyResponse(record: StreamRecord, value: unknown): "current" | "redundant" | "doubtful" {
     const { hash, foreignValue, checksum } = record.value as SubscriptionResponse;
     const primaryKey = this.#primaryKeys.encode(record.key);
     const sent = this.#sent.get(primaryKey);
@@ -270,7 +270,7 @@ export class Subscriber {
     return value === null ? null : murmur3(this.#values.encode(value));
   }
 
-  #move(send: Send, oldKey: unknown, newKey: unknown): void {
+  #moveSubscription(send: Send, oldKey: unknown, newKey: unknown): void {
     const keys = this.#foreignKeys;
     const hasMoved =
       oldKey !== null && (newKey === null || keys.encode(oldKey) !== keys.encode(newKey));
@@ -301,7 +301,7 @@ export class Subscriber {
       if (sent !== undefined) sent.isResponseCertain = instruction.endsWith("AndRespond");
 
       forward(
-        derive(record, foreignKey, {
+        deriveRecord(record, foreignKey, {
           instruction,
           hash,
           primaryKey,

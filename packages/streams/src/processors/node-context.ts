@@ -1,7 +1,7 @@
 import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
 import type { Steps } from "../state/steps.ts";
-import type { RowVersion, Store, Timestamped } from "../state/store.ts";
-import type { Mark } from "../state/task-marks.ts";
+import type { RowVersion, Store, TimestampedValue } from "../state/store.ts";
+import type { OffsetMetadataValue } from "../state/task-offset-metadata.ts";
 import type { StreamRecord } from "../stream-record.ts";
 
 /** Processes one record at a node of a task. */
@@ -14,7 +14,7 @@ export type NodeFactory = (context: NodeContext) => Process;
 export type Lookup = (
   context: NodeContext,
   version: RowVersion,
-) => (key: unknown) => Timestamped | undefined;
+) => (key: unknown) => TimestampedValue | undefined;
 
 /** A user-supplied function. Its types were checked by the DSL. */
 export type UserFunction<Result = unknown> = (...values: unknown[]) => Result;
@@ -38,7 +38,7 @@ export interface TaskContext {
   store(name: string): Store;
   codec(field: EmbeddedSerde): Codec;
   /** A number that is committed with the task's offsets. */
-  mark(name: string, initial?: number): Mark;
+  mark(name: string, initial?: number): OffsetMetadataValue;
   schedule(
     intervalMs: number,
     type: PunctuationType,
@@ -68,7 +68,7 @@ export interface NodeContext {
  * Returns the mark for the highest timestamp that has reached a windowed operator. Java does not
  * commit this mark, so after a migration it starts at the newest timestamp in the changelog.
  */
-export function observedStreamTime(task: TaskContext, store: Store): Mark {
+export function observedStreamTime(task: TaskContext, store: Store): OffsetMetadataValue {
   return task.mark(
     `${store.options.spec.name} time`,
     Math.min(store.restoredTimestamp, task.streamTime),

@@ -29,14 +29,14 @@ export function aggregateSlidingWindows(windows: {
   const { differenceMs, graceMs } = windows;
   return ({ initialize, add }, untypedStore, { task, drop }) => {
     const store = untypedStore as SegmentedStore;
-    const time = observedStreamTime(task, store);
-    const isClosed = (start: number): boolean => start + differenceMs + graceMs < time.value;
+    const streamTime = observedStreamTime(task, store);
+    const isClosed = (start: number): boolean => start + differenceMs + graceMs < streamTime.value;
 
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
-      time.value = Math.max(time.value, timestamp);
+      streamTime.value = Math.max(streamTime.value, timestamp);
       if (isClosed(timestamp)) return drop(record, WINDOW_CLOSED);
       const nearbyWindows = store
         .fetch(key, timestamp - 2 * differenceMs, timestamp + 1)
@@ -53,12 +53,15 @@ export function aggregateSlidingWindows(windows: {
           continue;
         }
 
-        const old = (): unknown =>
+        const baseAggregate = (): unknown =>
           base === undefined ? initialize() : store.values.decode(base.value);
         const change = isCopy
-          ? { newValue: old(), oldValue: null }
-          : { newValue: add(key, value, old()), oldValue: store.needsOldValues ? old() : null };
-        store.update(windowed, change, record, Math.max(timestamp, newestOf(base)));
+          ? { newValue: baseAggregate(), oldValue: null }
+          : {
+              newValue: add(key, value, baseAggregate()),
+              oldValue: store.needsOldValues ? baseAggregate() : null,
+            };
+        store.update(windowed, change, record, Math.max(timestamp, newestTimeOf(base)));
       }
     };
   };
@@ -75,14 +78,17 @@ function laterUpdates(
   const updates: Update[] = containing.map((base) => ({ start: base.start, base }));
   const left = containing.find(({ start }) => start === leftStart);
   // An earlier record with the same timestamp has already created all windows.
-  if (newestOf(left) >= timestamp) return updates;
+  if (newestTimeOf(left) >= timestamp) return updates;
 
   const before = nearbyWindows.findLast(({ start }) => start < leftStart);
   const previous = before ?? left;
-  if (newestOf(previous) + 1 >= leftStart)
+  if (newestTimeOf(previous) + 1 >= leftStart)
     updates.push(...previousRightWindow(previous, nearbyWindows));
   if (left === undefined)
-    updates.push({ start: leftStart, base: newestOf(before) >= leftStart ? before : undefined });
+    updates.push({
+      start: leftStart,
+      base: newestTimeOf(before) >= leftStart ? before : undefined,
+    });
 
   return [...updates, ...rightWindow(containing[0], nearbyWindows, timestamp)];
 }
@@ -93,7 +99,7 @@ function earlyUpdates(nearbyWindows: readonly StoredWindow[], timestamp: number)
   return [
     ...containing.map((base) => ({ start: base.start, base })),
     ...rightWindow(containing.at(-1) ?? first, nearbyWindows, timestamp),
-    ...(newestOf(first) < timestamp ? previousRightWindow(first, nearbyWindows) : []),
+    ...(newestTimeOf(first) < timestamp ? previousRightWindow(first, nearbyWindows) : []),
     { start: 0, base: first },
   ];
 }
@@ -103,7 +109,7 @@ function previousRightWindow(
   previous: Row | undefined,
   nearbyWindows: readonly StoredWindow[],
 ): Update[] {
-  const start = newestOf(previous) + 1;
+  const start = newestTimeOf(previous) + 1;
   return previous === undefined || nearbyWindows.some((each) => each.start === start)
     ? []
     : [{ start }];
@@ -116,11 +122,11 @@ function rightWindow(
   timestamp: number,
 ): Update[] {
   const start = timestamp + 1;
-  return newestOf(base) >= start && nearbyWindows.at(-1)?.start !== start
+  return newestTimeOf(base) >= start && nearbyWindows.at(-1)?.start !== start
     ? [{ start, base, isCopy: true }]
     : [];
 }
 
-function newestOf(row: Row | undefined): number {
+function newestTimeOf(row: Row | undefined): number {
   return row?.timestamp ?? -1;
 }

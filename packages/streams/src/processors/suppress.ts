@@ -10,11 +10,11 @@ import type { Lookup, NodeFactory } from "./node-context.ts";
 export function suppressUntilClosed(storeName: string, closeAfterMs: number): NodeFactory {
   return ({ task, forward, fail, inSteps }) => {
     const store = task.store(storeName);
-    const time = task.mark(`${storeName} time`);
+    const streamTime = task.mark(`${storeName} time`);
     const encode = (value: unknown): Bytes | null =>
       value === null ? null : store.values.encode(value);
     /** A lower bound on the end time of all buffered windows. */
-    let firstEnd = 0;
+    let earliestEnd = 0;
 
     const emit = (row: Row): void => {
       const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
@@ -31,12 +31,12 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
     };
 
     function* emitUpTo(lastEnd: number): Steps {
-      for (const row of store.scan({ from: int64(firstEnd) })) {
-        firstEnd = int64At(row.key, 0);
-        if (firstEnd > lastEnd) return;
+      for (const row of store.scan({ from: int64(earliestEnd) })) {
+        earliestEnd = int64At(row.key, 0);
+        if (earliestEnd > lastEnd) return;
         yield emit(row);
       }
-      firstEnd = Infinity;
+      earliestEnd = Infinity;
     }
 
     return (record) => {
@@ -53,10 +53,10 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
         encodeBufferedChange({ ...record, priorValue, oldValue, newValue }, end),
         record,
       );
-      time.value = Math.max(time.value, record.timestamp);
-      firstEnd = Math.min(firstEnd, end);
-      if (firstEnd + closeAfterMs <= time.value)
-        inSteps(record, emitUpTo(time.value - closeAfterMs));
+      streamTime.value = Math.max(streamTime.value, record.timestamp);
+      earliestEnd = Math.min(earliestEnd, end);
+      if (earliestEnd + closeAfterMs <= streamTime.value)
+        inSteps(record, emitUpTo(streamTime.value - closeAfterMs));
     };
   };
 }

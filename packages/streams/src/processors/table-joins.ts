@@ -1,4 +1,4 @@
-import { derive, type Change } from "../stream-record.ts";
+import { deriveRecord, type Change } from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
 import type { Lookup, NodeFactory, UserFunction } from "./node-context.ts";
 import type { Side } from "./unmatched-records.ts";
@@ -25,7 +25,7 @@ export function joinStreamWithTable(
       if (rowKey === null && kind === "join") return context.drop(record, NULL_KEY_OR_VALUE);
       const row = rowKey === null ? undefined : get(rowKey);
       if (row === undefined && kind === "join") return;
-      context.forward(derive(record, key, joiner(value, row?.value ?? null, key)));
+      context.forward(deriveRecord(record, key, joiner(value, row?.value ?? null, key)));
     };
   };
 }
@@ -51,17 +51,17 @@ export function joinTableWithTable(
       )
         return;
 
-      const { value: partner, timestamp } = row ?? NO_ROW;
-      const joined = (ownValue: unknown): unknown =>
+      const { value: otherValue, timestamp } = row ?? NO_ROW;
+      const joinWithOther = (ownValue: unknown): unknown =>
         side === "left"
-          ? joinedValue(join, key, ownValue, partner)
-          : joinedValue(join, key, partner, ownValue);
+          ? joinedValue(join, key, ownValue, otherValue)
+          : joinedValue(join, key, otherValue, ownValue);
       const change = {
-        newValue: joined(newValue),
-        oldValue: result.sendsOldValues ? joined(oldValue) : null,
+        newValue: joinWithOther(newValue),
+        oldValue: result.sendsOldValues ? joinWithOther(oldValue) : null,
       };
 
-      context.forward(derive(record, key, change, Math.max(record.timestamp, timestamp)));
+      context.forward(deriveRecord(record, key, change, Math.max(record.timestamp, timestamp)));
     };
   };
 }

@@ -4,7 +4,7 @@ import { bytesOf, int32, int64 } from "../bytes/bytes.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import { storeOptions } from "../state/store-options.fixture.ts";
 import { Store } from "../state/store.ts";
-import { TaskMarks } from "../state/task-marks.ts";
+import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { NO_HEADERS, type OutputRecord } from "../stream-record.ts";
 import type { TaskContext } from "./node-context.ts";
 import { UnmatchedRecords, type Side } from "./unmatched-records.ts";
@@ -34,7 +34,11 @@ function recordAt(timestamp: number, key = "k") {
   return { key, value: null, timestamp, headers: NO_HEADERS, origin: undefined };
 }
 
-function open(waitMs: Record<Side, number>, store = new ObservedStore(), marks = new TaskMarks()) {
+function open(
+  waitMs: Record<Side, number>,
+  store = new ObservedStore(),
+  marks = new TaskOffsetMetadata(),
+) {
   const task = { store: () => store, mark: marks.get.bind(marks) } as unknown as TaskContext;
   const unmatched = new UnmatchedRecords(task, "s", waitMs);
   return {
@@ -58,8 +62,8 @@ test("the changelog has Java's format, and a match without a stored record write
   unmatched.add("left", recordAt(5), "a");
   unmatched.add("left", recordAt(5), "bc");
   unmatched.add("right", recordAt(5), "d");
-  unmatched.matched("left", 5, recordAt(6));
-  unmatched.matched("left", 5, recordAt(7));
+  unmatched.removeMatched("left", 5, recordAt(6));
+  unmatched.removeMatched("left", 5, recordAt(7));
   const [left, right] = [`${int64(5)}\x01k`, `${int64(5)}\x00k`];
   assert.deepEqual(
     store.changelog.map(({ key, value }) => [key, value].map((it) => it && bytesOf(it as Buffer))),

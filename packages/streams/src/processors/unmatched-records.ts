@@ -9,13 +9,13 @@ import { int32, int64, int64At, withLengthPrefix, type Bytes } from "../bytes/by
 import type { Steps } from "../state/steps.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
-import type { Mark } from "../state/task-marks.ts";
+import type { OffsetMetadataValue } from "../state/task-offset-metadata.ts";
 import type { StreamRecord } from "../stream-record.ts";
 import type { TaskContext } from "./node-context.ts";
 
 export type Side = "left" | "right";
 
-export interface Unmatched {
+export interface UnmatchedRecord {
   readonly side: Side;
   readonly key: Bytes;
   readonly timestamp: number;
@@ -23,7 +23,7 @@ export interface Unmatched {
 }
 
 const sideBytes = { left: "\x01", right: "\x00" };
-const NONE = Number.MAX_SAFE_INTEGER;
+const NO_TIMESTAMP = Number.MAX_SAFE_INTEGER;
 /** Maximum open rows per scan. Java scans all of them, and so scans at most once a second. */
 const OPEN_COUNT_MAX = 64;
 
@@ -34,16 +34,19 @@ export class UnmatchedRecords {
    */
   readonly #waitMs: Readonly<Record<Side, number>>;
   /** The timestamp at which the last scan ended. As in Java, the next scan runs when it is due. */
-  readonly #scannedTo: Mark;
+  readonly #scannedTo: OffsetMetadataValue;
   /** A lower bound on stored timestamps, so that a scan skips the tombstones before it. */
-  #oldest = 0;
+  #oldestTimestamp = 0;
   /** After a scan that reached its limit, the stream time at which the first open record closes. */
   #noScanUntil = -1;
 
   constructor(task: TaskContext, storeName: string, waitMs: Readonly<Record<Side, number>>) {
     this.#store = task.store(storeName);
     this.#waitMs = waitMs;
-    this.#scannedTo = task.mark(`${storeName} walk`, this.#store.nextOffset === 0 ? NONE : -1);
+    this.#scannedTo = task.mark(
+      `${storeName} walk`,
+      this.#store.nextOffset === 0 ? NO_TIMESTAMP : -1,
+    );
   }
 
   add(side: Side, record: StreamRecord, value: Bytes): void {
@@ -53,44 +56,48 @@ export class UnmatchedRecords {
     const list = values.map((each) => withLengthPrefix(sideBytes[side] + each)).join("");
     this.#store.write(key, `\x01${int32(values.length)}${list}`, record);
     this.#scannedTo.value = Math.min(this.#scannedTo.value, timestamp);
-    this.#oldest = Math.min(this.#oldest, timestamp);
+    this.#oldestTimestamp = Math.min(this.#oldestTimestamp, timestamp);
     this.#noScanUntil = Math.min(this.#noScanUntil, timestamp + this.#waitMs[side]);
   }
 
-  /** Removes the records of `side` at `timestamp`, which `partner` has matched. */
-  matched(side: Side, timestamp: number, partner: StreamRecord): void {
-    const key = this.#rowKey(side, partner.key, timestamp);
-    if (this.#store.row(key) !== undefined) this.#store.write(key, null, partner);
+  /** Removes the records of `side` at `timestamp`, which `matchingRecord` has matched. */
+  removeMatched(side: Side, timestamp: number, matchingRecord: StreamRecord): void {
+    const key = this.#rowKey(side, matchingRecord.key, timestamp);
+    if (this.#store.row(key) !== undefined) this.#store.write(key, null, matchingRecord);
   }
 
   /** Returns whether a record of `side` at the stream time may have closed any windows. */
   isScanDue(side: Side, streamTime: number): boolean {
     const { value } = this.#scannedTo;
-    const isDue = value === NONE || value + this.#waitMs[side] < streamTime;
+    const isDue = value === NO_TIMESTAMP || value + this.#waitMs[side] < streamTime;
     return isDue && this.#noScanUntil < streamTime;
   }
 
   /** Emits and removes the records whose windows `newest` has closed, one in each step. */
   *emitClosed(
     newest: StreamRecord,
-    emit: (closed: Unmatched, newest: StreamRecord) => void,
+    emit: (closed: UnmatchedRecord, newest: StreamRecord) => void,
   ): Steps {
-    const closeTimes = { left: NONE, right: NONE };
+    const closeTimes = { left: NO_TIMESTAMP, right: NO_TIMESTAMP };
     let openCount = 0;
     let oldest = newest.timestamp;
-    this.#scannedTo.value = NONE;
+    this.#scannedTo.value = NO_TIMESTAMP;
 
-    for (const row of this.#store.scan({ from: int64(this.#oldest) })) {
+    for (const row of this.#store.scan({ from: int64(this.#oldestTimestamp) })) {
       const timestamp = (this.#scannedTo.value = int64At(row.key, 0));
       const side = row.key[8] === sideBytes.left ? "left" : "right";
       const values = valuesOf(row);
-      if (Math.max(closeTimes.left, closeTimes.right) < NONE || openCount === OPEN_COUNT_MAX) break;
+      if (
+        Math.max(closeTimes.left, closeTimes.right) < NO_TIMESTAMP ||
+        openCount === OPEN_COUNT_MAX
+      )
+        break;
       if (timestamp + this.#waitMs[side] >= newest.timestamp) {
         closeTimes[side] = Math.min(closeTimes[side], timestamp + this.#waitMs[side]);
         oldest = Math.min(oldest, timestamp);
         openCount += 1;
         // Java's scan ends one record after this point, which may be in the same row.
-        if (values.length > 1 && Math.max(closeTimes.left, closeTimes.right) < NONE) break;
+        if (values.length > 1 && Math.max(closeTimes.left, closeTimes.right) < NO_TIMESTAMP) break;
         continue;
       }
 
@@ -99,7 +106,7 @@ export class UnmatchedRecords {
       this.#store.write(row.key, null, newest);
     }
 
-    this.#oldest = oldest;
+    this.#oldestTimestamp = oldest;
     if (openCount === OPEN_COUNT_MAX)
       this.#noScanUntil = Math.min(closeTimes.left, closeTimes.right);
   }

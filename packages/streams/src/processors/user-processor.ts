@@ -4,13 +4,13 @@ import { isPromise } from "../bytes/codec.ts";
 import { stateStoreOf } from "../state/state-stores.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import {
-  derive,
+  deriveRecord,
   NO_HEADERS,
   NO_POSITION,
   type RecordMetadata,
   type StreamRecord,
 } from "../stream-record.ts";
-import { invalid, StreamsError } from "../streams-error.ts";
+import { throwInvalidTopology, StreamsError } from "../streams-error.ts";
 import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./node-context.ts";
 
 /** The result type of a function called for its side effect. Anything but a promise. */
@@ -92,7 +92,7 @@ interface ProcessorRules {
 export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
     let current: StreamRecord | undefined;
-    const cause = (): StreamRecord => current ?? rejectLateCall(name);
+    const currentRecord = (): StreamRecord => current ?? rejectLateCall(name);
     const withRecord = <Result>(record: StreamRecord, work: () => Result): Result => {
       current = record;
       try {
@@ -105,13 +105,13 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
-      forward: (record) => forward(toStreamRecord(record, cause(), rules)),
+      forward: (record) => forward(toStreamRecord(record, currentRecord(), rules)),
       getStateStore<S>(store: StoreBuilder<S> | string) {
         const storeName = typeof store === "string" ? store : store.spec.name;
         if (rules.ownStores.includes(storeName))
-          return stateStoreOf(task.store(storeName), cause) as S;
+          return stateStoreOf(task.store(storeName), currentRecord) as S;
         const rejectWrite = (): never =>
-          invalid(
+          throwInvalidTopology(
             `${name}: store ${storeName} belongs to a global table. Write to its topic instead.`,
           );
         if (rules.globalStores.has(storeName))
@@ -123,7 +123,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       },
       schedule(intervalMs, type, punctuate) {
         const run = guard((record) => void withRecord(record, () => punctuate(record.timestamp)));
-        return task.schedule(intervalMs, type, (timestamp) => run(punctuation(timestamp)));
+        return task.schedule(intervalMs, type, (timestamp) => run(punctuationRecord(timestamp)));
       },
       recordMetadata() {
         const { topic, partition, offset } = current?.origin ?? NO_POSITION;
@@ -134,8 +134,8 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       commit: () => (current === undefined ? rejectLateCall(name) : task.requestCommit()),
     };
 
-    const processor = withRecord(BEFORE_START, () => supply(context));
-    withRecord(BEFORE_START, () => processor.init?.(context));
+    const processor = withRecord(INIT_RECORD, () => supply(context));
+    withRecord(INIT_RECORD, () => processor.init?.(context));
     task.onClose(() => processor.close?.());
 
     return (record) => {
@@ -147,14 +147,14 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
 
 /** A deferred call could run during a commit, or after the task has been reassigned. */
 function rejectLateCall(node: string): never {
-  invalid(
+  throwInvalidTopology(
     `${node}: a processor called forward, commit or a store write outside of init, ` +
       "process and its punctuators, for example from a timer, a promise or close. Use " +
       "context.schedule for deferred work.",
   );
 }
 
-const BEFORE_START = punctuation(0);
+const INIT_RECORD = punctuationRecord(0);
 
 function toStreamRecord(
   input: ForwardedRecord<unknown, unknown>,
@@ -162,10 +162,10 @@ function toStreamRecord(
   { keepsKey }: ProcessorRules,
 ): StreamRecord {
   const { timestamp = current.timestamp, headers = current.headers } = input;
-  const record = derive(current, input.key, input.value, timestamp);
+  const record = deriveRecord(current, input.key, input.value, timestamp);
 
-  if (current === BEFORE_START)
-    invalid(
+  if (current === INIT_RECORD)
+    throwInvalidTopology(
       "A processor cannot forward while it is being created. Forward from process or from " +
         "a punctuator.",
     );
@@ -184,7 +184,7 @@ function toStreamRecord(
 }
 
 /** Wraps a user's function so that returning a promise throws, which types alone cannot enforce. */
-export function synchronous<Result>(callback: UserFunction<Result>): UserFunction<Result> {
+export function requireSync<Result>(callback: UserFunction<Result>): UserFunction<Result> {
   checkFunction(callback);
   return (...values) => rejectPromise(callback(...values));
 }
@@ -192,7 +192,9 @@ export function synchronous<Result>(callback: UserFunction<Result>): UserFunctio
 /** Throws INVALID_TOPOLOGY unless an operator's argument is a function. */
 export function checkFunction(callback: unknown): void {
   if (typeof callback !== "function")
-    invalid(`An operator got a value of type ${typeof callback}, expected a function.`);
+    throwInvalidTopology(
+      `An operator got a value of type ${typeof callback}, expected a function.`,
+    );
 }
 
 function rejectPromise<Result>(result: Result): Result {
@@ -204,6 +206,6 @@ function rejectPromise<Result>(result: Result): Result {
   );
 }
 
-function punctuation(timestamp: number): StreamRecord {
+function punctuationRecord(timestamp: number): StreamRecord {
   return { key: null, value: null, timestamp, headers: NO_HEADERS, origin: undefined };
 }

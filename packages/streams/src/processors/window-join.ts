@@ -1,6 +1,6 @@
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
-import { derive, NO_HEADERS, NO_POSITION, type StreamRecord } from "../stream-record.ts";
+import { deriveRecord, NO_HEADERS, NO_POSITION, type StreamRecord } from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
 import {
   observedStreamTime,
@@ -10,7 +10,7 @@ import {
   type TaskContext,
   type UserFunction,
 } from "./node-context.ts";
-import { UnmatchedRecords, type Side, type Unmatched } from "./unmatched-records.ts";
+import { UnmatchedRecords, type Side, type UnmatchedRecord } from "./unmatched-records.ts";
 
 export type JoinKind = "join" | "leftJoin" | "outerJoin";
 
@@ -39,7 +39,7 @@ export class WindowJoin {
   }
 
   /** Stores a record after it is joined, so that it does not match itself. */
-  keep(side: Side): NodeFactory {
+  storeRecords(side: Side): NodeFactory {
     return ({ task, forward }) => {
       const store = this.#store(task, side);
       return (record) => {
@@ -53,20 +53,25 @@ export class WindowJoin {
   join(side: Side): NodeFactory {
     return (context) => {
       const { task, forward, drop, guard, inSteps } = context;
-      const time = observedStreamTime(task, this.#store(task, "left"));
+      const streamTime = observedStreamTime(task, this.#store(task, "left"));
       const unmatched = this.#unmatchedOf(task);
       const findMatches = guard(this.#findMatches(side, context));
       const emit = this.#emitUnmatched.bind(this, context);
 
       return (record) => {
-        time.value = Math.max(time.value, record.timestamp);
+        streamTime.value = Math.max(streamTime.value, record.timestamp);
         if (record.key === null || record.value === null) {
           if (record.value === null || !emitsUnmatched(this.#options.kind, side))
             return drop(record, NULL_KEY_OR_VALUE);
-          return forward(derive(record, null, this.#joinValues(side, null, record.value, null)));
+          return forward(
+            deriveRecord(record, null, this.#joinValues(side, null, record.value, null)),
+          );
         }
 
-        if (record.timestamp === time.value && unmatched?.isScanDue(side, time.value) === true)
+        if (
+          record.timestamp === streamTime.value &&
+          unmatched?.isScanDue(side, streamTime.value) === true
+        )
           inSteps(record, unmatched.emitClosed(record, emit));
         findMatches(record);
       };
@@ -78,17 +83,17 @@ export class WindowJoin {
     const { reachMs } = this.#options;
     return ({ task, forward, drop }) => {
       const store = this.#store(task, "left");
-      const time = observedStreamTime(task, store);
+      const streamTime = observedStreamTime(task, store);
 
       return (record) => {
         const { key, value, timestamp } = record;
         if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
-        time.value = Math.max(time.value, timestamp);
+        streamTime.value = Math.max(streamTime.value, timestamp);
         const emit = (side: Side, rows: readonly Row[]): void => {
           for (const row of rows) {
             const joined = this.#joinValues(side, key, value, store.values.decode(row.value));
-            forward(derive(record, key, joined, Math.max(timestamp, store.timeOf(row.key))));
+            forward(deriveRecord(record, key, joined, Math.max(timestamp, store.timeOf(row.key))));
           }
         };
         emit("left", store.fetch(key, timestamp - reachMs.right, timestamp + reachMs.left));
@@ -98,8 +103,8 @@ export class WindowJoin {
           asRight.filter((row) => store.timeOf(row.key) <= timestamp),
         );
 
-        if (timestamp + store.shape.retentionMs > time.value + 1) {
-          forward(derive(record, key, this.#joinValues("left", key, value, value)));
+        if (timestamp + store.shape.retentionMs > streamTime.value + 1) {
+          forward(deriveRecord(record, key, this.#joinValues("left", key, value, value)));
         }
         emit(
           "right",
@@ -112,7 +117,7 @@ export class WindowJoin {
   /** As in Java, the result has the headers and position of the record that closed its window. */
   #emitUnmatched(
     { task, forward, fail }: NodeContext,
-    unmatched: Unmatched,
+    unmatched: UnmatchedRecord,
     newest: StreamRecord,
   ): void {
     const { side, timestamp } = unmatched;
@@ -135,22 +140,23 @@ export class WindowJoin {
     const otherSide = side === "left" ? "right" : "left";
     const ownStore = this.#store(task, side);
     const other = this.#store(task, otherSide);
-    const time = observedStreamTime(task, this.#store(task, "left"));
+    const streamTime = observedStreamTime(task, this.#store(task, "left"));
     const unmatched = this.#unmatchedOf(task);
 
     return (record) => {
       const { key, value, timestamp } = record;
       const toMs = Math.max(0, timestamp + reachMs[side]);
-      const partners = other.fetch(key, timestamp - reachMs[otherSide], toMs);
-      for (const row of partners) {
-        const partnerTime = other.timeOf(row.key);
-        unmatched?.matched(otherSide, partnerTime, record);
+      const matches = other.fetch(key, timestamp - reachMs[otherSide], toMs);
+      for (const row of matches) {
+        const matchTime = other.timeOf(row.key);
+        unmatched?.removeMatched(otherSide, matchTime, record);
         const joined = this.#joinValues(side, key, value, other.values.decode(row.value));
-        forward(derive(record, key, joined, Math.max(timestamp, partnerTime)));
+        forward(deriveRecord(record, key, joined, Math.max(timestamp, matchTime)));
       }
 
-      if (partners.length > 0 || !emitsUnmatched(kind, side)) return;
-      if (toMs < time.value) forward(derive(record, key, this.#joinValues(side, key, value, null)));
+      if (matches.length > 0 || !emitsUnmatched(kind, side)) return;
+      if (toMs < streamTime.value)
+        forward(deriveRecord(record, key, this.#joinValues(side, key, value, null)));
       else unmatched?.add(side, record, ownStore.values.encode(value));
     };
   }

@@ -13,7 +13,7 @@ import { MemoryStorage, type Checkpoint, type Row } from "./storage.ts";
 import { storeOptions } from "./store-options.fixture.ts";
 import type { Store } from "./store.ts";
 import { SuppressStore } from "./suppress-store.ts";
-import { TaskMarks } from "./task-marks.ts";
+import { TaskOffsetMetadata } from "./task-offset-metadata.ts";
 
 const kinds = ["window", "join", "session", "suppress"] as const;
 const BATCH_BYTES = 200;
@@ -38,7 +38,7 @@ class KillableStorage extends MemoryStorage {
 class History {
   readonly storage = new KillableStorage();
   readonly changelog: InputRecord[] = [];
-  readonly #marks = new TaskMarks();
+  readonly #marks = new TaskOffsetMetadata();
   readonly #kind: (typeof kinds)[number];
 
   constructor(kind: (typeof kinds)[number]) {

@@ -10,7 +10,7 @@ import { windowSizeMsOf } from "../bytes/windowed-serdes.ts";
 import type { Steps } from "./steps.ts";
 import type { Row, Storage } from "./storage.ts";
 import type { StoreSpec } from "./store-spec.ts";
-import { firstRows, paged, sizeOf } from "./write-layer.ts";
+import { firstRows, readInPages, sizeOf } from "./write-layer.ts";
 
 const SEGMENT_MS_MIN = 60_000;
 
@@ -65,7 +65,7 @@ export class KeyMigration {
   /** Checks about `batchBytes` of rows, and commits the moves. */
   *migrateBatch(batchBytes: number): Steps {
     const storage = this.#storage;
-    const rows = paged((range, count) => firstRows(storage.range(range), count), {
+    const rows = readInPages((range, count) => firstRows(storage.range(range), count), {
       from: this.#from,
     });
 

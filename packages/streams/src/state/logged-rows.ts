@@ -3,7 +3,7 @@ import type { KeyRange } from "./sorted-map.ts";
 import { sortByKey } from "./sort-by-key.ts";
 import type { Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
-import { firstRows, paged, WriteLayer } from "./write-layer.ts";
+import { firstRows, readInPages, WriteLayer } from "./write-layer.ts";
 
 /**
  * The rows of a store that have been sent to its changelog. Writes stay in memory until
@@ -15,11 +15,11 @@ export class LoggedRows {
   layout: string | undefined;
   #pending = new WriteLayer<Write>();
   /** The clean entries of the record cache: copies of stored rows, oldest first. */
-  readonly #clean: WriteLayer<Row> | undefined;
+  readonly #cleanCache: WriteLayer<Row> | undefined;
 
   constructor(storage: Storage, { cachesReads }: { readonly cachesReads: boolean }) {
     this.storage = storage;
-    this.#clean = cachesReads ? new WriteLayer() : undefined;
+    this.#cleanCache = cachesReads ? new WriteLayer() : undefined;
   }
 
   get pendingBytes(): number {
@@ -27,31 +27,31 @@ export class LoggedRows {
   }
 
   get cleanBytes(): number {
-    return this.#clean?.sizeBytes ?? 0;
+    return this.#cleanCache?.sizeBytes ?? 0;
   }
 
   get(key: Bytes): Row | undefined {
-    const known = this.#pending.get(key) ?? this.#clean?.get(key);
-    if (known !== undefined) return isRow(known) ? known : undefined;
+    const cached = this.#pending.get(key) ?? this.#cleanCache?.get(key);
+    if (cached !== undefined) return isRow(cached) ? cached : undefined;
     const row = this.storage.get(key);
-    if (row !== undefined) this.#clean?.put(row);
+    if (row !== undefined) this.#cleanCache?.put(row);
     return row;
   }
 
   range(range: KeyRange): Iterable<Row> {
-    return this.#pending.over(this.storage.range(range), range);
+    return this.#pending.overlay(this.storage.range(range), range);
   }
 
   write(write: Write): void {
-    this.#clean?.delete(write.key);
+    this.#cleanCache?.delete(write.key);
     this.#pending.put(write);
   }
 
   /** Evicts the oldest clean entries until at most `cleanBytes` remain. */
   *shrink(cleanBytes: number): Steps {
-    for (const { key } of this.#clean?.values() ?? []) {
+    for (const { key } of this.#cleanCache?.values() ?? []) {
       if (this.cleanBytes <= cleanBytes) return;
-      this.#clean?.delete(key);
+      this.#cleanCache?.delete(key);
       yield;
     }
   }
@@ -65,14 +65,14 @@ export class LoggedRows {
     // B-tree inserts are twice as fast in key order.
     for (const write of yield* this.#sortPending(liveFrom)) {
       storage.write(write);
-      if (isRow(write)) this.#clean?.put(write);
-      else this.#clean?.delete(write.key);
+      if (isRow(write)) this.#cleanCache?.put(write);
+      else this.#cleanCache?.delete(write.key);
       yield;
     }
     const read = (range: KeyRange, count: number): Row[] => firstRows(storage.range(range), count);
-    for (const row of liveFrom === "" ? [] : paged(read, { from: "", to: liveFrom })) {
+    for (const row of liveFrom === "" ? [] : readInPages(read, { from: "", to: liveFrom })) {
       storage.write({ ...row, value: null });
-      this.#clean?.delete(row.key);
+      this.#cleanCache?.delete(row.key);
       yield;
     }
     this.commit(checkpoint);

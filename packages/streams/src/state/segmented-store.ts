@@ -16,18 +16,18 @@ import { segmentMsOf, TAIL_BYTES } from "./key-layout.ts";
 import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import type { Checkpoint, Row, Write } from "./storage.ts";
-import { newestMarkOf } from "./store-kind.ts";
+import { maxTimestampKeyOf } from "./store-kind.ts";
 import type { StoreShape } from "./store-spec.ts";
-import { Store, type Cause, type StoreOptions } from "./store.ts";
-import type { Mark } from "./task-marks.ts";
+import { Store, type RecordContext, type StoreOptions } from "./store.ts";
+import type { OffsetMetadataValue } from "./task-offset-metadata.ts";
 
 export class SegmentedStore extends Store {
   readonly shape: Extract<StoreShape, { retentionMs: number }>;
   /** The combined size of the time and rest fields. */
   readonly #tailBytes: number;
   /** The highest time written so far. Retention is measured from it. */
-  readonly #newest: Mark;
-  #sequence: Mark | undefined;
+  readonly #maxTimestamp: OffsetMetadataValue;
+  #sequence: OffsetMetadataValue | undefined;
   /** The sorted segments that contain rows. Loaded on first use. */
   #knownSegments: number[] | undefined;
 
@@ -37,7 +37,7 @@ export class SegmentedStore extends Store {
     assert("retentionMs" in shape, "a segmented store has a retention");
     this.shape = shape;
     this.#tailBytes = TAIL_BYTES[shape.kind];
-    this.#newest = options.marks.get(newestMarkOf(name));
+    this.#maxTimestamp = options.marks.get(maxTimestampKeyOf(name));
   }
 
   /** Returns the rows of a key within an inclusive time range, oldest first. */
@@ -68,7 +68,7 @@ export class SegmentedStore extends Store {
     return this.timeOf(key) < this.#visibleFromMs ? undefined : super.row(key);
   }
 
-  override write(key: Bytes, value: Bytes | null, cause: Cause, timestamp?: number): void {
+  override write(key: Bytes, value: Bytes | null, cause: RecordContext, timestamp?: number): void {
     const segment = int64At(key, 0);
     const segments = this.#segments;
     if (!segments.includes(segment))
@@ -88,8 +88,8 @@ export class SegmentedStore extends Store {
   }
 
   override checkpoint(checkpoint: Checkpoint): Steps {
-    const live = int64At(this.liveFrom, 0);
-    this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= live);
+    const firstLiveSegment = int64At(this.liveFrom, 0);
+    this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= firstLiveSegment);
     return super.checkpoint(checkpoint);
   }
 
@@ -106,7 +106,7 @@ export class SegmentedStore extends Store {
       this.shape.kind === "window"
         ? { start: time, end: time + this.shape.sizeMs }
         : { start: int64At(rowKey, rowKey.length - 8), end: time };
-    return { key: this.keys.decode(this.#plainKey(rowKey)), window };
+    return { key: this.keys.decode(this.#recordKeyOf(rowKey)), window };
   }
 
   protected override fromChangelogKey(key: Bytes): Bytes {
@@ -134,14 +134,14 @@ export class SegmentedStore extends Store {
     };
   }
 
-  protected override log({ key, value, timestamp, headers }: Write & Cause): void {
+  protected override log({ key, value, timestamp, headers }: Write & RecordContext): void {
     // With duplicates, a null value advances time in Java's in-memory store but not in its disk
     // store.
     if (value !== null || !this.#retainsDuplicates || this.options.isInMemory) {
-      this.#newest.value = Math.max(this.#newest.value, this.timeOf(key));
+      this.#maxTimestamp.value = Math.max(this.#maxTimestamp.value, this.timeOf(key));
     }
     this.send(
-      this.#plainKey(key) + key.slice(-this.#tailBytes),
+      this.#recordKeyOf(key) + key.slice(-this.#tailBytes),
       value,
       timestamp,
       this.options.spec.logsHeaders && headers,
@@ -153,7 +153,7 @@ export class SegmentedStore extends Store {
   }
 
   get #retainedFromMs(): number {
-    return this.#newest.value - this.shape.retentionMs + 1;
+    return this.#maxTimestamp.value - this.shape.retentionMs + 1;
   }
 
   /** Java's cache still returns rows past their retention, and aggregates depend on that. */
@@ -179,7 +179,7 @@ export class SegmentedStore extends Store {
     return concatFlat(int64(this.#segmentOf(timeMs)), escapeKey(key), tail);
   }
 
-  #plainKey(rowKey: Bytes): Bytes {
+  #recordKeyOf(rowKey: Bytes): Bytes {
     const key = rowKey.slice(8, -this.#tailBytes - 2);
     return key.includes("\x00") ? key.replaceAll("\x00\x01", "\x00") : key;
   }

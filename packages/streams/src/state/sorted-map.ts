@@ -15,9 +15,9 @@ export class SortedMap<Value> {
   /** All keys in order, split into non-empty runs. */
   #runs: Bytes[][] | undefined;
 
-  /** `sortsAtOnce` maintains the order from the start, so that no `range` call sorts all keys. */
-  constructor({ sortsAtOnce = false } = {}) {
-    if (sortsAtOnce) this.#runs = [];
+  /** `sortsEagerly` maintains the order from the start, so that no `range` call sorts all keys. */
+  constructor({ sortsEagerly = false } = {}) {
+    if (sortsEagerly) this.#runs = [];
   }
 
   get size(): number {

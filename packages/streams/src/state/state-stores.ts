@@ -1,7 +1,7 @@
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type { SegmentedStore } from "./segmented-store.ts";
 import type { Row } from "./storage.ts";
-import type { Cause, Store } from "./store.ts";
+import type { RecordContext, Store } from "./store.ts";
 
 /** A key-value store. Ranges are in serialized key order, and can be modified during iteration. */
 export interface KeyValueStore<K, V> {
@@ -50,28 +50,29 @@ export interface ValueAndTimestamp<V> {
   readonly timestamp: number;
 }
 
-interface Access {
+interface StoreAccessor {
   read(row: Row | undefined): unknown;
   write(key: unknown, value: unknown): void;
   entries<K>(rows: Iterable<Row>): Iterable<[K, unknown]>;
 }
 
-/** Returns the public interface of a store. `cause` returns the record being processed. */
+/** Returns the public interface of a store. `currentRecord` returns the record being processed. */
 export function stateStoreOf(
   store: Store,
-  cause: () => Cause,
+  currentRecord: () => RecordContext,
   { isTimestamped = false } = {},
 ): unknown {
-  const access: Access = {
+  const access: StoreAccessor = {
     read(row) {
       if (row === undefined) return null;
       const value = store.values.decode(row.value);
       return isTimestamped ? { value, timestamp: row.timestamp } : value;
     },
     write(key, input) {
-      const stamped = input as ValueAndTimestamp<unknown> | null;
-      if (isTimestamped) store.put(key, stamped?.value, cause(), stamped?.timestamp);
-      else store.put(key, input, cause());
+      const timestamped = input as ValueAndTimestamp<unknown> | null;
+      if (isTimestamped)
+        store.put(key, timestamped?.value, currentRecord(), timestamped?.timestamp);
+      else store.put(key, input, currentRecord());
     },
     *entries<K>(rows: Iterable<Row>) {
       for (const row of rows) yield [store.keyOf(row.key) as K, access.read(row)];
@@ -85,7 +86,7 @@ export function stateStoreOf(
     : keyValueStore(store, access);
 }
 
-function keyValueStore(store: Store, access: Access): KeyValueStore<unknown, unknown> {
+function keyValueStore(store: Store, access: StoreAccessor): KeyValueStore<unknown, unknown> {
   const get = (key: unknown): unknown => access.read(store.row(store.rowKey(key)));
   return {
     get,
@@ -105,7 +106,7 @@ function keyValueStore(store: Store, access: Access): KeyValueStore<unknown, unk
   };
 }
 
-function windowStore(store: SegmentedStore, access: Access): WindowStore<unknown, unknown> {
+function windowStore(store: SegmentedStore, access: StoreAccessor): WindowStore<unknown, unknown> {
   const all = (): Iterable<[Windowed<unknown>, unknown]> =>
     access.entries(store.scan({ from: "" }));
   const fetch = (key: unknown, fromMs: number, toMs?: number): unknown => {
@@ -127,15 +128,20 @@ function windowStore(store: SegmentedStore, access: Access): WindowStore<unknown
   };
 }
 
-function sessionStore(store: SegmentedStore, access: Access): SessionStore<unknown, unknown> {
-  const endingFrom = (key: unknown, fromMs: number): [Windowed<unknown>, unknown][] => [
+function sessionStore(
+  store: SegmentedStore,
+  access: StoreAccessor,
+): SessionStore<unknown, unknown> {
+  const sessionsEndingFrom = (key: unknown, fromMs: number): [Windowed<unknown>, unknown][] => [
     ...access.entries<Windowed<unknown>>(store.fetch(key, fromMs, Infinity)),
   ];
   return {
     put: (session, value) => access.write(session, value),
     remove: (session) => access.write(session, null),
-    fetch: (key) => endingFrom(key, 0),
+    fetch: (key) => sessionsEndingFrom(key, 0),
     findSessions: (key, earliestEndMs, latestStartMs) =>
-      endingFrom(key, earliestEndMs).filter(([{ window }]) => window.start <= latestStartMs),
+      sessionsEndingFrom(key, earliestEndMs).filter(
+        ([{ window }]) => window.start <= latestStartMs,
+      ),
   };
 }

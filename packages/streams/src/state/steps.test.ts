@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sortInSteps } from "./steps.ts";
+import { sortIncrementally } from "./steps.ts";
 
 test("a long list is sorted with a bounded number of comparisons in each step", () => {
   const items = Array.from({ length: 20_011 }, (_, index) => (index * 7_919) % 20_011);
   let count = 0;
-  const steps = sortInSteps(items, (a, b) => {
+  const steps = sortIncrementally(items, (a, b) => {
     count += 1;
     assert.ok(count < 10_000);
     return a - b;

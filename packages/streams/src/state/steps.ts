@@ -8,7 +8,7 @@ export type WaitingSteps = Generator<Promise<void> | void, void>;
  * Runs each sequence until it must wait, and then the next one. The promise of the first must
  * resolve whenever any of them can continue.
  */
-export function* interleaved(sequences: readonly WaitingSteps[]): WaitingSteps {
+export function* interleave(sequences: readonly WaitingSteps[]): WaitingSteps {
   const unfinished = new Set(sequences);
   while (unfinished.size > 0) {
     let firstWait: Promise<void> | undefined;
@@ -27,14 +27,14 @@ export function* interleaved(sequences: readonly WaitingSteps[]): WaitingSteps {
 const STEP_ITEM_COUNT = 512;
 
 /** An incremental merge sort, because `Array.sort` would block the event loop for a large cache. */
-export function* sortInSteps<Item>(
+export function* sortIncrementally<Item>(
   items: readonly Item[],
   compare: (a: Item, b: Item) => number,
 ): Steps<Item[]> {
   if (items.length <= STEP_ITEM_COUNT) return items.toSorted(compare);
   const middle = items.length >> 1;
-  const left = yield* sortInSteps(items.slice(0, middle), compare);
-  const right = yield* sortInSteps(items.slice(middle), compare);
+  const left = yield* sortIncrementally(items.slice(0, middle), compare);
+  const right = yield* sortIncrementally(items.slice(middle), compare);
   const merged: Item[] = [];
   let leftIndex = 0;
   let rightIndex = 0;

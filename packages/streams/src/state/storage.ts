@@ -60,7 +60,7 @@ export interface Storage {
 /** In-memory storage, which lasts while its task stays assigned to this process. */
 export class MemoryStorage implements Storage {
   checkpoint: Checkpoint | undefined;
-  #rows = new SortedMap<Row>({ sortsAtOnce: true });
+  #rows = new SortedMap<Row>({ sortsEagerly: true });
 
   get(key: Bytes): Row | undefined {
     return this.#rows.get(key);
@@ -80,7 +80,7 @@ export class MemoryStorage implements Storage {
   }
 
   clear(): void {
-    this.#rows = new SortedMap({ sortsAtOnce: true });
+    this.#rows = new SortedMap({ sortsEagerly: true });
     this.checkpoint = undefined;
   }
 

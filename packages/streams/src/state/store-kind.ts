@@ -11,24 +11,28 @@
 import { int64At, type Bytes } from "../bytes/bytes.ts";
 import { StreamsError } from "../streams-error.ts";
 import type { StoreSpec } from "./store-spec.ts";
-import type { TaskMarks } from "./task-marks.ts";
+import type { TaskOffsetMetadata } from "./task-offset-metadata.ts";
 
 /** The name of the mark that only a window or session store has. */
-export function newestMarkOf(store: string): string {
+export function maxTimestampKeyOf(store: string): string {
   return `${store} newest`;
 }
 
 /** Returns a function that throws STORE_KIND_CHANGED for a key of another kind of store. */
-export function keyCheckOf(spec: StoreSpec, marks: TaskMarks): (key: Bytes) => void {
+export function keyCheckOf(
+  spec: StoreSpec,
+  offsetMetadata: TaskOffsetMetadata,
+): (key: Bytes) => void {
   const { name, shape } = spec;
-  const hadWindows = marks.has(newestMarkOf(name));
-  const fits = (key: Bytes): boolean => {
-    if (shape.kind === "window") return shape.retainDuplicates ? isTime(key, 12) : isWindowKey(key);
+  const hadWindows = offsetMetadata.has(maxTimestampKeyOf(name));
+  const matchesStoreKind = (key: Bytes): boolean => {
+    if (shape.kind === "window")
+      return shape.retainDuplicates ? hasTimestampAt(key, 12) : isWindowKey(key);
     if (shape.kind === "session") return isSessionKey(key);
     return shape.kind === "suppress" || !hadWindows || !(isWindowKey(key) || isSessionKey(key));
   };
   return (key) => {
-    if (fits(key)) return;
+    if (matchesStoreKind(key)) return;
     throw new StreamsError(
       "STORE_KIND_CHANGED",
       `Store ${name} is a ${shape.kind === "keyValue" ? "key-value" : shape.kind} store, but its ` +
@@ -39,14 +43,14 @@ export function keyCheckOf(spec: StoreSpec, marks: TaskMarks): (key: Bytes) => v
 }
 
 function isWindowKey(key: Bytes): boolean {
-  return isTime(key, 12) && key.endsWith("\0\0\0\0");
+  return hasTimestampAt(key, 12) && key.endsWith("\0\0\0\0");
 }
 
 function isSessionKey(key: Bytes): boolean {
-  return isTime(key, 16) && isTime(key, 8);
+  return hasTimestampAt(key, 16) && hasTimestampAt(key, 8);
 }
 
-function isTime(key: Bytes, bytesFromEnd: number): boolean {
+function hasTimestampAt(key: Bytes, bytesFromEnd: number): boolean {
   return (
     key.length >= bytesFromEnd && Number.isSafeInteger(int64At(key, key.length - bytesFromEnd))
   );

@@ -2,7 +2,7 @@ import { serdes } from "@naru/client";
 import type { Storage } from "./storage.ts";
 import type { StoreShape } from "./store-spec.ts";
 import type { StoreOptions } from "./store.ts";
-import { TaskMarks } from "./task-marks.ts";
+import { TaskOffsetMetadata } from "./task-offset-metadata.ts";
 
 /** Returns the options of a cached store named "s", with text keys and values and no changelog. */
 export function storeOptions(storage: Storage, shape: StoreShape): StoreOptions {
@@ -22,7 +22,7 @@ export function storeOptions(storage: Storage, shape: StoreShape): StoreOptions 
     topic: "t",
     partition: 0,
     send: undefined,
-    marks: new TaskMarks(),
+    marks: new TaskOffsetMetadata(),
     cacheMaxBytes: 1,
     wrapSerde: (serde) => serde,
   };

@@ -13,12 +13,12 @@ import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";
 import type { Change, InputRecord, OutputRecord, StreamRecord } from "../stream-record.ts";
 import { LoggedRows } from "./logged-rows.ts";
 import type { KeyRange } from "./sorted-map.ts";
-import { sortInSteps, type Steps } from "./steps.ts";
+import { sortIncrementally, type Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
 import { keyCheckOf } from "./store-kind.ts";
 import type { StoreSpec } from "./store-spec.ts";
-import type { TaskMarks } from "./task-marks.ts";
-import { firstRows, paged, WriteLayer } from "./write-layer.ts";
+import type { TaskOffsetMetadata } from "./task-offset-metadata.ts";
+import { firstRows, readInPages, WriteLayer } from "./write-layer.ts";
 
 export interface StoreOptions {
   readonly spec: StoreSpec;
@@ -29,15 +29,15 @@ export interface StoreOptions {
   readonly partition: number;
   /** Sends a changelog record. undefined if the store writes no changelog. */
   readonly send: ((record: OutputRecord) => void) | undefined;
-  readonly marks: TaskMarks;
+  readonly marks: TaskOffsetMetadata;
   readonly cacheMaxBytes: number;
   readonly wrapSerde: (serde: AnySerde) => AnySerde;
 }
 
 /** The record that causes a write. */
-export type Cause = Omit<StreamRecord, "key" | "value">;
+export type RecordContext = Omit<StreamRecord, "key" | "value">;
 
-export interface Timestamped {
+export interface TimestampedValue {
   readonly value: unknown;
   readonly timestamp: number;
 }
@@ -45,7 +45,7 @@ export interface Timestamped {
 /** "forwarded" ignores writes in the record cache, which downstream nodes have not received. */
 export type RowVersion = "latest" | "forwarded";
 
-interface CachedWrite extends Write, Cause {
+interface CachedWrite extends Write, RecordContext {
   /** The cache is flushed in the order of each key's last write. */
   readonly order: number;
 }
@@ -95,17 +95,17 @@ export class Store {
     return this.#dirty.size;
   }
 
-  get(key: unknown, version: RowVersion = "latest"): Timestamped | undefined {
+  get(key: unknown, version: RowVersion = "latest"): TimestampedValue | undefined {
     const rowKey = this.rowKey(key);
-    const isHeldBack = version === "forwarded" && this.#dirty.get(rowKey) !== undefined;
-    const row = isHeldBack ? this.replacedRow(rowKey) : this.row(rowKey);
+    const skipsCache = version === "forwarded" && this.#dirty.get(rowKey) !== undefined;
+    const row = skipsCache ? this.replacedRow(rowKey) : this.row(rowKey);
     return row && { value: this.values.decode(row.value), timestamp: this.changeTimestamp(row) };
   }
 
   /** A null value deletes the row. */
-  put(key: unknown, value: unknown, cause: Cause, timestamp = cause.timestamp): void {
-    if (value === null || value === undefined) this.write(this.rowKey(key), null, cause);
-    else this.write(this.rowKey(key), this.values.encode(value), cause, timestamp);
+  put(key: unknown, value: unknown, context: RecordContext, timestamp = context.timestamp): void {
+    if (value === null || value === undefined) this.write(this.rowKey(key), null, context);
+    else this.write(this.rowKey(key), this.values.encode(value), context, timestamp);
   }
 
   /** Whether `update` needs the old value from its caller. A cached store looks it up itself. */
@@ -124,8 +124,13 @@ export class Store {
    * Updates a table's row. Without a cache, the operator's change is forwarded directly, as in
    * Java.
    */
-  update(key: unknown, change: Change, cause: Cause, timestamp = cause.timestamp): void {
-    this.put(key, change.newValue, cause, timestamp);
+  update(
+    key: unknown,
+    change: Change,
+    context: RecordContext,
+    timestamp = context.timestamp,
+  ): void {
+    this.put(key, change.newValue, context, timestamp);
     if (this.isCached) return;
     const { sendsOldValues, forward } = this.listener!;
     const value = {
@@ -133,7 +138,13 @@ export class Store {
       oldValue: sendsOldValues ? (change.oldValue ?? null) : null,
     };
     forward(
-      this.uncachedChange({ key, value, timestamp, headers: cause.headers, origin: cause.origin }),
+      this.uncachedChange({
+        key,
+        value,
+        timestamp,
+        headers: context.headers,
+        origin: context.origin,
+      }),
     );
   }
 
@@ -142,8 +153,13 @@ export class Store {
     return isRow(found) ? found : undefined;
   }
 
-  write(key: Bytes, value: Bytes | null, cause: Cause, timestamp = cause.timestamp): void {
-    const { headers, origin } = cause;
+  write(
+    key: Bytes,
+    value: Bytes | null,
+    context: RecordContext,
+    timestamp = context.timestamp,
+  ): void {
+    const { headers, origin } = context;
     this.#writeCount += 1;
     const write = { key, value, timestamp, headers, origin, order: this.#writeCount };
     if (this.isCached) this.#dirty.put(write);
@@ -151,10 +167,10 @@ export class Store {
   }
 
   /** Iterates over a range in key order. The store may be written during iteration. */
-  scan(whole: KeyRange): Iterable<Row> {
-    return paged(
-      (range, count) => firstRows(this.#dirty.over(this.logged.range(range), range), count),
-      whole,
+  scan(fullRange: KeyRange): Iterable<Row> {
+    return readInPages(
+      (range, count) => firstRows(this.#dirty.overlay(this.logged.range(range), range), count),
+      fullRange,
     );
   }
 
@@ -171,7 +187,7 @@ export class Store {
   }
 
   *flush(): Steps {
-    for (const write of yield* sortInSteps(
+    for (const write of yield* sortIncrementally(
       [...this.#dirty.values()],
       (a, b) => a.order - b.order,
     )) {
@@ -237,7 +253,7 @@ export class Store {
     return record;
   }
 
-  protected log({ key, value, timestamp, headers }: Write & Cause): void {
+  protected log({ key, value, timestamp, headers }: Write & RecordContext): void {
     this.send(key, value, timestamp, this.options.spec.logsHeaders && headers);
   }
 
@@ -245,7 +261,7 @@ export class Store {
     key: Bytes,
     value: Bytes | null,
     timestamp?: number,
-    headers?: Cause["headers"],
+    headers?: RecordContext["headers"],
   ): void {
     const { topic, partition } = this.options;
     this.sendToChangelog?.({

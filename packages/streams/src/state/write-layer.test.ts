@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Row, Write } from "./storage.ts";
-import { firstRows, paged, WriteLayer } from "./write-layer.ts";
+import { firstRows, readInPages, WriteLayer } from "./write-layer.ts";
 
 const rowOf = (key: string, value = "old"): Row => ({ key, value, timestamp: 0 });
 
@@ -27,7 +27,7 @@ test("a WriteLayer applies its updates, deletes and inserts to the stored rows, 
   for (const key of ["c", "e", "i"]) layer.put({ key, value: null, timestamp: 0 });
   const below = ["b", "d", "e", "f"].map((key) => rowOf(key));
   assert.deepEqual(
-    [...layer.over(below, { from: "" })],
+    [...layer.overlay(below, { from: "" })],
     [rowOf("a", "new"), rowOf("b"), rowOf("d", "new"), rowOf("f"), rowOf("h", "new")],
   );
 });
@@ -35,7 +35,7 @@ test("a WriteLayer applies its updates, deletes and inserts to the stored rows, 
 test("a range is read in pages that grow to 512 rows, and each row is returned once", () => {
   const rows = Array.from({ length: 1_200 }, (_, index) => rowOf(String(1_000 + index)));
   const pageSizes: number[] = [];
-  const found = paged(
+  const found = readInPages(
     ({ from, to }, count) => {
       const inRange = rows.filter(({ key }) => from <= key && key < to!);
       const page = firstRows(inRange, count);

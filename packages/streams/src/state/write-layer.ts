@@ -22,9 +22,9 @@ export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
     super.delete(key);
   }
 
-  /** The rows of `below` in a range, with these writes applied. */
-  over(below: Iterable<Row>, range: KeyRange): Iterable<Row> {
-    return this.size === 0 ? below : mergeRows(this.range(range), below);
+  /** The rows of `lowerRows` in a range, with these writes applied. */
+  overlay(lowerRows: Iterable<Row>, range: KeyRange): Iterable<Row> {
+    return this.size === 0 ? lowerRows : mergeRows(this.range(range), lowerRows);
   }
 }
 
@@ -36,7 +36,7 @@ export function firstRows(rows: Iterable<Row>, count = PAGE_ROWS_MAX): Row[] {
 }
 
 /** Reads a range in growing pages, so that the caller can write during iteration or stop early. */
-export function* paged(
+export function* readInPages(
   read: (range: KeyRange, count: number) => Row[],
   { from, to }: KeyRange,
 ): Generator<Row, void> {
@@ -48,9 +48,9 @@ export function* paged(
   }
 }
 
-function* mergeRows(writes: Iterator<Write, void>, below: Iterable<Row>): Generator<Row, void> {
+function* mergeRows(writes: Iterator<Write, void>, lowerRows: Iterable<Row>): Generator<Row, void> {
   let next = writes.next();
-  for (const row of below) {
+  for (const row of lowerRows) {
     let isHidden = false;
     for (; next.done !== true && next.value.key <= row.key; next = writes.next()) {
       isHidden = next.value.key === row.key;

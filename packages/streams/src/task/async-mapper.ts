@@ -1,6 +1,6 @@
 import { isMarkedRetriable, toError, type Timer } from "@naru/runtime";
 import type { Process } from "../processors/node-context.ts";
-import { derive, type StreamRecord } from "../stream-record.ts";
+import { deriveRecord, type StreamRecord } from "../stream-record.ts";
 import type { AsyncMapping } from "../topology/plan.ts";
 import type { ReadAhead } from "./read-ahead.ts";
 import type { Stage } from "./stage.ts";
@@ -29,7 +29,7 @@ interface Call {
   readonly start: () => void;
   /** The attempt in flight. The outcome of any other attempt is ignored. */
   attempt: AbortController | undefined;
-  attemptedMs: number;
+  attemptStartMs: number;
   /** The timeout of the attempt, or the backoff after it. */
   timer?: Timer;
   outcome?: Outcome;
@@ -68,7 +68,7 @@ export class AsyncMapper {
         this.#attempt(call);
       },
       attempt: undefined,
-      attemptedMs: 0,
+      attemptStartMs: 0,
     };
     call.batch.unsettledCount += 1;
     call.batch.calls.push(this);
@@ -106,7 +106,7 @@ export class AsyncMapper {
     const { value, key } = call.record;
     const attempt = new AbortController();
     call.attempt = attempt;
-    call.attemptedMs = clock.monotonicMs();
+    call.attemptStartMs = clock.monotonicMs();
 
     call.timer = clock.schedule(timeoutMs, () => {
       const message = `the mapValuesAsync call did not complete within ${timeoutMs} ms (timeoutMs).`;
@@ -146,7 +146,7 @@ export class AsyncMapper {
 
   #complete(call: Call, outcome: Outcome): void {
     const { clock } = this.#options.host.callSlots;
-    this.readAhead.recordDuration(clock.monotonicMs() - call.attemptedMs);
+    this.readAhead.recordDuration(clock.monotonicMs() - call.attemptStartMs);
     this.#settle(call, outcome);
   }
 
@@ -167,6 +167,6 @@ export class AsyncMapper {
     const { record } = call;
     const outcome = call.outcome!;
     if ("error" in outcome) this.#options.fail(record, outcome.error);
-    else this.#options.forward(derive(record, record.key, outcome.value));
+    else this.#options.forward(deriveRecord(record, record.key, outcome.value));
   }
 }

@@ -23,7 +23,7 @@ export class CallRetries {
   /** Set by the test driver, which counts a backoff as elapsed without waiting for it. */
   skipsBackoff = false;
   readonly #failing = new Map<object, FailingCall>();
-  readonly #warnedMs = new Map<string, number>();
+  readonly #lastWarningMs = new Map<string, number>();
   readonly #clock: Clock;
 
   constructor(clock: Clock) {
@@ -39,11 +39,11 @@ export class CallRetries {
   failed(call: object, { node, error, taskTimeoutMs, logger }: Failure): number | undefined {
     const nowMs = this.#clock.monotonicMs();
     const failing = this.#failing.get(call) ?? { node, sinceMs: nowMs, retryCount: 0 };
-    const leftMs = failing.sinceMs + taskTimeoutMs - nowMs;
-    if (leftMs <= 0) return undefined;
+    const remainingMs = failing.sinceMs + taskTimeoutMs - nowMs;
+    if (remainingMs <= 0) return undefined;
 
-    if (nowMs >= (this.#warnedMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) {
-      this.#warnedMs.set(node, nowMs);
+    if (nowMs >= (this.#lastWarningMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) {
+      this.#lastWarningMs.set(node, nowMs);
       logger.warn(
         `streams: a mapValuesAsync call of node ${node} failed, and is retried for up to ` +
           `${taskTimeoutMs} ms (taskTimeoutMs): ${messageOf(error)}`,
@@ -51,7 +51,7 @@ export class CallRetries {
     }
 
     const backoffMs = Math.min(
-      Math.ceil(leftMs),
+      Math.ceil(remainingMs),
       exponentialBackoffMs(failing.retryCount, BACKOFF),
     );
     failing.retryCount += 1;

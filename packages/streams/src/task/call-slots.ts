@@ -4,11 +4,11 @@ import { CallRetries } from "./call-retries.ts";
 import { ReadAhead } from "./read-ahead.ts";
 
 /** Starts a call, and identifies it. */
-type Start = () => void;
+type StartCall = () => void;
 
 interface Slots {
-  readonly running: Set<Start>;
-  readonly waiting: Set<Start>;
+  readonly running: Set<StartCall>;
+  readonly waiting: Set<StartCall>;
   readonly readAhead: ReadAhead;
 }
 
@@ -20,7 +20,7 @@ export class CallSlots {
   /** Called when a call has ended, which may allow a task to continue. */
   onRelease: (() => void) | undefined;
   readonly #slots = new Map<AsyncMapping, Slots>();
-  #released: Deferred<void> | undefined;
+  #nextRelease: Deferred<void> | undefined;
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -32,13 +32,13 @@ export class CallSlots {
   }
 
   /** Calls `start` as soon as a slot is free, in the order of the requests. */
-  acquire(mapping: AsyncMapping, start: Start): void {
+  acquire(mapping: AsyncMapping, start: StartCall): void {
     this.#slotsOf(mapping).waiting.add(start);
     this.#startNext(mapping);
   }
 
   /** Frees the slot of a call, or withdraws its request. */
-  release(mapping: AsyncMapping, start: Start): void {
+  release(mapping: AsyncMapping, start: StartCall): void {
     const { running, waiting } = this.#slots.get(mapping)!;
     running.delete(start);
     waiting.delete(start);
@@ -49,13 +49,13 @@ export class CallSlots {
   }
 
   wake(): void {
-    this.#released?.resolve();
-    this.#released = undefined;
+    this.#nextRelease?.resolve();
+    this.#nextRelease = undefined;
   }
 
   /** Resolves when the next call has ended, or on `wake`. */
   nextRelease(): Promise<void> {
-    return (this.#released ??= deferred()).promise;
+    return (this.#nextRelease ??= deferred()).promise;
   }
 
   #slotsOf(mapping: AsyncMapping): Slots {

@@ -6,7 +6,7 @@ import type { StreamsBuilder } from "../dsl/streams-builder.ts";
 import { a, b, out, ScriptedTasks, text } from "../instance/scripted-tasks.fixture.ts";
 import type { ErrorHandlerContext } from "../options/streams-options.ts";
 import { DrivenTopology, NO_CACHE, output, topics } from "../processors/driven-topology.fixture.ts";
-import { INLINE_STEP_COUNT_MAX } from "./agenda.ts";
+import { INLINE_STEP_COUNT_MAX } from "./deferred-work.ts";
 
 type Texts = KStream<string | null, string | null>;
 

@@ -23,7 +23,7 @@ const WARNING_INTERVAL_MS = 10_000;
 export class TaskErrorHandler {
   readonly #host: TaskHost;
   readonly #taskId: string;
-  readonly #warnedMs = new Map<string, number>();
+  readonly #lastWarningMs = new Map<string, number>();
   readonly #sendSkipped: TaskHost["send"];
 
   /** `sendSkipped` sends the dead letter of a record for which the handler returns "continue". */
@@ -37,9 +37,9 @@ export class TaskErrorHandler {
     const { metrics, logger, nowMs } = this.#host;
     metrics["dropped-records-total"] += 1;
     if (reason === undefined) return;
-    if (nowMs() < (this.#warnedMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) return;
-    this.#warnedMs.set(node, nowMs());
-    logger.warn(`streams: node ${node} dropped ${subjectOf(record)}: ${reason}`);
+    if (nowMs() < (this.#lastWarningMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) return;
+    this.#lastWarningMs.set(node, nowMs());
+    logger.warn(`streams: node ${node} dropped ${describeRecord(record)}: ${reason}`);
   }
 
   /** Calls the exception handler. Throws a StreamsError unless the handler returns "continue". */
@@ -63,7 +63,7 @@ export class TaskErrorHandler {
     this.#sendDeadLetter(record, thrown, this.#host.send);
     throw new StreamsError(
       codes[kind],
-      `node ${node}: ${kind} of ${subjectOf(record)} failed: ` +
+      `node ${node}: ${kind} of ${describeRecord(record)} failed: ` +
         `${describeThrown(error).message}\nThe record is not committed and will be ` +
         `reprocessed at the next start. Fix the cause, or set ${kind}ExceptionHandler to ` +
         '"continue" and errorsDeadLetterQueueTopicName to keep skipped records.',
@@ -92,7 +92,7 @@ export class TaskErrorHandler {
       "__streams.errors.offset": String(location.offset),
     });
 
-    const { key, value, headers: sourceHeaders } = bytesAt(origin);
+    const { key, value, headers: sourceHeaders } = rawRecordOf(origin);
     const headers = headersOf([...sourceHeaders, ...exceptionHeaders]);
     send({
       topic,
@@ -112,14 +112,14 @@ function locationOf(origin: Origin | undefined): RecordMetadata | undefined {
   return { topic: origin.topic, partition: origin.partition, offset: origin.offset };
 }
 
-function bytesAt(origin: Origin | undefined): Pick<InputRecord, "key" | "value" | "headers"> {
+function rawRecordOf(origin: Origin | undefined): Pick<InputRecord, "key" | "value" | "headers"> {
   if (origin?.unmatched === undefined)
     return origin?.input ?? { key: null, value: null, headers: NO_HEADERS };
   const { key, value } = origin.unmatched;
   return { key: bufferOf(key), value: bufferOf(value), headers: NO_HEADERS };
 }
 
-function subjectOf({ origin }: StreamRecord): string {
+function describeRecord({ origin }: StreamRecord): string {
   if (origin === undefined) return "a punctuator's record";
   if (origin.unmatched !== undefined)
     return `the unmatched record of a join with timestamp ${origin.unmatched.timestamp}`;

@@ -82,26 +82,26 @@ export class Pipeline {
   /** Completes the last stage's work, and flushes the record caches in topological order. */
   *flush({ awaitsCalls }: { readonly awaitsCalls: boolean }): WaitingSteps {
     const isDone = (): boolean => (awaitsCalls ? this.isIdle : !this.last.isBusy);
-    yield* this.#until(isDone);
+    yield* this.#stepUntil(isDone);
 
     // Repeat, because a processor may write to a store that it shares with an upstream one.
     while (this.#stores.some(({ dirtyBytes }) => dirtyBytes > 0)) {
       for (const store of this.#stores) {
         if (store.dirtyBytes === 0) continue;
         yield* this.flushStore(store);
-        yield* this.#until(isDone);
+        yield* this.#stepUntil(isDone);
       }
     }
   }
 
   *flushStore(store: Store): WaitingSteps {
     const stage = this.stages.find(({ stores }) => stores.has(store))!;
-    yield* this.#until(() => !stage.isBusy);
+    yield* this.#stepUntil(() => !stage.isBusy);
     stage.startFlush(store);
-    yield* this.#until(() => !stage.isBusy);
+    yield* this.#stepUntil(() => !stage.isBusy);
   }
 
-  *#until(isDone: () => boolean): WaitingSteps {
+  *#stepUntil(isDone: () => boolean): WaitingSteps {
     while (!isDone()) {
       yield this.step() ? undefined : this.#host.callSlots.nextRelease();
       if (this.isClosed) throw new ClosedError("The task was closed before its work completed.");

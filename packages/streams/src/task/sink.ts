@@ -1,6 +1,6 @@
 import { recordHeaders, type SerdeContext, type Topic } from "@naru/client";
 import { asBuffer, partitionOf } from "../bytes/bytes.ts";
-import { isPromise, serializeNow } from "../bytes/codec.ts";
+import { isPromise, serializeSync } from "../bytes/codec.ts";
 import { windowBytesOf } from "../bytes/windowed-serdes.ts";
 import type { Process } from "../processors/node-context.ts";
 import type { OutputRecord, StreamRecord } from "../stream-record.ts";
@@ -12,12 +12,16 @@ import type { TaskHost } from "./task-host.ts";
 type SetHeader = NonNullable<SerdeContext["setHeader"]>;
 
 /** Creates a sink node, which serializes records for a topic. */
-export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHandler): Process {
+export function createSink(
+  node: SinkNode,
+  host: TaskHost,
+  errorHandler: TaskErrorHandler,
+): Process {
   const { name, topic: target } = node;
   const sink = {
     name,
     failed: (error: unknown, record: StreamRecord) =>
-      failures.handle("production", name, record, error),
+      errorHandler.handle("production", name, record, error),
   };
 
   const writerFor = (topic: Topic): Process => {
@@ -32,7 +36,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
         if (value === null) return null;
         const context = { topic: fullName, isKey: part === "key", headers, setHeader };
         const payload = node.isInternal
-          ? serializeNow(serde, value, context)
+          ? serializeSync(serde, value, context)
           : serde.serialize(value, context);
         // Prevents an unhandled rejection. The promise is awaited when the record is sent.
         if (isPromise(payload)) payload.catch(() => {});
@@ -42,7 +46,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
 
     const serializeKey = serializer("key");
     const serializeValue = serializer("value");
-    const partitionFor = partitioning(node, topic, fullName);
+    const partitionFor = partitionerFor(node, topic, fullName);
 
     return (record) => {
       try {
@@ -84,7 +88,7 @@ function headerSetter(output: OutputRecord): SetHeader {
   };
 }
 
-function partitioning(
+function partitionerFor(
   { partitioner, isInternal, ignoresWindows }: SinkNode,
   topic: Topic,
   name: string,

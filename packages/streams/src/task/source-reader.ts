@@ -13,7 +13,7 @@ export interface SourceReaderOptions {
   readonly source: SourceNode;
   readonly topic: Topic;
   /** Handles bad records. Not needed if only `prepare` is called. */
-  readonly failures?: TaskErrorHandler;
+  readonly errorHandler?: TaskErrorHandler;
   /** Whether records keep their bytes, for dead letters. */
   readonly keepsInput?: boolean;
   readonly sampleKey?: KeySampler | undefined;
@@ -37,7 +37,7 @@ export class SourceReader {
     const prepared: InputRecord[] = [];
     // Sequential, so that a schema is fetched from the registry once instead of once per record.
     for (const input of records) {
-      const decoded = await this.#deserializeLater(input).catch((error: unknown) => {
+      const decoded = await this.#deserializeAsync(input).catch((error: unknown) => {
         if (isMarkedRetriable(error)) throw serdeFailure(input.topic, error);
         return { error: toError(error) };
       });
@@ -48,7 +48,7 @@ export class SourceReader {
 
   /** Returns undefined if the record is dropped. Throws if the exception handler returns "fail". */
   read(input: InputRecord, partitionTime: number): StreamRecord | undefined {
-    const { source, failures, keepsInput, sampleKey } = this.#options;
+    const { source, errorHandler, keepsInput, sampleKey } = this.#options;
     const { topic, partition, offset, headers, decoded } = input;
     const origin = {
       topic,
@@ -73,9 +73,13 @@ export class SourceReader {
       };
 
       if (record.timestamp >= 0) return record;
-      failures?.drop(source.name, record, "its timestampExtractor returned a negative timestamp");
+      errorHandler?.drop(
+        source.name,
+        record,
+        "its timestampExtractor returned a negative timestamp",
+      );
     } catch (error) {
-      failures?.handle(
+      errorHandler?.handle(
         "deserialization",
         source.name,
         { ...copyOf(input), origin },
@@ -90,12 +94,12 @@ export class SourceReader {
     const record = this.read(input, -1);
     if (record === undefined) return;
     if (record.key === null)
-      return this.#options.failures?.drop(this.#options.source.name, record, NULL_KEY);
+      return this.#options.errorHandler?.drop(this.#options.source.name, record, NULL_KEY);
     const value = record.value === null ? null : store.values.encode(record.value);
     store.logged.write({ key: store.rowKey(record.key), value, timestamp: record.timestamp });
   }
 
-  async #deserializeLater(input: InputRecord): Promise<{ key: unknown; value: unknown }> {
+  async #deserializeAsync(input: InputRecord): Promise<{ key: unknown; value: unknown }> {
     return {
       key: (await this.#deserialize(input, "key")) ?? null,
       value: (await this.#deserialize(input, "value")) ?? null,

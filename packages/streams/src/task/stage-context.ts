@@ -1,7 +1,7 @@
 import { codecOf, type Codec, type EmbeddedSerde } from "../bytes/codec.ts";
 import type { Cancellable, PunctuationType, TaskContext } from "../processors/node-context.ts";
 import type { Store } from "../state/store.ts";
-import type { Mark, TaskMarks } from "../state/task-marks.ts";
+import type { OffsetMetadataValue, TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { Stage } from "./stage.ts";
 import type { TaskHost } from "./task-host.ts";
@@ -12,7 +12,7 @@ export interface StagedTask extends Pick<
   "id" | "store" | "requestCommit" | "onClose"
 > {
   readonly pipeline: Pipeline;
-  readonly marks: TaskMarks;
+  readonly marks: TaskOffsetMetadata;
   /** Empty until all nodes are created. */
   readonly queues: ReadonlyMap<string, unknown>;
 }
@@ -52,7 +52,7 @@ export class StageContext implements TaskContext {
     return codecOf(this.#host.wrapSerde(serde, "embedded"), context);
   }
 
-  mark(name: string, initial?: number): Mark {
+  mark(name: string, initial?: number): OffsetMetadataValue {
     return this.#task.marks.get(name, initial);
   }
 
@@ -88,13 +88,13 @@ export class StageContext implements TaskContext {
   #scheduleAtStart(intervalMs: number, punctuate: (timestamp: number) => void): Cancellable {
     const { first } = this.#task.pipeline;
     let isCancelled = false;
-    const routed = first.route(this.#stage, (timestamp: number) => {
+    const routedPunctuate = first.route(this.#stage, (timestamp: number) => {
       if (!isCancelled) punctuate(timestamp);
     });
 
     // A restored task has already punctuated up to its stream time, so it keeps its schedule.
     const time = (Math.floor(this.streamTime / intervalMs) + 1) * intervalMs;
-    const schedule = first.streamClock.add(time, intervalMs, routed);
+    const schedule = first.streamClock.add(time, intervalMs, routedPunctuate);
     return {
       cancel() {
         isCancelled = true;

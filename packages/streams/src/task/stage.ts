@@ -11,7 +11,7 @@
 import type { Steps } from "../state/steps.ts";
 import type { Store } from "../state/store.ts";
 import type { OutputRecord } from "../stream-record.ts";
-import { Agenda } from "./agenda.ts";
+import { DeferredWork } from "./deferred-work.ts";
 import { Punctuations } from "./punctuations.ts";
 import type { ReadAhead } from "./read-ahead.ts";
 
@@ -23,12 +23,12 @@ interface Batch {
   readonly streamTime: number;
   readonly works: (() => void)[];
   /** The operator of each call in the batch. */
-  readonly calls: Backpressure[];
+  readonly calls: AsyncOperator[];
   unsettledCount: number;
 }
 
 /** An operator that applies backpressure to its stage. */
-interface Backpressure {
+interface AsyncOperator {
   readonly node: string;
   readonly concurrency: number;
   readonly readAhead: ReadAhead;
@@ -41,11 +41,11 @@ interface Backpressure {
 
 export class Stage {
   readonly next: Stage | undefined;
-  readonly agenda = new Agenda();
+  readonly agenda = new DeferredWork();
   readonly streamClock = new Punctuations();
   readonly wallClock = new Punctuations();
   readonly stores = new Set<Store>();
-  readonly mappers: Backpressure[] = [];
+  readonly mappers: AsyncOperator[] = [];
   /** The highest timestamp among the input records that have reached this stage. */
   streamTime: number;
   /** Set while wall-clock punctuators are due. */
@@ -112,8 +112,8 @@ export class Stage {
   /** Returns a function for this stage that runs `work` in `target`, the same or a later stage. */
   route<Value>(target: Stage, work: (value: Value) => void): (value: Value) => void {
     if (target === this) return work;
-    const onward = this.next!.route(target, work);
-    return this.agenda.ordered((value) => void this.output.works.push(() => onward(value)));
+    const runInNextStage = this.next!.route(target, work);
+    return this.agenda.ordered((value) => void this.output.works.push(() => runInNextStage(value)));
   }
 
   /** Returns whether a wall-clock punctuator is due. A later step calls it. */

@@ -54,7 +54,7 @@ export interface KeyChecker {
 /** Receives each record of one partition, with its deserialized key. */
 export type KeySampler = (input: InputRecord, key: unknown) => void;
 
-export function noMetrics(): StreamsMetrics {
+export function zeroMetrics(): StreamsMetrics {
   return {
     "process-total": 0,
     "dropped-records-total": 0,

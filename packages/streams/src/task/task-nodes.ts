@@ -18,36 +18,36 @@ type Fail = (record: StreamRecord, error: unknown) => void;
 export class TaskNodes {
   readonly #host: TaskHost;
   readonly #task: StagedTask;
-  readonly #failures: TaskErrorHandler;
+  readonly #errorHandler: TaskErrorHandler;
   readonly #contexts: ReadonlyMap<Stage, StageContext>;
-  readonly #outlets = new Map<string, Outlet>();
+  readonly #childNodes = new Map<string, ChildNodes>();
 
   /** `stageNumbers` lists parents before their children. */
   constructor(host: TaskHost, task: StagedTask, stageNumbers: ReadonlyMap<PlanNode, number>) {
     const { stages, first } = task.pipeline;
     this.#host = host;
     this.#task = task;
-    this.#failures = new TaskErrorHandler(host, task.id);
+    this.#errorHandler = new TaskErrorHandler(host, task.id);
     this.#contexts = new Map(stages.map((stage) => [stage, new StageContext(host, task, stage)]));
 
     for (const [node, number] of stageNumbers) {
-      if (node.kind === "source") this.#outlets.set(node.name, new Outlet(first));
+      if (node.kind === "source") this.#childNodes.set(node.name, new ChildNodes(first));
       else this.#add(node, stages[number]!);
     }
   }
 
   /** Returns the function that processes the records of a source. */
   forwardOf({ name }: SourceNode): Process {
-    return this.#outlets.get(name)!.forward;
+    return this.#childNodes.get(name)!.forward;
   }
 
   #add(node: Exclude<PlanNode, SourceNode>, stage: Stage): void {
     const work =
       node.kind === "sink"
-        ? createSink(node, this.#host, this.#failures)
+        ? createSink(node, this.#host, this.#errorHandler)
         : this.#processor(node, stage);
-    const process = guarded(stage, work, this.#failIn(stage, node.name));
-    for (const parent of node.parents) this.#outlets.get(parent)!.add(node.name, stage, process);
+    const process = guardProcess(stage, work, this.#failureHandler(stage, node.name));
+    for (const parent of node.parents) this.#childNodes.get(parent)!.add(node.name, stage, process);
   }
 
   #processor(node: ProcessorNode, stage: Stage): Process {
@@ -61,7 +61,7 @@ export class TaskNodes {
       node: node.name,
       host: this.#host,
       forward: this.#create(node, stage.next!),
-      fail: this.#failIn(stage.next!, node.name),
+      fail: this.#failureHandler(stage.next!, node.name),
       // A commit that is too large to buffer waits for its calls in an open transaction.
       defaultTimeoutMs: () =>
         isExactlyOnce && this.#task.pipeline.hasStateAhead
@@ -82,25 +82,25 @@ export class TaskNodes {
       pipeline.hasStateAhead ||= stage !== pipeline.last;
     }
 
-    const outlet = new Outlet(stage);
-    const fail = this.#failIn(stage, name);
-    this.#outlets.set(name, outlet);
+    const childNodes = new ChildNodes(stage);
+    const fail = this.#failureHandler(stage, name);
+    this.#childNodes.set(name, childNodes);
     return create({
       name,
       task,
-      forward: outlet.forward,
-      children: outlet.children,
-      drop: this.#failures.drop.bind(this.#failures, name),
+      forward: childNodes.forward,
+      children: childNodes.children,
+      drop: this.#errorHandler.drop.bind(this.#errorHandler, name),
       fail,
-      guard: (work) => guarded(stage, work, fail),
+      guard: (work) => guardProcess(stage, work, fail),
       inSteps: (record, steps) => stage.agenda.start(guardedSteps(record, steps, fail)),
     });
   }
 
   /** Failures reach the exception handler in the last stage, after earlier results. */
-  #failIn(stage: Stage, node: string): Fail {
+  #failureHandler(stage: Stage, node: string): Fail {
     const handle = stage.route(this.#task.pipeline.last, ([record, error]: Parameters<Fail>) =>
-      this.#failures.handle("processing", node, record, error),
+      this.#errorHandler.handle("processing", node, record, error),
     );
     return (record, error) => {
       if (isStreamsError(error)) throw error;
@@ -109,7 +109,7 @@ export class TaskNodes {
   }
 }
 
-function guarded({ agenda }: Stage, work: Process, fail: Fail): Process {
+function guardProcess({ agenda }: Stage, work: Process, fail: Fail): Process {
   return function process(record) {
     if (agenda.isSuspended) return agenda.defer(process, record);
     try {
@@ -129,22 +129,22 @@ function* guardedSteps(record: StreamRecord, steps: Steps, fail: Fail): Steps {
 }
 
 /** The children of a node. */
-class Outlet {
+class ChildNodes {
   readonly children = new Map<string, Process>();
   readonly #stage: Stage;
-  readonly #inOrder: Process[] = [];
+  readonly #orderedChildren: Process[] = [];
 
   constructor(stage: Stage) {
     this.#stage = stage;
   }
 
   readonly forward: Process = (record) => {
-    for (const child of this.#inOrder) child(record);
+    for (const child of this.#orderedChildren) child(record);
   };
 
   add(name: string, stage: Stage, process: Process): void {
     const child = this.#stage.route(stage, process);
     this.children.set(name, child);
-    this.#inOrder.push(child);
+    this.#orderedChildren.push(child);
   }
 }

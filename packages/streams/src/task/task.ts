@@ -1,7 +1,7 @@
 import { messageOf } from "@naru/runtime";
 import type { Process } from "../processors/node-context.ts";
 import type { Store } from "../state/store.ts";
-import type { TaskMarks } from "../state/task-marks.ts";
+import type { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import type { InputRecord, OutputRecord } from "../stream-record.ts";
 import { topicName, type SourceNode, type SubTopology } from "../topology/plan.ts";
 import { stageNumbers } from "../topology/stage-numbers.ts";
@@ -19,40 +19,40 @@ export interface TaskOptions {
   readonly subTopology: SubTopology;
   /** The restored stores, in the sub-topology's order. */
   readonly stores: readonly Store[];
-  readonly marks: TaskMarks;
+  readonly offsetMetadata: TaskOffsetMetadata;
 }
 
 /** Runs one sub-topology on one partition of each of its topics. All methods are synchronous. */
 export class Task {
   readonly id: string;
   readonly stores: readonly Store[];
-  readonly marks: TaskMarks;
+  readonly marks: TaskOffsetMetadata;
   /** The input queues, by full topic name. */
   readonly queues = new Map<string, RecordQueue>();
   readonly pipeline: Pipeline;
   isCommitRequested = false;
   readonly #host: TaskHost;
   readonly #storesByName: ReadonlyMap<string, Store>;
-  readonly #ready = new Heap<RecordQueue>();
-  readonly #endRecord: (queue: RecordQueue) => void;
+  readonly #readyQueues = new Heap<RecordQueue>();
+  readonly #finishRecord: (queue: RecordQueue) => void;
   readonly #closers: (() => void)[] = [];
 
-  constructor(host: TaskHost, { id, subTopology, stores, marks }: TaskOptions) {
+  constructor(host: TaskHost, { id, subTopology, stores, offsetMetadata }: TaskOptions) {
     this.id = id;
     this.stores = stores;
-    this.marks = marks;
+    this.marks = offsetMetadata;
     this.#host = host;
     this.#storesByName = new Map(stores.map((store) => [store.options.spec.name, store]));
 
-    const numbers = stageNumbers(host.plan, subTopology.nodes);
+    const stageByNode = stageNumbers(host.plan, subTopology.nodes);
     this.pipeline = new Pipeline(host, {
-      stageCount: Math.max(0, ...numbers.values()) + 1,
-      streamTime: Math.max(-1, ...marks.partitionTimes.values()),
+      stageCount: Math.max(0, ...stageByNode.values()) + 1,
+      streamTime: Math.max(-1, ...offsetMetadata.partitionTimes.values()),
       stores,
     });
-    this.#endRecord = recordEnd(this.pipeline.first);
+    this.#finishRecord = createRecordFinisher(this.pipeline.first);
 
-    const nodes = new TaskNodes(host, this, numbers);
+    const nodes = new TaskNodes(host, this, stageByNode);
     for (const source of subTopology.sources) this.#addQueues(source, nodes.forwardOf(source));
     for (const store of stores) host.keyChecks?.checkRestored(store);
     host.metrics["task-created-total"] += 1;
@@ -61,7 +61,7 @@ export class Task {
   add(topic: string, records: readonly InputRecord[]): void {
     const queue = this.queues.get(topic)!;
     queue.add(records);
-    if (queue.advance()) this.#ready.push(queue);
+    if (queue.advance()) this.#readyQueues.push(queue);
   }
 
   /**
@@ -70,7 +70,7 @@ export class Task {
    */
   process(): RecordQueue | undefined {
     const { first, last, acceptsInput } = this.pipeline;
-    const queue = acceptsInput ? this.#ready.pop() : undefined;
+    const queue = acceptsInput ? this.#readyQueues.pop() : undefined;
     if (queue === undefined) return undefined;
 
     if (first !== last) queue.markInFlight();
@@ -78,10 +78,10 @@ export class Task {
     first.streamTime = Math.max(first.streamTime, record.timestamp);
     this.#host.metrics["process-total"] += 1;
     queue.forward(record);
-    this.#endRecord(queue);
+    this.#finishRecord(queue);
     first.endStep();
 
-    if (queue.advance()) this.#ready.push(queue);
+    if (queue.advance()) this.#readyQueues.push(queue);
     return queue;
   }
 
@@ -112,11 +112,13 @@ export class Task {
 
   #addQueues(source: SourceNode, forward: Process): void {
     const keepsInput = this.#host.settings.errorsDeadLetterQueueTopicName !== null;
-    const failures = new TaskErrorHandler(this.#host, this.id, (letter) => this.#skip(letter));
+    const errorHandler = new TaskErrorHandler(this.#host, this.id, (deadLetter) =>
+      this.#skipWithDeadLetter(deadLetter),
+    );
     for (const topic of source.topics) {
       const name = topicName(this.#host.settings.applicationId, source, topic);
       const sampleKey = this.#host.keyChecks?.samplerOf(name);
-      const reader = new SourceReader({ source, topic, failures, keepsInput, sampleKey });
+      const reader = new SourceReader({ source, topic, errorHandler, keepsInput, sampleKey });
       this.queues.set(
         name,
         new RecordQueue(reader, forward, this.marks.partitionTimes.get(name) ?? -1),
@@ -125,7 +127,7 @@ export class Task {
   }
 
   /** Sends the dead letter of a queue's first record, in the same commit that skips the record. */
-  #skip(deadLetter: OutputRecord): void {
+  #skipWithDeadLetter(deadLetter: OutputRecord): void {
     const { first, last } = this.pipeline;
     const queue = this.queues.get(deadLetter.record!.origin!.topic)!;
     queue.markInFlight();
@@ -138,11 +140,11 @@ export class Task {
 }
 
 /** Returns the work that follows each input record through the stages. */
-function recordEnd(stage: Stage): (queue: RecordQueue) => void {
-  const onward = stage.next && stage.route(stage.next, recordEnd(stage.next));
+function createRecordFinisher(stage: Stage): (queue: RecordQueue) => void {
+  const runInNextStage = stage.next && stage.route(stage.next, createRecordFinisher(stage.next));
   return stage.agenda.ordered((queue) => {
     stage.streamClock.run(stage.streamTime);
-    if (onward !== undefined) onward(queue);
+    if (runInNextStage !== undefined) runInNextStage(queue);
     else if (queue.inFlight.length > 0) queue.inFlight.shift();
   });
 }

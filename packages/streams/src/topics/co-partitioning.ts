@@ -27,7 +27,7 @@ export function partitionCounts(
     counts.set(name, fixed.get(name) ?? highestCount(topicsOf(applicationId, sources), counts));
   }
 
-  for (const group of joinedGroups(plan, applicationId)) {
+  for (const group of coPartitionGroups(plan, applicationId)) {
     const fixedTopics = group.filter((name) => fixed.has(name));
     const count = highestCount(fixedTopics.length > 0 ? fixedTopics : group, counts);
     if (fixedTopics.some((name) => fixed.get(name) !== count)) {
@@ -53,14 +53,14 @@ export function highestCount(
 }
 
 /** Returns the co-partition groups: topics that are joined, directly or transitively. */
-function joinedGroups(plan: Plan, applicationId: string): string[][] {
+function coPartitionGroups(plan: Plan, applicationId: string): string[][] {
   let groups: string[][] = [];
   for (const nodes of plan.joined) {
     const topics = topicsOf(applicationId, plan.sourcesAbove(nodes));
-    const touching = groups.filter((group) => group.some((name) => topics.includes(name)));
+    const overlapping = groups.filter((group) => group.some((name) => topics.includes(name)));
     groups = [
-      ...groups.filter((group) => !touching.includes(group)),
-      [...new Set([...touching.flat(), ...topics])],
+      ...groups.filter((group) => !overlapping.includes(group)),
+      [...new Set([...overlapping.flat(), ...topics])],
     ];
   }
   return groups;

@@ -4,7 +4,7 @@ import { messageOf } from "@naru/runtime";
 import { codeOf } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
 
-const SIZE_LIMIT = "max.message.bytes";
+const SIZE_LIMIT_KEY = "max.message.bytes";
 /** Space for the headers that describe the error. */
 const ADDED_HEADER_BYTES = 128 * 1024;
 
@@ -20,14 +20,16 @@ export async function createDeadLetterTopic(
   try {
     if ((await admin.listTopics()).some((topic) => topic.name === name)) return;
 
-    const found = await admin.describeConfigs(
+    const inputConfigs = await admin.describeConfigs(
       inputs.map((each) => ({ type: "topic", name: each })),
     );
-    const limit = Math.max(...found.map(({ entries }) => Number(entries.get(SIZE_LIMIT)?.value)));
+    const limit = Math.max(
+      ...inputConfigs.map(({ entries }) => Number(entries.get(SIZE_LIMIT_KEY)?.value)),
+    );
     const limits = [Math.min(limit + ADDED_HEADER_BYTES, 2 ** 31 - 1), limit];
 
     await createWithFirstAccepted(limits, (bytes) =>
-      admin.createTopic({ name, replicationFactor, configs: { [SIZE_LIMIT]: String(bytes) } }),
+      admin.createTopic({ name, replicationFactor, configs: { [SIZE_LIMIT_KEY]: String(bytes) } }),
     );
   } catch (error) {
     if (codeOf(error) === "TOPIC_ALREADY_EXISTS") return;

@@ -13,9 +13,9 @@ export interface InternalTopic {
   readonly changelogOf?: SubTopology;
 }
 
-const common = { "message.timestamp.type": "CreateTime" };
+const commonConfigs = { "message.timestamp.type": "CreateTime" };
 const repartitionConfigs = {
-  ...common,
+  ...commonConfigs,
   "cleanup.policy": "delete",
   "retention.ms": "-1",
 };
@@ -56,10 +56,10 @@ function changelogConfigs(
 ): Record<string, string> {
   const overrides = logging === false ? {} : logging;
   if (!("retentionMs" in shape))
-    return { ...common, "cleanup.policy": "compact", ...settings.topic, ...overrides };
+    return { ...commonConfigs, "cleanup.policy": "compact", ...settings.topic, ...overrides };
   const retentionMs = shape.retentionMs + settings.windowstoreChangelogAdditionalRetentionMs;
   return {
-    ...common,
+    ...commonConfigs,
     // Each duplicate has a unique key, so compaction would remove nothing.
     "cleanup.policy":
       shape.kind === "window" && shape.retainDuplicates ? "delete" : "compact,delete",

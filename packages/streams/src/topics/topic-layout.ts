@@ -2,7 +2,7 @@ import type { Admin, TopicDescription, TopicPartition } from "@naru/client";
 import { createWithFirstAccepted, isRecreated } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { advise, messageOf } from "@naru/runtime";
-import { codeOf, invalid, StreamsError } from "../streams-error.ts";
+import { codeOf, throwInvalidTopology, StreamsError } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
@@ -41,10 +41,12 @@ export class TopicLayout {
       this.subTopologies.flatMap(({ sources }) => sources.filter(({ isInternal }) => !isInternal)),
     );
     if (this.#sourceTopics.length === 0)
-      invalid("The topology has no source topic. Add one with builder.stream or builder.table.");
+      throwInvalidTopology(
+        "The topology has no source topic. Add one with builder.stream or builder.table.",
+      );
     const unnamed = this.internal.map(({ name }) => name).filter(isGenerated);
     if (settings.ensureExplicitInternalResourceNaming && unnamed.length > 0) {
-      invalid(
+      throwInvalidTopology(
         `These topics have generated names: ${unnamed.join(", ")}. Give their operators a name and a store.`,
       );
     }
@@ -56,7 +58,7 @@ export class TopicLayout {
 
   /** Validates all topics, then creates the missing internal ones. */
   async prepare(): Promise<void> {
-    const { topics, counts } = await this.#inspect();
+    const { topics, counts } = await this.#describeAndValidate();
     const missing = this.internal.filter(({ name }) => !topics.has(name));
     await this.#checkShiftedNames(missing);
 
@@ -81,25 +83,25 @@ export class TopicLayout {
 
   /** Refreshes topic metadata and tasks. Throws if a topic was deleted or no longer matches. */
   async refresh(): Promise<void> {
-    const { topics, counts } = await this.#inspect();
-    const replaced = [...this.#topics.values()].find(({ name, topicId: before }) => {
+    const { topics, counts } = await this.#describeAndValidate();
+    const deletedTopic = [...this.#topics.values()].find(({ name, topicId: before }) => {
       const now = topics.get(name)?.topicId;
       return now === undefined || isRecreated({ before, now });
     });
-    if (replaced !== undefined) {
+    if (deletedTopic !== undefined) {
       throw new StreamsError(
         "MISSING_SOURCE_TOPIC",
-        `Topic ${replaced.name} was deleted while the application was running. Restart to ` +
+        `Topic ${deletedTopic.name} was deleted while the application was running. Restart to ` +
           "continue without that topic's records, or run 'naru streams reset' first to start " +
           "over.",
       );
     }
 
-    const unseen = this.internal.find(({ name }) => !topics.has(name));
-    if (unseen !== undefined)
+    const missingTopic = this.internal.find(({ name }) => !topics.has(name));
+    if (missingTopic !== undefined)
       throw new ProtocolError(
         "UNKNOWN_TOPIC_OR_PARTITION",
-        `Internal topic ${unseen.name} is missing from the broker's metadata.`,
+        `Internal topic ${missingTopic.name} is missing from the broker's metadata.`,
       );
 
     this.#topics = topics;
@@ -116,7 +118,7 @@ export class TopicLayout {
       });
   }
 
-  async #inspect(): Promise<{
+  async #describeAndValidate(): Promise<{
     topics: Map<string, TopicDescription>;
     counts: Map<string, number>;
   }> {
@@ -134,12 +136,12 @@ export class TopicLayout {
       found.filter((each) => each !== undefined).map((each) => [each.name, each]),
     );
 
-    const absent = this.#sourceTopics.filter((name) => !topics.has(name));
-    if (absent.length > 0) {
+    const missingSources = this.#sourceTopics.filter((name) => !topics.has(name));
+    if (missingSources.length > 0) {
       throw new StreamsError(
         "MISSING_SOURCE_TOPIC",
-        `A source topic does not exist: ${absent.join(", ")}. Create it first: naru topic ` +
-          `create ${absent.join(" ")}`,
+        `A source topic does not exist: ${missingSources.join(", ")}. Create it first: naru topic ` +
+          `create ${missingSources.join(" ")}`,
       );
     }
 
@@ -167,8 +169,8 @@ export class TopicLayout {
   /** Throws NAMES_SHIFTED if a generated topic is missing while an unused generated one exists. */
   async #checkShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
     const { applicationId } = this.#host.settings;
-    const wanted = missing.map(({ name }) => name).filter(isGenerated);
-    if (wanted.length === 0) return;
+    const missingGenerated = missing.map(({ name }) => name).filter(isGenerated);
+    if (missingGenerated.length === 0) return;
 
     const all = (await this.#admin.listTopics()).map(({ name }) => name);
     const unused = all
@@ -187,7 +189,7 @@ export class TopicLayout {
     throw new StreamsError(
       "NAMES_SHIFTED",
       "Generated names have shifted, and state would be lost: the topology needs " +
-        `${wanted.join(", ")}, but the cluster has ${orphans.join(", ")}. An operator was ` +
+        `${missingGenerated.join(", ")}, but the cluster has ${orphans.join(", ")}. An operator was ` +
         "added or removed upstream of an unnamed store. To keep the state, give the store " +
         'its old name with { store: "..." }. To start over, run \'naru streams reset ' +
         `${applicationId}'.`,

@@ -18,30 +18,30 @@ export function mermaidOf(plan: Plan): string {
   const ids = new Map<string, string>();
   const box = (open: string, name: string, close: string): string => {
     const shape = `${open}"${name}"${close}`;
-    const known = ids.get(shape);
-    if (known === undefined) ids.set(shape, `n${ids.size}`);
-    return known ?? `${ids.get(shape)}${shape}`;
+    const existingId = ids.get(shape);
+    if (existingId === undefined) ids.set(shape, `n${ids.size}`);
+    return existingId ?? `${ids.get(shape)}${shape}`;
   };
-  const round = (name: string): string => box("(", name, ")");
+  const roundedBox = (name: string): string => box("(", name, ")");
 
   const groups = plan
     .subTopologies()
     .flatMap(({ id, nodes, stores }) => [
       `subgraph s${id} ["Sub-topology ${id}"]`,
-      ...nodes.map(({ name }) => `  ${round(name)}`),
+      ...nodes.map(({ name }) => `  ${roundedBox(name)}`),
       ...stores.map(({ name }) => `  ${box("[(", name, ")]")}`),
       "end",
     ]);
 
   const edges = [...plan.nodes.values()].flatMap((node) => {
-    const nodeShape = round(node.name);
+    const nodeShape = roundedBox(node.name);
     if (node.kind === "source")
       return node.topics.map(({ name }) => `${box("[[", name, "]]")} --> ${nodeShape}`);
-    const inward = node.parents.map((parent) => `${round(parent)} --> ${nodeShape}`);
+    const incomingEdges = node.parents.map((parent) => `${roundedBox(parent)} --> ${nodeShape}`);
     if (node.kind === "sink")
-      return [...inward, `${nodeShape} --> ${box("[[", targetOf(node), "]]")}`];
+      return [...incomingEdges, `${nodeShape} --> ${box("[[", targetOf(node), "]]")}`];
     return [
-      ...inward,
+      ...incomingEdges,
       ...node.stores.map(({ name }) => `${nodeShape} -.- ${box("[(", name, ")]")}`),
     ];
   });

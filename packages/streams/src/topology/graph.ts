@@ -1,6 +1,6 @@
 import type { Serdes } from "../bytes/codec.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { invalid } from "../streams-error.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 import type { Plan, SourceNode } from "./plan.ts";
 
 /**
@@ -54,7 +54,7 @@ export class Graph {
 
   checkOwn(node: GraphNode): void {
     if (!this.nodes.has(node))
-      invalid(
+      throwInvalidTopology(
         `${node.name} belongs to another StreamsBuilder. Use a single builder for a topology.`,
       );
   }
@@ -75,7 +75,7 @@ export class Graph {
 /** Validates a name, which becomes part of topic names and file paths. */
 export function checkedName(name: string): string {
   if (isValidName(name)) return name;
-  return invalid(
+  return throwInvalidTopology(
     `The name ${JSON.stringify(name)} is invalid, expected 1 to 249 letters, digits, '.', '_' or '-'.`,
   );
 }

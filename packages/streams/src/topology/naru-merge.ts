@@ -12,13 +12,24 @@
 import { groupBy } from "@naru/runtime";
 import { defaultJson } from "../bytes/codec.ts";
 import { labelOf, type GraphNode } from "./graph.ts";
-import { KEEPS_RECORDS } from "./java-merge.ts";
+import { PASS_THROUGH_OPERATORS } from "./java-merge.ts";
 import { repartitionNode, withoutNullKeys } from "./repartition-node.ts";
-import { ALONE, mergedWith, notMerged, type MergeOutcomes, type Wiring } from "./wiring.ts";
+import {
+  NOTHING_TO_MERGE_REASON,
+  mergedWith,
+  notMerged,
+  type MergeOutcomes,
+  type Wiring,
+} from "./wiring.ts";
 
-const KEEPS_KEYS = new Set([...KEEPS_RECORDS, "mapValues", "mapValuesAsync", "flatMapValues"]);
+const KEY_PRESERVING_OPERATORS = new Set([
+  ...PASS_THROUGH_OPERATORS,
+  "mapValues",
+  "mapValuesAsync",
+  "flatMapValues",
+]);
 const STATELESS = new Set([
-  ...KEEPS_KEYS,
+  ...KEY_PRESERVING_OPERATORS,
   "selectKey",
   "groupBy",
   "map",
@@ -34,12 +45,18 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
     .filter(({ repartition }) => repartition?.isMergeable)
     .map((node) => pathTo(wiring, node));
 
-  for (const [top, family] of groupBy(paths, (path) => path[0]!)) {
-    for (const similar of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
-      const group = similar.map((path) => path.at(-1)!);
+  for (const [ancestor, siblingPaths] of groupBy(paths, (path) => path[0]!)) {
+    for (const sameSerdePaths of groupBy(
+      siblingPaths,
+      (path) => path.at(-1)!.serdes.key,
+    ).values()) {
+      const group = sameSerdePaths.map((path) => path.at(-1)!);
       const unmergedReason =
-        family.length > 1 ? "its key has a serde of its own" : notMergedReason(wiring, top);
-      const rejection = similar.length === 1 ? unmergedReason : merge(wiring, similar);
+        siblingPaths.length > 1
+          ? "its key has a serde of its own"
+          : notMergedReason(wiring, ancestor);
+      const rejection =
+        sameSerdePaths.length === 1 ? unmergedReason : merge(wiring, sameSerdePaths);
       for (const node of group)
         outcomes.set(
           node,
@@ -54,7 +71,7 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
 /** Returns the path to a repartition from the furthest upstream node that it could follow. */
 function pathTo(wiring: Wiring, node: GraphNode): GraphNode[] {
   const parent = wiring.parents(node)[0]!;
-  const mayMove = keepsKeys(wiring, parent) && statefulBelow(wiring, parent) === undefined;
+  const mayMove = keepsKeys(wiring, parent) && findStatefulDownstream(wiring, parent) === undefined;
   return [...(mayMove ? pathTo(wiring, parent) : [parent]), node];
 }
 
@@ -118,22 +135,24 @@ function nullKeyFilter(replaced: GraphNode): GraphNode {
   };
 }
 
-function notMergedReason(wiring: Wiring, top: GraphNode): string {
-  if (top.changes === "key") return ALONE;
-  const stateful = keepsKeys(wiring, top) ? statefulBelow(wiring, top) : undefined;
+function notMergedReason(wiring: Wiring, ancestor: GraphNode): string {
+  if (ancestor.changes === "key") return NOTHING_TO_MERGE_REASON;
+  const stateful = keepsKeys(wiring, ancestor)
+    ? findStatefulDownstream(wiring, ancestor)
+    : undefined;
   return stateful === undefined
-    ? `${labelOf(top)} stands between`
+    ? `${labelOf(ancestor)} stands between`
     : `${labelOf(stateful)} would move behind the topic`;
 }
 
 function keepsKeys(wiring: Wiring, node: GraphNode): boolean {
-  return KEEPS_KEYS.has(node.operator) && wiring.parents(node).length === 1;
+  return KEY_PRESERVING_OPERATORS.has(node.operator) && wiring.parents(node).length === 1;
 }
 
 /** Finds a downstream node, before any repartition, whose results depend on which task runs it. */
-function statefulBelow(wiring: Wiring, node: GraphNode): GraphNode | undefined {
+function findStatefulDownstream(wiring: Wiring, node: GraphNode): GraphNode | undefined {
   return wiring
-    .below(node, ({ repartition }) => repartition !== undefined)
+    .descendants(node, ({ repartition }) => repartition !== undefined)
     .find(
       (each) =>
         each.repartition === undefined &&

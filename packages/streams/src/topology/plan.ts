@@ -2,7 +2,7 @@ import type { Topic } from "@naru/client";
 import { rejectAsyncSerde, type EmbeddedSerde, type Serdes } from "../bytes/codec.ts";
 import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { invalid } from "../streams-error.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 
 export interface SourceNode {
   readonly kind: "source";
@@ -78,7 +78,7 @@ export class Plan {
 
   add(node: PlanNode): void {
     if (this.nodes.has(node.name))
-      invalid(`Two nodes are named ${node.name}. Give one of them another name.`);
+      throwInvalidTopology(`Two nodes are named ${node.name}. Give one of them another name.`);
     if (node.kind === "processor") for (const store of node.stores) this.#addStore(store);
     if (node.kind === "source") for (const topic of node.topics) this.#addTopic(topic, node);
     this.nodes.set(node.name, node);
@@ -98,10 +98,10 @@ export class Plan {
     const nodes = [...this.nodes.values()];
     const groups = new Map<string, Set<PlanNode>>();
     for (const node of nodes) {
-      const sharing = nodes.filter((other) =>
+      const storeSharers = nodes.filter((other) =>
         storesOf(other).some((store) => storesOf(node).includes(store)),
       );
-      const neighbours = [...parentsOf(node), ...sharing.map(({ name }) => name)];
+      const neighbours = [...parentsOf(node), ...storeSharers.map(({ name }) => name)];
       const group = new Set([node, ...neighbours.flatMap((name) => [...(groups.get(name) ?? [])])]);
       for (const { name } of group) groups.set(name, group);
     }
@@ -128,7 +128,7 @@ export class Plan {
 
   #addStore(store: StoreSpec): void {
     if ((this.#stores.get(store.name) ?? store) !== store) {
-      invalid(`Two stores are named ${store.name}. Give one of them another name.`);
+      throwInvalidTopology(`Two stores are named ${store.name}. Give one of them another name.`);
     }
     checkSynchronous(`store ${store.name}`, store);
     this.#stores.set(store.name, store);
@@ -136,7 +136,7 @@ export class Plan {
 
   #addTopic(topic: Topic, { isInternal }: SourceNode): void {
     if (this.#topics.has(topic.name)) {
-      invalid(
+      throwInvalidTopology(
         `Topic ${topic.name} has two sources. Read it once, and use that stream or table twice.`,
       );
     }

@@ -1,4 +1,4 @@
-import { invalid } from "../streams-error.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 import { parentsOf, storesOf, type Plan, type PlanNode } from "./plan.ts";
 
 /**
@@ -12,21 +12,21 @@ export function stageNumbers(
 ): Map<PlanNode, number> {
   const numbers = new Map(nodes.map((node) => [node, 0]));
   const asyncCount = nodes.filter(isAsync).length;
-  const highest = (predicate: (node: PlanNode) => boolean): number =>
+  const maxStageWhere = (predicate: (node: PlanNode) => boolean): number =>
     Math.max(0, ...nodes.filter(predicate).map((node) => numbers.get(node)!));
 
   for (let hasChanged = asyncCount > 0; hasChanged;) {
     hasChanged = false;
     for (const node of nodes.toReversed()) {
       const before = numbers.get(node)!;
-      const childStage = highest((other) => parentsOf(other).includes(node.name));
-      const partners = sharedStages.filter((names) => names.includes(node.name)).flat();
-      const partnerStage = highest(({ name }) => partners.includes(name));
+      const childStage = maxStageWhere((other) => parentsOf(other).includes(node.name));
+      const sameStageNames = sharedStages.filter((names) => names.includes(node.name)).flat();
+      const sharedStage = maxStageWhere(({ name }) => sameStageNames.includes(name));
       const storeStages = storesOf(node).map((store) => {
-        const number = highest((other) => storesOf(other).includes(store));
+        const number = maxStageWhere((other) => storesOf(other).includes(store));
         return number > asyncCount ? rejectSharedStore(store.name) : number;
       });
-      numbers.set(node, Math.max(childStage + Number(isAsync(node)), partnerStage, ...storeStages));
+      numbers.set(node, Math.max(childStage + Number(isAsync(node)), sharedStage, ...storeStages));
       hasChanged ||= numbers.get(node) !== before;
     }
   }
@@ -38,7 +38,7 @@ function isAsync(node: PlanNode): boolean {
 }
 
 function rejectSharedStore(name: string): never {
-  invalid(
+  throwInvalidTopology(
     `State is shared between operators upstream and downstream of mapValuesAsync (see store ${name}), ` +
       "so results would depend on the timing of the calls. Put .repartition() after " +
       "mapValuesAsync, or keep the upstream data in the value that it returns.",

@@ -1,4 +1,4 @@
-import { invalid } from "../streams-error.ts";
+import { throwInvalidTopology } from "../streams-error.ts";
 import { describePlan, mermaidOf } from "./description.ts";
 import { labelOf, type Graph, type GraphNode } from "./graph.ts";
 import { mergeAsJava } from "./java-merge.ts";
@@ -30,24 +30,25 @@ export class Topology {
   readonly #graph: Graph;
 
   constructor(graph: Graph, optimization: string) {
-    const parts =
-      parseOptimizations(optimization) ?? invalid(invalidOptimizationText(optimization));
+    const optimizations =
+      parseOptimizations(optimization) ??
+      throwInvalidTopology(invalidOptimizationText(optimization));
     this.optimization = optimization;
     this.#graph = graph;
 
     const wiring = new Wiring(graph);
     mergeEqualSources(wiring);
-    if (parts.has("merge.repartition.topics")) mergeAsJava(wiring);
-    if (parts.has("naru")) mergeBelowCommonNode(wiring);
+    if (optimizations.has("merge.repartition.topics")) mergeAsJava(wiring);
+    if (optimizations.has("naru")) mergeBelowCommonNode(wiring);
 
-    for (const node of wiring.inOrder()) {
+    for (const node of wiring.topologicalOrder()) {
       node.write({
         plan: this.plan,
         parents: wiring.parents(node).map(({ name }) => name),
         needsNullKeys: node.repartition !== undefined && wiring.needsNullKeys(node),
-        reusesSourceTopics: parts.has("reuse.ktable.source.topics"),
+        reusesSourceTopics: optimizations.has("reuse.ktable.source.topics"),
         isSelfJoin: (join) =>
-          parts.has("single.store.self.join") && wiring.parents(join).length === 1,
+          optimizations.has("single.store.self.join") && wiring.parents(join).length === 1,
       });
     }
     // Rejects a topology that cannot be divided into stages before any task is created.
@@ -68,18 +69,18 @@ export class Topology {
   explain(): RepartitionExplanation[] {
     const all = mergeAsJava(new Wiring(this.#graph));
     const naru = mergeBelowCommonNode(new Wiring(this.#graph));
-    const written = new Wiring(this.#graph);
-    return written.nodes.flatMap((node) => {
+    const unoptimized = new Wiring(this.#graph);
+    return unoptimized.nodes.flatMap((node) => {
       if (node.repartition === undefined) return [];
-      const kept = notMerged(
+      const unmergedOutcome = notMerged(
         node,
         node.operator === "repartition" ? "it was asked for" : "it carries the changes of a table",
       );
       return {
         topic: node.repartition.topic,
-        reason: reasonFor(written, node),
-        all: all.get(node) ?? kept,
-        naru: naru.get(node) ?? kept,
+        reason: reasonFor(unoptimized, node),
+        all: all.get(node) ?? unmergedOutcome,
+        naru: naru.get(node) ?? unmergedOutcome,
       };
     });
   }

@@ -2,7 +2,7 @@ import type { Graph, GraphNode } from "./graph.ts";
 
 /** A mutable copy of a graph's edges for the optimizer, so that the builder stays unchanged. */
 export class Wiring {
-  /** The preferred order of the nodes. `inOrder` also puts parents first. */
+  /** The preferred order of the nodes. `topologicalOrder` also puts parents first. */
   readonly nodes: GraphNode[];
   readonly #parents: Map<GraphNode, Set<GraphNode>>;
 
@@ -22,7 +22,7 @@ export class Wiring {
   /**
    * Returns a node's descendants. Includes nodes that match `isLast`, but does not go past them.
    */
-  below(node: GraphNode, isLast: (node: GraphNode) => boolean = () => false): GraphNode[] {
+  descendants(node: GraphNode, isLast: (node: GraphNode) => boolean = () => false): GraphNode[] {
     const found = new Set(this.children(node));
     for (const each of found)
       if (!isLast(each)) for (const child of this.children(each)) found.add(child);
@@ -31,17 +31,17 @@ export class Wiring {
 
   /** Returns the operator that changed the keys of a node's records since their last topic. */
   keyChangeAt(node: GraphNode): GraphNode | undefined {
-    const above = new Set([node]);
-    for (const each of above) {
+    const ancestors = new Set([node]);
+    for (const each of ancestors) {
       if (each.changes === "key") return each;
       if (each.repartition === undefined)
-        for (const parent of this.parents(each)) above.add(parent);
+        for (const parent of this.parents(each)) ancestors.add(parent);
     }
     return undefined;
   }
 
   needsNullKeys(node: GraphNode): boolean {
-    return this.below(node).some(({ takesNullKeys }) => takesNullKeys);
+    return this.descendants(node).some(({ takesNullKeys }) => takesNullKeys);
   }
 
   /** Inserts a node between a parent and some of its children. */
@@ -59,7 +59,7 @@ export class Wiring {
   }
 
   /** Returns all nodes in topological order. */
-  inOrder(): GraphNode[] {
+  topologicalOrder(): GraphNode[] {
     const done = new Set<GraphNode>();
     const isNext = (node: GraphNode): boolean =>
       !done.has(node) && this.parents(node).every((parent) => done.has(parent));
@@ -85,8 +85,8 @@ export interface MergeOutcome {
 
 export type MergeOutcomes = Map<GraphNode, MergeOutcome>;
 
-export function notMerged(node: GraphNode, because: string): MergeOutcome {
-  return { topic: node.repartition!.topic, text: `not merged, because ${because}` };
+export function notMerged(node: GraphNode, reason: string): MergeOutcome {
+  return { topic: node.repartition!.topic, text: `not merged, because ${reason}` };
 }
 
 /** The merged topic takes the name of the group's first topic. */
@@ -95,4 +95,4 @@ export function mergedWith(node: GraphNode, group: readonly GraphNode[]): MergeO
   return { topic: group[0]!.repartition!.topic, text: `merged with ${others.join(", ")}` };
 }
 
-export const ALONE = "no other grouping or join follows the same key change";
+export const NOTHING_TO_MERGE_REASON = "no other grouping or join follows the same key change";

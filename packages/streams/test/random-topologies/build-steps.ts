@@ -11,8 +11,8 @@ import {
 import type { Step } from "./trial.ts";
 
 /** A builder, stream, table or grouping, whose methods are called by name. */
-interface Made {
-  [operator: string]: (...args: unknown[]) => Made;
+interface DslObject {
+  [operator: string]: (...args: unknown[]) => DslObject;
 }
 type Supplier = ProcessorSupplier<unknown, unknown, unknown, unknown>;
 
@@ -27,7 +27,7 @@ export type Extend = (stream: KStream<unknown, unknown>, step: Step) => KStream<
 
 export function buildSteps(steps: readonly Step[], extend?: Extend): StreamsBuilder {
   const builder = new StreamsBuilder();
-  const made: Made[] = [];
+  const dslObjects: DslObject[] = [];
   for (const step of steps) {
     const { operator, name, store, windows, from = -1, other = -1 } = step;
     const options = {
@@ -35,23 +35,28 @@ export function buildSteps(steps: readonly Step[], extend?: Extend): StreamsBuil
       store,
       value: step.namesValue === true ? valueSerdes[step.value] : undefined,
     };
-    const parent = made[from] ?? (builder as unknown as Made);
-    if (steps[from]?.kind === "branches") made.push(parent[operator] as unknown as Made);
+    const parent = dslObjects[from] ?? (builder as unknown as DslObject);
+    if (steps[from]?.kind === "branches") dslObjects.push(parent[operator] as unknown as DslObject);
     else if (other >= 0)
-      made.push(
-        parent[operator]!(made[other], ...joinFunctions(step, steps[other]!), {
+      dslObjects.push(
+        parent[operator]!(dslObjects[other], ...joinFunctions(step, steps[other]!), {
           ...options,
           ...windows,
         }),
       );
-    else made.push(call(step, steps[from], parent, options));
+    else dslObjects.push(applyStep(step, steps[from], parent, options));
     if (extend !== undefined && step.kind === "stream")
-      made.push(extend(made.pop() as never, step) as never);
+      dslObjects.push(extend(dslObjects.pop() as never, step) as never);
   }
   return builder;
 }
 
-function call(step: Step, above: Step | undefined, parent: Made, options: object): Made {
+function applyStep(
+  step: Step,
+  parentStep: Step | undefined,
+  parent: DslObject,
+  options: object,
+): DslObject {
   const { operator, windows, store } = step;
   if (step.topic !== undefined) return parent[operator]!(topicOf(step), options);
   if (operator === "suppress") return parent[operator]!({ ...options, until: "windowCloses" });
@@ -59,12 +64,14 @@ function call(step: Step, above: Step | undefined, parent: Made, options: object
   if (operator === "process") {
     const rows = stores.keyValue(store!, { value: valueSerdes[step.value] });
     const collector: Supplier = (context) => {
-      const kept = context.getStateStore(rows);
+      const stateStore = context.getStateStore(rows);
       context.schedule(7, "streamTime", () => {
-        for (const [key] of kept.all()) context.forward({ key, value: kept.delete(key) });
+        for (const [key] of stateStore.all())
+          context.forward({ key, value: stateStore.delete(key) });
       });
       return {
-        process: ({ key, value }) => kept.put(text(key), newValue(kept.get(text(key)), value)),
+        process: ({ key, value }) =>
+          stateStore.put(text(key), newValue(stateStore.get(text(key)), value)),
       };
     };
     return parent[operator]!(collector, { ...options, stores: [rows] });
@@ -89,7 +96,7 @@ function call(step: Step, above: Step | undefined, parent: Made, options: object
     groupBy: [step.kind === "tableGroups" ? pair : newKey],
     reduce: [newValue],
     aggregate: step.key === "session" ? [() => "", add, add] : [() => "", add],
-    ...(above?.kind === "tableGroups" && {
+    ...(parentStep?.kind === "tableGroups" && {
       reduce: [mix, newValue],
       aggregate: [() => "", add, subtract],
     }),

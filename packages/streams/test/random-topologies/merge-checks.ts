@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { byKey, type Outcome } from "./outcome.ts";
-import { branchesMeet, type Step } from "./trial.ts";
+import { sortLinesByKey, type Outcome } from "./outcome.ts";
+import { branchesRejoin, type Step } from "./trial.ts";
 
 /** A class of nodes: its operators, and the pattern of its generated names. */
 interface NodeKind {
@@ -22,18 +22,18 @@ export const PROCESS_VALUES: NodeKind = {
  * `describe()`. After a key change, that would split a key's state across tasks, which a
  * single-partition driver cannot detect.
  */
-export function losesTopicBelow(
+export function losesRepartition(
   { operators, generated }: NodeKind,
   steps: readonly Step[],
   { none, merged }: Record<"none" | "merged", Outcome>,
 ): boolean {
   const before = childrenIn(none);
   const after = childrenIn(merged);
-  const named = steps
+  const customNames = steps
     .filter(({ operator }) => operators.includes(operator))
     .map(({ name }) => name);
   return [...before.keys()]
-    .filter((node) => generated.test(node) || named.includes(node))
+    .filter((node) => generated.test(node) || customNames.includes(node))
     .some((node) => {
       const reached = reachedFrom(node, before);
       return [...reachedFrom(node, after)].some(
@@ -50,11 +50,14 @@ export function changedResults(
   return (
     steps
       // Where two branches meet, the order of records with equal timestamps is undefined.
-      .filter(({ operator }, index) => operator === "to" && !branchesMeet(steps, index))
+      .filter(({ operator }, index) => operator === "to" && !branchesRejoin(steps, index))
       .map(({ topic }) => topic!)
       .filter(
         (topic) =>
-          !isDeepStrictEqual(byKey(none.topics[topic] ?? []), byKey(merged.topics[topic] ?? [])),
+          !isDeepStrictEqual(
+            sortLinesByKey(none.topics[topic] ?? []),
+            sortLinesByKey(merged.topics[topic] ?? []),
+          ),
       )
   );
 }

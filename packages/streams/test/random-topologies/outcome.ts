@@ -41,7 +41,7 @@ export function lineOf({
   return [hex(key), hex(value), timestamp, ...pairs].join(" ");
 }
 
-export function ourOutcome(trial: Trial): Outcome {
+export function runOnNaru(trial: Trial): Outcome {
   const { steps, inputs, optimization } = trial;
   const topology = buildSteps(steps).build({ topologyOptimization: optimization });
   using driver = new TopologyTestDriver(topology, optionsOf(trial));
@@ -63,24 +63,24 @@ export function ourOutcome(trial: Trial): Outcome {
 
 /** Returns the outcome if foreign-key joins dropped stale deletions, as Java's do. */
 export function outcomeWithoutResubscribing(trial: Trial): Outcome {
-  const disabled = mock.method(Subscriber.prototype, "resubscribe", () => true);
+  const resubscribeMock = mock.method(Subscriber.prototype, "resubscribe", () => true);
   try {
-    return ourOutcome(trial);
+    return runOnNaru(trial);
   } finally {
-    disabled.mock.restore();
+    resubscribeMock.mock.restore();
   }
 }
 
 /** Runs `work` with table joins that read updates from the other table's cache, as Java's do. */
 export function withCachedLookups<Result>(work: () => Result): Result {
   const get: Store["get"] = Reflect.get(Store.prototype, "get");
-  const latest = mock.method(Store.prototype, "get", function (this: Store, key: unknown) {
+  const getMock = mock.method(Store.prototype, "get", function (this: Store, key: unknown) {
     return get.call(this, key, "latest");
   });
   try {
     return work();
   } finally {
-    latest.mock.restore();
+    getMock.mock.restore();
   }
 }
 
@@ -88,11 +88,11 @@ export function withCachedLookups<Result>(work: () => Result): Result {
  * Normalizes an outcome by sorting everything that Java reads from a HashMap: nodes, names in
  * lists, and the keys that `suppress` logs.
  */
-export function comparable({ description, topics }: Outcome): object {
+export function normalizeOutcome({ description, topics }: Outcome): object {
   const sortedLists = description.replaceAll(/(?<=--> |<-- |\[)[^\]\n]*/g, (list) =>
     list.split(", ").sort().join(", "),
   );
-  const isOfSuppress = (lines: readonly string[]): boolean =>
+  const isSuppressChangelog = (lines: readonly string[]): boolean =>
     lines.every((line) => /( v=03| null 0)$/.test(line));
   return {
     description: sortedLists
@@ -101,14 +101,14 @@ export function comparable({ description, topics }: Outcome): object {
     topics: Object.fromEntries(
       Object.entries(topics).map(([name, lines]) => [
         name,
-        isOfSuppress(lines) ? byKey(lines) : lines,
+        isSuppressChangelog(lines) ? sortLinesByKey(lines) : lines,
       ]),
     ),
   };
 }
 
 /** Sorts lines by key, preserving the order of each key's records. */
-export function byKey(lines: readonly string[]): string[] {
+export function sortLinesByKey(lines: readonly string[]): string[] {
   const keyOf = (line: string): string => line.slice(0, line.indexOf(" "));
   return lines.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)));
 }

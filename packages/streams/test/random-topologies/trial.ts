@@ -71,7 +71,7 @@ export function randomTrial(random: SeededRandom, { allowsForeignKeys = false } 
 }
 
 /** Returns whether two branches of one stream rejoin at or upstream of a step. */
-export function branchesMeet(steps: readonly Step[], index: number): boolean {
+export function branchesRejoin(steps: readonly Step[], index: number): boolean {
   const sourcesOf = (at: number): string[] => {
     const { from, other, topic } = steps[at]!;
     return from === undefined
@@ -100,12 +100,13 @@ class RandomSteps {
     const steps = this.#steps;
     let at = this.#source(random.chance(0.8) ? "stream" : "table");
     // The optimizers act on groupings downstream of one key change.
-    if (steps[at]!.kind === "stream" && random.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
-    for (let left = random.between(1, 7); left > 0; left -= 1) {
+    if (steps[at]!.kind === "stream" && random.chance(0.4))
+      at = this.#fanOut(this.#addKeyChange(at));
+    for (let remaining = random.between(1, 7); remaining > 0; remaining -= 1) {
       const from = random.chance(0.6)
         ? at
         : this.#find(({ kind }) => kind === "stream" || kind === "table")!;
-      at = steps[from]!.kind === "stream" ? this.#ofStream(from) : this.#ofTable(from);
+      at = steps[from]!.kind === "stream" ? this.#addStreamStep(from) : this.#addTableStep(from);
     }
     for (const [index, { kind }] of steps.slice().entries()) {
       const isUsed = steps.some(({ from, other }) => from === index || other === index);
@@ -119,31 +120,31 @@ class RandomSteps {
   }
 
   #fanOut(top: number): number {
-    const tops = [top];
-    for (let left = this.#random.between(2, 3); left > 0; left -= 1) {
-      const from = this.#random.pick(tops);
-      tops.push(this.#random.chance(0.6) ? this.#keepingKeys(from) : from);
-      this.#aggregate(this.#add(tops.at(-1)!, "groupByKey", { kind: "groups" }));
+    const branchPoints = [top];
+    for (let remaining = this.#random.between(2, 3); remaining > 0; remaining -= 1) {
+      const from = this.#random.pick(branchPoints);
+      branchPoints.push(this.#random.chance(0.6) ? this.#addKeyPreservingStep(from) : from);
+      this.#aggregate(this.#add(branchPoints.at(-1)!, "groupByKey", { kind: "groups" }));
     }
-    return this.#random.pick(tops);
+    return this.#random.pick(branchPoints);
   }
 
-  #ofStream(from: number): number {
+  #addStreamStep(from: number): number {
     const random = this.#random;
-    const own = this.#steps[from]!;
-    if (own.key !== "string") return this.#newKeys(from);
-    const isAlike = (step: Step): boolean =>
-      step.kind === "stream" && step.key === own.key && step.value === own.value;
+    const parent = this.#steps[from]!;
+    if (parent.key !== "string") return this.#addKeyChange(from);
+    const isMergeable = (step: Step): boolean =>
+      step.kind === "stream" && step.key === parent.key && step.value === parent.value;
     const group = (): number =>
       this.#aggregate(this.#add(from, random.pick(["groupBy", "groupByKey"]), { kind: "groups" }));
     return random.pick([
-      () => this.#keepingKeys(from),
-      () => this.#newKeys(from),
-      () => this.#add(from, "merge", { other: this.#find(isAlike)! }),
+      () => this.#addKeyPreservingStep(from),
+      () => this.#addKeyChange(from),
+      () => this.#add(from, "merge", { other: this.#find(isMergeable)! }),
       () =>
         random.chance(0.5)
           ? this.#add(from, "repartition")
-          : this.#add(from, "toTable", { kind: "table", ...this.#stored() }),
+          : this.#add(from, "toTable", { kind: "table", ...this.#storeOption() }),
       () => this.#join(from, random.pick(["table", "table", "globalTable"])),
       () => this.#join(from, this.#windowJoinCount < WINDOW_JOINS_MAX ? "stream" : "table"),
       group,
@@ -151,7 +152,7 @@ class RandomSteps {
     ])();
   }
 
-  #keepingKeys(from: number): number {
+  #addKeyPreservingStep(from: number): number {
     const random = this.#random;
     if (random.chance(0.08)) return this.#join(from, "globalTable");
     if (random.chance(0.4))
@@ -167,7 +168,7 @@ class RandomSteps {
     return this.#add(branches, "some", { kind: "stream" });
   }
 
-  #newKeys(from: number): number {
+  #addKeyChange(from: number): number {
     const operator = this.#random.pick([
       "selectKey",
       "selectKey",
@@ -185,13 +186,13 @@ class RandomSteps {
     });
   }
 
-  #ofTable(from: number): number {
+  #addTableStep(from: number): number {
     const random = this.#random;
     if (this.#steps[from]!.key !== "string" && random.chance(0.5))
       return this.#add(from, "suppress");
     return random.pick([
-      () => this.#add(from, random.pick(["filter", "filterNot"]), this.#stored()),
-      () => this.#add(from, "mapValues", { ...this.#stored(), ...this.#newValue() }),
+      () => this.#add(from, random.pick(["filter", "filterNot"]), this.#storeOption()),
+      () => this.#add(from, "mapValues", { ...this.#storeOption(), ...this.#newValue() }),
       () => this.#add(from, "toStream", { kind: "stream" }),
       () => this.#join(from, "table"),
       ...(this.#allowsForeignKeys ? [() => this.#joinOnForeignKey(from)] : []),
@@ -204,13 +205,13 @@ class RandomSteps {
 
   #join(from: number, kind: Step["kind"]): number {
     const random = this.#random;
-    const own = this.#steps[from]!;
-    const known = this.#find((step) => step.kind === kind && step.key === own.key);
+    const parent = this.#steps[from]!;
+    const existing = this.#find((step) => step.kind === kind && step.key === parent.key);
     const other =
-      known !== undefined && (own.key !== "string" || random.chance(0.5))
-        ? known
+      existing !== undefined && (parent.key !== "string" || random.chance(0.5))
+        ? existing
         : this.#source(kind);
-    if (kind !== own.kind)
+    if (kind !== parent.kind)
       return this.#add(from, random.pick(["join", "leftJoin"]), { other, ...this.#newValue() });
     if (kind === "stream") this.#windowJoinCount += 1;
     const windows =
@@ -224,7 +225,7 @@ class RandomSteps {
     return this.#add(from, random.pick(["join", "leftJoin", "outerJoin"]), {
       other,
       windows,
-      ...this.#stored(),
+      ...this.#storeOption(),
       ...this.#newValue(),
     });
   }
@@ -239,14 +240,14 @@ class RandomSteps {
     return this.#add(from, random.pick(["join", "leftJoin"]), {
       other,
       hasForeignKey: true,
-      ...this.#stored(),
+      ...this.#storeOption(),
       ...this.#newValue(),
     });
   }
 
   #aggregate(from: number): number {
     const random = this.#random;
-    const own = this.#steps[from]!;
+    const parent = this.#steps[from]!;
     if (random.chance(0.15)) this.#aggregate(from);
     const graceMs = random.pick([0, 3, 10]);
     const windowed: Partial<Step>[] = [
@@ -255,7 +256,7 @@ class RandomSteps {
       { key: "session", windows: { inactivityGapMs: 5, graceMs } },
     ];
     const operator = random.pick(
-      own.value === "long" ? ["count", "aggregate"] : ["count", "aggregate", "reduce"],
+      parent.value === "long" ? ["count", "aggregate"] : ["count", "aggregate", "reduce"],
     );
     const value = {
       count: { value: "long", namesValue: random.chance(0.3) } as const,
@@ -263,9 +264,9 @@ class RandomSteps {
     }[operator];
     return this.#add(from, operator, {
       kind: "table",
-      ...this.#stored(),
+      ...this.#storeOption(),
       ...value,
-      ...(own.kind === "groups" && random.chance(0.6) ? random.pick(windowed) : {}),
+      ...(parent.kind === "groups" && random.chance(0.6) ? random.pick(windowed) : {}),
     });
   }
 
@@ -277,13 +278,13 @@ class RandomSteps {
       key: "string",
       value: "string",
       topic,
-      ...(kind === "stream" ? {} : this.#stored()),
+      ...(kind === "stream" ? {} : this.#storeOption()),
     });
   }
 
-  #add(from: number, operator: string, more: Partial<Step> = {}): number {
+  #add(from: number, operator: string, overrides: Partial<Step> = {}): number {
     const { kind, key, value } = this.#steps[from]!;
-    return this.#push({ operator, from, kind, key, value, ...more });
+    return this.#push({ operator, from, kind, key, value, ...overrides });
   }
 
   #push(step: Omit<Step, "salt">): number {
@@ -291,7 +292,7 @@ class RandomSteps {
     return this.#steps.push({ ...step, name, salt: this.#random.below(100) }) - 1;
   }
 
-  #stored(): Partial<Step> {
+  #storeOption(): Partial<Step> {
     return this.#random.chance(0.4) ? { store: `s${this.#steps.length}` } : {};
   }
 
@@ -299,7 +300,9 @@ class RandomSteps {
     return this.#random.chance(0.6) ? { value: "string", namesValue: true } : { value: "json" };
   }
 
-  #find(holds: (step: Step) => boolean): number | undefined {
-    return this.#random.pick([...this.#steps.keys()].filter((index) => holds(this.#steps[index]!)));
+  #find(predicate: (step: Step) => boolean): number | undefined {
+    return this.#random.pick(
+      [...this.#steps.keys()].filter((index) => predicate(this.#steps[index]!)),
+    );
   }
 }

@@ -1,7 +1,7 @@
 import { quickRetry, type Programs } from "../program-context.ts";
-import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
+import { resultOrError } from "../../../../../packages/kafkajs/test/observations.ts";
 
-const sorted = <Item extends { partition: number }>(items: Item[]): Item[] =>
+const sortByPartition = <Item extends { partition: number }>(items: Item[]): Item[] =>
   items.toSorted((a, b) => a.partition - b.partition);
 
 export const administration: Programs = {
@@ -9,7 +9,7 @@ export const administration: Programs = {
     const admin = stage.kafka.admin({ retry: quickRetry });
     const topic = `${stage.name}-new`;
     const create = (config: object = {}, options: object = {}) =>
-      outcome(() =>
+      resultOrError(() =>
         admin.createTopics({
           waitForLeaders: false,
           timeout: 30_000,
@@ -17,11 +17,12 @@ export const administration: Programs = {
           ...options,
         }),
       );
-    const grow = (count: number) =>
-      outcome(() =>
+    const addPartitions = (count: number) =>
+      resultOrError(() =>
         admin.createPartitions({ timeout: 30_000, topicPartitions: [{ topic, count }] }),
       );
-    const remove = () => outcome(() => admin.deleteTopics({ timeout: 30_000, topics: [topic] }));
+    const remove = () =>
+      resultOrError(() => admin.deleteTopics({ timeout: 30_000, topics: [topic] }));
     const created = [
       await create({ replicationFactor: 9 }),
       await create({}, { validateOnly: true }),
@@ -33,10 +34,10 @@ export const administration: Programs = {
       created,
       metadata: await admin.fetchTopicMetadata({ topics: [topic] }),
       missing: [
-        await outcome(() => admin.fetchTopicMetadata({ topics: ["missing"] })),
-        await outcome(() => admin.fetchTopicOffsets("missing")),
+        await resultOrError(() => admin.fetchTopicMetadata({ topics: ["missing"] })),
+        await resultOrError(() => admin.fetchTopicOffsets("missing")),
       ],
-      grown: [await grow(3), await grow(2)],
+      grown: [await addPartitions(3), await addPartitions(2)],
       moves: await admin.listPartitionReassignments({}),
       deleted: [await remove(), await remove()],
     };
@@ -53,14 +54,14 @@ export const administration: Programs = {
       })),
     });
     const remove = (partition: number, offset: string) =>
-      outcome(() => admin.deleteTopicRecords({ topic, partitions: [{ partition, offset }] }));
+      resultOrError(() => admin.deleteTopicRecords({ topic, partitions: [{ partition, offset }] }));
     return {
       byTime: [
-        sorted(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 5)),
-        sorted(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 99)),
+        sortByPartition(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 5)),
+        sortByPartition(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 99)),
       ],
       deleted: [await remove(0, "2"), await remove(0, "99"), await remove(7, "1")],
-      offsets: sorted(await admin.fetchTopicOffsets(topic)),
+      offsets: sortByPartition(await admin.fetchTopicOffsets(topic)),
     };
   },
 
@@ -69,8 +70,8 @@ export const administration: Programs = {
     await stage.send("abc");
     const consumer = await stage.consumer();
     await consumer.run({ eachMessage: async () => {} });
-    const reset = () => outcome(() => admin.resetOffsets({ groupId, topic, earliest: true }));
-    const whileRunning = [await reset(), await outcome(() => admin.deleteGroups([groupId]))];
+    const reset = () => resultOrError(() => admin.resetOffsets({ groupId, topic, earliest: true }));
+    const whileRunning = [await reset(), await resultOrError(() => admin.deleteGroups([groupId]))];
     await consumer.disconnect();
     await reset();
     return {
@@ -89,22 +90,22 @@ export const administration: Programs = {
       topics: [stage.name],
       resolveOffsets: true,
     });
-    return { resolved: sorted(list!.partitions), committed: await stage.committed() };
+    return { resolved: sortByPartition(list!.partitions), committed: await stage.committed() };
   },
 
   async configurations(stage) {
     const resource = { type: stage.kafkajs.ConfigResourceTypes.TOPIC, name: stage.name };
     const alter = (value: string) =>
-      outcome(() =>
+      resultOrError(() =>
         stage.admin.alterConfigs({
           validateOnly: false,
           resources: [{ ...resource, configEntries: [{ name: "cleanup.policy", value }] }],
         }),
       );
-    const describe = (of = resource, key = "cleanup.policy") =>
+    const describe = (target = resource, key = "cleanup.policy") =>
       stage.admin.describeConfigs({
         includeSynonyms: true,
-        resources: [{ ...of, configNames: [key] }],
+        resources: [{ ...target, configNames: [key] }],
       });
     const altered = [await alter("never"), await alter("compact")];
     await stage.until(async () => JSON.stringify(await describe()).includes("compact"));
@@ -134,7 +135,7 @@ export const administration: Programs = {
     return {
       created,
       described: await admin.describeAcls(filter),
-      denied: await outcome(() =>
+      denied: await resultOrError(() =>
         stage.kafka.consumer({ groupId: "g" }).subscribe({ topic: filter.resourceName }),
       ),
       deleted: await admin.deleteAcls({ filters: [filter] }),

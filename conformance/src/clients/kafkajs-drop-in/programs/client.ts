@@ -1,7 +1,7 @@
 import * as net from "node:net";
 import type { LogEntry, RequestEvent } from "@naru/kafkajs";
-import { quickRetry, shape, type Programs } from "../program-context.ts";
-import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
+import { quickRetry, fieldTypes, type Programs } from "../program-context.ts";
+import { resultOrError } from "../../../../../packages/kafkajs/test/observations.ts";
 
 const warnings = new Set<string>();
 process.on("warning", ({ name }) => warnings.add(name));
@@ -15,17 +15,17 @@ export const client: Programs = {
       /^KafkaJS(?!Aggregate|Fetcher)/.test(name),
     ) as unknown as [string, new (...args: unknown[]) => Error][];
     return {
-      exports: shape(kafkajs),
+      exports: fieldTypes(kafkajs),
       assigners: Object.keys(kafkajs.PartitionAssigners),
       enums: Object.fromEntries(entries.filter(([name]) => /Types$|Source|Level/.test(name))),
-      clients: [producer, consumer, admin].map((each) => [shape(each), each.events]),
+      clients: [producer, consumer, admin].map((each) => [fieldTypes(each), each.events]),
       errors: Object.fromEntries(
         classes.map(([name, Class]) => [
           name,
           [Class.name, Object.getPrototypeOf(Class).name, new Class(reason, { topic: "t" })],
         ]),
       ),
-      unknownEvent: await outcome(() => consumer.on("other" as never, () => {})),
+      unknownEvent: await resultOrError(() => consumer.on("other" as never, () => {})),
     };
   },
 
@@ -47,7 +47,7 @@ export const client: Programs = {
 
   async "brokers that are wrong or away"(stage) {
     const connect = (brokers: unknown) =>
-      outcome(() =>
+      resultOrError(() =>
         stage
           .newKafka({ brokers: brokers as never, retry: quickRetry })
           .producer()
@@ -66,9 +66,9 @@ export const client: Programs = {
     const admin = stage.lossyKafka(() => isSilent, { requestTimeout: 2_000 }).admin();
     await stage.until(() => admin.listGroups());
     const timeouts: object[] = [];
-    admin.on(admin.events.REQUEST_TIMEOUT, ({ payload }) => timeouts.push(shape(payload)));
+    admin.on(admin.events.REQUEST_TIMEOUT, ({ payload }) => timeouts.push(fieldTypes(payload)));
     isSilent = true;
-    const { name, message } = (await outcome(() => admin.listGroups())) as Error;
+    const { name, message } = (await resultOrError(() => admin.listGroups())) as Error;
     return { name, message: message.replace(/version: \d+/, ""), event: timeouts[0] };
   },
 
@@ -84,8 +84,8 @@ export const client: Programs = {
     await consumer.describeGroup();
     const { apiName, apiKey, broker, clientId } = first!.payload;
     return {
-      event: shape(first),
-      payload: shape(first!.payload),
+      event: fieldTypes(first),
+      payload: fieldTypes(first!.payload),
       apiName,
       apiKey,
       broker,

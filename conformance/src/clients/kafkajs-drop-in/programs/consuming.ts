@@ -1,30 +1,39 @@
 import * as timers from "node:timers/promises";
 import type { ConsumerRunConfig } from "@naru/kafkajs";
-import { letters, shape, type Notes, type Programs, type Stage } from "../program-context.ts";
-import { outcome, payloads } from "../../../../../packages/kafkajs/test/observations.ts";
+import {
+  letters,
+  fieldTypes,
+  type Observations,
+  type Programs,
+  type ProgramFixture,
+} from "../program-context.ts";
+import {
+  resultOrError,
+  collectPayloads,
+} from "../../../../../packages/kafkajs/test/observations.ts";
 
 /** Consumes one batch of five records, and returns the offset commits. */
-async function commitsOf(stage: Stage, config: ConsumerRunConfig): Promise<Notes> {
+async function commitsOf(stage: ProgramFixture, config: ConsumerRunConfig): Promise<Observations> {
   await stage.send("abcde");
   const consumer = await stage.consumer();
-  const commits = payloads(consumer, "COMMIT_OFFSETS");
-  const ends = payloads(consumer, "END_BATCH_PROCESS");
+  const commits = collectPayloads(consumer, "COMMIT_OFFSETS");
+  const batchEnds = collectPayloads(consumer, "END_BATCH_PROCESS");
   await consumer.run(config);
-  await stage.until(() => ends.length);
+  await stage.until(() => batchEnds.length);
   await consumer.disconnect();
   return { commits: commits.map(({ topics }) => topics), committed: await stage.committed() };
 }
 
-const nothing = async (): Promise<void> => {};
+const noopHandler = async (): Promise<void> => {};
 
 export const consuming: Programs = {
-  "a commit after each batch": (stage) => commitsOf(stage, { eachMessage: nothing }),
+  "a commit after each batch": (stage) => commitsOf(stage, { eachMessage: noopHandler }),
   autoCommitThreshold: (stage) =>
-    commitsOf(stage, { autoCommitThreshold: 2, eachMessage: nothing }),
+    commitsOf(stage, { autoCommitThreshold: 2, eachMessage: noopHandler }),
   autoCommitInterval: (stage) =>
     commitsOf(stage, { autoCommitInterval: 1, eachMessage: () => timers.setTimeout(5) }),
   "without autoCommit": (stage) =>
-    commitsOf(stage, { autoCommit: false, autoCommitThreshold: 1, eachMessage: nothing }),
+    commitsOf(stage, { autoCommit: false, autoCommitThreshold: 1, eachMessage: noopHandler }),
   commitOffsetsIfNecessary: (stage) =>
     commitsOf(stage, {
       autoCommit: false,
@@ -48,7 +57,7 @@ export const consuming: Programs = {
     });
     await transaction.commit();
     const consumer = await stage.consumer();
-    const starts = payloads(consumer, "START_BATCH_PROCESS");
+    const starts = collectPayloads(consumer, "START_BATCH_PROCESS");
     const calls: unknown[] = [];
     await consumer.run({
       eachBatchAutoResolve: false,
@@ -56,7 +65,7 @@ export const consuming: Programs = {
         const { batch } = payload;
         payload.resolveOffset(batch.messages[0]!.offset);
         calls.push([
-          shape(payload),
+          fieldTypes(payload),
           letters(batch.messages),
           batch.isEmpty(),
           payload.isStale(),
@@ -73,12 +82,12 @@ export const consuming: Programs = {
   async "commits by hand"(stage) {
     const consumer = await stage.consumer();
     const commit = (offset: string) =>
-      outcome(() =>
+      resultOrError(() =>
         consumer.commitOffsets([{ topic: stage.name, partition: 0, offset, metadata: "note" }]),
       );
     const early = await commit("1");
     await stage.send("abc");
-    await consumer.run({ autoCommit: false, eachMessage: nothing });
+    await consumer.run({ autoCommit: false, eachMessage: noopHandler });
     return {
       early,
       outcomes: [await commit("-1"), await commit("x"), await commit("2")],
@@ -99,14 +108,14 @@ export const consuming: Programs = {
     await stage.until(() => read.length);
     await send("new");
     await stage.until(() => read.includes("new"));
-    return { read, late: await outcome(() => consumer.subscribe({ topic: other })) };
+    return { read, late: await resultOrError(() => consumer.subscribe({ topic: other })) };
   },
 
   async "a subscription that was refused, beside one that was not"(stage) {
     await stage.send("a");
     const consumer = await stage.consumer();
-    const refusal = await outcome(() => consumer.subscribe({ topic: "no name" }));
-    const crashes = payloads(consumer, "CRASH");
+    const refusal = await resultOrError(() => consumer.subscribe({ topic: "no name" }));
+    const crashes = collectPayloads(consumer, "CRASH");
     let count = 0;
     await consumer.run({ eachMessage: async () => void (count += 1) });
     await stage.until(() => count + crashes.length);
@@ -124,8 +133,8 @@ export const consuming: Programs = {
   async "a commit by hand beside autoCommit, just before disconnect"(stage) {
     await stage.send("abc");
     const consumer = await stage.consumer();
-    const commits = payloads(consumer, "COMMIT_OFFSETS");
-    await consumer.run({ eachMessage: nothing });
+    const commits = collectPayloads(consumer, "COMMIT_OFFSETS");
+    await consumer.run({ eachMessage: noopHandler });
     await stage.until(() => commits.length);
     await consumer.commitOffsets([{ topic: stage.name, partition: 0, offset: "1" }]);
     await consumer.disconnect();
@@ -149,7 +158,7 @@ export const consuming: Programs = {
     const paused = [consumer.paused()];
     consumer.pause([{ topic: stage.name }]);
     paused.push(consumer.paused());
-    const fetches = payloads(consumer, "FETCH");
+    const fetches = collectPayloads(consumer, "FETCH");
     await stage.until(() => fetches.length > 2);
     resume();
     await stage.until(() => read.includes("c"));
@@ -179,18 +188,21 @@ export const consuming: Programs = {
     const most = [];
     for (const count of [1, 2]) {
       const consumer = await stage.consumer({ groupId: `${stage.name}-${count}` });
-      const running: number[] = [];
-      let now = 0;
+      const activeCounts: number[] = [];
+      let activeCount = 0;
       await consumer.run({
         partitionsConsumedConcurrently: count,
         async eachMessage() {
-          running.push((now += 1));
-          await Promise.all([timers.setTimeout(10), stage.until(() => running.includes(count))]);
-          now -= 1;
+          activeCounts.push((activeCount += 1));
+          await Promise.all([
+            timers.setTimeout(10),
+            stage.until(() => activeCounts.includes(count)),
+          ]);
+          activeCount -= 1;
         },
       });
-      await stage.until(() => running.length === 4);
-      most.push(Math.max(...running));
+      await stage.until(() => activeCounts.length === 4);
+      most.push(Math.max(...activeCounts));
     }
     return { most };
   },
@@ -198,11 +210,11 @@ export const consuming: Programs = {
   async "stop and run, disconnect and connect, and all events"(stage) {
     const consumer = await stage.consumer();
     const events: string[] = [];
-    const shapes: Notes = {};
+    const shapes: Observations = {};
     for (const name of Object.values(consumer.events)) {
       consumer.on(name, ({ type, payload }) => {
         if (/connect|stop|join|batch|commit/.test(type)) events.push(type);
-        shapes[type] = payload && shape(payload);
+        shapes[type] = payload && fieldTypes(payload);
       });
     }
     for (const [letter, end] of [

@@ -1,20 +1,25 @@
-import { quickRetry, type Notes, type Programs, type Stage } from "../program-context.ts";
-import { payloads } from "../../../../../packages/kafkajs/test/observations.ts";
+import {
+  quickRetry,
+  type Observations,
+  type Programs,
+  type ProgramFixture,
+} from "../program-context.ts";
+import { collectPayloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
 /**
  * Consumes "abcd" until it is committed or the consumer crashes permanently, and returns the event
  * sequence. The handler throws any error that `errorOf` returns.
  */
 async function eventsOf(
-  stage: Stage,
+  stage: ProgramFixture,
   errorOf: (letter: string, attempt: number) => Error | false,
   wantsRestart = true,
-): Promise<Notes> {
+): Promise<Observations> {
   await stage.send("abcd");
   const events: string[] = [];
   const restartOnFailure = async () => events.push("asked") > 0 && wantsRestart;
   const consumer = await stage.consumer({ retry: { ...quickRetry, restartOnFailure } });
-  const crashes = payloads(consumer, "CRASH");
+  const crashes = collectPayloads(consumer, "CRASH");
   await consumer.run({
     async eachMessage({ message }) {
       const letter = String(message.value);
@@ -31,11 +36,11 @@ async function eventsOf(
   return { story: events.join(" "), crashes, committed: await stage.committed() };
 }
 
-const onlyEvents = async (notes: Promise<Notes>): Promise<Notes> => ({
-  story: (await notes)["story"],
+const onlyEvents = async (observations: Promise<Observations>): Promise<Observations> => ({
+  story: (await observations)["story"],
 });
 
-export const failing: Programs = {
+export const failurePrograms: Programs = {
   async "disconnect while the broker is silent"(stage) {
     let [isSilent, hasReturned] = [false, false];
     const consumer = stage
@@ -45,7 +50,7 @@ export const failing: Programs = {
     await consumer.run({ eachMessage: async () => {} });
     isSilent = true;
     void consumer.disconnect().then(() => (hasReturned = true));
-    return { returns: await stage.happens(() => hasReturned) };
+    return { returns: await stage.becomesTrue(() => hasReturned) };
   },
 
   "a handler that fails once": (stage) =>
@@ -87,7 +92,7 @@ export const failing: Programs = {
     });
     await stage.until(() => seen.has(0));
     await stage.send("b", 1);
-    return { otherGoesOn: await stage.happens(() => seen.has(1)) };
+    return { otherGoesOn: await stage.becomesTrue(() => seen.has(1)) };
   },
 
   async "disconnect that a handler awaits"(stage) {
@@ -100,13 +105,16 @@ export const failing: Programs = {
         hasReturned = true;
       },
     });
-    return { returns: await stage.happens(() => hasReturned), committed: await stage.committed() };
+    return {
+      returns: await stage.becomesTrue(() => hasReturned),
+      committed: await stage.committed(),
+    };
   },
 
   async "disconnect that a handler does not await"(stage) {
     await stage.send("ab");
     const consumer = await stage.consumer();
-    const disconnects = payloads(consumer, "DISCONNECT");
+    const disconnects = collectPayloads(consumer, "DISCONNECT");
     await consumer.run({ eachMessage: async () => void consumer.disconnect() });
     await stage.until(() => disconnects.length);
     return { committed: await stage.committed() };

@@ -1,35 +1,40 @@
 import * as timers from "node:timers/promises";
 import type { EachBatchPayload, PartitionAssigner } from "@naru/kafkajs";
-import { shape, type Notes, type Programs } from "../program-context.ts";
-import { outcome, payloads } from "../../../../../packages/kafkajs/test/observations.ts";
+import { fieldTypes, type Observations, type Programs } from "../program-context.ts";
+import {
+  resultOrError,
+  collectPayloads,
+} from "../../../../../packages/kafkajs/test/observations.ts";
 
 export const groups: Programs = {
   async "heartbeat() while the group rebalances"(stage) {
     await stage.send("abc");
     const first = await stage.consumer();
     const [crashes, rebalances, joins] = [
-      payloads(first, "CRASH"),
-      payloads(first, "REBALANCING"),
-      payloads(first, "GROUP_JOIN"),
+      collectPayloads(first, "CRASH"),
+      collectPayloads(first, "REBALANCING"),
+      collectPayloads(first, "GROUP_JOIN"),
     ];
-    const notes: Notes = {};
+    const observations: Observations = {};
     const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
-      if ("error" in notes) {
-        notes["goesOnAt"] = payload.batch.firstOffset();
+      if ("error" in observations) {
+        observations["goesOnAt"] = payload.batch.firstOffset();
         return;
       }
       payload.resolveOffset("0");
       void (await stage.consumer()).run({ eachBatch });
-      await stage.until(async () => (notes["error"] = await outcome(() => payload.heartbeat())));
-      notes["isStale"] = payload.isStale();
-      throw notes["error"];
+      await stage.until(
+        async () => (observations["error"] = await resultOrError(() => payload.heartbeat())),
+      );
+      observations["isStale"] = payload.isStale();
+      throw observations["error"];
     };
     await first.run({ eachBatch });
-    await stage.until(() => notes["goesOnAt"] && joins.length === 2);
+    await stage.until(() => observations["goesOnAt"] && joins.length === 2);
     return {
-      ...notes,
+      ...observations,
       crashes,
-      rebalances: rebalances.map(shape),
+      rebalances: rebalances.map(fieldTypes),
       joins: joins.map(({ groupProtocol, memberAssignment }) => [
         groupProtocol,
         memberAssignment[stage.name]!.length,
@@ -51,19 +56,19 @@ export const groups: Programs = {
       },
     });
     const payload = await called.promise;
-    const heartbeats = payloads(first, "HEARTBEAT");
-    const heartbeatsContinue = await stage.happens(() => heartbeats.length > 2);
+    const heartbeats = collectPayloads(first, "HEARTBEAT");
+    const heartbeatsContinue = await stage.becomesTrue(() => heartbeats.length > 2);
     await (
       await stage.consumer({ rebalanceTimeout: 1_000 })
     ).run({ eachMessage: () => timers.setImmediate() });
-    const becomesStale = await stage.happens(() => payload.isStale());
+    const becomesStale = await stage.becomesTrue(() => payload.isStale());
     finish.resolve();
     return { heartbeatsGoOn: heartbeatsContinue, becomesStale };
   },
 
   async "an assigner of the program's"(stage) {
     const { MemberMetadata, MemberAssignment } = stage.kafkajs.AssignerProtocol;
-    const notes: Notes = {};
+    const observations: Observations = {};
     const topic = stage.name;
     const assigner: PartitionAssigner = ({ cluster, groupId }) => ({
       name: "OnlyTheSecond",
@@ -74,11 +79,11 @@ export const groups: Programs = {
       }),
       async assign({ members, topics }) {
         await cluster.refreshMetadataIfNecessary();
-        notes["given"] = [
+        observations["given"] = [
           topics,
           members.map(({ memberMetadata }) => MemberMetadata.decode(memberMetadata)),
         ];
-        notes["cluster"] = [
+        observations["cluster"] = [
           cluster.isConnected(),
           cluster.getNodeIds(),
           cluster.findLeaderForPartitions(topic, [1, 0, 7]),
@@ -88,7 +93,7 @@ export const groups: Programs = {
             { topic, partitions: [{ partition: 1 }], fromBeginning: false },
           ]),
         ];
-        notes["broker"] = await cluster.findControllerBroker().then(
+        observations["broker"] = await cluster.findControllerBroker().then(
           () => "a broker",
           ({ name }: Error) => name,
         );
@@ -108,13 +113,13 @@ export const groups: Programs = {
     await stage.send("abc", 1);
     const consumer = await stage.consumer({ partitionAssigners: [assigner] });
     const [joins, strays] = [
-      payloads(consumer, "GROUP_JOIN"),
-      payloads(consumer, "RECEIVED_UNSUBSCRIBED_TOPICS"),
+      collectPayloads(consumer, "GROUP_JOIN"),
+      collectPayloads(consumer, "RECEIVED_UNSUBSCRIBED_TOPICS"),
     ];
     await consumer.run({ eachMessage: async () => {} });
     const { members, ...group } = await consumer.describeGroup();
     return {
-      ...notes,
+      ...observations,
       group,
       member: { ...members[0], memberId: "" },
       assignment: joins[0]!.memberAssignment,
@@ -124,12 +129,12 @@ export const groups: Programs = {
 
   async "a join that is refused"(stage) {
     const consumer = await stage.consumer({ sessionTimeout: 200 });
-    const crashes = payloads(consumer, "CRASH");
+    const crashes = collectPayloads(consumer, "CRASH");
     await consumer.run({ eachMessage: async () => {} });
     return {
       crashes,
-      noGroup: await outcome(() => stage.consumer({ groupId: "" })),
-      heartbeat: await outcome(() => stage.consumer({ heartbeatInterval: 30_000 })),
+      noGroup: await resultOrError(() => stage.consumer({ groupId: "" })),
+      heartbeat: await resultOrError(() => stage.consumer({ heartbeatInterval: 30_000 })),
     };
   },
 };

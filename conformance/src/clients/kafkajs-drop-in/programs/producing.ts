@@ -1,10 +1,10 @@
 import type { Socket } from "node:net";
 import * as zlib from "node:zlib";
 import type { Message, ProducerRecord } from "@naru/kafkajs";
-import { letters, quickRetry, shape, type Programs } from "../program-context.ts";
-import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
+import { letters, quickRetry, fieldTypes, type Programs } from "../program-context.ts";
+import { resultOrError } from "../../../../../packages/kafkajs/test/observations.ts";
 
-const one = (value: string): Message[] => [{ value, partition: 0 }];
+const oneMessage = (value: string): Message[] => [{ value, partition: 0 }];
 
 export const producing: Programs = {
   async "keys, values, headers and timestamps"(stage) {
@@ -26,7 +26,7 @@ export const producing: Programs = {
 
   async "acks of each send, and sendBatch"({ producer, name: topic }) {
     const send = (acks: number) =>
-      producer.send({ topic, acks, timeout: 20_000, messages: one("x") });
+      producer.send({ topic, acks, timeout: 20_000, messages: oneMessage("x") });
     const topicMessages = [1, 0, 1].map((partition) => ({
       topic,
       messages: [{ value: "x", partition }],
@@ -41,8 +41,8 @@ export const producing: Programs = {
   },
 
   async "sends that are refused"({ kafka, producer, name: topic }) {
-    const send = (record: Partial<ProducerRecord>, by = producer) =>
-      outcome(() => by.send({ topic, messages: one("x"), ...record }));
+    const send = (record: Partial<ProducerRecord>, sender = producer) =>
+      resultOrError(() => sender.send({ topic, messages: oneMessage("x"), ...record }));
     const strict = kafka.producer({
       idempotent: true,
       allowAutoTopicCreation: false,
@@ -58,8 +58,8 @@ export const producing: Programs = {
       noValue: await send({ messages: [{ key: "k" } as Message] }),
       idempotentAcks: await send({ acks: 1 }, strict),
       tooLargeAmongOthers: await Promise.all(
-        [one("a"), [...one("b"), ...one("c".repeat(1_100_000))]].map((messages) =>
-          send({ messages }),
+        [oneMessage("a"), [...oneMessage("b"), ...oneMessage("c".repeat(1_100_000))]].map(
+          (messages) => send({ messages }),
         ),
       ),
       missingPartition: String(await send({ messages: [{ value: "x", partition: 9 }] })),
@@ -103,13 +103,13 @@ export const producing: Programs = {
         }),
     });
     await producer.connect();
-    return { placed, sent: await producer.send({ topic, messages: one("x") }), calls };
+    return { placed, sent: await producer.send({ topic, messages: oneMessage("x") }), calls };
   },
 
   async codecs(stage) {
     const { CompressionCodecs, CompressionTypes } = stage.kafkajs;
     const send = (value: string, compression: number) =>
-      stage.producer.send({ topic: stage.name, compression, messages: one(value) });
+      stage.producer.send({ topic: stage.name, compression, messages: oneMessage(value) });
     await send("a", CompressionTypes.GZIP);
     const calls: string[] = [];
     CompressionCodecs[CompressionTypes.GZIP] = () => ({
@@ -135,7 +135,8 @@ export const producing: Programs = {
   async "sends of an idempotent producer that are made together"(stage) {
     const producer = stage.kafka.producer({ idempotent: true });
     await producer.connect();
-    const send = (value: string) => producer.send({ topic: stage.name, messages: one(value) });
+    const send = (value: string) =>
+      producer.send({ topic: stage.name, messages: oneMessage(value) });
     await send("-");
     let requests = 0;
     producer.on(
@@ -156,7 +157,8 @@ export const producing: Programs = {
       lossCount > 0 && socket.destroy(new Error(`lost, ${(lossCount -= 1)} more`)).destroyed;
     const producer = stage.lossyKafka(dropsResponse).producer({ idempotent: true });
     await producer.connect();
-    const send = (value: string) => producer.send({ topic: stage.name, messages: one(value) });
+    const send = (value: string) =>
+      producer.send({ topic: stage.name, messages: oneMessage(value) });
     await send("-");
     lossCount = 1;
     await Promise.allSettled("abcdefghijklmnopqrst".split("").map(send));
@@ -173,29 +175,29 @@ export const producing: Programs = {
       maxInFlightRequests: 1,
     });
     await producer.connect();
-    const refusals = [await outcome(() => stage.producer.transaction())];
+    const refusals = [await resultOrError(() => stage.producer.transaction())];
     const active = [];
     for (const [value, end, offset] of [
       ["a", "abort", "9"],
       ["b", "commit", "7"],
     ] as const) {
       const transaction = await producer.transaction();
-      await transaction.send({ topic, messages: one(value) });
+      await transaction.send({ topic, messages: oneMessage(value) });
       await transaction.sendOffsets({
         consumerGroupId: topic,
         topics: [{ topic, partitions: [{ partition: 1, offset }] }],
       });
-      refusals.push(await outcome(() => producer.transaction()));
+      refusals.push(await resultOrError(() => producer.transaction()));
       active.push(
-        shape(transaction),
+        fieldTypes(transaction),
         transaction.isActive(),
         await transaction[end](),
         transaction.isActive(),
       );
-      refusals.push(await outcome(() => transaction.commit()));
+      refusals.push(await resultOrError(() => transaction.commit()));
     }
     await stage.until(async () => (await stage.committed())[1] !== "-1");
-    await producer.send({ topic, messages: one("c") });
+    await producer.send({ topic, messages: oneMessage("c") });
     return {
       refusals,
       active,
@@ -212,8 +214,8 @@ export const producing: Programs = {
       return producer.transaction();
     };
     const first = await begin();
-    await first.send({ topic, messages: one("a") });
+    await first.send({ topic, messages: oneMessage("a") });
     await begin();
-    return { commit: await outcome(() => first.commit()), isActive: first.isActive() };
+    return { commit: await resultOrError(() => first.commit()), isActive: first.isActive() };
   },
 };

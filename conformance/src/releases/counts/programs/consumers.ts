@@ -12,7 +12,7 @@ export const consumers: readonly Program[] = [
     recordCount: 12_000,
     backlog: JAVA_BATCHES,
     link: { roundTripMs: 40 },
-    run: (testbed) => Promise.race([readBatches(testbed), testbed.handled()]),
+    run: (testbed) => Promise.race([readBatches(testbed), testbed.untilHandled()]),
   },
   {
     name: "consumer-moderate-link",
@@ -20,7 +20,7 @@ export const consumers: readonly Program[] = [
     recordCount: 2_000,
     backlog: DEFAULT_BATCHES,
     link: { bytesPerSecond: 100_000, roundTripMs: 40 },
-    run: (testbed) => Promise.race([readRecords(testbed), testbed.handled()]),
+    run: (testbed) => Promise.race([readRecords(testbed), testbed.untilHandled()]),
   },
   {
     name: "consumer-steady-broker-restart",
@@ -28,9 +28,9 @@ export const consumers: readonly Program[] = [
     recordCount: 400,
     async run(testbed) {
       await Promise.all([
-        Promise.race([readRecords(testbed), testbed.handled()]),
+        Promise.race([readRecords(testbed), testbed.untilHandled()]),
         testbed.sendSteadily(testbed.unmetered, INPUT, 50),
-        testbed.handled(0.3).then(() => testbed.restartBroker()),
+        testbed.untilHandled(0.3).then(() => testbed.restartBroker()),
       ]);
     },
   },

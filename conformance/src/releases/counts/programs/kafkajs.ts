@@ -56,5 +56,5 @@ async function consume(testbed: Testbed, config: ConsumerRunConfig): Promise<voi
   await consumer.subscribe({ topics: [INPUT], fromBeginning: true });
 
   await consumer.run(config);
-  await testbed.handled();
+  await testbed.untilHandled();
 }

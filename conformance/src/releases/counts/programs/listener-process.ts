@@ -27,7 +27,7 @@ export async function startProcess(
 /** Runs one process until all records are handled. */
 export async function runProcess(testbed: Testbed, register: Register): Promise<void> {
   await startProcess(testbed, register);
-  await testbed.handled();
+  await testbed.untilHandled();
 }
 
 /** Runs two processes until all records are handled, and replaces each of them twice. */
@@ -35,11 +35,11 @@ export async function runRollingRestarts(testbed: Testbed, register: Register): 
   const stops = [await startProcess(testbed, register), await startProcess(testbed, register)];
 
   for (const fraction of [0.15, 0.3, 0.45, 0.6]) {
-    await testbed.handled(fraction);
+    await testbed.untilHandled(fraction);
     await stops.shift()!();
     stops.push(await startProcess(testbed, register));
   }
-  await testbed.handled();
+  await testbed.untilHandled();
 }
 
 /** Creates a handler that takes 20 ms, and fails the first two attempts of one record in 20. */

@@ -62,7 +62,7 @@ export const shareListeners: readonly Program[] = [
 
       const unpaid = Array.from({ length: 100 }, () => ({ topic: INPUT, value: "unpaid" }));
       await testbed.unmetered.producer(JAVA_BATCHES).send([...unpaid, ...testbed.records(INPUT)]);
-      await testbed.handled();
+      await testbed.untilHandled();
     },
   },
   {
@@ -104,10 +104,10 @@ export const shareListeners: readonly Program[] = [
       });
 
       for (const fraction of [0.3, 0.6]) {
-        await testbed.handled(fraction);
+        await testbed.untilHandled(fraction);
         await testbed.restartBroker();
       }
-      await testbed.handled();
+      await testbed.untilHandled();
     },
   },
 ];

@@ -20,7 +20,7 @@ export const streams: readonly Program[] = [
       source(testbed, builder).to(topic(OUTPUT, { key: serdes.string, value: serdes.string }));
 
       const app = await start(testbed, builder);
-      await testbed.handled();
+      await testbed.untilHandled();
       await app.close();
     },
   },
@@ -34,11 +34,11 @@ export const streams: readonly Program[] = [
       const sending = testbed.sendSteadily(testbed.unmetered, INPUT, 50);
 
       const first = await start(testbed, builder);
-      await testbed.handled(0.5);
+      await testbed.untilHandled(0.5);
       await first.close();
 
       const second = await start(testbed, builder);
-      await Promise.all([sending, testbed.handled()]);
+      await Promise.all([sending, testbed.untilHandled()]);
 
       for (const { key } of testbed.records(INPUT)) {
         const count = await second.store(counts).get(key);

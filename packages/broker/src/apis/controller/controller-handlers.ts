@@ -32,7 +32,7 @@ import { encodeElections } from "../elect-leaders.ts";
 import type { ApiController } from "./api-controller.ts";
 
 /** The request decoder and response encoder of an API. */
-interface ServedCodecs<Request, Response> {
+interface ServerCodecs<Request, Response> {
   readonly decode: (reader: Reader, version: number) => Request;
   readonly encode: (writer: Writer, response: Response, version: number) => void;
 }
@@ -43,7 +43,7 @@ type Controller = Pick<ApiController, "controller">;
 export function brokerLifecycleApis(
   controller: Pick<ApiController, "controller" | "recordHeartbeat">,
 ): readonly AnyApi[] {
-  const heartbeats = serve(controller, calls.heartbeat, {
+  const heartbeats = exposeApi(controller, calls.heartbeat, {
     decode: heartbeat.decodeBrokerHeartbeatRequest,
     encode: heartbeat.encodeBrokerHeartbeatResponse,
   });
@@ -56,19 +56,19 @@ export function brokerLifecycleApis(
         return heartbeats.handle(request, context);
       },
     },
-    serve(controller, calls.registerBroker, {
+    exposeApi(controller, calls.registerBroker, {
       decode: registration.decodeBrokerRegistrationRequest,
       encode: registration.encodeBrokerRegistrationResponse,
     }),
-    serve(controller, calls.alterPartition, {
+    exposeApi(controller, calls.alterPartition, {
       decode: partition.decodeAlterPartitionRequest,
       encode: partition.encodeAlterPartitionResponse,
     }),
-    serve(controller, calls.assignReplicasToDirs, {
+    exposeApi(controller, calls.assignReplicasToDirs, {
       decode: directories.decodeAssignReplicasToDirsRequest,
       encode: directories.encodeAssignReplicasToDirsResponse,
     }),
-    serve(controller, calls.allocateProducerIds, {
+    exposeApi(controller, calls.allocateProducerIds, {
       decode: producerIds.decodeAllocateProducerIdsRequest,
       encode: producerIds.encodeAllocateProducerIdsResponse,
     }),
@@ -78,51 +78,51 @@ export function brokerLifecycleApis(
 /** Returns the APIs that brokers forward, and that tools call with --bootstrap-controller. */
 export function forwardedApis(controller: Controller): readonly AnyApi[] {
   return [
-    serve(controller, calls.createTopics, {
+    exposeApi(controller, calls.createTopics, {
       decode: newTopics.decodeCreateTopicsRequest,
       encode: newTopics.encodeCreateTopicsResponse,
     }),
-    serve(controller, calls.deleteTopics, {
+    exposeApi(controller, calls.deleteTopics, {
       decode: deletion.decodeDeleteTopicsRequest,
       encode: deletion.encodeDeleteTopicsResponse,
     }),
-    serve(controller, calls.createPartitions, {
+    exposeApi(controller, calls.createPartitions, {
       decode: newPartitions.decodeCreatePartitionsRequest,
       encode: newPartitions.encodeCreatePartitionsResponse,
     }),
-    serve(controller, calls.alterConfigs, {
+    exposeApi(controller, calls.alterConfigs, {
       decode: configs.decodeAlterConfigsRequest,
       encode: configs.encodeAlterConfigsResponse,
     }),
-    serve(controller, calls.incrementalAlterConfigs, {
+    exposeApi(controller, calls.incrementalAlterConfigs, {
       decode: incremental.decodeIncrementalAlterConfigsRequest,
       encode: incremental.encodeIncrementalAlterConfigsResponse,
     }),
-    serve(controller, calls.createAcls, {
+    exposeApi(controller, calls.createAcls, {
       decode: newAcls.decodeCreateAclsRequest,
       encode: newAcls.encodeCreateAclsResponse,
     }),
-    serve(controller, calls.deleteAcls, {
+    exposeApi(controller, calls.deleteAcls, {
       decode: aclDeletion.decodeDeleteAclsRequest,
       encode: aclDeletion.encodeDeleteAclsResponse,
     }),
-    serve(controller, calls.alterClientQuotas, {
+    exposeApi(controller, calls.alterClientQuotas, {
       decode: quotas.decodeAlterClientQuotasRequest,
       encode: quotas.encodeAlterClientQuotasResponse,
     }),
-    serve(controller, calls.alterUserScramCredentials, {
+    exposeApi(controller, calls.alterUserScramCredentials, {
       decode: decodeScramChanges,
       encode: scram.encodeAlterUserScramCredentialsResponse,
     }),
-    serve(controller, calls.electLeaders, {
+    exposeApi(controller, calls.electLeaders, {
       decode: elections.decodeElectLeadersRequest,
       encode: encodeElections,
     }),
-    serve(controller, calls.alterPartitionReassignments, {
+    exposeApi(controller, calls.alterPartitionReassignments, {
       decode: moves.decodeAlterPartitionReassignmentsRequest,
       encode: moves.encodeAlterPartitionReassignmentsResponse,
     }),
-    serve(controller, calls.listPartitionReassignments, {
+    exposeApi(controller, calls.listPartitionReassignments, {
       decode: reassignments.decodeListPartitionReassignmentsRequest,
       encode: reassignments.encodeListPartitionReassignmentsResponse,
     }),
@@ -133,27 +133,27 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
 /** Returns the APIs that manage the cluster's features, voters and brokers. */
 function membershipApis(controller: Controller): AnyApi[] {
   return [
-    serve(controller, calls.updateFeatures, {
+    exposeApi(controller, calls.updateFeatures, {
       decode: features.decodeUpdateFeaturesRequest,
       encode: features.encodeUpdateFeaturesResponse,
     }),
-    serve(controller, calls.addRaftVoter, {
+    exposeApi(controller, calls.addRaftVoter, {
       decode: voterAddition.decodeAddRaftVoterRequest,
       encode: voterAddition.encodeAddRaftVoterResponse,
     }),
-    serve(controller, calls.removeRaftVoter, {
+    exposeApi(controller, calls.removeRaftVoter, {
       decode: voterRemoval.decodeRemoveRaftVoterRequest,
       encode: voterRemoval.encodeRemoveRaftVoterResponse,
     }),
-    serve(controller, calls.unregisterBroker, {
+    exposeApi(controller, calls.unregisterBroker, {
       decode: unregistration.decodeUnregisterBrokerRequest,
       encode: unregistration.encodeUnregisterBrokerResponse,
     }),
-    serve(controller, calls.unregisterController, {
+    exposeApi(controller, calls.unregisterController, {
       decode: controllerRemoval.decodeUnregisterControllerRequest,
       encode: controllerRemoval.encodeUnregisterControllerResponse,
     }),
-    serve(controller, calls.describeQuorum, {
+    exposeApi(controller, calls.describeQuorum, {
       decode: quorum.decodeDescribeQuorumRequest,
       encode: encodeQuorum,
     }),
@@ -161,10 +161,10 @@ function membershipApis(controller: Controller): AnyApi[] {
 }
 
 /** Exposes an entry of the controller's API table on its listener. */
-function serve<Request, Response>(
+function exposeApi<Request, Response>(
   { controller }: Controller,
   call: ApiCall<Request, Response>,
-  codecs: ServedCodecs<Request, Response>,
+  codecs: ServerCodecs<Request, Response>,
 ): Api<Request, Response> {
   const { api } = call;
   return {
@@ -172,11 +172,11 @@ function serve<Request, Response>(
     name: api.name,
     minVersion: api.minVersion,
     maxVersion: api.maxStableVersion,
-    needs: controllerApiOf(call).needs,
+    requiredAcls: controllerApiOf(call).requiredAcls,
     ...codecs,
     handle: (request, context) => controller.request(call, request, context),
-    failed: (request, error, errorMessage) =>
-      controllerApiOf(call).notCommitted(request, {
+    errorResponse: (request, error, errorMessage) =>
+      controllerApiOf(call).errorResponse(request, {
         errorCode: codeOf(error),
         errorMessage: errorMessage ?? "",
       }),

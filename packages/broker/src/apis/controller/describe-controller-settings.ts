@@ -1,7 +1,7 @@
 // DescribeConfigs on a controller's listener, api key 32, versions 1-4.
 import { describeControllerSettings } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { AnyApi } from "../api.ts";
 import { describeConfigsUsing } from "../describe-configs.ts";
 import type { ApiController } from "./api-controller.ts";
@@ -20,7 +20,7 @@ export function describeControllerSettingsApi(
               "A Naru controller describes only its own settings. Send this request to a broker.",
           },
     ),
-    gaps: ["Only the controller's own settings that a restore carries over."],
-    needs: [onCluster("CLUSTER_ACTION")],
+    limitations: ["Only the controller's own settings that a restore carries over."],
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
   };
 }

@@ -6,11 +6,11 @@ import {
   type DescribeClusterRequest,
   type DescribeClusterResponseDraft,
 } from "@naru/protocol/messages/describe-cluster";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { Api } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
-const CONTROLLERS = 2;
+const CONTROLLER_ENDPOINT_TYPE = 2;
 
 export function describeControllersApi({
   clusterId,
@@ -24,7 +24,7 @@ export function describeControllersApi({
     throttleTimeMs: 0,
     errorCode,
     errorMessage,
-    endpointType: CONTROLLERS,
+    endpointType: CONTROLLER_ENDPOINT_TYPE,
     clusterId,
     controllerId: nodeId,
     brokers: errorCode === 0 ? [{ brokerId: nodeId, ...endpoint, rack: null }] : [],
@@ -35,16 +35,16 @@ export function describeControllersApi({
     name: "DescribeCluster",
     minVersion: 0,
     maxVersion: 2,
-    needs: [onCluster("ALTER")],
+    requiredAcls: [onCluster("ALTER")],
     decode: decodeDescribeClusterRequest,
     handle: ({ endpointType }) =>
-      endpointType === CONTROLLERS
+      endpointType === CONTROLLER_ENDPOINT_TYPE
         ? respond(0, null)
         : respond(
             codeOf("MISMATCHED_ENDPOINT_TYPE"),
             "The request was sent to an endpoint of type CONTROLLER, but we wanted an endpoint of type BROKER",
           ),
     encode: encodeDescribeClusterResponse,
-    failed: (_request, error, message) => respond(codeOf(error), message),
+    errorResponse: (_request, error, message) => respond(codeOf(error), message),
   };
 }

@@ -18,7 +18,7 @@ import {
   type ClientAddress,
 } from "../../security/added-loopback.ts";
 import { addressText, javaAddress } from "../../security/addresses.ts";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -39,11 +39,11 @@ export function envelopeApi(
     name: "Envelope",
     minVersion: 0,
     maxVersion: 0,
-    needs: [onCluster("CLUSTER_ACTION")],
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
     decode: decodeEnvelopeRequest,
     handle: (request, context) => handleEnvelope(request, context, dispatch),
     encode: encodeEnvelopeResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 

@@ -12,7 +12,7 @@ import {
 } from "@naru/protocol/messages/fetch";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { DeferredResponse } from "../../network/deferred-response.ts";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -22,7 +22,7 @@ const MAX_BYTES = 8_388_608;
 
 export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, FetchResponseDraft> {
   let hasWarned = false;
-  const otherCluster = (): FetchResponseDraft => {
+  const rejectOtherCluster = (): FetchResponseDraft => {
     if (!hasWarned) {
       controller.logger.warn(
         `A broker of another cluster was rejected; this is cluster ${controller.clusterId}. If this controller has ` +
@@ -38,14 +38,14 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
     name: "Fetch",
     minVersion: 12,
     maxVersion: 18,
-    needs: [onCluster("CLUSTER_ACTION")],
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
     decode: decodeFetchRequest,
     handle: (request, context) =>
       (request.clusterId ?? controller.clusterId) === controller.clusterId
         ? handleFetch(request, context, controller)
-        : otherCluster(),
+        : rejectOtherCluster(),
     encode: encodeFetchResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 
@@ -70,14 +70,14 @@ function handleFetch(
   if (!mustWait || request.maxWaitMs <= 0) return respond();
 
   const deferredResponse = new DeferredResponse<FetchResponseDraft>();
-  const end = (): void => {
+  const completeFetch = (): void => {
     timer.cancel();
-    stop();
+    unsubscribe();
     deferredResponse.resolve(respond());
   };
-  const timer = clock.schedule(Math.min(request.maxWaitMs, WAIT_MS_MAX), end);
-  const stop = metadataLog.onNextAppend(end);
-  context.onClosed(end);
+  const timer = clock.schedule(Math.min(request.maxWaitMs, WAIT_MS_MAX), completeFetch);
+  const unsubscribe = metadataLog.onNextAppend(completeFetch);
+  context.onClosed(completeFetch);
 
   return deferredResponse;
 }

@@ -6,7 +6,7 @@ import {
   type FetchSnapshotRequest,
   type FetchSnapshotResponseDraft,
 } from "@naru/protocol/messages/fetch-snapshot";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { Api } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -20,11 +20,11 @@ export function fetchSnapshotApi(
     name: "FetchSnapshot",
     minVersion: 0,
     maxVersion: 1,
-    needs: [onCluster("CLUSTER_ACTION")],
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
     decode: decodeFetchSnapshotRequest,
     handle: (request) => handleFetchSnapshot(request, controller),
     encode: encodeFetchSnapshotResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 

@@ -13,7 +13,7 @@ import type {
 } from "../../coordinator/group/share/operation-effect.ts";
 import { UNSET } from "../../coordinator/share/share-shard-state.ts";
 import { authorizationErrors, isAuthorized } from "../../security/access.ts";
-import { inHandler, onGroup } from "../../security/needs.ts";
+import { checkedInHandler, onGroup } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api, RequestContext } from "../api.ts";
 import { runGroupRequest } from "../group-request.ts";
@@ -38,16 +38,18 @@ export function alterShareGroupOffsetsApi(
     name: "AlterShareGroupOffsets",
     minVersion: 0,
     maxVersion: 0,
-    needs: [onGroup("READ"), inHandler("READ", "TOPIC")],
+    requiredAcls: [onGroup("READ"), checkedInHandler("READ", "TOPIC")],
     decode: decodeAlterShareGroupOffsetsRequest,
     handle: async (request, caller) => {
       if (request.groupId === "")
         return errorResponse({ error: "INVALID_GROUP_ID", message: null });
-      const disabled = await feature.enable();
-      return disabled === undefined ? alter(broker, request, caller) : errorResponse(disabled);
+      const featureError = await feature.enable();
+      return featureError === undefined
+        ? alter(broker, request, caller)
+        : errorResponse(featureError);
     },
     encode: encodeAlterShareGroupOffsetsResponse,
-    failed: (_request, error, message) => errorResponse({ error, message }),
+    errorResponse: (_request, error, message) => errorResponse({ error, message }),
   };
 }
 
@@ -61,14 +63,14 @@ async function alter(broker: Broker, request: Request, caller: RequestContext): 
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => alterShareOffsets(context, { groupId, partitions }, to),
     onlyWrites: true,
-    failed: (error) => ({ error, message: null }),
+    errorResponse: (error) => ({ error, message: null }),
   });
   if ("error" in outcome) return errorResponse(outcome);
 
   const altered = outcome.filter(({ error }) => error === "NONE");
   if (altered.length > 0) {
     const after = Object.fromEntries(altered.map((each) => [nameOf(each), each.startOffset]));
-    caller.guard.changed(caller, [{ what: "offsets", name: groupId, before: null, after }]);
+    caller.guard.auditChanges(caller, [{ what: "offsets", name: groupId, before: null, after }]);
   }
 
   const results = new Map(outcome.map((result) => [nameOf(result), result]));

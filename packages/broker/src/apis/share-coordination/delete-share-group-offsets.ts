@@ -10,7 +10,7 @@ import { groupBy } from "@naru/runtime";
 import { deleteShareOffsets } from "../../coordinator/group/share/share-offsets.ts";
 import type { OperationOutcome } from "../../coordinator/group/share/operation-effect.ts";
 import { authorizationErrors, isAuthorized } from "../../security/access.ts";
-import { inHandler, onGroup } from "../../security/needs.ts";
+import { checkedInHandler, onGroup } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api, RequestContext } from "../api.ts";
 import { runGroupRequest } from "../group-request.ts";
@@ -34,7 +34,7 @@ export function deleteShareGroupOffsetsApi(
     name: "DeleteShareGroupOffsets",
     minVersion: 0,
     maxVersion: 0,
-    needs: [onGroup("DELETE"), inHandler("READ", "TOPIC")],
+    requiredAcls: [onGroup("DELETE"), checkedInHandler("READ", "TOPIC")],
     decode: decodeDeleteShareGroupOffsetsRequest,
     handle: (request, caller) => {
       if (!feature.isAvailable) return errorResponse(shareGroupsDisabled);
@@ -43,7 +43,7 @@ export function deleteShareGroupOffsetsApi(
       return deleteOffsets(broker, request, caller);
     },
     encode: encodeDeleteShareGroupOffsetsResponse,
-    failed: (_request, error, message) => errorResponse({ error, message }),
+    errorResponse: (_request, error, message) => errorResponse({ error, message }),
   };
 }
 
@@ -66,7 +66,7 @@ async function deleteOffsets(
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => deleteShareOffsets(context, { groupId, topicIds }, to),
     onlyWrites: true,
-    failed: (error) => ({ error, message: null }),
+    errorResponse: (error) => ({ error, message: null }),
   });
   if ("error" in outcome) return errorResponse(outcome);
 
@@ -79,7 +79,7 @@ async function deleteOffsets(
 
   const before = responses.filter(({ errorCode }) => errorCode === 0).map((each) => each.topicName);
   if (before.length > 0)
-    caller.guard.changed(caller, [{ what: "offsets", name: groupId, before, after: null }]);
+    caller.guard.auditChanges(caller, [{ what: "offsets", name: groupId, before, after: null }]);
   return { throttleTimeMs: 0, errorCode: 0, responses };
 }
 

@@ -15,7 +15,7 @@ import type {
 } from "../../coordinator/share/share-state-persister.ts";
 import { SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
 import { authorizationErrors, isAuthorized, type Caller } from "../../security/access.ts";
-import { inHandler } from "../../security/needs.ts";
+import { checkedInHandler } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
 import { runGroupRequest } from "../group-request.ts";
@@ -44,16 +44,16 @@ export function describeShareGroupOffsetsApi(
     name: "DescribeShareGroupOffsets",
     minVersion: 0,
     maxVersion: 1,
-    needs: [inHandler("DESCRIBE", "GROUP"), inHandler("DESCRIBE", "TOPIC")],
+    requiredAcls: [checkedInHandler("DESCRIBE", "GROUP"), checkedInHandler("DESCRIBE", "TOPIC")],
     decode: decodeDescribeShareGroupOffsetsRequest,
     handle: async (request, caller) => {
       if (!feature.isAvailable)
-        return failed(request, shareGroupsDisabled.error, shareGroupsDisabled.message);
+        return errorResponse(request, shareGroupsDisabled.error, shareGroupsDisabled.message);
       const groups = request.groups.map((group) => describeGroup(broker, group, caller));
       return { throttleTimeMs: 0, groups: await Promise.all(groups) };
     },
     encode: encodeDescribeShareGroupOffsetsResponse,
-    failed,
+    errorResponse,
   };
 }
 
@@ -73,7 +73,7 @@ async function describeGroup(
     (await runGroupRequest<readonly Query[] | ErrorName>(broker, groupId, {
       run: ({ state, step }, to) =>
         step.reply(to, initializedPartitions(state, groupId).filter(isVisible)),
-      failed: (error) => error,
+      errorResponse: (error) => error,
     }));
   if (typeof queries === "string") return failedGroup(groupId, queries);
 
@@ -129,7 +129,7 @@ function failedGroup(groupId: string, error: ErrorName, message: string | null =
   return { groupId, topics: [], ...errorFields({ error, message }) };
 }
 
-function failed(request: Request, error: ErrorName, message: string | null): Response {
+function errorResponse(request: Request, error: ErrorName, message: string | null): Response {
   const groups = request.groups.map(({ groupId }) => failedGroup(groupId, error, message));
   return { throttleTimeMs: 0, groups };
 }

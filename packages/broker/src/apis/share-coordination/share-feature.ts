@@ -44,7 +44,7 @@ export class ShareFeature {
   async #requestUpgrade(): Promise<ApiError | undefined> {
     const { controller, logger } = this.#broker;
     const featureUpdates = [{ feature: SHARE_VERSION, maxVersionLevel: 1 }];
-    const failed = "Share groups could not be enabled";
+    const errorPrefix = "Share groups could not be enabled";
 
     try {
       const response = await controller.request(controllerCalls.updateFeatures, {
@@ -57,12 +57,12 @@ export class ShareFeature {
         return undefined;
       }
 
-      const isFinal =
+      const isFatal =
         error === "INVALID_UPDATE_VERSION" || error === "CLUSTER_AUTHORIZATION_FAILED";
-      const message = `${failed}: ${response.errorMessage ?? error}`;
-      return { error: isFinal ? "UNSUPPORTED_VERSION" : "COORDINATOR_NOT_AVAILABLE", message };
+      const message = `${errorPrefix}: ${response.errorMessage ?? error}`;
+      return { error: isFatal ? "UNSUPPORTED_VERSION" : "COORDINATOR_NOT_AVAILABLE", message };
     } catch (error) {
-      return { error: "COORDINATOR_NOT_AVAILABLE", message: `${failed}: ${String(error)}` };
+      return { error: "COORDINATOR_NOT_AVAILABLE", message: `${errorPrefix}: ${String(error)}` };
     }
   }
 }

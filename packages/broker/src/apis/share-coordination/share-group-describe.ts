@@ -8,10 +8,10 @@ import {
 } from "@naru/protocol/messages/share-group-describe";
 import {
   describeShareGroup,
-  undescribedShareGroup,
+  shareGroupErrorResult,
 } from "../../coordinator/group/share/describe-share-group.ts";
 import { isAuthorized, type Caller } from "../../security/access.ts";
-import { inHandler } from "../../security/needs.ts";
+import { checkedInHandler } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
 import { authorizedOperations } from "../authorized-operations.ts";
@@ -30,15 +30,15 @@ export function shareGroupDescribeApi(
     name: "ShareGroupDescribe",
     minVersion: 1,
     maxVersion: 1,
-    needs: [
-      inHandler("DESCRIBE", "GROUP"),
-      inHandler("DESCRIBE", "TOPIC", "for every topic assigned to a member"),
+    requiredAcls: [
+      checkedInHandler("DESCRIBE", "GROUP"),
+      checkedInHandler("DESCRIBE", "TOPIC", "for every topic assigned to a member"),
     ],
     decode: decodeShareGroupDescribeRequest,
     handle: async ({ groupIds, includeAuthorizedOperations }, caller) => {
       const groups = groupIds.map(async (groupId) => {
         if (!feature.isAvailable)
-          return undescribedShareGroup(
+          return shareGroupErrorResult(
             groupId,
             shareGroupsDisabled.error,
             shareGroupsDisabled.message,
@@ -54,9 +54,9 @@ export function shareGroupDescribeApi(
       return { throttleTimeMs: 0, groups: await Promise.all(groups) };
     },
     encode: encodeShareGroupDescribeResponse,
-    failed: ({ groupIds }, error) => ({
+    errorResponse: ({ groupIds }, error) => ({
       throttleTimeMs: 0,
-      groups: groupIds.map((groupId) => undescribedShareGroup(groupId, error)),
+      groups: groupIds.map((groupId) => shareGroupErrorResult(groupId, error)),
     }),
   };
 }
@@ -66,20 +66,20 @@ async function describeOne(
   groupId: string,
   caller: Caller,
 ): Promise<DescribedGroup> {
-  const failed = undescribedShareGroup.bind(undefined, groupId);
+  const errorResult = shareGroupErrorResult.bind(undefined, groupId);
   if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
-    return failed("GROUP_AUTHORIZATION_FAILED");
-  if (groupId === "") return failed("INVALID_GROUP_ID");
+    return errorResult("GROUP_AUTHORIZATION_FAILED");
+  if (groupId === "") return errorResult("INVALID_GROUP_ID");
 
   const group = await runGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeShareGroup(state, groupId)),
-    failed,
+    errorResponse: errorResult,
   });
 
   const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
   if (topics.every(({ topicName }) => isAuthorized(caller, "DESCRIBE", "TOPIC", topicName)))
     return group;
-  return failed(
+  return errorResult(
     "TOPIC_AUTHORIZATION_FAILED",
     "The group has described topic(s) that the client is not authorized to describe.",
   );

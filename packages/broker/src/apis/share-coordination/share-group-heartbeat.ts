@@ -7,13 +7,13 @@ import {
   type ShareGroupHeartbeatResponseDraft as Response,
 } from "@naru/protocol/messages/share-group-heartbeat";
 import { JOIN_EPOCH } from "../../coordinator/group/consumer/consumer-member.ts";
-import { isAboutMembers } from "../../coordinator/group/group-step.ts";
+import { isMembershipRecord } from "../../coordinator/group/group-step.ts";
 import { isMemberAhead } from "../../coordinator/group/member-ahead.ts";
 import { failedHeartbeat } from "../../coordinator/group/requests/consumer-group-heartbeat.ts";
 import { shareHeartbeatProblem } from "../../coordinator/group/share/check-share-heartbeat.ts";
 import { shareGroupHeartbeat } from "../../coordinator/group/share/share-heartbeat.ts";
 import { isAuthorized } from "../../security/access.ts";
-import { inHandler, onGroup } from "../../security/needs.ts";
+import { checkedInHandler, onGroup } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
 import { sendMemberRequest } from "../group-request.ts";
@@ -29,7 +29,10 @@ export function shareGroupHeartbeatApi(
     name: "ShareGroupHeartbeat",
     minVersion: 1,
     maxVersion: 1,
-    needs: [onGroup("READ"), inHandler("DESCRIBE", "TOPIC", "for every subscribed topic")],
+    requiredAcls: [
+      onGroup("READ"),
+      checkedInHandler("DESCRIBE", "TOPIC", "for every subscribed topic"),
+    ],
     decode: decodeShareGroupHeartbeatRequest,
     handle: async (request, caller) => {
       const { groupId, memberId, memberEpoch, subscribedTopicNames } = request;
@@ -44,8 +47,8 @@ export function shareGroupHeartbeatApi(
       const problem = shareHeartbeatProblem(request);
       if (problem !== undefined) return errorResponse("INVALID_REQUEST", problem);
 
-      const disabled = await feature.enable();
-      if (disabled !== undefined) return failedHeartbeat(disabled);
+      const featureError = await feature.enable();
+      if (featureError !== undefined) return failedHeartbeat(featureError);
 
       const call = {
         request,
@@ -55,13 +58,13 @@ export function shareGroupHeartbeatApi(
       const member = { groupId, memberId, isJoin: memberEpoch === JOIN_EPOCH, connection: caller };
       return sendMemberRequest<Response>(broker, member, {
         run: (context, to) => shareGroupHeartbeat(context, call, to),
-        dependsOn: (record) => isAboutMembers(record, groupId),
+        dependsOn: (record) => isMembershipRecord(record, groupId),
         isAhead: (state) => isMemberAhead(state, groupId, memberEpoch),
-        failed: errorResponse,
+        errorResponse,
       });
     },
     encode: encodeShareGroupHeartbeatResponse,
-    failed: (_request, error) => errorResponse(error),
+    errorResponse: (_request, error) => errorResponse(error),
   };
 }
 

@@ -36,7 +36,7 @@ import type {
   ShareStateSummary,
   StoredShareState,
 } from "../../coordinator/share/share-state-persister.ts";
-import { onCluster } from "../../security/needs.ts";
+import { onCluster } from "../../security/required-acls.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { AnyApi, Api } from "../api.ts";
 
@@ -123,7 +123,7 @@ function shareStateApi<Fields, Value>(
   return {
     ...api,
     minVersion: 0,
-    needs: [onCluster("CLUSTER_ACTION")],
+    requiredAcls: [onCluster("CLUSTER_ACTION")],
     pipelined: true,
     handle: async ({ groupId, topics }) => {
       const results = topics.map(async ({ topicId, partitions }) => ({
@@ -134,7 +134,7 @@ function shareStateApi<Fields, Value>(
       }));
       return { results: await Promise.all(results) };
     },
-    failed: ({ topics }, error, message) => ({
+    errorResponse: ({ topics }, error, message) => ({
       results: topics.map(({ topicId, partitions }) => ({
         topicId,
         partitions: partitions.map(({ partition }) => failure(partition, error, message)),

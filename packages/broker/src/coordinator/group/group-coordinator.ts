@@ -4,7 +4,7 @@ import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
 import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
-import { topicsChanged } from "./consumer/group-epoch.ts";
+import { markMetadataStale } from "./consumer/group-epoch.ts";
 import { GroupMachine } from "./group-machine.ts";
 import type { GroupShardOptions, GroupShardState } from "./group-shard-state.ts";
 import type { GroupRecord } from "./group-step.ts";
@@ -55,7 +55,7 @@ export class GroupCoordinator {
       logger,
       partitionCount: () => options.partitionCount(),
       newMachine: () => new GroupMachine(options),
-      perform: (operation, shard) => void perform(options, operation, shard),
+      performEffect: (operation, shard) => void perform(options, operation, shard),
     });
 
     // A restarted process can join before the connection of its predecessor has closed.
@@ -65,7 +65,7 @@ export class GroupCoordinator {
   }
 
   /** Runs a member's request, and records its connection. A join removes disconnected members. */
-  runTracked<Response>(member: RequestingMember, request: GroupRequest<Response>): void {
+  runMemberRequest<Response>(member: RequestingMember, request: GroupRequest<Response>): void {
     const { groupId, memberId, isJoin, connection } = member;
     if (isJoin) this.#removeDisconnected(groupId, memberId);
 
@@ -93,7 +93,7 @@ export class GroupCoordinator {
           removeDynamicMembers(context, group, memberIdsOf(group).filter(isDisconnected));
         context.step.reply(to, undefined);
       },
-      failed: () => {},
+      errorResponse: () => {},
       done: () => {},
     });
   }
@@ -106,13 +106,13 @@ export class GroupCoordinator {
   }
 
   /** Notifies groups that topics were created, deleted or expanded, so that they can reassign. */
-  topicsChanged(topics: ReadonlySet<string>): void {
+  onTopicsChanged(topics: ReadonlySet<string>): void {
     if (topics.size === 0) return;
-    for (const state of this.shards.states()) topicsChanged(state, topics);
+    for (const state of this.shards.states()) markMetadataStale(state, topics);
   }
 
   /** Deletes the committed offsets and the share group state of deleted topics. */
-  topicsDeleted(topics: ReadonlySet<string>): void {
+  onTopicsDeleted(topics: ReadonlySet<string>): void {
     this.shards.changeAll((context) => {
       deleteOffsetsOfTopics(context, topics);
       for (const group of context.state.groups.values()) {
@@ -134,7 +134,7 @@ async function perform(
       completeOperation(context, operation, results);
       context.step.reply(to, undefined);
     },
-    failed: () => {},
+    errorResponse: () => {},
     done: () => {},
   });
 }

@@ -6,8 +6,8 @@ import {
 } from "@naru/protocol/messages/group-records";
 import type { CoordinatorMachine, RecordPosition } from "../runtime/coordinator-machine.ts";
 import { replayClassicGroup } from "./classic/classic-group-record.ts";
-import { resumeClassicGroup, classicTimerExpired } from "./classic/classic-timers.ts";
-import { consumerTimerExpired, resumeConsumerGroup } from "./consumer/consumer-timers.ts";
+import { resumeClassicGroup, onClassicTimer } from "./classic/classic-timers.ts";
+import { onConsumerTimer, resumeConsumerGroup } from "./consumer/consumer-timers.ts";
 import {
   isConsumerGroupRecord,
   removesConsumerGroup,
@@ -19,7 +19,7 @@ import type { GroupRecord, GroupStep } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
 import { armExpiry, expireOffsets } from "./offsets/expire-offsets.ts";
 import { isShareGroupRecord, replayShareGroup } from "./share/replay-share-group.ts";
-import { resumeShareGroup, shareTimerExpired } from "./share/share-heartbeat.ts";
+import { resumeShareGroup, onShareTimer } from "./share/share-heartbeat.ts";
 import type { StateOperation } from "./share/operation-effect.ts";
 
 /**
@@ -77,12 +77,12 @@ export class GroupMachine implements CoordinatorMachine<
       case "LegacyOffsetCommit":
         state.offsets.replay(record.key, record.value);
         // An offset commit for an unknown group implicitly creates an empty classic group.
-        if (record.value !== null) state.groupOf(record.key.group);
+        if (record.value !== null) state.getOrCreateGroup(record.key.group);
         break;
       case "GroupMetadata":
         if (record.value === null) state.groups.delete(record.key.group);
         else {
-          const group = state.classicGroupOf(record.key.group);
+          const group = state.getOrCreateClassicGroup(record.key.group);
           replayClassicGroup(group, record.value);
           group.isDowngraded = group.groupId === removedGroupId;
         }
@@ -96,27 +96,28 @@ export class GroupMachine implements CoordinatorMachine<
     // Only offset commits can be transactional.
     if (record.type !== "OffsetCommit" || record.value === null) return;
     this.state.offsets.replayPending(producerId, record.key, record.value);
-    this.state.groupOf(record.key.group);
+    this.state.getOrCreateGroup(record.key.group);
   }
 
   replayTransactionEnd(producerId: number, outcome: "COMMIT" | "ABORT"): void {
     const { state } = this;
-    for (const groupId of state.offsets.endTransaction(producerId, outcome)) state.groupOf(groupId);
+    for (const groupId of state.offsets.endTransaction(producerId, outcome))
+      state.getOrCreateGroup(groupId);
   }
 
-  check(record: GroupRecord): void {
+  assertInvariants(record: GroupRecord): void {
     const { groups } = this.state;
     if (isConsumerGroupRecord(record)) {
       const group = groups.get(record.key.groupId);
       const memberId = "memberId" in record.key ? record.key.memberId : undefined;
-      if (group?.type === "consumer") group.check(memberId);
+      if (group?.type === "consumer") group.assertInvariants(memberId);
     } else if (record.type === "GroupMetadata") {
       const group = groups.get(record.key.group);
-      if (group?.type === "classic") group.check();
+      if (group?.type === "classic") group.assertInvariants();
     }
   }
 
-  loaded(step: GroupStep): void {
+  onLoaded(step: GroupStep): void {
     const context = { state: this.state, step };
     for (const group of this.state.groups.values()) {
       if (group.type === "classic") resumeClassicGroup(context, group);
@@ -126,13 +127,13 @@ export class GroupMachine implements CoordinatorMachine<
     armExpiry(context);
   }
 
-  expired(timer: GroupTimer, step: GroupStep): void {
+  onTimer(timer: GroupTimer, step: GroupStep): void {
     const context = { state: this.state, step };
     if (timer.kind === "expire-offsets") return expireOffsets(context, timer.remaining);
     const group = this.state.groups.get(timer.groupId);
-    if (group?.type === "classic") classicTimerExpired(context, group, timer);
-    else if (group?.type === "consumer") consumerTimerExpired(context, group, timer);
-    else if (group?.type === "share") shareTimerExpired(context, group, timer);
+    if (group?.type === "classic") onClassicTimer(context, group, timer);
+    else if (group?.type === "consumer") onConsumerTimer(context, group, timer);
+    else if (group?.type === "share") onShareTimer(context, group, timer);
   }
 
   #replayConsumerGroup(record: ConsumerGroupRecord, timestamp: number): void {
@@ -145,7 +146,7 @@ export class GroupMachine implements CoordinatorMachine<
       if (removesConsumerGroup(record)) state.groups.delete(groupId);
     } else if (record.value !== null) {
       // An empty classic group, or one that only has offsets, is replaced by the consumer group.
-      replayConsumerGroup(state.consumerGroupOf(groupId), record, timestamp);
+      replayConsumerGroup(state.getOrCreateConsumerGroup(groupId), record, timestamp);
     }
   }
 }

@@ -62,12 +62,12 @@ export class GroupShardState {
   }
 
   /** Returns the group with this id, of any type. Creates a classic group if there is none. */
-  groupOf(groupId: string): Group {
-    return this.groups.get(groupId) ?? this.classicGroupOf(groupId);
+  getOrCreateGroup(groupId: string): Group {
+    return this.groups.get(groupId) ?? this.getOrCreateClassicGroup(groupId);
   }
 
   /** Returns the consumer group with this id, and creates an empty one if there is none. */
-  consumerGroupOf(groupId: string): ConsumerGroup {
+  getOrCreateConsumerGroup(groupId: string): ConsumerGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "consumer") return group;
     const consumer = new ConsumerGroup(groupId);
@@ -76,7 +76,7 @@ export class GroupShardState {
   }
 
   /** Returns the share group with this id, and creates an empty one if there is none. */
-  shareGroupOf(groupId: string): ShareGroup {
+  getOrCreateShareGroup(groupId: string): ShareGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "share") return group;
     const share = new ShareGroup(groupId);
@@ -85,7 +85,7 @@ export class GroupShardState {
   }
 
   /** Returns the classic group with this id, and creates an empty one if there is none. */
-  classicGroupOf(groupId: string): ClassicGroup {
+  getOrCreateClassicGroup(groupId: string): ClassicGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "classic") return group;
     const classic = new ClassicGroup(groupId);

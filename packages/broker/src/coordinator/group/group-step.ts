@@ -18,7 +18,7 @@ export interface GroupContext {
 }
 
 /** Returns whether a record concerns this group's membership. Heartbeats depend only on those. */
-export function isAboutMembers({ type, key }: GroupRecord, groupId: string): boolean {
+export function isMembershipRecord({ type, key }: GroupRecord, groupId: string): boolean {
   if (type === "OffsetCommit" || type === "LegacyOffsetCommit") return false;
   return ("group" in key ? key.group : key.groupId) === groupId;
 }

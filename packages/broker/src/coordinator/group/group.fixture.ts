@@ -44,8 +44,8 @@ export class MemoryLog implements CoordinatorLog {
   nextError: ErrorName = "NONE";
 
   load(listener: LoadListener): () => void {
-    for (const batch of this.batches) listener.batches(batch);
-    listener.end();
+    for (const batch of this.batches) listener.onBatches(batch);
+    listener.onEnd();
     return () => {};
   }
 
@@ -137,7 +137,7 @@ export class GroupRig {
 
   submit<Response>(
     run: Request<Response>["run"],
-    how: { failed: (error: ErrorName) => Response; done: (response: Response) => void },
+    how: { errorResponse: (error: ErrorName) => Response; done: (response: Response) => void },
   ): void {
     this.shard.run({ run, ...how });
   }
@@ -163,7 +163,7 @@ export class GroupRig {
     this.submit<JoinGroupResponseDraft>(
       (context, to) =>
         joinGroup(context, { request, apiVersion: options.version ?? 9, ...who, to }),
-      { failed: (error) => failedJoin(options.memberId, error), done },
+      { errorResponse: (error) => failedJoin(options.memberId, error), done },
     );
   }
 
@@ -187,7 +187,7 @@ export class GroupRig {
       ...untagged,
     };
     this.submit<SyncGroupResponseDraft>((context, to) => syncGroup(context, { request, to }), {
-      failed: failedSync,
+      errorResponse: failedSync,
       done,
     });
   }
@@ -203,7 +203,7 @@ export class GroupRig {
   checkReplay(): void {
     const machine = this.#newMachine();
     const replay = new LogReplay(machine);
-    for (const batch of this.log.batches) replay.batches(batch);
+    for (const batch of this.log.batches) replay.replayBatches(batch);
     const replayed = machine.state;
     assert.deepEqual(
       [...replayed.groups.keys()].toSorted(),
@@ -254,7 +254,7 @@ export class GroupRig {
         error: (what) => assert.fail(what),
       },
       newMachine: () => this.#newMachine(),
-      perform: (operation) => this.operations.push(operation),
+      performEffect: (operation) => this.operations.push(operation),
     });
   }
 }

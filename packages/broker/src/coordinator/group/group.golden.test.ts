@@ -101,7 +101,7 @@ class GoldenScript {
       const topics = [{ name: topic, partitions, ...untagged }];
       const request = { groupId: GROUP, topics, ...untagged };
       this.rig.submit((context, to) => deleteOffsets(context, request, to), {
-        failed: failedOffsetDelete,
+        errorResponse: failedOffsetDelete,
         done: (response) => {
           const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
           this.output.push(`delete-offsets <- ${errorByCode(code)}`);
@@ -215,7 +215,7 @@ class GoldenScript {
     this.rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
       {
-        failed: (error) => failedCommit(request, error),
+        errorResponse: (error) => failedCommit(request, error),
         done: (response) => {
           const errors = response.topics.flatMap(({ partitions }) => partitions.map(errorOf));
           this.#onResponse(name, errors.join(", "));
@@ -238,7 +238,7 @@ class GoldenScript {
     this.rig.shard.run<TxnOffsetCommitResponseDraft>({
       transaction: { producerId: Number(producer), producerEpoch: 0, verificationGuard: 0 },
       run: (context, to) => commitTransactionalOffsets(context, { request, apiVersion: 5, to }),
-      failed: (error) => failedTxnOffsetCommit(request, error),
+      errorResponse: (error) => failedTxnOffsetCommit(request, error),
       done: (response) => {
         const errors = response.topics.flatMap(({ partitions }) => partitions.map(errorOf));
         this.#onResponse(`${name} in ${producer}`, errors.join(", "));
@@ -259,7 +259,7 @@ class GoldenScript {
 
   #request(name: string, run: Parameters<typeof this.rig.submit<CodedResponse>>[0]): void {
     this.rig.submit<CodedResponse>(run, {
-      failed: (error) => ({ errorCode: codeOf(error) }),
+      errorResponse: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => {
         const each = response.members?.map((member) => errorOf(member)) ?? [];
         this.#onResponse(name, [errorOf(response), ...each].join(", "));

@@ -168,7 +168,7 @@ class World {
     const { memberId, generationId } = this.#views.get(client)!;
     const request = { groupId: GROUP, memberId, generationId, groupInstanceId: null, ...untagged };
     this.rig.submit<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
-      failed: () => ({ errorCode: 14 }),
+      errorResponse: () => ({ errorCode: 14 }),
       done: (response) => {
         const view = this.#views.get(client)!;
         const isGone = errorOf(response) === "UNKNOWN_MEMBER_ID";
@@ -182,7 +182,7 @@ class World {
     const leavers = [{ memberId, groupInstanceId: null }];
     this.rig.submit<{ errorCode: number }>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
-      { failed: () => ({ errorCode: 14 }), done: () => {} },
+      { errorResponse: () => ({ errorCode: 14 }), done: () => {} },
     );
   }
 
@@ -219,7 +219,7 @@ class World {
     this.rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
       {
-        failed: (error) => failedCommit(request, error),
+        errorResponse: (error) => failedCommit(request, error),
         done: (response) => {
           const wasTaken = response.topics[0]!.partitions[0]!.errorCode === 0;
           assert.ok(isCurrent || !wasTaken, "a stale member's commit is rejected");

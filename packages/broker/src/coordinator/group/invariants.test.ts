@@ -13,7 +13,7 @@ function write(rig: GroupRig, record: GroupRecord): void {
       step.write(record);
       step.reply(to, "written");
     },
-    { failed: (error) => error, done: () => {} },
+    { errorResponse: (error) => error, done: () => {} },
   );
 }
 

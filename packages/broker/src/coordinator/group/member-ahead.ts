@@ -10,6 +10,6 @@ export function isMemberAhead(
   generationIdOrMemberEpoch: number,
 ): boolean {
   const group = groups.get(groupId);
-  const reached = group?.type === "classic" ? group.generationId : (group?.groupEpoch ?? 0);
-  return generationIdOrMemberEpoch > reached;
+  const currentEpoch = group?.type === "classic" ? group.generationId : (group?.groupEpoch ?? 0);
+  return generationIdOrMemberEpoch > currentEpoch;
 }

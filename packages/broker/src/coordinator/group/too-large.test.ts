@@ -52,7 +52,7 @@ describe("data that exceeds the batch size", () => {
     assert.deepEqual(errors, ["NONE", "UNKNOWN_SERVER_ERROR"]);
     assert.match(rig.warnings.join(), /member large of group g is too large/);
     assert.equal(rig.state, state, "the shard was not reloaded");
-    assert.deepEqual([...rig.state.consumerGroupOf("g").members.keys()], ["small"]);
+    assert.deepEqual([...rig.state.getOrCreateConsumerGroup("g").members.keys()], ["small"]);
     rig.checkReplay();
   });
 
@@ -96,7 +96,7 @@ function commitErrors(rig: GroupRig, count: number): string[] {
   rig.submit<OffsetCommitResponseDraft>(
     (context, to) => commitOffsets(context, { request, apiVersion: 9, to }),
     {
-      failed: (error) => failedCommit(request, error),
+      errorResponse: (error) => failedCommit(request, error),
       done: ({ topics }) => {
         for (const { errorCode } of topics[0]!.partitions) errors.add(errorByCode(errorCode ?? 0));
       },

@@ -3,10 +3,10 @@ import type { ErrorName } from "@naru/protocol";
 /** Receives the content of a shard's log, from its start. */
 export interface LoadListener {
   /** Receives complete batches in log order. The bytes are valid only during the call. */
-  batches(bytes: Uint8Array): void;
+  onBatches(bytes: Uint8Array): void;
   /** The whole log has been read. */
-  end(): void;
-  failed(error: unknown): void;
+  onEnd(): void;
+  onError(error: unknown): void;
 }
 
 /**

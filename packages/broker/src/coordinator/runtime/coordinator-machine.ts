@@ -28,8 +28,8 @@ export interface CoordinatorMachine<State, Rec, Timer, Effect = never> {
    * Asserts the invariants of the state that a record changed. Called for each record at the end of
    * an operation. Not called during a load, because another broker may have written those records.
    */
-  check?(record: Rec): void;
+  assertInvariants?(record: Rec): void;
   /** Called after the load. Arms timers and resumes work that the previous leader started. */
-  loaded(step: Step<Rec, Timer, Effect>): void;
-  expired(timer: Timer, step: Step<Rec, Timer, Effect>): void;
+  onLoaded(step: Step<Rec, Timer, Effect>): void;
+  onTimer(timer: Timer, step: Step<Rec, Timer, Effect>): void;
 }

@@ -35,12 +35,12 @@ export class CountMachine implements CoordinatorMachine<Seen, Record, string, st
     this.state.seen.push(`${outcome} of ${producerId}`);
   }
 
-  loaded(step: CountStep): void {
+  onLoaded(step: CountStep): void {
     if (this.state.seen.includes("poison")) throw new Error("cannot resume after a poison record");
-    step.note(`${this.state.seen.length} seen`);
+    step.logInfo(`${this.state.seen.length} seen`);
   }
 
-  expired(timer: string, step: CountStep): void {
+  onTimer(timer: string, step: CountStep): void {
     step.write(timer);
   }
 }
@@ -75,7 +75,7 @@ export class ManualLog implements CoordinatorLog {
   }
 
   finishLoad(): void {
-    for (const batch of this.batches) this.loading?.batches(batch);
-    this.loading?.end();
+    for (const batch of this.batches) this.loading?.onBatches(batch);
+    this.loading?.onEnd();
   }
 }

@@ -14,21 +14,21 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
     this.#machine = machine;
   }
 
-  batches(bytes: Uint8Array): void {
-    for (const batch of batchesIn(bytes)) this.#batch(batch);
+  replayBatches(bytes: Uint8Array): void {
+    for (const batch of batchesIn(bytes)) this.#replayBatch(batch);
   }
 
-  #batch(batch: RecordBatch): void {
+  #replayBatch(batch: RecordBatch): void {
     const reader = new RecordReader(batch);
     while (reader.next()) {
       const { key, value } = reader;
       if (key === null) continue;
-      if (batch.isControl) this.#marker(batch.producerId, key);
-      else this.#record(batch, reader, key, value);
+      if (batch.isControl) this.#replayMarker(batch.producerId, key);
+      else this.#replayRecord(batch, reader, key, value);
     }
   }
 
-  #record(
+  #replayRecord(
     batch: RecordBatch,
     position: RecordPosition,
     key: Uint8Array,
@@ -45,7 +45,7 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
   }
 
   /** Applies an end marker. Its key is an int16 version followed by an int16 type. */
-  #marker(producerId: number, key: Uint8Array): void {
+  #replayMarker(producerId: number, key: Uint8Array): void {
     const outcome = key[MARKER_TYPE_AT] === COMMIT_MARKER ? "COMMIT" : "ABORT";
     this.#machine.replayTransactionEnd(producerId, outcome);
   }

@@ -4,27 +4,27 @@ import type { TimerRequest } from "./step.ts";
 /** A shard's timers, by key. An expired timer passes its event to the callback. */
 export class ShardTimers<Timer> {
   readonly #clock: Clock;
-  readonly #expired: (timer: Timer) => void;
-  readonly #armed = new Map<string, ClockTimer>();
+  readonly #onExpired: (timer: Timer) => void;
+  readonly #timers = new Map<string, ClockTimer>();
 
-  constructor(clock: Clock, expired: (timer: Timer) => void) {
+  constructor(clock: Clock, onExpired: (timer: Timer) => void) {
     this.#clock = clock;
-    this.#expired = expired;
+    this.#onExpired = onExpired;
   }
 
   set({ key, delayMs, event }: TimerRequest<Timer>): void {
-    this.#armed.get(key)?.cancel();
-    this.#armed.delete(key);
+    this.#timers.get(key)?.cancel();
+    this.#timers.delete(key);
     if (event === undefined) return;
     const timer = scheduleExpiry(this.#clock, delayMs, () => {
-      this.#armed.delete(key);
-      this.#expired(event);
+      this.#timers.delete(key);
+      this.#onExpired(event);
     });
-    this.#armed.set(key, timer);
+    this.#timers.set(key, timer);
   }
 
   cancelAll(): void {
-    for (const timer of this.#armed.values()) timer.cancel();
-    this.#armed.clear();
+    for (const timer of this.#timers.values()) timer.cancel();
+    this.#timers.clear();
   }
 }

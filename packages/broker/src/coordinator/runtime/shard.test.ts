@@ -22,7 +22,7 @@ class Rig {
     clock: this.clock,
     logger: silentLogger,
     newMachine: () => new CountMachine(),
-    perform: (effect) => this.responses.push(`effect ${effect}`),
+    performEffect: (effect) => this.responses.push(`effect ${effect}`),
   });
 
   constructor(how: { loaded: boolean } = { loaded: true }) {
@@ -48,7 +48,7 @@ class Rig {
         for (const record of records) step.write(record);
         step.reply(to, `${name}: ${before}`);
       },
-      failed: (error) => `${name}: ${error}`,
+      errorResponse: (error) => `${name}: ${error}`,
       done: (response) => this.responses.push(response),
     });
   }
@@ -63,7 +63,7 @@ class Rig {
   submit(name: string, run: (state: Seen, step: CountStep) => number | string): void {
     this.shard.run<string>({
       run: ({ state, step }, to) => step.reply(to, `${name}: ${run(state, step)}`),
-      failed: (error) => `${name}: ${error}`,
+      errorResponse: (error) => `${name}: ${error}`,
       done: (response) => this.responses.push(response),
     });
   }
@@ -136,7 +136,7 @@ describe("a shard", () => {
   test("fails its pending requests and cancels its timers when it is unloaded", async () => {
     const rig = new Rig();
     rig.submit("armed", (_state, step) => {
-      step.arm("timer", 1_000, "expired");
+      step.armTimer("timer", 1_000, "expired");
       return "armed";
     });
     rig.write("waits", "a");
@@ -152,14 +152,14 @@ describe("a shard", () => {
     const rig = new Rig();
     const arm = (key: string, delayMs: number, event: string): void =>
       rig.submit("arm", (_state, step) => {
-        step.arm(key, delayMs, event);
+        step.armTimer(key, delayMs, event);
         return event;
       });
     arm("a", 1_000, "first");
     arm("a", 3_000, "second");
     arm("b", 2_000, "cancelled");
     rig.submit("cancel", (_state, step) => {
-      step.cancel("b");
+      step.cancelTimer("b");
       return "b";
     });
     await rig.clock.advance(2_999);
@@ -172,7 +172,7 @@ describe("a shard", () => {
     const rig = new Rig({ loaded: false });
     rig.shard.load();
     for (const delayMs of [200, 400, 800]) {
-      rig.log.loading!.failed(new Error("the disk is unavailable."));
+      rig.log.loading!.onError(new Error("the disk is unavailable."));
       assert.equal(rig.shard.state, "failed");
       await rig.clock.advance(delayMs - 1);
       assert.equal(rig.shard.state, "failed");
@@ -320,7 +320,7 @@ describe("the records of a large operation", () => {
   test("are split into several batches if it is marked divisible, and the response waits for the last one", () => {
     const rig = new Rig();
     rig.submit("all", (_state, step) => {
-      step.isDivisible = true;
+      step.canSplitBatch = true;
       for (const letter of "abc") step.write(big(letter));
       return "done";
     });

@@ -24,13 +24,13 @@ import { ShardTimers } from "./shard-timers.ts";
 import { Step, type Reply, type ReplyTo } from "./step.ts";
 
 /** The states of a shard, each with its valid previous states. */
-export const shardStatesEnteredFrom = {
+export const shardPreviousStates = {
   unloaded: ["loading", "active", "failed"],
   loading: ["unloaded", "failed"],
   active: ["loading"],
   failed: ["loading", "active"],
 } as const satisfies Record<string, readonly string[]>;
-export type ShardState = keyof typeof shardStatesEnteredFrom;
+export type ShardState = keyof typeof shardPreviousStates;
 
 /** Exponential backoff before a failed shard reloads its log. */
 const RELOAD_BACKOFF = { initialMs: 100, maxMs: 60_000 };
@@ -45,7 +45,7 @@ export interface ShardContext<State, Step> {
 export interface ShardRequest<State, Rec, Timer, Response, Effect = never> {
   run(context: ShardContext<State, Step<Rec, Timer, Effect>>, to: ReplyTo<Response>): void;
   /** Builds the response for a request that the shard cannot run or complete. */
-  failed(error: ErrorName): Response;
+  errorResponse(error: ErrorName): Response;
   /** Called exactly once with the response. */
   done(response: Response): void;
   /** The transaction that the records belong to, if any. */
@@ -75,7 +75,7 @@ export interface ShardOptions<State, Rec, Timer, Effect = never> {
   readonly logger: Logger;
   newMachine(): CoordinatorMachine<State, Rec, Timer, Effect>;
   /** Performs an effect of an operation, once its records are durable. */
-  perform?(effect: Effect): void;
+  performEffect?(effect: Effect): void;
 }
 
 /**
@@ -91,7 +91,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   readonly #batches = new RecordBatchBuilder(1024);
   readonly #timers: ShardTimers<Timer>;
   /** Requests that have not received a response yet. */
-  readonly #open = new Set<OpenRequest>();
+  readonly #pendingRequests = new Set<PendingRequest>();
   /**
    * Batches that are not durable yet, oldest first, with the replies and effects that wait for
    * each.
@@ -99,7 +99,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #appends: Append<Rec, Effect>[] = [];
   #state: ShardState = "unloaded";
   #machine: CoordinatorMachine<State, Rec, Timer, Effect>;
-  #endLoad: (() => void) | undefined;
+  #cancelLoad: (() => void) | undefined;
   #reloadTimer: ClockTimer | undefined;
   /** The number of consecutive failed loads. */
   #failedLoads = 0;
@@ -125,15 +125,15 @@ export class Shard<State, Rec, Timer, Effect = never> {
   load(): void {
     if (this.#state !== "unloaded" && this.#state !== "failed") return;
 
-    this.#to("loading");
+    this.#transitionTo("loading");
     const { log, logger, clock, name } = this.#options;
     const startMs = clock.monotonicMs();
     const replay = new LogReplay(this.#machine);
 
-    this.#endLoad = log.load({
-      batches: (bytes) => replay.batches(bytes),
-      end: () => {
-        this.#to("active");
+    this.#cancelLoad = log.load({
+      onBatches: (bytes) => replay.replayBatches(bytes),
+      onEnd: () => {
+        this.#transitionTo("active");
         const { recordCount, skippedCount } = replay;
         if (recordCount + skippedCount > 0) {
           const ms = Math.round(clock.monotonicMs() - startMs);
@@ -143,10 +143,10 @@ export class Shard<State, Rec, Timer, Effect = never> {
 
         // A load counts as failed until its first operation has succeeded.
         this.#failedLoads += 1;
-        this.#step((step) => this.#machine.loaded(step));
+        this.#runOperation((step) => this.#machine.onLoaded(step));
         if (this.#state === "active") this.#failedLoads = 0;
       },
-      failed: (error) => {
+      onError: (error) => {
         if (this.#failedLoads === 0)
           logger.error(`${name}: loading failed and will be retried: ${String(error)}`);
         this.#failedLoads += 1;
@@ -159,26 +159,26 @@ export class Shard<State, Rec, Timer, Effect = never> {
   unload(): void {
     if (this.#state === "unloaded") return;
     this.#reloadTimer?.cancel();
-    this.#drop("unloaded", "NOT_COORDINATOR");
+    this.#discardState("unloaded", "NOT_COORDINATOR");
   }
 
   run<Response>(request: ShardRequest<State, Rec, Timer, Response, Effect>): void {
     const { transaction } = request;
-    const write = transaction === undefined ? undefined : recordsIn(transaction);
+    const write = transaction === undefined ? undefined : transactionalWriteOf(transaction);
     const isRejected = request.onlyWrites === true && !this.#options.log.isWritable;
     const error = this.#requestError(write);
     if (error !== "NONE" || isRejected) {
-      request.done(request.failed(error === "NONE" ? "COORDINATOR_NOT_AVAILABLE" : error));
+      request.done(request.errorResponse(error === "NONE" ? "COORDINATOR_NOT_AVAILABLE" : error));
       return;
     }
 
     const { state } = this.#machine;
-    const open = new OpenRequest(
-      request.isAhead?.(state) === true ? this.#onceConfirmed(request) : request,
+    const pending = new PendingRequest(
+      request.isAhead?.(state) === true ? this.#withLeaderCheck(request) : request,
     );
-    this.#open.add(open);
-    this.#step(
-      (step) => request.run({ state, step }, open as ReplyTo<Response>),
+    this.#pendingRequests.add(pending);
+    this.#runOperation(
+      (step) => request.run({ state, step }, pending as ReplyTo<Response>),
       write,
       request.dependsOn,
     );
@@ -196,27 +196,27 @@ export class Shard<State, Rec, Timer, Effect = never> {
     const { producerId, producerEpoch, coordinatorEpoch, outcome } = marker;
     this.#machine.replayTransactionEnd(producerId, outcome);
 
-    const open = new OpenRequest({
-      failed: (failure) => failure,
+    const pending = new PendingRequest({
+      errorResponse: (failure) => failure,
       done: (response) => done(response as ErrorName),
     });
-    this.#open.add(open);
+    this.#pendingRequests.add(pending);
 
     const batch = buildEndTransactionBatch(
       { type: outcome, coordinatorEpoch },
       this.#options.clock.nowMs(),
       { producerId, producerEpoch },
     );
-    const replies: Reply[] = [{ to: open as ReplyTo<never>, response: "NONE" }];
+    const replies: Reply[] = [{ to: pending as ReplyTo<never>, response: "NONE" }];
     this.#appendBatch(batch, { replies, effects: [] }, write);
   }
 
-  #onceConfirmed(request: Responder): Responder {
+  #withLeaderCheck(request: Responder): Responder {
     return {
-      failed: (error) => request.failed(error),
+      errorResponse: (error) => request.errorResponse(error),
       done: (response) =>
         this.#options.log.confirmLeader((isLeader) =>
-          request.done(isLeader ? response : request.failed("NOT_COORDINATOR")),
+          request.done(isLeader ? response : request.errorResponse("NOT_COORDINATOR")),
         ),
     };
   }
@@ -228,10 +228,10 @@ export class Shard<State, Rec, Timer, Effect = never> {
   }
 
   #onExpired(timer: Timer): void {
-    if (this.#state === "active") this.#step((step) => this.#machine.expired(timer, step));
+    if (this.#state === "active") this.#runOperation((step) => this.#machine.onTimer(timer, step));
   }
 
-  #step(
+  #runOperation(
     operation: (step: Step<Rec, Timer, Effect>) => void,
     write?: RecordsWrite,
     dependsOn?: (record: Rec) => boolean,
@@ -251,12 +251,12 @@ export class Shard<State, Rec, Timer, Effect = never> {
 
     try {
       operation(step);
-      for (const record of step.records) machine.check?.(record);
+      for (const record of step.records) machine.assertInvariants?.(record);
     } catch (error) {
       return this.#onOperationError(error);
     }
 
-    for (const note of step.notes) logger.info(`${name}: ${note}`);
+    for (const note of step.logMessages) logger.info(`${name}: ${note}`);
     if (step.oversized !== undefined) this.#warnOversized(step.oversized);
     for (const timer of step.timers) this.#timers.set(timer);
     if (step.records.length > 0) this.#append(step, write);
@@ -292,19 +292,19 @@ export class Shard<State, Rec, Timer, Effect = never> {
     } else {
       last.replies.push(...replies);
       last.effects.push(...effects);
-      this.#limitWait(replies);
+      this.#armCommitTimeout(replies);
     }
   }
 
   /** Fails requests whose replication times out. Their records may still be committed later. */
-  #limitWait(replies: readonly Reply[]): void {
+  #armCommitTimeout(replies: readonly Reply[]): void {
     const { clock, log } = this.#options;
     const { commitTimeoutMs } = log;
     if (commitTimeoutMs === undefined) return;
     for (const { to } of replies) {
-      const open = to as unknown as OpenRequest;
-      open.timeout ??= clock.schedule(commitTimeoutMs, () => {
-        if (this.#open.delete(open)) open.fail("COORDINATOR_NOT_AVAILABLE");
+      const pending = to as unknown as PendingRequest;
+      pending.timeout ??= clock.schedule(commitTimeoutMs, () => {
+        if (this.#pendingRequests.delete(pending)) pending.fail("COORDINATOR_NOT_AVAILABLE");
       });
     }
   }
@@ -328,8 +328,8 @@ export class Shard<State, Rec, Timer, Effect = never> {
     for (const each of step.records) {
       const { key, value } = this.#machine.encode(each);
       const record = { timestamp: step.nowMs, key, value };
-      const mayDivide = step.isDivisible && builder.count > 0;
-      if (mayDivide && builder.sizeBytesWith(record) > this.#options.log.batchBytesMax) {
+      const maySplit = step.canSplitBatch && builder.count > 0;
+      if (maySplit && builder.sizeBytesWith(record) > this.#options.log.batchBytesMax) {
         batches.push(builder.build());
         builder.begin(options);
       }
@@ -352,7 +352,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     write: TransactionalWrite | undefined,
   ): void {
     const append: Append<Rec, Effect> = { records, replies, effects, outcome: undefined };
-    this.#limitWait(replies);
+    this.#armCommitTimeout(replies);
     this.#appends.push(append);
     if (batch.length > this.#options.log.batchBytesMax) {
       this.#warnOversized({ subject: "the result of an operation", batchBytes: batch.length });
@@ -374,24 +374,24 @@ export class Shard<State, Rec, Timer, Effect = never> {
     while (this.#appends[0]?.outcome !== undefined) {
       this.#deliver(this.#appends.shift()!);
     }
-    if (this.#state === "failed") this.#reloadSoon();
+    if (this.#state === "failed") this.#scheduleReload();
   }
 
   #deliver({ replies, effects }: Outgoing<Effect>): void {
     for (const { to, response } of replies) {
-      const open = to as unknown as OpenRequest;
+      const pending = to as unknown as PendingRequest;
       // A request that is no longer pending has timed out or failed when the state was discarded.
-      if (this.#open.delete(open)) open.respond(response);
+      if (this.#pendingRequests.delete(pending)) pending.respond(response);
     }
-    for (const effect of effects) this.#options.perform?.(effect);
+    for (const effect of effects) this.#options.performEffect?.(effect);
   }
 
   #fail(error: ErrorName): void {
-    this.#drop("failed", error);
-    this.#reloadSoon();
+    this.#discardState("failed", error);
+    this.#scheduleReload();
   }
 
-  #reloadSoon(): void {
+  #scheduleReload(): void {
     // Wait for in-flight appends, because a load must not read batches that may still fail.
     if (this.#appends.length > 0) return;
     const delayMs = exponentialBackoffMs(this.#failedLoads, RELOAD_BACKOFF);
@@ -400,20 +400,20 @@ export class Shard<State, Rec, Timer, Effect = never> {
     });
   }
 
-  #drop(state: "failed" | "unloaded", error: ErrorName): void {
-    this.#endLoad?.();
-    this.#endLoad = undefined;
-    this.#to(state);
+  #discardState(state: "failed" | "unloaded", error: ErrorName): void {
+    this.#cancelLoad?.();
+    this.#cancelLoad = undefined;
+    this.#transitionTo(state);
     this.#timers.cancelAll();
     this.#machine = this.#options.newMachine();
     for (const append of this.#appends) append.effects.length = 0;
-    const open = [...this.#open];
-    this.#open.clear();
-    for (const request of open) request.fail(error);
+    const pending = [...this.#pendingRequests];
+    this.#pendingRequests.clear();
+    for (const request of pending) request.fail(error);
   }
 
-  #to(state: ShardState): void {
-    const allowed: readonly string[] = shardStatesEnteredFrom[state];
+  #transitionTo(state: ShardState): void {
+    const allowed: readonly string[] = shardPreviousStates[state];
     const { name } = this.#options;
     assert(allowed.includes(this.#state), `${name} cannot go from ${this.#state} to ${state}`);
     this.#state = state;
@@ -422,7 +422,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
 
 type RecordsWrite = Extract<TransactionalWrite, { kind: "records" }>;
 
-function recordsIn(transaction: BatchTransaction): RecordsWrite {
+function transactionalWriteOf(transaction: BatchTransaction): RecordsWrite {
   return { kind: "records", transaction };
 }
 
@@ -443,10 +443,10 @@ interface Append<Rec, Effect> extends Outgoing<Effect> {
   outcome: ErrorName | undefined;
 }
 
-type Responder = Pick<ShardRequest<unknown, unknown, unknown, unknown>, "failed" | "done">;
+type Responder = Pick<ShardRequest<unknown, unknown, unknown, unknown>, "errorResponse" | "done">;
 
 /** A pending request, which handlers see as an opaque `ReplyTo`. */
-class OpenRequest {
+class PendingRequest {
   timeout: ClockTimer | undefined;
   /**
    * Cleared on response. A Set's discarded backing tables still reference this object, and would
@@ -466,7 +466,7 @@ class OpenRequest {
   }
 
   fail(error: ErrorName): void {
-    this.respond(this.#request!.failed(error));
+    this.respond(this.#request!.errorResponse(error));
   }
 }
 

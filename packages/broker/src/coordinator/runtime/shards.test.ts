@@ -20,7 +20,7 @@ function rig() {
   const send = (key: string): void =>
     shards.run<string>(key, {
       run: ({ state, step }, to) => step.reply(to, `${key}: ${state.seen.join()}`),
-      failed: (error) => `${key}: ${error}`,
+      errorResponse: (error) => `${key}: ${error}`,
       done: (response) => responses.push(response),
     });
   return { clock, shards, responses, submit: send, partition: shards.partitionFor("a")! };
@@ -36,11 +36,11 @@ describe("the shards of a coordinator", () => {
   test("handle only keys whose partition this broker leads", () => {
     const { shards, responses, submit, partition } = rig();
     const log = new ManualLog();
-    shards.elected({ partition, leaderEpoch: 1 }, log);
+    shards.onElection({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
     submit("a");
     submit("b");
-    shards.resigned(partition);
+    shards.onResignation(partition);
     submit("a");
     assert.deepEqual(responses, ["a: ", "b: NOT_COORDINATOR", "a: NOT_COORDINATOR"]);
   });
@@ -50,12 +50,12 @@ describe("the shards of a coordinator", () => {
       const { clock, shards, submit, partition } = rig();
       for (const each of [1 - partition, partition]) {
         const log = new ManualLog();
-        shards.elected({ partition: each, leaderEpoch: 1 }, log);
+        shards.onElection({ partition: each, leaderEpoch: 1 }, log);
         log.finishLoad();
       }
       const counts = (): number[] => Array.from(shards.states(), ({ seen }) => seen.length);
       shards.changeAll(({ step }) => {
-        step.isDivisible = true;
+        step.canSplitBatch = true;
         for (let count = 0; count < 1_000; count += 1) step.write("x");
       });
       assert.deepEqual(counts(), [1_000, 0]);
@@ -68,13 +68,13 @@ describe("the shards of a coordinator", () => {
   test("reload their state only when the leader epoch changes", () => {
     const { shards, responses, submit, partition } = rig();
     const log = new ManualLog();
-    shards.elected({ partition, leaderEpoch: 1 }, log);
+    shards.onElection({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
-    shards.elected({ partition, leaderEpoch: 1 }, log);
+    shards.onElection({ partition, leaderEpoch: 1 }, log);
     submit("a");
     // Another leader has written to the partition in the meantime.
     log.batches.push(batchWith("written elsewhere"));
-    shards.elected({ partition, leaderEpoch: 3 }, log);
+    shards.onElection({ partition, leaderEpoch: 3 }, log);
     submit("a");
     log.finishLoad();
     submit("a");

@@ -14,7 +14,7 @@ export interface ShardsOptions<State, Rec, Timer, Effect = never> {
   partitionCount(): number | undefined;
   newMachine(leaderEpoch: number): CoordinatorMachine<State, Rec, Timer, Effect>;
   /** Called with each effect of a shard's operations, once their records are durable. */
-  perform?(effect: Effect, shard: Shard<State, Rec, Timer, Effect>, partition: number): void;
+  performEffect?(effect: Effect, shard: Shard<State, Rec, Timer, Effect>, partition: number): void;
 }
 
 /** A partition that this broker leads, and its leader epoch. */
@@ -28,9 +28,9 @@ type Change<State, Rec, Timer, Effect> = (
 ) => void;
 
 /** A request that runs in every shard. */
-export interface RequestToAll<Context, Response> {
+export interface AllShardsRequest<Context, Response> {
   run(context: Context): Response;
-  failed(error: ErrorName): Response;
+  errorResponse(error: ErrorName): Response;
   /** Called once, with the responses of all shards. */
   done(responses: Response[]): void;
 }
@@ -41,7 +41,7 @@ const RECORDS_PER_ITERATION = 1_000;
 /** The shards of a coordinator: one for each partition of its topic that this broker leads. */
 export class Shards<State, Rec, Timer, Effect = never> {
   readonly #options: ShardsOptions<State, Rec, Timer, Effect>;
-  readonly #led = new Map<
+  readonly #byPartition = new Map<
     number,
     { readonly shard: Shard<State, Rec, Timer, Effect>; readonly leaderEpoch: number }
   >();
@@ -67,9 +67,9 @@ export class Shards<State, Rec, Timer, Effect = never> {
    * Called when this broker becomes the leader of a partition. A new leader epoch reloads the
    * state, because another broker may have written to the partition since the previous epoch.
    */
-  elected({ partition, leaderEpoch }: PartitionLeader, log: CoordinatorLog): void {
-    if (this.#isClosed || this.#led.get(partition)?.leaderEpoch === leaderEpoch) return;
-    this.resigned(partition);
+  onElection({ partition, leaderEpoch }: PartitionLeader, log: CoordinatorLog): void {
+    if (this.#isClosed || this.#byPartition.get(partition)?.leaderEpoch === leaderEpoch) return;
+    this.onResignation(partition);
     const options = this.#options;
     const { topic, clock, logger } = options;
     const shard: Shard<State, Rec, Timer, Effect> = new Shard({
@@ -78,21 +78,21 @@ export class Shards<State, Rec, Timer, Effect = never> {
       clock,
       logger,
       newMachine: () => options.newMachine(leaderEpoch),
-      perform: (effect) => options.perform?.(effect, shard, partition),
+      performEffect: (effect) => options.performEffect?.(effect, shard, partition),
     });
-    this.#led.set(partition, { shard, leaderEpoch });
+    this.#byPartition.set(partition, { shard, leaderEpoch });
     shard.load();
   }
 
-  resigned(partition: number): void {
-    const led = this.#led.get(partition);
-    this.#led.delete(partition);
+  onResignation(partition: number): void {
+    const entry = this.#byPartition.get(partition);
+    this.#byPartition.delete(partition);
     this.#deferred.delete(partition);
-    led?.shard.unload();
+    entry?.shard.unload();
   }
 
   resignAll(): void {
-    for (const partition of this.#led.keys()) this.resigned(partition);
+    for (const partition of this.#byPartition.keys()) this.onResignation(partition);
   }
 
   /** Unloads all shards and ignores later elections, which can still arrive during shutdown. */
@@ -104,26 +104,26 @@ export class Shards<State, Rec, Timer, Effect = never> {
   at(partition: number | undefined): Shard<State, Rec, Timer, Effect> | undefined {
     if (partition === undefined) return undefined;
     this.#runDeferred(partition);
-    return this.#led.get(partition)?.shard;
+    return this.#byPartition.get(partition)?.shard;
   }
 
   /** Runs a request in the shard of a group id or a transactional id. */
   run<Response>(key: string, request: ShardRequest<State, Rec, Timer, Response, Effect>): void {
     const shard = this.at(this.partitionFor(key));
-    if (shard === undefined) request.done(request.failed("NOT_COORDINATOR"));
+    if (shard === undefined) request.done(request.errorResponse("NOT_COORDINATOR"));
     else shard.run(request);
   }
 
   runOnAll<Response>(
-    request: RequestToAll<ShardContext<State, Step<Rec, Timer, Effect>>, Response>,
+    request: AllShardsRequest<ShardContext<State, Step<Rec, Timer, Effect>>, Response>,
   ): void {
     const responses: Response[] = [];
-    const shards = Array.from(this.#led.keys(), (partition) => this.at(partition)!);
+    const shards = Array.from(this.#byPartition.keys(), (partition) => this.at(partition)!);
     if (shards.length === 0) return request.done(responses);
     for (const shard of shards) {
       shard.run<Response>({
         run: (context, to) => context.step.reply(to, request.run(context)),
-        failed: (error) => request.failed(error),
+        errorResponse: (error) => request.errorResponse(error),
         done: (response) => {
           responses.push(response);
           if (responses.length === shards.length) request.done(responses);
@@ -137,19 +137,19 @@ export class Shards<State, Rec, Timer, Effect = never> {
    * still precedes every later request to a shard. A shard that is unloaded first misses it.
    */
   changeAll(change: Change<State, Rec, Timer, Effect>): void {
-    for (const partition of this.#led.keys()) {
+    for (const partition of this.#byPartition.keys()) {
       this.#deferred.set(partition, [...(this.#deferred.get(partition) ?? []), change]);
     }
     this.#runSomeDeferred();
   }
 
-  countIn(state: ShardState): number {
-    return [...this.#led.values()].filter(({ shard }) => shard.state === state).length;
+  countInState(state: ShardState): number {
+    return [...this.#byPartition.values()].filter(({ shard }) => shard.state === state).length;
   }
 
   /** Yields the state of each active shard, which may include records that are not durable. */
   *states(): Iterable<State> {
-    for (const { shard } of this.#led.values()) {
+    for (const { shard } of this.#byPartition.values()) {
       if (shard.machine !== undefined) yield shard.machine.state;
     }
   }
@@ -170,13 +170,13 @@ export class Shards<State, Rec, Timer, Effect = never> {
     if (changes === undefined) return 0;
     this.#deferred.delete(partition);
     let recordCount = 0;
-    this.#led.get(partition)!.shard.run<void>({
+    this.#byPartition.get(partition)!.shard.run<void>({
       run: (context, to) => {
         for (const change of changes) change(context);
         recordCount = context.step.records.length;
         context.step.reply(to, undefined);
       },
-      failed: () => {},
+      errorResponse: () => {},
       done: () => {},
     });
     return recordCount;

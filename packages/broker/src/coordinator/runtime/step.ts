@@ -35,13 +35,13 @@ export class Step<Rec, Timer, Effect = never> {
    */
   readonly effects: Effect[] = [];
   /** Messages for the broker's log. */
-  readonly notes: string[] = [];
+  readonly logMessages: string[] = [];
   /** The subject of a record that `fits` has rejected, and the size that its batch would have. */
   oversized: { readonly subject: string; readonly batchBytes: number } | undefined;
   /**
    * True if the records need not be written atomically, so they can be split into several batches.
    */
-  isDivisible = false;
+  canSplitBatch = false;
   readonly #replay: (record: Rec) => void;
   readonly #batchBytes: (records: readonly Rec[]) => number;
 
@@ -78,11 +78,11 @@ export class Step<Rec, Timer, Effect = never> {
     this.records.push(record);
   }
 
-  arm(key: string, delayMs: number, event: Timer): void {
+  armTimer(key: string, delayMs: number, event: Timer): void {
     this.timers.push({ key, delayMs, event });
   }
 
-  cancel(key: string): void {
+  cancelTimer(key: string): void {
     this.timers.push({ key, delayMs: 0, event: undefined });
   }
 
@@ -94,7 +94,7 @@ export class Step<Rec, Timer, Effect = never> {
     this.effects.push(effect);
   }
 
-  note(sentence: string): void {
-    this.notes.push(sentence);
+  logInfo(message: string): void {
+    this.logMessages.push(message);
   }
 }

@@ -49,7 +49,7 @@ class Rig {
 
   reload(): void {
     this.coordinator.shards.resignAll();
-    this.coordinator.shards.elected({ partition: 0, leaderEpoch: 0 }, this.log);
+    this.coordinator.shards.onElection({ partition: 0, leaderEpoch: 0 }, this.log);
   }
 
   async write(update: Partial<ShareStateUpdate>, to = key): Promise<string> {
@@ -92,7 +92,7 @@ test("a read fences older leader epochs and an offset reset fences older state e
 test("becoming the leader after close() does not load a shard", () => {
   const { coordinator, log } = new Rig();
   coordinator.shards.close();
-  coordinator.shards.elected({ partition: 0, leaderEpoch: 1 }, log);
+  coordinator.shards.onElection({ partition: 0, leaderEpoch: 1 }, log);
   assert.equal(coordinator.shards.at(0), undefined);
 });
 
@@ -146,7 +146,7 @@ test("an idle share partition's snapshot is rewritten once, so that older record
 
 test("the state of a deleted topic is removed, even if the shard missed the deletion", async () => {
   const [notified, unaware] = [new Rig(), new Rig()];
-  notified.coordinator.topicsDeleted(new Set([key.topicId]));
+  notified.coordinator.onTopicsDeleted(new Set([key.topicId]));
   unaware.topicExists = false;
   await unaware.clock.advance(1_000);
   for (const rig of [notified, unaware]) assert.equal(rig.recordTypes.at(-1), "tombstone");

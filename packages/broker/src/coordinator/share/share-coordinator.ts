@@ -4,7 +4,7 @@ import { SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
 import { Shards } from "../runtime/shards.ts";
 import { ShareMachine } from "./share-machine.ts";
 import type {
-  Prune,
+  PruneEffect,
   ShareContext,
   ShareShardOptions,
   ShareShardState,
@@ -42,7 +42,7 @@ export interface ShareCoordinatorOptions extends ShareShardOptions {
 
 /** The share coordinator of this broker. Keys that other brokers own fail with NOT_COORDINATOR. */
 export class ShareCoordinator implements ShareStatePersister {
-  readonly shards: Shards<ShareShardState, ShareRecordDraft, ShareTimer, Prune>;
+  readonly shards: Shards<ShareShardState, ShareRecordDraft, ShareTimer, PruneEffect>;
   /** Number of writes that partition leaders have requested. */
   writeCount = 0;
 
@@ -53,7 +53,8 @@ export class ShareCoordinator implements ShareStatePersister {
       logger: options.logger,
       partitionCount: () => options.partitionCount(),
       newMachine: () => new ShareMachine(options),
-      perform: ({ beforeOffset }, _shard, partition) => options.prune(partition, beforeOffset),
+      performEffect: ({ beforeOffset }, _shard, partition) =>
+        options.prune(partition, beforeOffset),
     });
   }
 
@@ -79,10 +80,10 @@ export class ShareCoordinator implements ShareStatePersister {
   }
 
   /** Deletes the state of all groups for deleted topics. */
-  topicsDeleted(topicIds: ReadonlySet<string>): void {
+  onTopicsDeleted(topicIds: ReadonlySet<string>): void {
     this.shards.runOnAll({
       run: (context) => deleteStatesWhere(context, ({ topicId }) => topicIds.has(topicId)),
-      failed: () => {},
+      errorResponse: () => {},
       done: () => {},
     });
   }
@@ -90,15 +91,15 @@ export class ShareCoordinator implements ShareStatePersister {
   #run<Value>(
     key: SharePartitionKey,
     access: "creates" | "changes" | "reads",
-    rule: (context: ShareContext) => ShareStateResult<Value>,
+    handler: (context: ShareContext) => ShareStateResult<Value>,
   ): Promise<ShareStateResult<Value>> {
     const id = shareCoordinatorKey(key);
     return new Promise((resolve) => {
       this.shards.run<ShareStateResult<Value>>(id, {
-        run: (context, to) => context.step.reply(to, checkKey(context, key) ?? rule(context)),
+        run: (context, to) => context.step.reply(to, checkKey(context, key) ?? handler(context)),
         onlyWrites: access !== "reads",
         isAhead: ({ partitions }) => access === "changes" && !partitions.has(id),
-        failed: (error) => ({ error, message: null }) as ShareStateFailure,
+        errorResponse: (error) => ({ error, message: null }) as ShareStateFailure,
         done: resolve,
       });
     });

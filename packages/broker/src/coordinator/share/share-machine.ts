@@ -18,7 +18,7 @@ import type { CoordinatorMachine, RecordPosition } from "../runtime/coordinator-
 import {
   UNSET,
   applyUpdate,
-  type Prune,
+  type PruneEffect,
   type ShareShardOptions,
   type ShareShardState,
   type ShareStep,
@@ -35,7 +35,7 @@ export class ShareMachine implements CoordinatorMachine<
   ShareShardState,
   ShareRecordDraft,
   ShareTimer,
-  Prune
+  PruneEffect
 > {
   readonly state: ShareShardState;
 
@@ -79,12 +79,12 @@ export class ShareMachine implements CoordinatorMachine<
   replayInTransaction(): void {}
   replayTransactionEnd(): void {}
 
-  loaded(step: ShareStep): void {
+  onLoaded(step: ShareStep): void {
     this.#arm("cold-snapshots", step);
     this.#arm("prune", step);
   }
 
-  expired(timer: ShareTimer, step: ShareStep): void {
+  onTimer(timer: ShareTimer, step: ShareStep): void {
     if (timer === "prune") this.#prune(step);
     else this.#snapshotColdPartitions(step);
     this.#arm(timer, step);
@@ -92,7 +92,7 @@ export class ShareMachine implements CoordinatorMachine<
 
   #arm(timer: ShareTimer, step: ShareStep): void {
     const { pruneIntervalMs, coldSnapshotIntervalMs } = this.state.options;
-    step.arm(timer, timer === "prune" ? pruneIntervalMs : coldSnapshotIntervalMs, timer);
+    step.armTimer(timer, timer === "prune" ? pruneIntervalMs : coldSnapshotIntervalMs, timer);
   }
 
   #prune(step: ShareStep): void {
@@ -107,7 +107,7 @@ export class ShareMachine implements CoordinatorMachine<
     const { partitions, lastOffset, options } = this.state;
     const hasOnlySnapshots = lastOffset - this.#firstNeededOffset() < partitions.size;
     if (hasOnlySnapshots) return;
-    step.isDivisible = true;
+    step.canSplitBatch = true;
     for (const { key, value } of partitions.values()) {
       const ageMs = Math.abs(step.nowMs - value.writeTimestamp);
       if (ageMs >= options.coldSnapshotIntervalMs) writeSnapshot(step, key, value);

@@ -45,12 +45,12 @@ export interface ShareShardState {
 export type ShareTimer = "prune" | "cold-snapshots";
 
 /** Requests the deletion of the records below an offset. */
-export interface Prune {
+export interface PruneEffect {
   readonly beforeOffset: number;
 }
 
 /** One operation on a shard of `__share_group_state`. */
-export type ShareStep = Step<ShareRecordDraft, ShareTimer, Prune>;
+export type ShareStep = Step<ShareRecordDraft, ShareTimer, PruneEffect>;
 
 /** The context passed to the share coordinator's handlers. */
 export type ShareContext = ShardContext<ShareShardState, ShareStep>;

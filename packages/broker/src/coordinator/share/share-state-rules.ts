@@ -23,12 +23,12 @@ const STATE_BATCH_BYTES = 20;
 const SNAPSHOT_OVERHEAD_BYTES = 200;
 
 const success = { error: "NONE" } as const;
-const uninitialized = invalid("The share partition is not initialized.");
-const fencedLeader: ShareStateFailure = {
+const uninitializedError = invalidRequestError("The share partition is not initialized.");
+const fencedLeaderError: ShareStateFailure = {
   error: "FENCED_LEADER_EPOCH",
   message: "A newer partition leader has loaded the share partition.",
 };
-const fencedState: ShareStateFailure = {
+const fencedStateError: ShareStateFailure = {
   error: "FENCED_STATE_EPOCH",
   message: "The share partition was initialized again with a newer state epoch.",
 };
@@ -41,7 +41,7 @@ export function initializeState(
 ): ShareStateResult {
   const { step } = context;
   const before = find(context, key)?.value;
-  if (before !== undefined && isFenced(stateEpoch, before.stateEpoch)) return fencedState;
+  if (before !== undefined && isFenced(stateEpoch, before.stateEpoch)) return fencedStateError;
   // A delayed duplicate must not discard the acknowledgements since the first request.
   if (before?.stateEpoch === stateEpoch && startOffset === UNSET) return success;
 
@@ -65,8 +65,8 @@ export function readState(
   leaderEpoch: number,
 ): ShareStateResult<StoredShareState> {
   const stored = find(context, key);
-  if (stored === undefined) return uninitialized;
-  if (isFenced(leaderEpoch, stored.value.leaderEpoch)) return fencedLeader;
+  if (stored === undefined) return uninitializedError;
+  if (isFenced(leaderEpoch, stored.value.leaderEpoch)) return fencedLeaderError;
   // The record is written even if the epoch is unchanged. A deposed coordinator cannot commit it,
   // and therefore cannot return outdated state.
   writeUpdate(context, stored, { ...stored.value, leaderEpoch, stateBatches: [] });
@@ -81,14 +81,16 @@ export function writeState(
   update: ShareStateUpdate,
 ): ShareStateResult {
   const stored = find(context, key);
-  if (stored === undefined) return uninitialized;
-  if (isFenced(update.leaderEpoch, stored.value.leaderEpoch)) return fencedLeader;
-  if (isFenced(update.stateEpoch, stored.value.stateEpoch)) return fencedState;
+  if (stored === undefined) return uninitializedError;
+  if (isFenced(update.leaderEpoch, stored.value.leaderEpoch)) return fencedLeaderError;
+  if (isFenced(update.stateEpoch, stored.value.stateEpoch)) return fencedStateError;
   if (update.stateBatches.some((batch) => batch.firstOffset > batch.lastOffset)) {
-    return invalid("The first offset of a state batch is greater than its last offset.");
+    return invalidRequestError(
+      "The first offset of a state batch is greater than its last offset.",
+    );
   }
   if (!fitsInSnapshot(context.step, stored, update)) {
-    return invalid("The share state exceeds max.message.bytes of __share_group_state.");
+    return invalidRequestError("The share state exceeds max.message.bytes of __share_group_state.");
   }
   // Only a read raises the leader epoch.
   writeUpdate(context, stored, { ...update, leaderEpoch: UNSET });
@@ -122,7 +124,7 @@ export function deleteStatesWhere(
   context: ShareContext,
   matches: (key: SharePartitionKey) => boolean,
 ): void {
-  context.step.isDivisible = true;
+  context.step.canSplitBatch = true;
   for (const { key } of context.state.partitions.values()) {
     if (matches(key)) deleteState(context, key);
   }
@@ -143,8 +145,8 @@ export function checkKey(
   { state }: ShareContext,
   key: SharePartitionKey,
 ): ShareStateFailure | undefined {
-  if (key.groupId === "") return invalid("The group id cannot be empty.");
-  if (key.partition < 0) return invalid("The partition cannot be negative.");
+  if (key.groupId === "") return invalidRequestError("The group id cannot be empty.");
+  if (key.partition < 0) return invalidRequestError("The partition cannot be negative.");
   if (state.options.partitionExists(key)) return undefined;
   return { error: "UNKNOWN_TOPIC_OR_PARTITION", message: "The topic partition does not exist." };
 }
@@ -155,13 +157,13 @@ function writeUpdate(
   update: ShareStateUpdate,
 ): void {
   // A reordered write must not move the start offset back, because those batches were discarded.
-  const isOvertaken = update.startOffset !== UNSET && update.startOffset < before.startOffset;
+  const isOutdated = update.startOffset !== UNSET && update.startOffset < before.startOffset;
   const startOffset = Math.max(update.startOffset, before.startOffset);
   const value = {
     snapshotEpoch: before.snapshotEpoch,
     leaderEpoch: Math.max(update.leaderEpoch, before.leaderEpoch),
     startOffset,
-    deliveryCompleteCount: (isOvertaken ? before : update).deliveryCompleteCount,
+    deliveryCompleteCount: (isOutdated ? before : update).deliveryCompleteCount,
     stateBatches: mergeStateBatches([], update.stateBatches, startOffset),
   };
 
@@ -193,6 +195,6 @@ function isFenced(epoch: number, storedEpoch: number): boolean {
   return epoch !== UNSET && epoch < storedEpoch;
 }
 
-function invalid(message: string): ShareStateFailure {
+function invalidRequestError(message: string): ShareStateFailure {
   return { error: "INVALID_REQUEST", message };
 }

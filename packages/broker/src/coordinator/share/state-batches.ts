@@ -24,8 +24,8 @@ export function mergeStateBatches(
     if (last?.lastOffset === batch.firstOffset - 1 && compare(last, batch) === 0) {
       merged[merged.length - 1] = withRange(last, last.firstOffset, batch.lastOffset);
     } else {
-      const isCut = batch.firstOffset < startOffset;
-      merged.push(isCut ? withRange(batch, startOffset, batch.lastOffset) : batch);
+      const needsTrim = batch.firstOffset < startOffset;
+      merged.push(needsTrim ? withRange(batch, startOffset, batch.lastOffset) : batch);
     }
   }
 

@@ -9,7 +9,7 @@ import type { TransactionShardState } from "./transaction-shard-state.ts";
 import { isIdle, isPrepared } from "./transaction-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
-export interface AddPartitions {
+export interface AddPartitionsParams {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -21,7 +21,10 @@ export interface AddPartitions {
 }
 
 /** Atomically adds partitions to a transaction. Adding the first ones starts the transaction. */
-export function addPartitions({ state, step }: TransactionContext, call: AddPartitions): ErrorName {
+export function addPartitions(
+  { state, step }: TransactionContext,
+  call: AddPartitionsParams,
+): ErrorName {
   const { transactionalId, partitions, clientTransactionVersion } = call;
   const metadata = state.transactions.get(transactionalId);
   if (metadata === undefined) return "INVALID_PRODUCER_ID_MAPPING";
@@ -29,8 +32,8 @@ export function addPartitions({ state, step }: TransactionContext, call: AddPart
   const error = producerError(metadata, call);
   if (error !== undefined) return error;
 
-  const isPresent = partitions.every((partition) => hasPartition(metadata.partitions, partition));
-  if (metadata.state === "Ongoing" && isPresent) return "NONE";
+  const areAllAdded = partitions.every((partition) => hasPartition(metadata.partitions, partition));
+  if (metadata.state === "Ongoing" && areAllAdded) return "NONE";
   // Records of transaction.version 0 have no field for the client's version.
   if (clientTransactionVersion > 0 && state.config.transactionVersion === 0) {
     return "UNSUPPORTED_VERSION";
@@ -49,7 +52,7 @@ export function addPartitions({ state, step }: TransactionContext, call: AddPart
 /** Verifies that each partition has been added to the producer's transaction. */
 export function verifyPartitions(
   state: TransactionShardState,
-  call: Omit<AddPartitions, "clientTransactionVersion">,
+  call: Omit<AddPartitionsParams, "clientTransactionVersion">,
 ): ErrorName[] {
   const metadata = state.transactions.get(call.transactionalId);
   const error =
@@ -61,7 +64,7 @@ export function verifyPartitions(
 }
 
 /** The partitions that a producer writes to, as sent by their leader to the coordinator. */
-export interface WrittenPartitions {
+export interface AddOrVerifyRequest {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -76,26 +79,26 @@ export interface WrittenPartitions {
  */
 export function addOrVerifyPartitions(
   context: TransactionContext,
-  written: WrittenPartitions,
+  request: AddOrVerifyRequest,
 ): ErrorName[] {
-  const errors = written.verifyOnly
-    ? verifyPartitions(context.state, written)
-    : addWrittenPartitions(context, written);
+  const errors = request.verifyOnly
+    ? verifyPartitions(context.state, request)
+    : addWrittenPartitions(context, request);
   return errors.map((error) => (error === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : error));
 }
 
 function addWrittenPartitions(
   context: TransactionContext,
-  written: WrittenPartitions,
+  request: AddOrVerifyRequest,
 ): ErrorName[] {
-  const call = { ...written, clientTransactionVersion: EPOCH_BUMP_VERSION };
+  const call = { ...request, clientTransactionVersion: EPOCH_BUMP_VERSION };
   const error = addPartitions(context, call);
-  return written.partitions.map(() => error);
+  return request.partitions.map(() => error);
 }
 
 function verificationError(
   metadata: TransactionMetadata,
-  call: Omit<AddPartitions, "clientTransactionVersion">,
+  call: Omit<AddPartitionsParams, "clientTransactionVersion">,
 ): ErrorName | undefined {
   const error = producerError(metadata, call);
   if (error !== undefined) return error;
@@ -104,7 +107,7 @@ function verificationError(
 
 function producerError(
   metadata: TransactionMetadata,
-  { producerId, producerEpoch }: Pick<AddPartitions, "producerId" | "producerEpoch">,
+  { producerId, producerEpoch }: Pick<AddPartitionsParams, "producerId" | "producerEpoch">,
 ): ErrorName | undefined {
   if (metadata.producerId !== producerId) return "INVALID_PRODUCER_ID_MAPPING";
   return metadata.producerEpoch === producerEpoch ? undefined : "PRODUCER_FENCED";

@@ -38,20 +38,20 @@ export function handleMarkerResult(
     case "GONE":
     case "UNSUPPORTED_VERSION":
     case "UNSUPPORTED_FOR_MESSAGE_FORMAT":
-      pending.written(partition);
-      completeWhenWritten(context, transactionalId);
+      pending.markWritten(partition);
+      completeIfMarkersWritten(context, transactionalId);
       break;
     case "INVALID_PRODUCER_EPOCH":
     case "TRANSACTION_COORDINATOR_FENCED":
       // The transaction stays prepared, as in Kafka: the new coordinator completes it.
-      step.note(
+      step.logInfo(
         `transaction of ${transactionalId}: ${partition.topic}-${partition.partition} rejected ` +
           `its marker with ${outcome}. This coordinator will not retry it.`,
       );
       break;
     default:
-      pending.failed(partition);
-      step.arm(timerKeys.sendMarkers(transactionalId), RETRY_DELAY_MS, {
+      pending.markFailed(partition);
+      step.armTimer(timerKeys.sendMarkers(transactionalId), RETRY_DELAY_MS, {
         kind: "send-markers",
         transactionalId,
       });
@@ -61,7 +61,7 @@ export function handleMarkerResult(
 /**
  * Completes the transaction if no markers are pending. A transaction without partitions has none.
  */
-export function completeWhenWritten(
+export function completeIfMarkersWritten(
   { state, step }: TransactionContext,
   transactionalId: string,
 ): void {
@@ -77,9 +77,10 @@ export function completeWhenWritten(
 export function completedState(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
   const { clientTransactionVersion, nextProducerId, state } = prepared;
   const next = state === "PrepareCommit" ? "CompleteCommit" : "CompleteAbort";
-  const isReplaced = bumpsEpoch(clientTransactionVersion) && nextProducerId !== NO_PRODUCER_ID;
+  const hasNewProducerId =
+    bumpsEpoch(clientTransactionVersion) && nextProducerId !== NO_PRODUCER_ID;
   return transition(prepared, next, {
-    ...(isReplaced && { producerId: nextProducerId, producerEpoch: 0 }),
+    ...(hasNewProducerId && { producerId: nextProducerId, producerEpoch: 0 }),
     nextProducerId: NO_PRODUCER_ID,
     partitions: noPartitions,
     lastUpdateMs: nowMs,

@@ -1,10 +1,10 @@
 import type { ErrorName } from "@naru/protocol";
-import { completeFor, preparedFor, type EndTransaction } from "./end-transaction.ts";
+import { completeStateFor, prepareStateFor, type EndTransactionCall } from "./end-transaction.ts";
 import { completedState } from "./complete-transaction.ts";
 import { sendMarkers } from "./send-markers.ts";
 import {
   identityOf,
-  noIdentity,
+  resultWithoutId,
   EPOCH_BUMP_VERSION,
   EPOCH_MAX,
   isEpochExhausted,
@@ -31,19 +31,19 @@ import type { TransactionContext } from "./transaction-step.ts";
  * A producer can abort an empty transaction, because it may not know whether a partition was added.
  * That abort also bumps the epoch.
  */
-export function endTransactionV2(context: TransactionContext, call: EndTransaction): void {
+export function endTransactionV2(context: TransactionContext, call: EndTransactionCall): void {
   const { step } = context;
-  step.reply(call.to, end(context, call));
+  step.reply(call.to, commitOrAbort(context, call));
 }
 
-function end(context: TransactionContext, call: EndTransaction): ProducerIdentity {
+function commitOrAbort(context: TransactionContext, call: EndTransactionCall): ProducerIdentity {
   const { state } = context;
   const metadata = state.transactions.get(call.transactionalId);
-  if (metadata === undefined) return noIdentity("INVALID_PRODUCER_ID_MAPPING");
-  if (isPrepared(metadata.state)) return noIdentity("CONCURRENT_TRANSACTIONS");
+  if (metadata === undefined) return resultWithoutId("INVALID_PRODUCER_ID_MAPPING");
+  if (isPrepared(metadata.state)) return resultWithoutId("CONCURRENT_TRANSACTIONS");
   const isRetry = isRetryOf(metadata, call);
   const error = requestError(metadata, call, isRetry);
-  if (error !== undefined) return noIdentity(error);
+  if (error !== undefined) return resultWithoutId(error);
   if (isRetry) return identityOf(metadata);
   return prepare(context, metadata, call);
 }
@@ -51,16 +51,16 @@ function end(context: TransactionContext, call: EndTransaction): ProducerIdentit
 function prepare(
   context: TransactionContext,
   metadata: TransactionMetadata,
-  call: EndTransaction,
+  call: EndTransactionCall,
 ): ProducerIdentity {
   const { state, step } = context;
   const { transactionalId, outcome } = call;
   // Records of transaction.version 0 have no field for the client's version.
-  if (state.config.transactionVersion === 0) return noIdentity("UNSUPPORTED_VERSION");
+  if (state.config.transactionVersion === 0) return resultWithoutId("UNSUPPORTED_VERSION");
   const nextProducerId = isEpochExhausted(metadata) ? state.newProducerId() : NO_PRODUCER_ID;
-  if (nextProducerId === undefined) return noIdentity("COORDINATOR_LOAD_IN_PROGRESS");
+  if (nextProducerId === undefined) return resultWithoutId("COORDINATOR_LOAD_IN_PROGRESS");
 
-  const prepared = transition(metadata, preparedFor(outcome), {
+  const prepared = transition(metadata, prepareStateFor(outcome), {
     producerEpoch: Math.min(metadata.producerEpoch + 1, EPOCH_MAX),
     lastProducerEpoch: metadata.producerEpoch,
     nextProducerId,
@@ -78,7 +78,7 @@ function prepare(
  * Returns whether the request is a retry, which has the previous epoch because the producer missed
  * the response with the new one.
  */
-function isRetryOf(metadata: TransactionMetadata, call: EndTransaction): boolean {
+function isRetryOf(metadata: TransactionMetadata, call: EndTransactionCall): boolean {
   if (metadata.producerEpoch === call.producerEpoch + 1) return true;
   const wasExhausted = call.producerEpoch === EPOCH_MAX - 1 && metadata.producerEpoch === 0;
   return wasExhausted && metadata.previousProducerId === call.producerId;
@@ -86,16 +86,16 @@ function isRetryOf(metadata: TransactionMetadata, call: EndTransaction): boolean
 
 function requestError(
   metadata: TransactionMetadata,
-  { producerId, producerEpoch, outcome }: EndTransaction,
+  { producerId, producerEpoch, outcome }: EndTransactionCall,
   isRetry: boolean,
 ): ErrorName | undefined {
   const { state } = metadata;
-  const isReplaced = isRetry && metadata.producerEpoch !== producerEpoch + 1;
-  if (metadata.producerId !== producerId && !isReplaced) return "INVALID_PRODUCER_ID_MAPPING";
+  const hasNewProducerId = isRetry && metadata.producerEpoch !== producerEpoch + 1;
+  if (metadata.producerId !== producerId && !hasNewProducerId) return "INVALID_PRODUCER_ID_MAPPING";
   const isComplete = state === "CompleteCommit" || state === "CompleteAbort";
-  const isKnown = metadata.producerEpoch === producerEpoch || (isComplete && isRetry);
-  if (!isKnown) return "PRODUCER_FENCED";
-  if (isRetry) return state === completeFor(outcome) ? undefined : "INVALID_TXN_STATE";
+  const isValidEpoch = metadata.producerEpoch === producerEpoch || (isComplete && isRetry);
+  if (!isValidEpoch) return "PRODUCER_FENCED";
+  if (isRetry) return state === completeStateFor(outcome) ? undefined : "INVALID_TXN_STATE";
   if (state === "Ongoing" || outcome === "ABORT") return undefined;
   return "INVALID_TXN_STATE";
 }

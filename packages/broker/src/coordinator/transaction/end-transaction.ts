@@ -2,7 +2,7 @@ import type { ErrorName } from "@naru/protocol";
 import type { ReplyTo } from "../runtime/step.ts";
 import { sendMarkers } from "./send-markers.ts";
 import {
-  noIdentity,
+  resultWithoutId,
   NO_PRODUCER_ID,
   transition,
   type ProducerIdentity,
@@ -11,7 +11,7 @@ import {
 import { isPrepared } from "./transaction-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
-export interface EndTransaction {
+export interface EndTransactionCall {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -25,13 +25,13 @@ export interface EndTransaction {
  * Kafka has the same flaw, which transaction.version 2 fixes (KIP-890, see
  * `end-transaction-v2.ts`).
  */
-export function endTransaction(context: TransactionContext, call: EndTransaction): void {
+export function endTransaction(context: TransactionContext, call: EndTransactionCall): void {
   const { state, step } = context;
   const { transactionalId } = call;
   const metadata = state.transactions.get(transactionalId);
   const error = metadata === undefined ? "INVALID_PRODUCER_ID_MAPPING" : endError(metadata, call);
   if (metadata?.state === "Ongoing" && error === "NONE") {
-    const prepared = transition(metadata, preparedFor(call.outcome), {
+    const prepared = transition(metadata, prepareStateFor(call.outcome), {
       nextProducerId: NO_PRODUCER_ID,
       lastUpdateMs: step.nowMs,
       clientTransactionVersion: 0,
@@ -39,22 +39,22 @@ export function endTransaction(context: TransactionContext, call: EndTransaction
     step.write({ transactionalId, metadata: prepared });
     sendMarkers(context, transactionalId);
   }
-  step.reply(call.to, noIdentity(error));
+  step.reply(call.to, resultWithoutId(error));
 }
 
 /** Validates the request. A retry of a transaction that ended with the same outcome gets NONE. */
-function endError(metadata: TransactionMetadata, call: EndTransaction): ErrorName {
+function endError(metadata: TransactionMetadata, call: EndTransactionCall): ErrorName {
   if (metadata.producerId !== call.producerId) return "INVALID_PRODUCER_ID_MAPPING";
   if (metadata.producerEpoch !== call.producerEpoch) return "PRODUCER_FENCED";
   if (isPrepared(metadata.state)) return "CONCURRENT_TRANSACTIONS";
   if (metadata.state === "Ongoing") return "NONE";
-  return metadata.state === completeFor(call.outcome) ? "NONE" : "INVALID_TXN_STATE";
+  return metadata.state === completeStateFor(call.outcome) ? "NONE" : "INVALID_TXN_STATE";
 }
 
-export function preparedFor(outcome: "COMMIT" | "ABORT"): "PrepareCommit" | "PrepareAbort" {
+export function prepareStateFor(outcome: "COMMIT" | "ABORT"): "PrepareCommit" | "PrepareAbort" {
   return outcome === "COMMIT" ? "PrepareCommit" : "PrepareAbort";
 }
 
-export function completeFor(outcome: "COMMIT" | "ABORT"): "CompleteCommit" | "CompleteAbort" {
+export function completeStateFor(outcome: "COMMIT" | "ABORT"): "CompleteCommit" | "CompleteAbort" {
   return outcome === "COMMIT" ? "CompleteCommit" : "CompleteAbort";
 }

@@ -4,7 +4,7 @@ import { abortOngoing } from "./abort-ongoing.ts";
 import { noPartitions } from "./partition-set.ts";
 import {
   identityOf,
-  noIdentity,
+  resultWithoutId,
   EPOCH_MAX,
   isEpochExhausted,
   newTransaction,
@@ -18,7 +18,7 @@ import type { TransactionShardState } from "./transaction-shard-state.ts";
 import { isPrepared } from "./transaction-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
-export interface InitProducerId {
+export interface InitProducerIdCall {
   readonly transactionalId: string;
   readonly timeoutMs: number;
   /**
@@ -33,7 +33,7 @@ export interface InitProducerId {
  * Handles InitProducerId for a transactional producer. Returns its producer id and a new epoch,
  * which fences the previous producer.
  */
-export function initProducerId(context: TransactionContext, call: InitProducerId): void {
+export function initProducerId(context: TransactionContext, call: InitProducerIdCall): void {
   const { state, step } = context;
   const { transactionalId } = call;
   const metadata = state.transactions.get(transactionalId) ?? newTransactionMetadata(state, call);
@@ -42,7 +42,7 @@ export function initProducerId(context: TransactionContext, call: InitProducerId
       ? "COORDINATOR_LOAD_IN_PROGRESS"
       : initializeProducer(context, metadata, call);
   if (typeof next === "string") {
-    step.reply(call.to, noIdentity(next));
+    step.reply(call.to, resultWithoutId(next));
   } else {
     step.write({ transactionalId, metadata: next });
     step.reply(call.to, identityOf(next));
@@ -51,7 +51,7 @@ export function initProducerId(context: TransactionContext, call: InitProducerId
 
 function newTransactionMetadata(
   state: TransactionShardState,
-  { timeoutMs }: InitProducerId,
+  { timeoutMs }: InitProducerIdCall,
 ): TransactionMetadata | undefined {
   const producerId = state.newProducerId();
   return producerId === undefined ? undefined : newTransaction(producerId, timeoutMs);
@@ -60,7 +60,7 @@ function newTransactionMetadata(
 function initializeProducer(
   context: TransactionContext,
   metadata: TransactionMetadata,
-  call: InitProducerId,
+  call: InitProducerIdCall,
 ): TransactionMetadata | ErrorName {
   const { state, step } = context;
   const { transactionalId, expected } = call;
@@ -91,7 +91,7 @@ function initializeProducer(
  */
 function isLastProducer(
   metadata: TransactionMetadata,
-  expected: InitProducerId["expected"],
+  expected: InitProducerIdCall["expected"],
 ): boolean {
   if (expected === undefined || metadata.producerEpoch === NO_EPOCH) return true;
   if (expected.producerId === metadata.producerId) return true;
@@ -106,15 +106,15 @@ type Identity = Pick<TransactionMetadata, "producerEpoch" | "lastProducerEpoch">
 function nextIdentity(
   state: TransactionShardState,
   metadata: TransactionMetadata,
-  expected: InitProducerId["expected"],
+  expected: InitProducerIdCall["expected"],
 ): Identity | ErrorName {
   const { producerEpoch, lastProducerEpoch } = metadata;
   const expectedEpoch = expected?.producerEpoch;
-  const isPresent = expectedEpoch === undefined || expectedEpoch === producerEpoch;
+  const isCurrentEpoch = expectedEpoch === undefined || expectedEpoch === producerEpoch;
 
   if (isEpochExhausted(metadata)) {
     // Matches a bug in Kafka: a retry of the request that reached the last epoch fails.
-    if (!isPresent) return "UNKNOWN_SERVER_ERROR";
+    if (!isCurrentEpoch) return "UNKNOWN_SERVER_ERROR";
     const producerId = state.newProducerId();
     if (producerId === undefined) return "COORDINATOR_LOAD_IN_PROGRESS";
     const last = expected === undefined ? NO_EPOCH : producerEpoch;
@@ -124,7 +124,7 @@ function nextIdentity(
   if (expectedEpoch === undefined) {
     return { producerEpoch: producerEpoch + 1, lastProducerEpoch: NO_EPOCH };
   }
-  if (producerEpoch === NO_EPOCH || isPresent) {
+  if (producerEpoch === NO_EPOCH || isCurrentEpoch) {
     return { producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch };
   }
   // The request is a retry, because the response with the current epoch was lost.

@@ -22,7 +22,7 @@ export function isProducerAhead(state: TransactionShardState, sender: Sender): b
  * coordinator. Before transaction.version 2, a deposed coordinator would mistake the commit for a
  * retry and acknowledge it.
  */
-export function isEndAhead(state: TransactionShardState, sender: Sender): boolean {
+export function isEndTxnAhead(state: TransactionShardState, sender: Sender): boolean {
   const metadata = state.transactions.get(sender.transactionalId);
   const isNotStarted = metadata?.producerEpoch === sender.producerEpoch && isIdle(metadata.state);
   return isNotStarted || isProducerAhead(state, sender);

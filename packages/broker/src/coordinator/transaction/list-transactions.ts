@@ -22,7 +22,7 @@ export function listTransactions(
 ): ListedTransaction[] {
   const listed: ListedTransaction[] = [];
   for (const [transactionalId, metadata] of transactions) {
-    if (filter.ids?.matches(transactionalId) === false || !passes(metadata, filter, nowMs))
+    if (filter.ids?.matches(transactionalId) === false || !matchesFilter(metadata, filter, nowMs))
       continue;
     const { producerId, state } = metadata;
     listed.push({ transactionalId, producerId, transactionState: state });
@@ -31,7 +31,7 @@ export function listTransactions(
 }
 
 /** Applies the filter. As in Kafka, an id with no start time (-1) exceeds any duration. */
-function passes(
+function matchesFilter(
   { producerId, state, startMs }: TransactionMetadata,
   { producerIds, states, durationMs }: TransactionFilter,
   nowMs: number,

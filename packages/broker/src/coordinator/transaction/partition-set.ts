@@ -21,8 +21,8 @@ export function hasPartition(set: PartitionSet, { topic, partition }: TopicParti
 export function withPartitions(set: PartitionSet, added: Iterable<TopicPartition>): PartitionSet {
   const union = new Map(set);
   for (const { topic, partition } of added) {
-    const present = union.get(topic) ?? [];
-    if (!present.includes(partition)) union.set(topic, [...present, partition]);
+    const existing = union.get(topic) ?? [];
+    if (!existing.includes(partition)) union.set(topic, [...existing, partition]);
   }
   return union;
 }

@@ -14,20 +14,20 @@ export class PendingMarkers {
     return this.#waiting.size;
   }
 
-  written(partition: TopicPartition): void {
+  markWritten(partition: TopicPartition): void {
     this.#waiting.delete(key(partition));
   }
 
-  failed(partition: TopicPartition): void {
+  markFailed(partition: TopicPartition): void {
     const waiting = this.#waiting.get(key(partition));
     if (waiting !== undefined) waiting.isInFlight = false;
   }
 
   /** Returns the partitions whose marker failed, and marks them as in flight again. */
   takeFailed(): TopicPartition[] {
-    const failed = [...this.#waiting.values()].filter(({ isInFlight }) => !isInFlight);
-    for (const waiting of failed) waiting.isInFlight = true;
-    return failed.map(({ topic, partition }) => ({ topic, partition }));
+    const failedMarkers = [...this.#waiting.values()].filter(({ isInFlight }) => !isInFlight);
+    for (const waiting of failedMarkers) waiting.isInFlight = true;
+    return failedMarkers.map(({ topic, partition }) => ({ topic, partition }));
   }
 
   partitions(): PartitionSet {

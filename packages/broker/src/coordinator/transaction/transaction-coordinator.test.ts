@@ -31,14 +31,14 @@ function ending(): TransactionRig {
   return rig;
 }
 
-test("onceEnded calls back when all partitions have written their markers", () => {
+test("onceCompleted calls back when all partitions have written their markers", () => {
   const rig = ending();
   const events: string[] = [];
-  rig.coordinator.onceEnded(transactionalId, () => events.push("waits"));
-  rig.coordinator.onceEnded(transactionalId, () => events.push("gave up"))();
+  rig.coordinator.onceCompleted(transactionalId, () => events.push("waits"));
+  rig.coordinator.onceCompleted(transactionalId, () => events.push("gave up"))();
   assert.equal(events.length, 0);
   rig.partitions.respond("orders-0", "NONE");
   assert.deepEqual(events, ["waits"]);
-  rig.coordinator.onceEnded(transactionalId, () => events.push("late"));
+  rig.coordinator.onceCompleted(transactionalId, () => events.push("late"));
   assert.deepEqual(events, ["waits", "late"]);
 });

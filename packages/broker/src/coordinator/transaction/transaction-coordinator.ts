@@ -4,8 +4,8 @@ import { TRANSACTION_TOPIC } from "../../metadata/internal-topics.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
 import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
-import { addOrVerifyPartitions, type WrittenPartitions } from "./add-partitions.ts";
-import { completeWhenWritten, handleMarkerResult } from "./complete-transaction.ts";
+import { addOrVerifyPartitions, type AddOrVerifyRequest } from "./add-partitions.ts";
+import { completeIfMarkersWritten, handleMarkerResult } from "./complete-transaction.ts";
 import { isProducerAhead } from "./is-ahead.ts";
 import type { TopicPartition } from "./partition-set.ts";
 import { TransactionMachine } from "./transaction-machine.ts";
@@ -46,11 +46,11 @@ export interface TransactionCoordinatorOptions extends TransactionShardOptions {
   partitionCount(): number | undefined;
   /** Starts creating `__transaction_state`. */
   readonly createTopic?: () => void;
-  exists(partition: TopicPartition): boolean;
+  partitionExists(partition: TopicPartition): boolean;
   /** Sends the request to the transaction's coordinator if that is on another broker. */
   forwardToCoordinator?(
     coordinatorPartition: number,
-    written: WrittenPartitions,
+    request: AddOrVerifyRequest,
   ): Promise<readonly ErrorName[]>;
 }
 
@@ -59,7 +59,7 @@ export class TransactionCoordinator {
   readonly shards: Shards<TransactionShardState, TransactionRecord, TransactionTimer, SendMarkers>;
   readonly #options: TransactionCoordinatorOptions;
   /** Callbacks that wait for the end of a transaction, by transactional id. */
-  readonly #waiting = new Map<string, Set<() => void>>();
+  readonly #completionCallbacks = new Map<string, Set<() => void>>();
 
   constructor(options: TransactionCoordinatorOptions) {
     const { clock, logger } = options;
@@ -70,7 +70,7 @@ export class TransactionCoordinator {
       logger,
       partitionCount: () => options.partitionCount(),
       newMachine: (leaderEpoch) => new TransactionMachine(leaderEpoch, options),
-      perform: (request, shard) => this.#send(shard, request),
+      performEffect: (request, shard) => this.#sendMarkers(shard, request),
     });
   }
 
@@ -80,18 +80,18 @@ export class TransactionCoordinator {
    * receives one error per partition.
    */
   addOrVerifyPartitions(
-    written: WrittenPartitions,
+    request: AddOrVerifyRequest,
     done: (errors: readonly ErrorName[]) => void,
   ): void {
-    const failed = (error: ErrorName): ErrorName[] => written.partitions.map(() => error);
-    const { transactionalId } = written;
-    if (transactionalId === "") return done(failed("INVALID_REQUEST"));
+    const errorResponse = (error: ErrorName): ErrorName[] => request.partitions.map(() => error);
+    const { transactionalId } = request;
+    if (transactionalId === "") return done(errorResponse("INVALID_REQUEST"));
     const partition = this.shards.partitionFor(transactionalId);
     if (partition === undefined) {
       // A producer that outlived the cluster's data retries without sending FindCoordinator.
       // Its id cannot be rejected here, because this broker's metadata may only be lagging.
       this.#options.createTopic?.();
-      return done(failed("COORDINATOR_NOT_AVAILABLE"));
+      return done(errorResponse("COORDINATOR_NOT_AVAILABLE"));
     }
 
     if (
@@ -99,15 +99,15 @@ export class TransactionCoordinator {
       this.#options.forwardToCoordinator !== undefined
     ) {
       this.#options
-        .forwardToCoordinator(partition, written)
+        .forwardToCoordinator(partition, request)
         .then(done)
         .catch(this.#options.onFailure);
       return;
     }
     this.shards.run<readonly ErrorName[]>(transactionalId, {
-      run: (context, to) => context.step.reply(to, addOrVerifyPartitions(context, written)),
-      isAhead: (state) => isProducerAhead(state, written),
-      failed,
+      run: (context, to) => context.step.reply(to, addOrVerifyPartitions(context, request)),
+      isAhead: (state) => isProducerAhead(state, request),
+      errorResponse,
       done,
     });
   }
@@ -116,17 +116,18 @@ export class TransactionCoordinator {
    * Calls back once the transaction is no longer in a prepare state. Never calls back if this
    * broker is not its coordinator. Returns a function that cancels the callback.
    */
-  onceEnded(transactionalId: string, callback: () => void): () => void {
+  onceCompleted(transactionalId: string, callback: () => void): () => void {
     if (this.#hasEnded(transactionalId)) {
       callback();
       return () => {};
     }
-    const waiting = this.#waiting.get(transactionalId) ?? new Set();
-    this.#waiting.set(transactionalId, waiting.add(callback));
+    const waiting = this.#completionCallbacks.get(transactionalId) ?? new Set();
+    this.#completionCallbacks.set(transactionalId, waiting.add(callback));
     return () => {
       waiting.delete(callback);
-      const isLast = waiting.size === 0 && this.#waiting.get(transactionalId) === waiting;
-      if (isLast) this.#waiting.delete(transactionalId);
+      const isLast =
+        waiting.size === 0 && this.#completionCallbacks.get(transactionalId) === waiting;
+      if (isLast) this.#completionCallbacks.delete(transactionalId);
     };
   }
 
@@ -137,35 +138,38 @@ export class TransactionCoordinator {
   }
 
   #notifyEnded(transactionalId: string): void {
-    const waiting = this.#waiting.get(transactionalId);
+    const waiting = this.#completionCallbacks.get(transactionalId);
     if (waiting === undefined || !this.#hasEnded(transactionalId)) return;
-    this.#waiting.delete(transactionalId);
+    this.#completionCallbacks.delete(transactionalId);
     for (const callback of waiting) callback();
   }
 
-  #send(shard: TransactionShard, { transactionalId, marker, partitions }: SendMarkers): void {
-    const runInShard = (rule: (context: TransactionContext) => void): void => {
+  #sendMarkers(
+    shard: TransactionShard,
+    { transactionalId, marker, partitions }: SendMarkers,
+  ): void {
+    const runInShard = (handler: (context: TransactionContext) => void): void => {
       shard.run<void>({
         run: (context, to) => {
-          rule(context);
+          handler(context);
           context.step.reply(to, undefined);
         },
         // The shard resends all markers after its next load.
-        failed: () => {},
+        errorResponse: () => {},
         done: () => {},
       });
       this.#notifyEnded(transactionalId);
     };
 
     if (partitions.length === 0) {
-      runInShard((context) => completeWhenWritten(context, transactionalId));
+      runInShard((context) => completeIfMarkersWritten(context, transactionalId));
     }
     for (const partition of partitions) {
       const handleResult = (outcome: ErrorName | "GONE"): void =>
         runInShard((context) =>
           handleMarkerResult(context, { transactionalId, marker, partition, outcome }),
         );
-      if (!this.#options.exists(partition)) handleResult("GONE");
+      if (!this.#options.partitionExists(partition)) handleResult("GONE");
       else this.#options.markers.write(marker, partition, handleResult);
     }
   }

@@ -7,7 +7,7 @@ import {
 import { TransactionShardState, type TransactionShardOptions } from "./transaction-shard-state.ts";
 import { isPrepared } from "./transaction-state.ts";
 import type { SendMarkers, TransactionStep, TransactionTimer } from "./transaction-step.ts";
-import { resumeTransactions, transactionTimerExpired } from "./transaction-timers.ts";
+import { resumeTransactions, onTransactionTimer } from "./transaction-timers.ts";
 
 /**
  * The state machine for one partition of `__transaction_state`. It replays records, handles timers
@@ -47,11 +47,11 @@ export class TransactionMachine implements CoordinatorMachine<
 
   replayTransactionEnd(): void {}
 
-  loaded(step: TransactionStep): void {
+  onLoaded(step: TransactionStep): void {
     resumeTransactions({ state: this.state, step });
   }
 
-  expired(timer: TransactionTimer, step: TransactionStep): void {
-    transactionTimerExpired({ state: this.state, step }, timer);
+  onTimer(timer: TransactionTimer, step: TransactionStep): void {
+    onTransactionTimer({ state: this.state, step }, timer);
   }
 }

@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import { assert } from "@naru/runtime";
 import { noPartitions, type PartitionSet } from "./partition-set.ts";
-import { mayBeEntered, type TransactionState } from "./transaction-state.ts";
+import { isValidTransition, type TransactionState } from "./transaction-state.ts";
 
 export const NO_PRODUCER_ID = -1;
 export const NO_EPOCH = -1;
@@ -66,7 +66,10 @@ export function transition(
   change: Partial<Omit<TransactionMetadata, "state" | "previousProducerId">>,
 ): TransactionMetadata {
   const to = { ...from, ...change, state: next, previousProducerId: from.producerId };
-  assert(mayBeEntered(next, from.state), `a transaction cannot go from ${from.state} to ${next}`);
+  assert(
+    isValidTransition(next, from.state),
+    `a transaction cannot go from ${from.state} to ${next}`,
+  );
   assert(
     to.producerId !== from.producerId || to.producerEpoch >= from.producerEpoch,
     `epoch ${to.producerEpoch} of producer ${to.producerId} follows ${from.producerEpoch}`,
@@ -86,6 +89,6 @@ export function identityOf({ producerId, producerEpoch }: TransactionMetadata): 
 }
 
 /** Returns a result without an id or epoch, for errors and for EndTxn v0-4. */
-export function noIdentity(error: ErrorName): ProducerIdentity {
+export function resultWithoutId(error: ErrorName): ProducerIdentity {
   return { error, producerId: NO_PRODUCER_ID, producerEpoch: NO_EPOCH };
 }

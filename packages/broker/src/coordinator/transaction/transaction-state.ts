@@ -35,7 +35,7 @@ export function isTransactionState(name: string): name is TransactionState {
   return Object.hasOwn(transactionStates, name);
 }
 
-export function mayBeEntered(next: TransactionState, from: TransactionState): boolean {
+export function isValidTransition(next: TransactionState, from: TransactionState): boolean {
   const allowed: readonly string[] = transactionStates[next].enteredFrom;
   return allowed.includes(from);
 }

@@ -5,7 +5,7 @@ import { isIdle, isPrepared } from "./transaction-state.ts";
 import { timerKeys, type TransactionContext, type TransactionTimer } from "./transaction-step.ts";
 
 /** The timeout that marks a two-phase commit transaction (KIP-939), which never times out. */
-const NEVER_MS = 2 ** 31 - 1;
+const TWO_PHASE_COMMIT_TIMEOUT_MS = 2 ** 31 - 1;
 /** Tombstones of expired ids are written in batches of at most this size, as in Kafka. */
 const BATCH_BYTES_MAX = 16_384;
 /** The size of a record apart from its key string: lengths, deltas and the key's type. */
@@ -21,10 +21,7 @@ export function resumeTransactions(context: TransactionContext): void {
   armExpireIds(context);
 }
 
-export function transactionTimerExpired(
-  context: TransactionContext,
-  timer: TransactionTimer,
-): void {
+export function onTransactionTimer(context: TransactionContext, timer: TransactionTimer): void {
   switch (timer.kind) {
     case "find-timed-out":
       findTimedOut(context);
@@ -42,7 +39,7 @@ export function transactionTimerExpired(
 
 function armFindTimedOut({ state, step }: TransactionContext): void {
   const delayMs = state.config.abortTimedOutIntervalMs;
-  step.arm(timerKeys.findTimedOut, delayMs, { kind: "find-timed-out" });
+  step.armTimer(timerKeys.findTimedOut, delayMs, { kind: "find-timed-out" });
 }
 
 /** Arms an abort timer for each transaction that has exceeded its timeout. */
@@ -50,7 +47,7 @@ function findTimedOut({ state, step }: TransactionContext): void {
   for (const [transactionalId, metadata] of state.transactions) {
     if (!isTimedOut(metadata, step.nowMs)) continue;
     const { producerId, producerEpoch } = metadata;
-    step.arm(timerKeys.abortTimedOut(transactionalId), 0, {
+    step.armTimer(timerKeys.abortTimedOut(transactionalId), 0, {
       kind: "abort-timed-out",
       transactionalId,
       producerId,
@@ -70,7 +67,7 @@ function abortTimedOut(
   if (metadata === undefined || !isTimedOut(metadata, step.nowMs)) return;
   if (metadata.producerId !== producerId || metadata.producerEpoch !== producerEpoch) return;
   const error = abortOngoing(context, transactionalId);
-  step.note(
+  step.logInfo(
     error === "NONE"
       ? `transaction of ${transactionalId}: aborted, open for more than ${metadata.timeoutMs} ms.`
       : `transaction of ${transactionalId}: timed out, and the abort failed with ${error}.`,
@@ -78,30 +75,32 @@ function abortTimedOut(
 }
 
 function isTimedOut({ state, startMs, timeoutMs }: TransactionMetadata, nowMs: number): boolean {
-  return state === "Ongoing" && timeoutMs !== NEVER_MS && startMs + timeoutMs < nowMs;
+  return (
+    state === "Ongoing" && timeoutMs !== TWO_PHASE_COMMIT_TIMEOUT_MS && startMs + timeoutMs < nowMs
+  );
 }
 
 function armExpireIds(
   { state, step }: TransactionContext,
   delayMs = state.config.removeExpiredIntervalMs,
 ): void {
-  step.arm(timerKeys.expireIds, delayMs, { kind: "expire-ids" });
+  step.armTimer(timerKeys.expireIds, delayMs, { kind: "expire-ids" });
 }
 
 /** Deletes one batch of ids that have been idle for `transactional.id.expiration.ms`. */
 function expireIds({ state, step }: TransactionContext): { readonly hasMore: boolean } {
-  const beforeMs = step.nowMs - state.config.idExpirationMs;
-  const due: string[] = [];
+  const cutoffMs = step.nowMs - state.config.idExpirationMs;
+  const expiredIds: string[] = [];
   let bytes = 0;
   let hasMore = false;
   for (const [transactionalId, metadata] of state.transactions) {
-    if (!isIdle(metadata.state) || metadata.lastUpdateMs > beforeMs) continue;
+    if (!isIdle(metadata.state) || metadata.lastUpdateMs > cutoffMs) continue;
     bytes += transactionalId.length * BYTES_PER_CHARACTER_MAX + RECORD_OVERHEAD_BYTES;
-    hasMore = due.length > 0 && bytes > BATCH_BYTES_MAX;
+    hasMore = expiredIds.length > 0 && bytes > BATCH_BYTES_MAX;
     if (hasMore) break;
-    due.push(transactionalId);
+    expiredIds.push(transactionalId);
   }
-  for (const transactionalId of due) step.write({ transactionalId, metadata: null });
-  if (due.length > 0) step.note(`${due.length} transactional ids have expired.`);
+  for (const transactionalId of expiredIds) step.write({ transactionalId, metadata: null });
+  if (expiredIds.length > 0) step.logInfo(`${expiredIds.length} transactional ids have expired.`);
   return { hasMore };
 }

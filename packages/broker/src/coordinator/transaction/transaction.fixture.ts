@@ -10,7 +10,7 @@ import type { TopicPartition } from "./partition-set.ts";
 import { TransactionCoordinator, type MarkerWriter } from "./transaction-coordinator.ts";
 import { TransactionMachine } from "./transaction-machine.ts";
 import {
-  noIdentity,
+  resultWithoutId,
   type ProducerIdentity,
   type TransactionMetadata,
 } from "./transaction-metadata.ts";
@@ -83,7 +83,7 @@ export class TransactionRig {
   }
 
   lead(): void {
-    this.coordinator.shards.elected({ partition: 0, leaderEpoch: this.leaderEpoch }, this.log);
+    this.coordinator.shards.onElection({ partition: 0, leaderEpoch: this.leaderEpoch }, this.log);
   }
 
   /** Restarts the coordinator in a new leader epoch and reloads it from the log. */
@@ -96,7 +96,7 @@ export class TransactionRig {
 
   submit<Response>(
     run: (context: TransactionContext, to: ReplyTo<Response>) => void,
-    how: { failed: (error: ErrorName) => Response; done: (response: Response) => void },
+    how: { errorResponse: (error: ErrorName) => Response; done: (response: Response) => void },
   ): void {
     this.coordinator.shards.run("t", {
       run: (context, to) => {
@@ -111,7 +111,7 @@ export class TransactionRig {
     run: (context: TransactionContext, to: ReplyTo<ProducerIdentity>) => void,
     done: (identity: ProducerIdentity) => void,
   ): void {
-    this.submit<ProducerIdentity>(run, { failed: noIdentity, done });
+    this.submit<ProducerIdentity>(run, { errorResponse: resultWithoutId, done });
   }
 
   /** Replays the first `count` batches into a new machine, for comparison with the live state. */
@@ -121,7 +121,7 @@ export class TransactionRig {
       newProducerId: () => assert.fail("a replay needs no producer id"),
     });
     const replay = new LogReplay(machine);
-    for (const batch of this.log.batches.slice(0, count)) replay.batches(batch);
+    for (const batch of this.log.batches.slice(0, count)) replay.replayBatches(batch);
     return machine.state.transactions;
   }
 
@@ -129,7 +129,7 @@ export class TransactionRig {
   state(): TransactionShardState | undefined {
     this.#state = undefined;
     this.submit<void>(({ step }, to) => step.reply(to, undefined), {
-      failed: () => {},
+      errorResponse: () => {},
       done: () => {},
     });
     return this.#state;
@@ -157,7 +157,7 @@ export class TransactionRig {
         throw error;
       },
       partitionCount: () => 1,
-      exists: ({ topic }) => !this.partitions.deletedTopics.has(topic),
+      partitionExists: ({ topic }) => !this.partitions.deletedTopics.has(topic),
       config: () => this.config,
       newProducerId: () => {
         if (!this.hasProducerIds) return undefined;

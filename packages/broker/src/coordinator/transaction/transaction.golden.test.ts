@@ -93,7 +93,7 @@ class GoldenScript {
           step.reply(to, undefined);
           for (const name of this.#identities.keys()) this.#identities.set(name, metadata);
         },
-        { failed: () => {}, done: () => {} },
+        { errorResponse: () => {}, done: () => {} },
       );
     },
     "no-producer-ids": () => {
@@ -110,7 +110,7 @@ class GoldenScript {
           const text = `${found.transactionState} ${who} [${partitions.join(", ")}]`;
           step.reply(to, found.errorCode === 0 ? text : `error ${found.errorCode}`);
         },
-        { failed: (error) => error, done: (state) => this.output.push(`t is ${state}`) },
+        { errorResponse: (error) => error, done: (state) => this.output.push(`t is ${state}`) },
       ),
     list: (states, { longer = "-1" }) =>
       this.rig.submit<string>(
@@ -125,7 +125,10 @@ class GoldenScript {
           const text = listed.map((each) => `${each.transactionalId} ${each.transactionState}`);
           step.reply(to, `[${text.join(", ")}]`);
         },
-        { failed: (error) => error, done: (listed) => this.output.push(`listed: ${listed}`) },
+        {
+          errorResponse: (error) => error,
+          done: (listed) => this.output.push(`listed: ${listed}`),
+        },
       ),
   };
 
@@ -151,7 +154,7 @@ class GoldenScript {
       this.rig.submit<ErrorName>(
         (context, to) => context.step.reply(to, addPartitions(context, call)),
         {
-          failed: (error) => error,
+          errorResponse: (error) => error,
           done: (error) => this.output.push(`${name} <- ${error}`),
         },
       );

@@ -8,7 +8,7 @@ import { endTransaction } from "./end-transaction.ts";
 import { initProducerId } from "./init-producer-id.ts";
 import type { ProducerIdentity, TransactionMetadata } from "./transaction-metadata.ts";
 import { partitionNamed, TransactionRig } from "./transaction.fixture.ts";
-import { isPrepared, mayBeEntered } from "./transaction-state.ts";
+import { isPrepared, isValidTransition } from "./transaction-state.ts";
 
 const ids = ["t", "u"] as const;
 const producers = ["a", "b"] as const;
@@ -142,7 +142,7 @@ class World {
         addPartitions(context, call);
         context.step.reply(to, undefined);
       },
-      { failed: () => {}, done: () => {} },
+      { errorResponse: () => {}, done: () => {} },
     );
   }
 
@@ -177,7 +177,7 @@ class World {
         }
         step.reply(to, undefined);
       },
-      { failed: () => {}, done: () => {} },
+      { errorResponse: () => {}, done: () => {} },
     );
   }
 
@@ -240,7 +240,7 @@ function checkStep(before: TransactionMetadata | undefined, after: TransactionMe
     isPrepared(after.state) || after.nextProducerId === -1,
     "next id outside a prepare state",
   );
-  assert.ok(mayBeEntered(after.state, before.state), `${before.state} to ${after.state}`);
+  assert.ok(isValidTransition(after.state, before.state), `${before.state} to ${after.state}`);
   if (before.producerId === after.producerId) {
     assert.ok(after.producerEpoch >= before.producerEpoch, "epochs never decrease");
   } else {

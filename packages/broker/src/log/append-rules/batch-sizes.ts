@@ -29,16 +29,16 @@ export function checkStoredSize(
   topicPartition: string,
 ): AppendError | undefined {
   if (length <= maxMessageBytes && length <= segmentBytes) return undefined;
-  const found = `Message batch size is ${length} bytes in append to partition`;
+  const prefix = `Message batch size is ${length} bytes in append to partition`;
   if (length > maxMessageBytes) {
     return {
       error: "MESSAGE_TOO_LARGE",
-      message: `${found} ${topicPartition} which exceeds the maximum configured size of ${maxMessageBytes}.`,
+      message: `${prefix} ${topicPartition} which exceeds the maximum configured size of ${maxMessageBytes}.`,
     };
   }
   return {
     error: "RECORD_LIST_TOO_LARGE",
-    message: `${found}, which exceeds the maximum configured segment size of ${segmentBytes}.`,
+    message: `${prefix}, which exceeds the maximum configured segment size of ${segmentBytes}.`,
   };
 }
 

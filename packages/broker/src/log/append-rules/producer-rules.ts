@@ -22,7 +22,7 @@ export type ProducerVerdict =
   | { readonly kind: "refused"; readonly error: ErrorName; readonly message: string };
 
 /** Information that the caller supplies with an append, in addition to the batch. */
-export interface AppendClaim {
+export interface AppendMetadata {
   readonly origin: AppendOrigin;
   /** The guard from `TransactionChecks.begin`; undefined when transactions are not verified. */
   readonly verificationGuard?: number | undefined;
@@ -57,21 +57,21 @@ const APPEND: ProducerVerdict = { kind: "append" };
 /** Validates a data batch against its producer's state in this partition. */
 export function checkData(
   batch: DataHeader,
-  claim: AppendClaim,
+  metadata: AppendMetadata,
   { entry, verification }: KnownProducer,
 ): ProducerVerdict {
-  const isClient = claim.origin === "client";
+  const isClient = metadata.origin === "client";
   if (isClient && entry !== undefined) {
     const sequences = { first: batch.baseSequence, last: batch.lastSequence };
     const duplicate = entry.findDuplicate(batch.producerEpoch, sequences);
     if (duplicate !== undefined) return { kind: "duplicate", of: duplicate };
   }
 
-  const stale = checkEpoch(batch, entry);
-  if (stale !== APPEND) return stale;
+  const epochVerdict = checkEpoch(batch, entry);
+  if (epochVerdict !== APPEND) return epochVerdict;
 
-  if (batch.isTransactional && !isVerified(batch, claim, { entry, verification })) {
-    return refuse("INVALID_TXN_STATE", "Record was not part of an ongoing transaction");
+  if (batch.isTransactional && !isVerified(batch, metadata, { entry, verification })) {
+    return reject("INVALID_TXN_STATE", "Record was not part of an ongoing transaction");
   }
   if (isClient) {
     const outOfOrder = checkSequence(batch, entry, verification);
@@ -79,7 +79,7 @@ export function checkData(
   }
 
   if (entry?.isInTransaction === true && !batch.isTransactional) {
-    return refuse(
+    return reject(
       "INVALID_TXN_STATE",
       `Producer ${batch.producerId}: a transaction is open since offset ${entry.currentTxnFirstOffset}, ` +
         `and the batch is not part of one.`,
@@ -91,23 +91,24 @@ export function checkData(
 /** Validates a transaction marker against its producer's state in this partition. */
 export function checkMarker(
   marker: MarkerHeader,
-  { transactionVersion = 0 }: AppendClaim,
+  { transactionVersion = 0 }: AppendMetadata,
   entry: ProducerEntry | undefined,
 ): ProducerVerdict {
   if (entry === undefined) return APPEND;
 
   const { producerEpoch } = marker;
   if (transactionVersion < EPOCH_BUMP_LEVEL) {
-    if (producerEpoch < entry.producerEpoch) return staleEpoch(marker, entry);
+    if (producerEpoch < entry.producerEpoch) return rejectStaleEpoch(marker, entry);
   } else if (producerEpoch <= entry.producerEpoch) {
     // The current epoch is accepted for a retried marker, and at the maximum epoch, which cannot be
     // bumped.
-    const isHarmless = !entry.isInTransaction || producerEpoch === PRODUCER_EPOCH_MAX;
-    if (producerEpoch < entry.producerEpoch || !isHarmless) return staleEpoch(marker, entry);
+    const allowsSameEpoch = !entry.isInTransaction || producerEpoch === PRODUCER_EPOCH_MAX;
+    if (producerEpoch < entry.producerEpoch || !allowsSameEpoch)
+      return rejectStaleEpoch(marker, entry);
   }
 
   if (marker.coordinatorEpoch >= entry.coordinatorEpoch) return APPEND;
-  return refuse(
+  return reject(
     "TRANSACTION_COORDINATOR_FENCED",
     `Producer ${entry.producerId}: coordinator epoch ${marker.coordinatorEpoch} is older than ` +
       `${entry.coordinatorEpoch}, the last seen.`,
@@ -120,7 +121,7 @@ export function checkMarker(
  */
 function isVerified(
   batch: DataHeader,
-  { verificationGuard }: AppendClaim,
+  { verificationGuard }: AppendMetadata,
   { entry, verification }: KnownProducer,
 ): boolean {
   if (verificationGuard === undefined || isOngoing(entry, batch.producerEpoch)) return true;
@@ -138,7 +139,7 @@ export function checkEpoch(
   entry: ProducerEntry | undefined,
 ): ProducerVerdict {
   const isStale = entry !== undefined && header.producerEpoch < entry.producerEpoch;
-  return isStale ? staleEpoch(header, entry) : APPEND;
+  return isStale ? rejectStaleEpoch(header, entry) : APPEND;
 }
 
 /** Returns whether the producer has an open transaction with this epoch. */
@@ -179,19 +180,19 @@ function isInSequence(entry: ProducerEntry, batch: DataHeader): boolean {
 function outOfOrder(batch: DataHeader, reason: string): ProducerVerdict {
   const { producerId, producerEpoch, baseSequence } = batch;
   const prefix = `Producer ${producerId}: sequence ${baseSequence} of epoch ${producerEpoch}`;
-  return refuse("OUT_OF_ORDER_SEQUENCE_NUMBER", `${prefix}: ${reason}.`);
+  return reject("OUT_OF_ORDER_SEQUENCE_NUMBER", `${prefix}: ${reason}.`);
 }
 
-function staleEpoch(
+function rejectStaleEpoch(
   { producerId, producerEpoch }: EpochOfProducer,
   entry: ProducerEntry,
 ): ProducerVerdict {
-  return refuse(
+  return reject(
     "INVALID_PRODUCER_EPOCH",
     `Producer ${producerId}: epoch ${producerEpoch} is older than ${entry.producerEpoch}, the last seen.`,
   );
 }
 
-function refuse(error: ErrorName, message: string): ProducerVerdict {
+function reject(error: ErrorName, message: string): ProducerVerdict {
   return { kind: "refused", error, message };
 }

@@ -16,10 +16,10 @@ import type { BatchVerdict } from "@naru/protocol";
 
 import type { AppendError, ValidAppend } from "../append-result.ts";
 import { defaultLogConfig, type LogConfig } from "../log-config.ts";
-import { isRecompressed, isSlowToRecompress, recompress } from "../recompress.ts";
+import { needsRecompression, isSlowToRecompress, recompress } from "../recompress.ts";
 import { checkDecompressedSizes, checkProducedSize, checkStoredSize } from "./batch-sizes.ts";
 import { checkRecords } from "./check-records.ts";
-import { validateOwnBatches } from "./own-batches.ts";
+import { validateInternalBatches } from "./internal-batches.ts";
 
 /** The default Produce version, used if the caller does not pass one. */
 const NEWEST_PRODUCE_VERSION = 13;
@@ -41,9 +41,9 @@ export function validateAppend(
 ): ValidAppend | AppendError {
   if (context.origin === "client") return validateProducedBatch(records, config, context);
 
-  const valid = validateOwnBatches(records);
+  const valid = validateInternalBatches(records);
   if (valid.error !== "NONE" || context.origin === "raft") return valid;
-  return storeOwnBatch(valid, config, context);
+  return recompressInternalBatch(valid, config, context);
 }
 
 function validateProducedBatch(
@@ -51,8 +51,8 @@ function validateProducedBatch(
   config: LogConfig,
   context: AppendContext,
 ): ValidAppend | AppendError {
-  const tooLarge = checkProducedSize(records, config);
-  if (tooLarge !== undefined) return tooLarge;
+  const sizeError = checkProducedSize(records, config);
+  if (sizeError !== undefined) return sizeError;
 
   let verdict = validateBatch(records, context.produceVersion ?? NEWEST_PRODUCE_VERSION);
   if (verdict.error !== "NONE") return appendErrorOf(verdict);
@@ -66,8 +66,8 @@ function validateProducedBatch(
 
     verdict = validateRecords(batch, decompressed);
     if (verdict.error !== "NONE") return appendErrorOf(verdict);
-    const recordTooLarge = checkDecompressedSizes(decompressed, config);
-    if (recordTooLarge !== undefined) return recordTooLarge;
+    const recordSizeError = checkDecompressedSizes(decompressed, config);
+    if (recordSizeError !== undefined) return recordSizeError;
   }
 
   const recordError = checkRecords(batch, verdict, recordRulesOf(config, context), decompressed);
@@ -75,8 +75,8 @@ function validateProducedBatch(
 
   const batches = storedBytes(batch, config, decompressed);
   const { maxTimestamp } = verdict;
-  const storedTooLarge = checkStoredSize(batches, config, context.topicPartition);
-  return storedTooLarge ?? { error: "NONE", batches, maxTimestamp };
+  const storedSizeError = checkStoredSize(batches, config, context.topicPartition);
+  return storedSizeError ?? { error: "NONE", batches, maxTimestamp };
 }
 
 function appendErrorOf({ error, message, reason }: BatchVerdict): AppendError {
@@ -103,7 +103,7 @@ function recordRulesOf(
  */
 function needsDecompression(batch: RecordBatch, config: LogConfig): boolean {
   if (batch.compressionCodec === compressionCodecs.none) return false;
-  if (config.cleanupCompact || isRecompressed(batch, config.compression)) return true;
+  if (config.cleanupCompact || needsRecompression(batch, config.compression)) return true;
   if (config.maxDecompressedMessageBytes < defaultLogConfig.maxDecompressedMessageBytes)
     return true;
   return config.messageTimestampType === "CreateTime" && lacksMaxTimestamp(batch);
@@ -137,7 +137,7 @@ function storedBytes(
   { compression }: LogConfig,
   decompressed: Uint8Array | undefined,
 ): Uint8Array {
-  if (isRecompressed(batch, compression)) {
+  if (needsRecompression(batch, compression)) {
     return recompress(batch, decompressed ?? batch.recordsBytes, compression);
   }
   const { bytes, lengthBytes } = batch;
@@ -145,13 +145,13 @@ function storedBytes(
 }
 
 /** Recompresses a coordinator's batch if its topic specifies a codec, as Kafka does. */
-function storeOwnBatch(
+function recompressInternalBatch(
   valid: ValidAppend,
   config: LogConfig,
   context: AppendContext,
 ): ValidAppend | AppendError {
   const batch = RecordBatch.at(valid.batches);
-  if (!isRecompressed(batch, config.compression)) return valid;
+  if (!needsRecompression(batch, config.compression)) return valid;
 
   const decompressed = decompressBatch(batch, context);
   if ("error" in decompressed) return decompressed;
@@ -171,6 +171,6 @@ export function isSlowToValidate(records: Uint8Array, config: LogConfig): boolea
   const { lengthBytes } = batch;
   if (lengthBytes > maxMessageBytes || batch.compressionType === undefined) return false;
 
-  if (isRecompressed(batch, compression)) return isSlowToRecompress(batch, compression);
+  if (needsRecompression(batch, compression)) return isSlowToRecompress(batch, compression);
   return needsDecompression(batch, config) && lengthBytes > DECOMPRESS_OFF_LOOP_BYTES;
 }

@@ -8,7 +8,7 @@ import type { Segment } from "../segment.ts";
 export interface BatchChunk {
   readonly bytes: Uint8Array<ArrayBuffer>;
   /** An error message if the rest of the segment is unreadable. */
-  readonly fault: string | undefined;
+  readonly readError: string | undefined;
 }
 
 /** Reads a segment in chunks of about `chunkBytes`. `from` must be the position of a batch. */
@@ -24,7 +24,7 @@ export async function* readChunks(
     const read = await segment.file.readCold(buffer, at);
     const completeBytes = wholeBatchesBytes(buffer, 0, read);
     if (completeBytes > 0) {
-      yield { bytes: buffer.subarray(0, completeBytes), fault: undefined };
+      yield { bytes: buffer.subarray(0, completeBytes), readError: undefined };
       at += completeBytes;
       readBytes = chunkBytes;
       continue;
@@ -35,7 +35,7 @@ export async function* readChunks(
     const needed = frame === "truncated" && read >= 12 ? batchLengthBytes(buffer, 0) : 0;
     if (needed <= readBytes || at + needed > sizeBytes) {
       const problem = `${segment.path}: no complete batch starts at byte ${at} (${frame}).`;
-      yield { bytes: new Uint8Array(0), fault: problem };
+      yield { bytes: new Uint8Array(0), readError: problem };
       return;
     }
     readBytes = needed;

@@ -5,7 +5,7 @@
 import type { RecordBatch } from "@naru/protocol";
 
 /** A producer's last batch, which is retained to preserve its sequence number and epoch. */
-export interface LastOfProducer {
+export interface ProducerLastBatch {
   /** The last offset of the producer's last data batch, or -1 if only a marker is known. */
   readonly lastOffset: number;
   readonly producerEpoch: number;
@@ -30,8 +30,8 @@ export interface PlanContext {
   /** If true, markers do not expire, because another replica may still need them. */
   readonly keepsTombstones?: boolean;
   /** The first offset that this pass does not clean. */
-  readonly roundEndOffset: number;
-  readonly lastOfProducer: (producerId: number) => LastOfProducer | undefined;
+  readonly passEndOffset: number;
+  readonly lastBatchOf: (producerId: number) => ProducerLastBatch | undefined;
 }
 
 /** Plans a batch. `isDiscarded` is the result of `CleanedTransactions.isDiscarded` for it. */
@@ -41,8 +41,9 @@ export function planBatch(
   context: PlanContext,
 ): BatchPlan {
   const { deleteHorizonMs, isControl } = batch;
-  const isDue = context.keepsTombstones !== true && (deleteHorizonMs ?? Infinity) <= context.nowMs;
-  const discardsRecords = isControl ? isDiscarded && isDue : isDiscarded;
+  const isPastDeleteHorizon =
+    context.keepsTombstones !== true && (deleteHorizonMs ?? Infinity) <= context.nowMs;
+  const discardsRecords = isControl ? isDiscarded && isPastDeleteHorizon : isDiscarded;
   return {
     whenEmpty: whenEmpty(batch, discardsRecords, context),
     discardsRecords,
@@ -55,15 +56,15 @@ function whenEmpty(
   discardsRecords: boolean,
   context: PlanContext,
 ): BatchPlan["whenEmpty"] {
-  if (isLastOfProducer(batch, context)) return "retain-empty";
+  if (isProducerLastBatch(batch, context)) return "retain-empty";
   // Retain the last batch of the pass even if it is empty, so that followers can advance past it.
-  if (batch.nextOffset === context.roundEndOffset) return "retain-empty";
+  if (batch.nextOffset === context.passEndOffset) return "retain-empty";
   return discardsRecords ? "delete" : "delete-empty";
 }
 
-function isLastOfProducer(batch: RecordBatch, { lastOfProducer }: PlanContext): boolean {
+function isProducerLastBatch(batch: RecordBatch, { lastBatchOf }: PlanContext): boolean {
   if (!batch.hasProducerId) return false;
-  const last = lastOfProducer(batch.producerId);
+  const last = lastBatchOf(batch.producerId);
   if (last === undefined) return false;
   if (last.lastOffset !== -1) return batch.lastOffset === last.lastOffset;
   // Retain a producer's last marker, because only it has the epoch that fences older instances.

@@ -17,7 +17,7 @@ test("a segment can be cleaned again and deleted while its earlier files still a
     await rig.clock.advance(100);
   }
   await rig.clock.advance(5_000);
-  assert.equal(await rig.clock.run(rig.log.retain(rig.clock.nowMs())), 1);
+  assert.equal(await rig.clock.run(rig.log.applyRetention(rig.clock.nowMs())), 1);
   await rig.clock.advance(100_000);
   assert.deepEqual(rig.failures, []);
   const names = rig.disk.list("/data/orders-0").map(({ name }) => name);

@@ -19,7 +19,7 @@ import type { LogCore } from "../log-core.ts";
 import { Segment } from "../segment.ts";
 import { readChunks } from "./batch-chunks.ts";
 import { planBatch } from "./batch-plan.ts";
-import type { BatchPlan, LastOfProducer } from "./batch-plan.ts";
+import type { BatchPlan, ProducerLastBatch } from "./batch-plan.ts";
 import { filterBatchesJob } from "./clean.job.ts";
 import type { CleanableLog } from "./cleanable.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";
@@ -47,7 +47,7 @@ export type PassResult = CleaningReport | Postponement;
 export interface PassOptions extends CleanOptions {
   readonly cleanable: CleanableLog;
   /** Returns each producer's last batch, excluding staged batches. */
-  lastOfProducers(): ReadonlyMap<number, LastOfProducer>;
+  producerLastBatches(): ReadonlyMap<number, ProducerLastBatch>;
 }
 
 /** Thrown if a log has an unreadable batch. The log stays available but is not compacted. */
@@ -72,7 +72,7 @@ export async function cleanLog(
     // An interruption can surface as any error, such as a read from a closed file.
     const isInterrupted = error instanceof Interruption || pass.isInterrupted;
     if (isInterrupted && core.failure === undefined) return undefined;
-    if (isDiskError(error) && error.code !== "ENOSPC") core.failed(error);
+    if (isDiskError(error) && error.code !== "ENOSPC") core.fail(error);
     throw error;
   }
 }
@@ -86,10 +86,10 @@ class CleaningPass {
   /** The source segments of the current step. */
   #sources: readonly Segment[] = [];
   /** The copy that is being written. Without one, filtering writes nothing. */
-  #cleaned: Segment | undefined;
+  #cleanedSegment: Segment | undefined;
   #claimedBytes = 0;
   readonly #transactions = new CleanedTransactions((transaction) => {
-    this.#cleaned?.transactionIndex.append(transaction);
+    this.#cleanedSegment?.transactionIndex.append(transaction);
   });
 
   constructor(core: LogCore, options: PassOptions) {
@@ -177,22 +177,22 @@ class CleaningPass {
     const startOffset = cleanable.firstDirtyOffset;
     const from = segment.locate(startOffset)?.position ?? segment.sizeBytes;
 
-    for await (const { bytes, fault } of readChunks(segment, { from, chunkBytes })) {
-      this.#checkInterrupted(fault);
+    for await (const { bytes, readError } of readChunks(segment, { from, chunkBytes })) {
+      this.#checkInterrupted(readError);
 
-      const counts: number[] = [];
+      const indexFlags: number[] = [];
       let records = 0;
       for (const batch of batchesIn(bytes)) {
         const hasKeys = !transactions.isDiscarded(batch) && !batch.isControl;
-        counts.push(hasKeys ? 1 : 0);
+        indexFlags.push(hasKeys ? 1 : 0);
         if (hasKeys) records += batch.count;
       }
 
-      const read = bytes.length;
+      const readBytes = bytes.length;
       this.#checkInterrupted(
-        await map.add(bytes, { counts: Uint8Array.from(counts), records, startOffset }),
+        await map.add(bytes, { indexFlags: Uint8Array.from(indexFlags), records, startOffset }),
       );
-      await this.#options.throttle.acquire(read, this.#options.signal);
+      await this.#options.throttle.acquire(readBytes, this.#options.signal);
       this.#checkInterrupted();
       if (map.isFull) return;
     }
@@ -214,8 +214,8 @@ class CleaningPass {
 
     // The records beyond a full map can be examined only after this pass.
     const isRequired = this.#options.cleanable.isDue || map.isFull;
-    const share = sumOf(results, "bytesBefore") / Math.max(1, this.#compactedBytes);
-    const postponement = postponementOf(results, reserve, { isRequired, share });
+    const sizeFraction = sumOf(results, "bytesBefore") / Math.max(1, this.#compactedBytes);
+    const postponement = postponementOf(results, reserve, { isRequired, sizeFraction });
     if (postponement !== undefined) return postponement;
 
     for (const [index, group] of groups.entries()) {
@@ -237,32 +237,32 @@ class CleaningPass {
     this.#sources = group;
     this.#checkInterrupted();
     const cleaned = Segment.create(core.parts.context, group[0]!.baseOffset, CLEANED_SUFFIX);
-    this.#cleaned = cleaned;
+    this.#cleanedSegment = cleaned;
     this.#claimedBytes = 0;
-    let isInPlace = false;
+    let isSwappedIn = false;
 
     try {
       const result = await this.#filterGroup(group, map, this.#transactions);
       cleaned.seal();
       await cleaned.sync({ indexes: true });
       this.#checkInterrupted();
-      await core.syncFolder();
+      await core.syncDirectory();
 
       // From here on `replaceSegments` checks that the segments have not changed.
       this.#sources = [];
-      isInPlace = await replaceSegments(core, {
+      isSwappedIn = await replaceSegments(core, {
         old: group,
         cleaned,
         // The replaced segments of many small logs must not add up to a shortage of space.
         needsSpace: this.#compactedBytes >= (core.parts.reserve?.uncompactedBytesMax ?? Infinity),
         isStillValid: () => !this.isInterrupted,
       });
-      if (!isInPlace) throw new Interruption("The segments have changed.");
+      if (!isSwappedIn) throw new Interruption("The segments have changed.");
       return result;
     } finally {
-      this.#cleaned = undefined;
+      this.#cleanedSegment = undefined;
       try {
-        if (!isInPlace) await this.#discard(cleaned);
+        if (!isSwappedIn) await this.#discard(cleaned);
       } finally {
         core.parts.reserve?.releaseCopy(this.#claimedBytes);
       }
@@ -278,7 +278,7 @@ class CleaningPass {
     this.#sources = group;
     this.#checkInterrupted();
 
-    const lastOfProducers = this.#options.lastOfProducers();
+    const producerLastBatches = this.#options.producerLastBatches();
     const result: GroupResult = {
       bytesBefore: 0,
       bytesAfter: 0,
@@ -291,24 +291,24 @@ class CleaningPass {
 
     for (const segment of group) {
       transactions.add(this.#abortedIn(segment));
-      for await (const { bytes, fault } of readChunks(segment, { from: 0, chunkBytes })) {
-        this.#checkInterrupted(fault);
+      for await (const { bytes, readError } of readChunks(segment, { from: 0, chunkBytes })) {
+        this.#checkInterrupted(readError);
         for (const batch of batchesIn(bytes)) result.hasTransactions ||= batch.isTransactional;
 
-        const plans = this.#plan(bytes, transactions, lastOfProducers);
-        const read = bytes.length;
+        const plans = this.#plan(bytes, transactions, producerLastBatches);
+        const readBytes = bytes.length;
         const filtered = await this.#filter(bytes, plans, map);
         this.#checkInterrupted(filtered.fault);
         const written = this.#write(filtered.bytes);
 
-        result.bytesBefore += read;
+        result.bytesBefore += readBytes;
         result.bytesAfter += filtered.bytes.length;
         result.recordsBefore += filtered.recordsRead;
         result.recordsAfter += filtered.recordsKept;
         result.keylessCount += filtered.keylessCount;
         result.isChanged ||= filtered.isUnchanged !== true;
 
-        await throttle.acquire(read + written, signal);
+        await throttle.acquire(readBytes + written, signal);
         this.#checkInterrupted();
       }
     }
@@ -317,24 +317,24 @@ class CleaningPass {
 
   /** Appends to the copy, if there is one. Returns the number of bytes written. */
   #write(bytes: Uint8Array): number {
-    if (this.#cleaned === undefined || bytes.length === 0) return 0;
+    if (this.#cleanedSegment === undefined || bytes.length === 0) return 0;
 
-    this.#core.parts.reserve?.claimCopy(this.#cleaned.path, bytes.length);
+    this.#core.parts.reserve?.claimCopy(this.#cleanedSegment.path, bytes.length);
     this.#claimedBytes += bytes.length;
-    this.#cleaned.write([bytes]);
+    this.#cleanedSegment.write([bytes]);
     return bytes.length;
   }
 
   #plan(
     bytes: Uint8Array,
     transactions: CleanedTransactions,
-    lastOfProducers: ReadonlyMap<number, LastOfProducer>,
+    producerLastBatches: ReadonlyMap<number, ProducerLastBatch>,
   ): BatchPlan[] {
     const context = {
       nowMs: this.#nowMs,
       keepsTombstones: this.#core.keepsTombstones,
-      roundEndOffset: this.#options.cleanable.endOffset,
-      lastOfProducer: (producerId: number) => lastOfProducers.get(producerId),
+      passEndOffset: this.#options.cleanable.endOffset,
+      lastBatchOf: (producerId: number) => producerLastBatches.get(producerId),
     };
     const plans: BatchPlan[] = [];
     for (const batch of batchesIn(bytes)) {

@@ -85,9 +85,9 @@ function firstUncleanable(
   const unsafeIndex = segments.indexAt(safeOffset);
   let end = Math.min(activeIndex, unsafeIndex);
   if (config.minCompactionLagMs <= 0) return end;
-  const tooYoungMs = nowMs - config.minCompactionLagMs;
+  const minLagCutoffMs = nowMs - config.minCompactionLagMs;
   for (let index = segments.indexAt(firstDirtyOffset); index < end; index += 1) {
-    if (segments.all[index]!.largestTimestampMs > tooYoungMs) end = index;
+    if (segments.all[index]!.largestTimestampMs > minLagCutoffMs) end = index;
   }
   return end;
 }

@@ -12,7 +12,7 @@ import type { RecordBatch } from "@naru/protocol";
 import type { AbortedTransaction } from "../transaction-index.ts";
 import { readTransactionMarker } from "../transaction-marker.ts";
 
-interface OpenAborted {
+interface OngoingAbortedTransaction {
   readonly transaction: AbortedTransaction;
   hasData: boolean;
 }
@@ -20,7 +20,7 @@ interface OpenAborted {
 export class CleanedTransactions {
   /** Aborted transactions that the pass has not reached yet, sorted by descending first offset. */
   #upcoming: AbortedTransaction[] = [];
-  readonly #aborted = new Map<number, OpenAborted>();
+  readonly #aborted = new Map<number, OngoingAbortedTransaction>();
   /** Producers with data in a non-aborted transaction whose marker has not been reached yet. */
   readonly #committed = new Set<number>();
   readonly #onAbortedKept: (transaction: AbortedTransaction) => void;

@@ -8,7 +8,7 @@ export interface IndexInput {
   /** Complete batches. */
   readonly bytes: Uint8Array;
   /** One flag per batch: 1 to index its keys, 0 for markers and aborted batches. */
-  readonly counts: Uint8Array;
+  readonly indexFlags: Uint8Array;
   readonly map: OffsetMapState;
   /** The first dirty offset. Records below it are skipped. */
   readonly startOffset: number;
@@ -32,7 +32,7 @@ export function indexKeys(input: IndexInput): IndexedKeys {
   let latestOffset = -1;
   let index = 0;
   for (const batch of batchesIn(input.bytes)) {
-    const hasKeys = input.counts[index] === 1;
+    const hasKeys = input.indexFlags[index] === 1;
     index += 1;
     const records = hasKeys ? decompressRecords(batch, input.decompressedBatchBytesMax) : undefined;
     if (typeof records === "string") {

@@ -37,12 +37,13 @@ export function hashKey(
   }
   const rest = length & 15;
   if (rest > 12)
-    h4 ^= Math.imul(rotate(Math.imul(partAt(bytes, position + 12, rest - 12), C4), 18), C1);
+    h4 ^= Math.imul(rotate(Math.imul(partialWordAt(bytes, position + 12, rest - 12), C4), 18), C1);
   if (rest > 8)
-    h3 ^= Math.imul(rotate(Math.imul(partAt(bytes, position + 8, rest - 8), C3), 17), C4);
+    h3 ^= Math.imul(rotate(Math.imul(partialWordAt(bytes, position + 8, rest - 8), C3), 17), C4);
   if (rest > 4)
-    h2 ^= Math.imul(rotate(Math.imul(partAt(bytes, position + 4, rest - 4), C2), 16), C3);
-  if (rest > 0) h1 ^= Math.imul(rotate(Math.imul(partAt(bytes, position, rest), C1), 15), C2);
+    h2 ^= Math.imul(rotate(Math.imul(partialWordAt(bytes, position + 4, rest - 4), C2), 16), C3);
+  if (rest > 0)
+    h1 ^= Math.imul(rotate(Math.imul(partialWordAt(bytes, position, rest), C1), 15), C2);
 
   h1 = ((h1 ^ length) + (h2 ^ length) + (h3 ^ length) + (h4 ^ length)) | 0;
   h2 = ((h2 ^ length) + h1) | 0;
@@ -68,7 +69,7 @@ function wordAt(bytes: Uint8Array, at: number): number {
 }
 
 /** Reads a little-endian word from `count` bytes, or from four if `count` is larger. */
-function partAt(bytes: Uint8Array, at: number, count: number): number {
+function partialWordAt(bytes: Uint8Array, at: number, count: number): number {
   let word = 0;
   for (let index = Math.min(count, 4) - 1; index >= 0; index -= 1) {
     word = (word << 8) | bytes[at + index]!;

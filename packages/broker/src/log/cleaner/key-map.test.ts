@@ -14,7 +14,7 @@ test("a key map respects its memory limit, and needs at most 50% extra during a 
   for (let records = 1_000; records < 30_000; records += 1_000) {
     const before = map.state.memory.byteLength;
     await sim.run(
-      map.add(new Uint8Array(0), { counts: new Uint8Array(0), records, startOffset: 0 }),
+      map.add(new Uint8Array(0), { indexFlags: new Uint8Array(0), records, startOffset: 0 }),
     );
     const after = map.state.memory.byteLength;
     if (after > before) assert.ok(before + after <= 1.5 * memoryBytes, `${before} + ${after}`);

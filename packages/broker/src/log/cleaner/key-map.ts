@@ -5,7 +5,7 @@ import { OffsetMap, SLOT_BYTES } from "./offset-map.ts";
 import type { OffsetMapState } from "./offset-map.ts";
 
 /** The initial size, 96 KiB, which is enough for a log with few keys. */
-const FIRST_SLOTS = 4096;
+const INITIAL_SLOTS = 4096;
 
 export interface KeyMapLimits {
   /** `log.cleaner.dedupe.buffer.size`. */
@@ -32,7 +32,7 @@ export class KeyMap {
     this.#workers = workers;
     this.#limits = limits;
     this.#slotsMax = Math.max(2, Math.floor(limits.memoryBytes / SLOT_BYTES));
-    this.#state = this.#emptyMap(FIRST_SLOTS);
+    this.#state = this.#emptyMap(INITIAL_SLOTS);
   }
 
   get state(): OffsetMapState {
@@ -42,14 +42,14 @@ export class KeyMap {
   /** Adds the keys of complete batches. Returns an error message if a batch is unreadable. */
   async add(
     bytes: Uint8Array<ArrayBuffer>,
-    range: { counts: Uint8Array; records: number; startOffset: number },
+    range: { indexFlags: Uint8Array; records: number; startOffset: number },
   ): Promise<string | undefined> {
     await this.#ensureCapacity(range.records);
-    const { counts, startOffset } = range;
+    const { indexFlags, startOffset } = range;
     const { decompressedBatchBytesMax } = this.#limits;
     const map = this.#state;
     const keysMax = this.#keysMax(slotsOf(map));
-    const input = { bytes, counts, map, startOffset, keysMax, decompressedBatchBytesMax };
+    const input = { bytes, indexFlags, map, startOffset, keysMax, decompressedBatchBytesMax };
     const indexed = await this.#workers.run(indexKeysJob, input, [bytes.buffer]);
     this.#state = { memory: map.memory, count: indexed.count };
     this.latestOffset = Math.max(this.latestOffset, indexed.latestOffset);

@@ -221,7 +221,7 @@ test("a pass is aborted when retention deletes its segments", async () => {
   const { lines, cleaner } = cleanerOf({ rig }, { ioBytesPerSecond: 10 });
   const running = cleaner.run();
   await rig.clock.advance(200_000);
-  assert.equal(await rig.clock.run(rig.log.retain(rig.clock.nowMs())), 20);
+  assert.equal(await rig.clock.run(rig.log.applyRetention(rig.clock.nowMs())), 20);
   await rig.clock.run(running);
   assert.deepEqual(lines, []);
   assert.deepEqual(rig.failures, []);

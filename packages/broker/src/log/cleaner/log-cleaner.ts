@@ -59,7 +59,7 @@ export class LogCleaner {
   /** Logs with an unreadable batch. They are retried after a broker restart. */
   readonly #uncleanable = new WeakSet<Log>();
   /** Logs whose lack of disk space has been logged since their last complete pass. */
-  readonly #lacksSpace = new WeakSet<Log>();
+  readonly #logsLackingSpace = new WeakSet<Log>();
   readonly #postponed = new WeakMap<Log, PostponedPass>();
   readonly #inProgress = new Set<Log>();
   readonly #stop = new AbortController();
@@ -88,7 +88,7 @@ export class LogCleaner {
   runUrgent(): Promise<void> {
     return this.#enqueue(({ log, cleanable }) => {
       // Only `run` retries a failed write, because the space that it needs is unknown.
-      const hasFailed = this.#lacksSpace.has(log) && !this.#postponed.has(log);
+      const hasFailed = this.#logsLackingSpace.has(log) && !this.#postponed.has(log);
       return this.#isUrgent(cleanable.cleanableBytes) && !hasFailed;
     });
   }
@@ -129,38 +129,38 @@ export class LogCleaner {
     const { enable, threads } = this.#options.config();
     if (!enable) return;
 
-    const done = new Set<Log>();
+    const finishedLogs = new Set<Log>();
     const passes = this.#running.then(() =>
-      Promise.all(Array.from({ length: threads }, () => this.#cleanDue(isDue, done))),
+      Promise.all(Array.from({ length: threads }, () => this.#cleanDue(isDue, finishedLogs))),
     );
     // `stop` and the next run await this promise, and must not see its error.
     this.#running = passes.catch(() => {});
     await passes;
   }
 
-  async #cleanDue(isDue: (candidate: Candidate) => boolean, done: Set<Log>): Promise<void> {
+  async #cleanDue(isDue: (candidate: Candidate) => boolean, finishedLogs: Set<Log>): Promise<void> {
     for (;;) {
-      const next = this.#stop.signal.aborted ? undefined : this.#dirtiest(isDue, done);
+      const next = this.#stop.signal.aborted ? undefined : this.#findDirtiest(isDue, finishedLogs);
       if (next === undefined) return;
       this.#inProgress.add(next.log);
       try {
-        if (!(await this.#clean(next))) done.add(next.log);
+        if (!(await this.#clean(next))) finishedLogs.add(next.log);
       } finally {
         this.#inProgress.delete(next.log);
       }
     }
   }
 
-  #dirtiest(
+  #findDirtiest(
     isDue: (candidate: Candidate) => boolean,
-    done: ReadonlySet<Log>,
+    finishedLogs: ReadonlySet<Log>,
   ): Candidate | undefined {
     const nowMs = this.#options.clock.nowMs();
     this.lastRunMs = this.#options.clock.monotonicMs();
 
     let dirtiest: Candidate | undefined;
     for (const { name, log } of this.#options.logs()) {
-      if (!log.config.cleanupCompact || log.isTruncating || done.has(log)) continue;
+      if (!log.config.cleanupCompact || log.isTruncating || finishedLogs.has(log)) continue;
       if (this.#inProgress.has(log) || this.#uncleanable.has(log)) continue;
 
       const candidate = { name, log, cleanable: log.cleanable(nowMs) };
@@ -195,13 +195,13 @@ export class LogCleaner {
       }
 
       await this.#options.checkpointCleanedOffsets();
-      this.#lacksSpace.delete(log);
+      this.#logsLackingSpace.delete(log);
       logger.info(describeCleaning(name, report));
       if (report.keylessCount > 0)
         logger.warn(`${name}: compaction deleted ${report.keylessCount} record(s) without a key.`);
       return report.endOffset > report.startOffset;
     } catch (error) {
-      if (!log.isClosed) this.#passFailed({ name, log }, error);
+      if (!log.isClosed) this.#onPassFailed({ name, log }, error);
       return false;
     }
   }
@@ -212,11 +212,11 @@ export class LogCleaner {
     const { firstOffset } = log.layout;
     const expiryMs = this.#options.clock.monotonicMs() + POSTPONEMENT_MS_MAX;
     this.#postponed.set(log, { postponement, cleanable, firstOffset, expiryMs });
-    if (postponement.reason === "does-not-fit") this.#warnOfSpace({ name, log });
+    if (postponement.reason === "does-not-fit") this.#warnLowDiskSpace({ name, log });
   }
 
   /** Logs a failure that affects only one log, and throws any other. */
-  #passFailed({ name, log }: NamedLog, error: unknown): void {
+  #onPassFailed({ name, log }: NamedLog, error: unknown): void {
     const { logger } = this.#options;
 
     if (error instanceof UncleanableError) {
@@ -225,13 +225,13 @@ export class LogCleaner {
         `${name}: ${error.message} The log remains available, but will not be compacted until the broker restarts.`,
       );
     } else if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-    else this.#warnOfSpace({ name, log });
+    else this.#warnLowDiskSpace({ name, log });
   }
 
-  #warnOfSpace({ name, log }: NamedLog): void {
-    if (this.#lacksSpace.has(log)) return;
+  #warnLowDiskSpace({ name, log }: NamedLog): void {
+    if (this.#logsLackingSpace.has(log)) return;
 
-    this.#lacksSpace.add(log);
+    this.#logsLackingSpace.add(log);
     this.#options.logger.warn(
       `${name}: compaction is postponed, because the copy of a segment does not fit on the disk. Free space; no restart is needed.`,
     );

@@ -16,7 +16,7 @@ for (const [name, sizes, options, expected] of [
   ["frees little", "100>90", {}, "frees-little"],
   ["will soon not fit", "105>95", {}, undefined],
   ["will soon not fit, but frees almost nothing", "96>95", {}, "frees-little"],
-  ["frees enough for one of two logs", "100>90", { share: 0.5 }, undefined],
+  ["frees enough for one of two logs", "100>90", { sizeFraction: 0.5 }, undefined],
   ["is required", "100>90", { isRequired: true }, undefined],
   ["is required but too large", "200>100", { isRequired: true }, "does-not-fit"],
   ["skips a large segment", "500>500 10>5", {}, undefined],
@@ -30,7 +30,11 @@ for (const [name, sizes, options, expected] of [
       return { ...counts, bytesBefore, bytesAfter, isChanged: bytesBefore !== bytesAfter };
     });
 
-    const postponement = postponementOf(groups, space, { isRequired: false, share: 1, ...options });
+    const postponement = postponementOf(groups, space, {
+      isRequired: false,
+      sizeFraction: 1,
+      ...options,
+    });
     assert.equal(postponement?.reason, expected);
   });
 }

@@ -17,7 +17,11 @@ export interface GroupResult {
 
 /** The reason that a pass did not start, or did not finish. */
 export type Postponement =
-  | { readonly reason: "frees-little"; readonly reclaimableBytes: number; readonly share: number }
+  | {
+      readonly reason: "frees-little";
+      readonly reclaimableBytes: number;
+      readonly sizeFraction: number;
+    }
   | { readonly reason: "does-not-fit"; readonly neededBytes: number };
 
 type CleanerSpace = Pick<
@@ -29,14 +33,15 @@ type CleanerSpace = Pick<
 export function postponementOf(
   groups: readonly GroupResult[],
   space: CleanerSpace,
-  { isRequired, share }: { isRequired: boolean; share: number },
+  { isRequired, sizeFraction }: { isRequired: boolean; sizeFraction: number },
 ): Postponement | undefined {
   const freesEnough = (part: readonly GroupResult[]): boolean =>
-    reclaimableBytes(part) >= Math.min(sumOf(part, "bytesAfter"), space.reclaimableBytesMin(share));
+    reclaimableBytes(part) >=
+    Math.min(sumOf(part, "bytesAfter"), space.reclaimableBytesMin(sizeFraction));
 
   const copies = groups.filter(({ isChanged }) => isChanged);
-  if (!isRequired && !freesEnough(copies) && !isLastChance(copies, space))
-    return { reason: "frees-little", reclaimableBytes: reclaimableBytes(copies), share };
+  if (!isRequired && !freesEnough(copies) && !mayNotFitLater(copies, space))
+    return { reason: "frees-little", reclaimableBytes: reclaimableBytes(copies), sizeFraction };
 
   let freedBytes = 0;
   for (const [index, copy] of copies.entries()) {
@@ -51,7 +56,7 @@ export function postponementOf(
 }
 
 /** Returns whether a pass frees much of the new records, and may not fit after more of them. */
-function isLastChance(copies: readonly GroupResult[], space: CleanerSpace): boolean {
+function mayNotFitLater(copies: readonly GroupResult[], space: CleanerSpace): boolean {
   const { uncompactedBytesMax: stepBytes, copyBytesMax } = space;
   const barelyFits = copies.some((copy) => copyBytes(copy) > copyBytesMax - 2 * stepBytes);
   return barelyFits && reclaimableBytes(copies) >= stepBytes / 2;
@@ -60,7 +65,7 @@ function isLastChance(copies: readonly GroupResult[], space: CleanerSpace): bool
 /** Returns whether the free space has changed so much that the reason no longer holds. */
 export function isResolved(postponement: Postponement, space: CleanerSpace): boolean {
   return postponement.reason === "frees-little"
-    ? postponement.reclaimableBytes >= space.reclaimableBytesMin(postponement.share)
+    ? postponement.reclaimableBytes >= space.reclaimableBytesMin(postponement.sizeFraction)
     : postponement.neededBytes <= space.copyBytesMax;
 }
 

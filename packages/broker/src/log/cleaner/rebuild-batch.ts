@@ -61,8 +61,8 @@ export function rebuildBatch(batch: RecordBatch, kept: KeptRecords): Uint8Array 
 /** Returns a copy of the batch with no records, but the same offsets, producer and sequences. */
 export function emptyBatch(batch: RecordBatch): Uint8Array {
   const bytes = new Uint8Array(batch.batchBytes.subarray(0, BATCH_HEADER_BYTES));
-  const cleared = ~(COMPRESSION_CODEC_MASK | DELETE_HORIZON_BIT);
-  putInt16(bytes, ATTRIBUTES_AT, int16At(bytes, ATTRIBUTES_AT) & cleared);
+  const attributesMask = ~(COMPRESSION_CODEC_MASK | DELETE_HORIZON_BIT);
+  putInt16(bytes, ATTRIBUTES_AT, int16At(bytes, ATTRIBUTES_AT) & attributesMask);
   putInt64(bytes, BASE_TIMESTAMP_AT, NO_TIMESTAMP);
   return sealBatch(bytes, 0);
 }
@@ -129,14 +129,14 @@ function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: num
     // The key, value and headers are copied unchanged.
     const rest = kept.records.subarray(cursor.keyAt, cursor.position);
 
-    const body =
+    const bodyBytes =
       1 +
       varlongBytes(delta) +
       varintBytes(cursor.offsetDelta) +
       varintBytes(keyLength) +
       rest.length;
 
-    end = putVarint(encoded, end, body);
+    end = putVarint(encoded, end, bodyBytes);
     encoded[end] = 0;
     end = putVarlong(encoded, end + 1, delta);
     end = putVarint(encoded, end, cursor.offsetDelta);

@@ -32,24 +32,24 @@ export async function replaceSegments(
   { old, cleaned, needsSpace, isStillValid }: Replacement,
 ): Promise<boolean> {
   return await core.exclusively(async () => {
-    await core.journaled.leave();
+    await core.journaled.syncAndInvalidateEntries();
     if (!isStillValid() || !areClosedSegments(core, old)) return false;
     await cleaned.renameIndexes(SWAP_SUFFIX);
     await cleaned.renameLog(SWAP_SUFFIX);
-    await core.syncFolder();
+    await core.syncDirectory();
     core.segments.replace(old, cleaned);
     // The hot tail may still hold records that compaction removed.
     const { segments } = core;
-    core.tail.forgetBelow(segments.endOffset(segments.all.indexOf(cleaned), core.logEndOffset));
+    core.tail.evictBelow(segments.endOffset(segments.all.indexOf(cleaned), core.logEndOffset));
     const removed: string[] = [];
     for (const segment of old) removed.push(...(await segment.markLogDeleted()));
-    await core.syncFolder();
+    await core.syncDirectory();
     for (const segment of old) removed.push(...(await segment.renameIndexes(DELETED_SUFFIX)));
-    await core.syncFolder();
+    await core.syncDirectory();
     await cleaned.renameLog("");
-    await core.syncFolder();
+    await core.syncDirectory();
     await cleaned.renameIndexes("");
-    await core.syncFolder();
+    await core.syncDirectory();
 
     if (needsSpace) await removeNow(core, old, removed);
     else removeLater(core, old, removed);

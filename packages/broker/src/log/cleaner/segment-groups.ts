@@ -15,7 +15,7 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
   let size = { bytes: 0, offsetEntries: 0, timeEntries: 0 };
   for (const [index, segment] of segments.entries()) {
     const { sizeBytes, offsetIndex, timeIndex } = segment;
-    const grown = {
+    const mergedSize = {
       bytes: size.bytes + sizeBytes,
       offsetEntries: size.offsetEntries + offsetIndex.file.bytes,
       timeEntries: size.timeEntries + timeIndex.file.bytes,
@@ -25,15 +25,15 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
     const lastOffset = (segments[index + 1]?.baseOffset ?? limits.endOffset) - 1;
     const fits =
       group !== undefined &&
-      grown.bytes <= limits.segmentBytes &&
-      grown.offsetEntries <= limits.indexBytes &&
-      grown.timeEntries <= limits.indexBytes &&
+      mergedSize.bytes <= limits.segmentBytes &&
+      mergedSize.offsetEntries <= limits.indexBytes &&
+      mergedSize.timeEntries <= limits.indexBytes &&
       // An empty segment has no offset that could overflow the index's relative offsets.
       (sizeBytes === 0 || lastOffset - group[0]!.baseOffset <= RELATIVE_OFFSET_MAX);
 
     if (fits) {
       group.push(segment);
-      size = grown;
+      size = mergedSize;
     } else {
       groups.push([segment]);
       size = {

@@ -116,18 +116,19 @@ export function readEntries(file: Buffer, header: JournalHeader): JournalContent
   const entries: Entry[] = [];
   for (let sequence = header.firstSequence; frames.size > 0; sequence += 1) {
     const frame = frames.get(sequence);
-    if (frame === undefined || !takeEntries(frame, entries)) return { entries, hasGap: true };
+    if (frame === undefined || !parseEntriesInto(frame, entries)) return { entries, hasGap: true };
     frames.delete(sequence);
   }
-  const isCutShort = file.length < BLOCK_BYTES || file.length < file.readInt32BE(HEAD_BYTES);
-  return { entries, hasGap: isCutShort };
+  const isTruncated = file.length < BLOCK_BYTES || file.length < file.readInt32BE(HEAD_BYTES);
+  return { entries, hasGap: isTruncated };
 }
 
 /** Returns the entries of all intact frames, including obsolete ones, oldest first. */
 export function readAllEntries(file: Buffer, header: JournalHeader): Entry[] {
   const frames = readFrames(file, { ...header, firstSequence: 0 });
   const entries: Entry[] = [];
-  for (const [, frame] of [...frames].toSorted(([a], [b]) => a - b)) takeEntries(frame, entries);
+  for (const [, frame] of [...frames].toSorted(([a], [b]) => a - b))
+    parseEntriesInto(frame, entries);
   return entries.filter(({ generation }) => generation !== CANCELLED_GENERATION);
 }
 
@@ -150,7 +151,7 @@ function frameAt(rest: Buffer, { journalId, firstSequence }: JournalHeader): Buf
 }
 
 /** Returns false for a frame that does not consist of whole entries. */
-function takeEntries(frame: Buffer, entries: Entry[]): boolean {
+function parseEntriesInto(frame: Buffer, entries: Entry[]): boolean {
   for (let at = HEAD_BYTES; at < frame.length;) {
     const start = at + ENTRY_HEAD_BYTES;
     if (start > frame.length) return false;

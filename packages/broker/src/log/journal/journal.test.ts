@@ -5,7 +5,7 @@ import { describe, test } from "node:test";
 import type { DiskError } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import { SYNC_MS, recordCalls } from "../segment.fixture.ts";
-import { WriteTurn } from "../write-turn.ts";
+import { WriteScheduler } from "../write-scheduler.ts";
 import type { SegmentRange } from "./frame-builder.ts";
 import { JOURNAL, syncedJournal } from "./journal-format.fixture.ts";
 import { BLOCK_BYTES, ENTRY_HEAD_BYTES, HEAD_BYTES } from "./journal-format.ts";
@@ -40,11 +40,11 @@ class ScriptedLog implements JournalClient {
     return { ...location, lengthBytes, stagedBytes, tail, segment: undefined as never };
   }
 
-  join = (): void => void this.#calls.push("join");
-  framed = (): void => void this.#calls.push("framed");
+  ensureMarker = (): void => void this.#calls.push("join");
+  onAddedToFrame = (): void => void this.#calls.push("framed");
   write = (): void => void this.#calls.push("write");
-  synced = (): void => void this.#calls.push("synced");
-  failed = ({ code }: DiskError): void => void this.#calls.push(code);
+  onFrameSynced = (): void => void this.#calls.push("synced");
+  fail = ({ code }: DiskError): void => void this.#calls.push(code);
 
   syncWithoutJournal(done: () => void): void {
     this.#calls.push("direct");
@@ -68,13 +68,13 @@ function unopened(bytesMax = 65_536) {
     runtime: { clock, disk, random: new SimulatedRandom(1) },
     dataDir: "/data",
     bytesMax,
-    turn: new WriteTurn(clock),
+    writeScheduler: new WriteScheduler(clock),
     onSync: (kind) => observed.push(kind),
     onDiskFailure: (error) => failures.push(error),
   });
   /** Requests a round for some logs, and returns the calls that each of them receives. */
   const round = async (...logs: ScriptedLog[]): Promise<string[]> => {
-    for (const log of logs) journal.request(log);
+    for (const log of logs) journal.requestSync(log);
     await clock.runUntilIdle();
     return logs.map((log) => log.takeCalls());
   };
@@ -160,11 +160,11 @@ describe("a sync round of the journal", () => {
   test("commits after one sync, and later requests share the next round", async () => {
     const { clock, journal, observed, a, b } = await opened();
     const c = new ScriptedLog();
-    journal.request(a);
+    journal.requestSync(a);
     await clock.advance(1);
-    journal.request(b);
+    journal.requestSync(b);
     await clock.advance(1);
-    journal.request(c);
+    journal.requestSync(c);
     await clock.advance(SYNC_MS - 3);
     assert.deepEqual([a.takeCalls(), b.takeCalls()], ["framed", ""]);
     await clock.advance(1 + SYNC_MS);
@@ -194,7 +194,7 @@ describe("a sync round of the journal", () => {
     const c = new ScriptedLog();
     b.stagedBytes = c.stagedBytes = 1;
     c.isCancelling = true;
-    for (const log of [a, b, c]) journal.request(log);
+    for (const log of [a, b, c]) journal.requestSync(log);
     await clock.advance(2 * SYNC_MS - 1);
     assert.deepEqual([a.takeCalls(), b.takeCalls()], ["framed", "framed write"]);
     await clock.advance(1);
@@ -264,7 +264,7 @@ describe("a checkpoint", () => {
     await round(a);
     const first = journal.checkpoint();
     await clock.advance(1);
-    journal.request(b);
+    journal.requestSync(b);
     await clock.advance(SYNC_MS);
     const second = journal.checkpoint();
     await clock.run(first);
@@ -277,7 +277,7 @@ describe("a checkpoint", () => {
     const { clock, journal, a } = await opened();
     let callsBefore = "";
     a.onCheckpoint = async () => void (callsBefore = a.takeCalls());
-    journal.request(a);
+    journal.requestSync(a);
     await clock.advance(1);
     await clock.run(journal.checkpoint());
     assert.equal(callsBefore, JOURNALED);
@@ -345,7 +345,7 @@ describe("closing the journal", () => {
 
   test("waits for the round in flight", async () => {
     const { clock, journal, a } = await opened();
-    journal.request(a);
+    journal.requestSync(a);
     await clock.advance(1);
     await clock.run(journal.close());
     assert.equal(a.takeCalls(), JOURNALED);
@@ -359,7 +359,7 @@ describe("closing the journal", () => {
   for (const isDrained of [true, false]) {
     test(`waits for the file's creation to finish, ${isDrained ? "with" : "without"} drain()`, async () => {
       const { clock, disk, journal, a, b } = unopened();
-      for (const log of [a, b]) journal.request(log);
+      for (const log of [a, b]) journal.requestSync(log);
       await clock.settle();
       if (isDrained) await clock.run(journal.drain());
       await clock.run(journal.close());

@@ -21,7 +21,7 @@ import { DiskError, isDiskError, type Runtime } from "@naru/runtime";
 import type { DiskReserve } from "../disk-reserve.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { Semaphore } from "../semaphore.ts";
-import type { WriteTurn } from "../write-turn.ts";
+import type { WriteScheduler } from "../write-scheduler.ts";
 import { FrameBuilder, type SegmentRange } from "./frame-builder.ts";
 import { JournalFile, type JournalPosition } from "./journal-file.ts";
 import { cancelEntry, JOURNAL_FILE } from "./journal-format.ts";
@@ -53,20 +53,20 @@ export interface JournalClient {
   /** Returns the bytes that are not durable yet, or undefined if the log must sync them itself. */
   unsyncedRange(): SegmentRange | undefined;
   /** Starts to create the log's marker, unless it has one. */
-  join(): void;
+  ensureMarker(): void;
   /** Called when a range is in a frame. The log's waiters now wait for that frame. */
-  framed(range: SegmentRange): void;
+  onAddedToFrame(range: SegmentRange): void;
   /** Writes the staged bytes of that range to the segment. */
   write(): void;
   /** Whether that write failed, so that the range must never be replayed. */
   readonly isCancelling: boolean;
   /** Called when that frame is durable, with or without the range. */
-  synced(): void;
+  onFrameSynced(): void;
   /** Serves the waiters with a sync of the segment, and calls `done` when that has ended. */
   syncWithoutJournal(done: () => void): void;
   /** Resolves when the segments hold all committed ranges durably, or the log is deleted. */
   checkpoint(): Promise<void>;
-  failed(error: DiskError): void;
+  fail(error: DiskError): void;
 }
 
 interface FrameEntry {
@@ -81,7 +81,7 @@ export interface JournalOptions {
   /** `naru.journal.bytes` */
   readonly bytesMax: number;
   readonly reserve?: DiskReserve | undefined;
-  readonly turn: WriteTurn;
+  readonly writeScheduler: WriteScheduler;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: DiskError): void;
 }
@@ -129,7 +129,7 @@ export class Journal {
   }
 
   /** Adds a log to the next round. The log is called back through one of its methods. */
-  request(log: JournalClient): void {
+  requestSync(log: JournalClient): void {
     this.#waiting.push(log);
     this.#schedule();
   }
@@ -175,14 +175,16 @@ export class Journal {
     const isDrained = this.#state === "draining" && this.#file !== undefined;
     this.stop();
     await this.#creation;
-    await this.#exclusively(() => {});
+    await this.#runExclusive(() => {});
     if (isDrained) await this.#options.runtime.disk.unlink(this.#path);
   }
 
   #schedule(): void {
     if (this.#isScheduled || this.#waiting.length === 0) return;
     this.#isScheduled = true;
-    this.#options.turn.beforeWrites(() => void this.#exclusively(() => this.#runRound()));
+    this.#options.writeScheduler.beforeWrites(
+      () => void this.#runExclusive(() => this.#runRound()),
+    );
   }
 
   async #runRound(): Promise<void> {
@@ -193,7 +195,7 @@ export class Journal {
       await this.#commit(logs);
     } catch (error) {
       const failure = this.#fail(error);
-      for (const log of logs) log.failed(failure);
+      for (const log of logs) log.fail(failure);
     }
 
     this.#isScheduled = false;
@@ -213,27 +215,27 @@ export class Journal {
     }
     for (const { log, range } of entries) {
       this.#dirty.add(log);
-      log.framed(range);
+      log.onAddedToFrame(range);
     }
     if (file.usedBytes >= this.#checkpointBytes()) void this.#startCheckpoint();
 
     const sync = file.sync();
     this.#options.onSync?.("journal", sync);
-    let isAmended: boolean;
+    let wasRewritten: boolean;
     try {
-      isAmended = this.#writeSegments(file, entries);
+      wasRewritten = this.#writeSegments(file, entries);
     } finally {
       await sync;
     }
 
-    if (isAmended) await file.sync();
-    for (const { log } of entries) log.synced();
+    if (wasRewritten) await file.sync();
+    for (const { log } of entries) log.onFrameSynced();
   }
 
   /** Writes the staged bytes of the last frame. Returns whether an entry had to be cancelled. */
   #writeSegments(file: JournalFile, entries: readonly FrameEntry[]): boolean {
     const staged = entries.filter(({ range }) => range.stagedBytes > 0);
-    if (staged.length > 0) this.#options.turn.write(staged.map(({ log }) => log));
+    if (staged.length > 0) this.#options.writeScheduler.write(staged.map(({ log }) => log));
 
     const failed = staged.filter(({ log }) => log.isCancelling);
     if (failed.length === 0) return false;
@@ -275,7 +277,7 @@ export class Journal {
       const range = log.unsyncedRange();
       const positionInFrame = this.#frame.lengthBytes;
       if (range === undefined) {
-        log.join();
+        log.ensureMarker();
         this.#syncDirectly([log]);
       } else if (this.#frame.add(range)) entries.push({ log, range, positionInFrame });
       else if (entries.length > 0) this.#waiting.push(log);
@@ -287,10 +289,10 @@ export class Journal {
 
   #syncDirectly(logs: readonly JournalClient[]): void {
     this.#directSyncCount += logs.length;
-    for (const log of logs) log.syncWithoutJournal(this.#directSyncEnded);
+    for (const log of logs) log.syncWithoutJournal(this.#onDirectSyncEnd);
   }
 
-  readonly #directSyncEnded = (): void => {
+  readonly #onDirectSyncEnd = (): void => {
     this.#directSyncCount -= 1;
   };
 
@@ -326,7 +328,7 @@ export class Journal {
     if (file === undefined || this.#state === "stopped") return;
 
     // Between two rounds, every entry in the file is committed.
-    const end = await this.#exclusively((): JournalPosition => {
+    const end = await this.#runExclusive((): JournalPosition => {
       this.#checkpointing = this.#dirty;
       this.#dirty = new Set();
       return file.end;
@@ -338,20 +340,20 @@ export class Journal {
     );
 
     // This fails if the journal was stopped meanwhile, because its file is closed then.
-    await this.#exclusively(() => file.free(end));
+    await this.#runExclusive(() => file.free(end));
     this.#checkpointing = new Set();
   }
 
   /** Starts synchronously if the file is idle, so that a round precedes the segment writes. */
-  async #exclusively<Result>(work: () => Result | Promise<Result>): Promise<Result> {
-    const queued = this.#lock.enter();
+  async #runExclusive<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+    const queued = this.#lock.acquire();
     if (queued !== undefined) await queued;
     try {
       return await work();
     } catch (error) {
       throw this.#fail(error);
     } finally {
-      this.#lock.leave();
+      this.#lock.release();
     }
   }
 

@@ -17,7 +17,7 @@ class Rig {
     hasEntries: false,
     requestCount: 0,
     hasEntriesOf: () => this.journal.hasEntries,
-    request: () => void (this.journal.requestCount += 1),
+    requestSync: () => void (this.journal.requestCount += 1),
     newMarker: () => ({ journalId: 5, key: 7, generation: 0 }),
   };
   readonly writer = { writesSynchronously: true, writeStaged: () => this.log.writeStaged() };
@@ -43,7 +43,7 @@ class Rig {
   static async joined(): Promise<Rig> {
     const rig = new Rig();
     rig.log.append();
-    rig.journaled.join();
+    rig.journaled.ensureMarker();
     await rig.syncSegments();
     return rig;
   }
@@ -66,7 +66,7 @@ class Rig {
 
   wait(): void {
     const add = (outcome: unknown): void => void this.outcomes.push(outcome);
-    this.journaled.syncSoon(add, add);
+    this.journaled.requestSync(add, add);
   }
 
   /** Appends a batch and waits for its sync. */
@@ -77,13 +77,13 @@ class Rig {
 
   frame(): void {
     this.journal.hasEntries = true;
-    this.journaled.framed(this.journaled.unsyncedRange()!);
+    this.journaled.onAddedToFrame(this.journaled.unsyncedRange()!);
   }
 
   commit(): void {
     this.produce();
     this.frame();
-    this.journaled.synced();
+    this.journaled.onFrameSynced();
   }
 }
 
@@ -114,7 +114,7 @@ describe("the byte range that a log writes to the journal", () => {
     await rig.syncSegments();
     rig.produce();
     assert.equal(rig.range, undefined);
-    rig.journaled.join();
+    rig.journaled.ensureMarker();
     assert.equal(rig.range, undefined);
     await rig.clock.advance(SYNC_MS);
     rig.frame();
@@ -133,7 +133,7 @@ describe("the byte range that a log writes to the journal", () => {
     "has unwritten leader epochs": ({ log }) => (log.epochsAreWritten = false),
     "has over 128 KiB to sync": ({ log }) => log.append(RANGE_BYTES_MAX - 99),
     "has a failed flusher": ({ log }) => log.flusher.stop("failure"),
-    "is leaving the journal": ({ journaled }) => void journaled.leave(),
+    "is leaving the journal": ({ journaled }) => void journaled.syncAndInvalidateEntries(),
   })) {
     test(`is undefined, and new sync requests go to the flusher, while the log ${when}`, async () => {
       const rig = await Rig.joined();
@@ -141,7 +141,7 @@ describe("the byte range that a log writes to the journal", () => {
       change(rig);
       let isServed = false;
       const serve = (): boolean => (isServed = true);
-      rig.journaled.syncSoon(serve, serve);
+      rig.journaled.requestSync(serve, serve);
       assert.equal(rig.range, undefined);
       await rig.clock.runUntilIdle();
       assert.ok(isServed);
@@ -158,14 +158,14 @@ describe("a caller that waits for a sync", () => {
     rig.wait();
     assert.deepEqual([rig.journal.requestCount, rig.journaled.syncedEndOffset], [1, 1]);
     rig.produce();
-    rig.journaled.synced();
+    rig.journaled.onFrameSynced();
     assert.deepEqual([rig.outcomes, rig.journal.requestCount], [[3, 3, 3], 2]);
   });
 
   test("fails the log if its callback throws, and the other callers are still notified", async () => {
     const rig = await Rig.joined();
     const bug = new Error("a bug");
-    rig.journaled.syncSoon(() => assert.fail(bug));
+    rig.journaled.requestSync(() => assert.fail(bug));
     rig.commit();
     assert.deepEqual([rig.outcomes, rig.log.failures], [[2], [bug]]);
   });
@@ -190,8 +190,8 @@ describe("a caller that waits for a sync", () => {
     rig.produce();
     rig.frame();
     rig.produce();
-    rig.journaled.syncSoon(() => assert.fail("the sync has failed"));
-    rig.journaled.failed("EIO");
+    rig.journaled.requestSync(() => assert.fail("the sync has failed"));
+    rig.journaled.fail("EIO");
     rig.wait();
     assert.deepEqual([rig.outcomes, rig.log.failures], [["EIO", "EIO", "EIO"], ["EIO"]]);
   });
@@ -206,7 +206,7 @@ describe("a caller that waits for a sync", () => {
     assert.equal(journaled.stalledMs(240), 40);
     rig.produce();
     assert.equal(journaled.stalledMs(250), 50);
-    journaled.synced();
+    journaled.onFrameSynced();
     assert.equal(journaled.stalledMs(300), 0);
     journaled.syncWithoutJournal(() => {});
     assert.deepEqual([journaled.stalledMs(400), journaled.stalledMs(460)], [0, 60]);
@@ -227,7 +227,7 @@ describe("staged bytes", () => {
     rig.frame();
     rig.journaled.write();
     assert.deepEqual([rig.log.writtenEndOffset, rig.journaled.isCancelling], [2, false]);
-    rig.journaled.synced();
+    rig.journaled.onFrameSynced();
     rig.log.stage();
     assert.deepEqual([rig.journaled.syncedEndOffset, rig.range], [2, undefined]);
   });
@@ -256,7 +256,7 @@ describe("staged bytes", () => {
     rig.journaled.expectSync(rig.writer);
     assert.deepEqual(rig.range, [100, 100, 0, 2]);
     rig.frame();
-    rig.journaled.synced();
+    rig.journaled.onFrameSynced();
     assert.equal(rig.range, undefined);
   });
 
@@ -268,7 +268,7 @@ describe("staged bytes", () => {
     rig.frame();
     rig.journaled.write();
     assert.equal(rig.journaled.isCancelling, true);
-    rig.journaled.synced();
+    rig.journaled.onFrameSynced();
     const { isCancelling, syncedEndOffset } = rig.journaled;
     assert.deepEqual([isCancelling, syncedEndOffset, rig.outcomes], [false, 1, []]);
     await rig.clock.advance(SYNC_MS);
@@ -281,7 +281,7 @@ describe("a log's journal marker file", () => {
     const [joined, stopped] = [await Rig.joined(), new Rig()];
     const calls = recordCalls(joined.log.disk, "open");
     stopped.journaled.stop("closed");
-    for (const rig of [joined, stopped]) rig.journaled.join();
+    for (const rig of [joined, stopped]) rig.journaled.ensureMarker();
     assert.deepEqual([joined.markers, calls], [["naru-journal.5.7.0.deleted"], []]);
     assert.deepEqual(stopped.markers, []);
   });
@@ -290,7 +290,7 @@ describe("a log's journal marker file", () => {
     test(`${code === "EIO" ? "fails" : "does not fail"} the log if its creation fails with ${code}`, () => {
       const { log, journaled } = new Rig();
       log.disk.failAt(({ kind }) => kind === "open", code);
-      journaled.join();
+      journaled.ensureMarker();
       assert.equal(log.failures.length, code === "EIO" ? 1 : 0);
     });
   }
@@ -311,7 +311,7 @@ describe("leaving the journal", () => {
     const rig = await Rig.joined();
     rig.commit();
     const calls = recordCalls(rig.log.disk, "sync", "rename", "syncFolder");
-    await rig.clock.run(rig.journaled.leave());
+    await rig.clock.run(rig.journaled.syncAndInvalidateEntries());
     assert.deepEqual(
       calls.map((call) => call.split(" ")[0]),
       ["sync", "rename", "syncFolder"],
@@ -326,23 +326,23 @@ describe("leaving the journal", () => {
     rig.commit();
     rig.produce();
     rig.frame();
-    await rig.clock.run(rig.journaled.leave());
-    rig.log.flusher.truncated(1);
-    rig.journaled.synced();
+    await rig.clock.run(rig.journaled.syncAndInvalidateEntries());
+    rig.log.flusher.onTruncated(1);
+    rig.journaled.onFrameSynced();
     assert.equal(rig.journaled.syncedEndOffset, 1);
   });
 
   test("completes pending sync requests even if the log has no journal marker", async () => {
     const rig = new Rig();
     rig.produce();
-    await rig.clock.run(rig.journaled.leave());
+    await rig.clock.run(rig.journaled.syncAndInvalidateEntries());
     assert.deepEqual([rig.outcomes, rig.markers], [[1], []]);
   });
 
   test("needs no disk call if the log has no entries and no waiters", async () => {
     const { log, clock, journaled } = await Rig.joined();
     const { callCount } = log.disk;
-    await clock.run(journaled.leave());
+    await clock.run(journaled.syncAndInvalidateEntries());
     assert.equal(log.disk.callCount, callCount);
   });
 });

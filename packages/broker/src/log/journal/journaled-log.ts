@@ -5,10 +5,10 @@
  *   an entry starts where the durable part of the active segment ends, so the log has no gap
  *   entries exist only for a segment that was synced once, with its name and all earlier segments
  *   entries exist only while the log's marker is durable
- *   `leave` has resolved before any segment is truncated, replaced or deleted
+ *   `syncAndInvalidateEntries` has resolved before any segment is truncated, replaced or deleted
  */
 import { isDiskError, renameWhenFree, type Disk } from "@naru/runtime";
-import type { Flusher, FlushedLog } from "../flusher.ts";
+import type { Flusher, FlushableLog } from "../flusher.ts";
 import type { LogTail } from "../log-tail.ts";
 import type { SegmentRange } from "./frame-builder.ts";
 import { derivedKey, markerName, type JournalMarker } from "./journal-marker.ts";
@@ -18,11 +18,11 @@ import type { Journal, JournalClient } from "./journal.ts";
 const RANGE_BYTES_MAX = 131_072;
 
 /** The parts of the journal that a log uses. */
-type SharedJournal = Pick<Journal, "isInUse" | "hasEntriesOf" | "request" | "newMarker">;
+type SharedJournal = Pick<Journal, "isInUse" | "hasEntriesOf" | "requestSync" | "newMarker">;
 
 interface Waiter {
   readonly callback: (syncedEndOffset: number) => void;
-  readonly failed: ((error: unknown) => void) | undefined;
+  readonly onError: ((error: unknown) => void) | undefined;
 }
 
 /** Writes a log's staged bytes to its segment. */
@@ -33,7 +33,7 @@ export interface StagedWriter {
 }
 
 export interface JournaledLogOptions {
-  readonly log: FlushedLog & {
+  readonly log: FlushableLog & {
     readonly isTruncating: boolean;
     readonly logEndOffset: number;
     readonly tail: LogTail;
@@ -63,7 +63,7 @@ export class JournaledLog implements JournalClient {
   #stagedWriter: StagedWriter | undefined;
   #isCancelling = false;
   #isRequested = false;
-  #isLeaving = false;
+  #isInvalidating = false;
   #isStopped = false;
   /** The time at which `stalledMs` first observed the current waiters. */
   #firstObservedMs: number | undefined;
@@ -104,22 +104,25 @@ export class JournaledLog implements JournalClient {
     return Math.max(nowMs - (this.#firstObservedMs ?? nowMs), this.#flusher.stalledMs(nowMs));
   }
 
-  /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
-  syncSoon(callback: (syncedEndOffset: number) => void, failed?: (error: unknown) => void): void {
+  /** Calls `callback` once all data written so far is durable, or `onError` if the sync fails. */
+  requestSync(
+    callback: (syncedEndOffset: number) => void,
+    onError?: (error: unknown) => void,
+  ): void {
     const { journal } = this.#options;
-    if (journal === undefined || this.#mustSyncSegments() || this.#isLarge()) {
-      this.#flusher.syncSoon(callback, failed);
+    if (journal === undefined || this.#mustSyncSegments() || this.#isTooLargeForJournal()) {
+      this.#flusher.requestSync(callback, onError);
       return;
     }
 
-    if (this.#isCoveredByFrame()) this.#frameWaiters.push({ callback, failed });
+    if (this.#isCoveredByFrame()) this.#frameWaiters.push({ callback, onError });
     else {
-      this.#waiters.push({ callback, failed });
+      this.#waiters.push({ callback, onError });
       this.#request(journal);
     }
   }
 
-  /** Announces a `syncSoon` for the staged bytes, so that their sync can overlap their write. */
+  /** Announces a `requestSync` for the staged bytes, so that their sync can overlap their write. */
   expectSync(writer: StagedWriter): void {
     const { journal } = this.#options;
     if (journal?.isInUse !== true || !this.#isMarkerDurable || !writer.writesSynchronously) return;
@@ -131,13 +134,13 @@ export class JournaledLog implements JournalClient {
   /**
    * Syncs the segments, and invalidates this log's journal entries so that they are never replayed.
    */
-  async leave(): Promise<void> {
+  async syncAndInvalidateEntries(): Promise<void> {
     if (this.isInJournal || this.#waiters.length > 0) {
-      this.#isLeaving = true;
+      this.#isInvalidating = true;
       this.#moveWaitersToFlusher();
       await this.#flusher.sync();
       await this.#renewMarker();
-      this.#isLeaving = false;
+      this.#isInvalidating = false;
     }
     this.#committedRange = undefined;
   }
@@ -152,18 +155,18 @@ export class JournaledLog implements JournalClient {
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#flusher.stop(reason);
-    for (const { failed } of [...this.#frameWaiters.splice(0), ...this.#waiters.splice(0)]) {
-      failed?.(reason);
+    for (const { onError } of [...this.#frameWaiters.splice(0), ...this.#waiters.splice(0)]) {
+      onError?.(reason);
     }
   }
 
   unsyncedRange(): SegmentRange | undefined {
     const marker = this.#marker;
     if (marker === undefined || !this.#isMarkerDurable) return;
-    if (this.#mustSyncSegments() || this.#isLarge()) return;
+    if (this.#mustSyncSegments() || this.#isTooLargeForJournal()) return;
 
     const position = this.#durablePosition();
-    const stagedBytes = this.#expectedBytes();
+    const stagedBytes = this.#includableStagedBytes();
     if (position === undefined || (this.#waiters.length === 0 && stagedBytes === 0)) return;
 
     const { activeSegment: segment, writtenEndOffset, logEndOffset, tail } = this.#log;
@@ -180,11 +183,11 @@ export class JournaledLog implements JournalClient {
     };
   }
 
-  join(): void {
+  ensureMarker(): void {
     if (this.#marker === undefined && !this.#isStopped) void this.#createMarker();
   }
 
-  framed(range: SegmentRange): void {
+  onAddedToFrame(range: SegmentRange): void {
     this.#isRequested = false;
     this.#framedRange = range;
     this.#frameWaiters = this.#waiters;
@@ -205,7 +208,7 @@ export class JournaledLog implements JournalClient {
     this.#moveWaitersToFlusher(this.#frameWaiters);
   }
 
-  synced(): void {
+  onFrameSynced(): void {
     if (this.#isFrameCurrent()) this.#committedRange = this.#framedRange;
     this.#framedRange = undefined;
     this.#isCancelling = false;
@@ -215,7 +218,7 @@ export class JournaledLog implements JournalClient {
       try {
         callback(this.syncedEndOffset);
       } catch (error) {
-        this.#log.failed(error);
+        this.#log.fail(error);
       }
     }
   }
@@ -225,7 +228,7 @@ export class JournaledLog implements JournalClient {
     this.#stagedWriter = undefined;
     if (this.#waiters.length === 0) return done();
 
-    this.#waiters.push({ callback: done, failed: done });
+    this.#waiters.push({ callback: done, onError: done });
     this.#firstObservedMs = undefined;
     this.#moveWaitersToFlusher();
   }
@@ -242,18 +245,21 @@ export class JournaledLog implements JournalClient {
     }
   }
 
-  failed(error: unknown): void {
-    this.#log.failed(error);
+  fail(error: unknown): void {
+    this.#log.fail(error);
     this.stop(error);
   }
 
   #request(journal: SharedJournal): void {
     if (this.#isRequested) return;
     this.#isRequested = true;
-    journal.request(this);
+    journal.requestSync(this);
   }
 
-  /** After `leave`, the segment has the frame's range, and may have been truncated since. */
+  /**
+   * After `syncAndInvalidateEntries`, the segment has the frame's range, and may have been
+   * truncated since.
+   */
   #isFrameCurrent(): boolean {
     return (
       this.#framedRange !== undefined && this.#framedRange.generation === this.#marker?.generation
@@ -265,20 +271,20 @@ export class JournaledLog implements JournalClient {
   }
 
   /** Returns the staged bytes if a frame may include them, and otherwise 0. */
-  #expectedBytes(): number {
+  #includableStagedBytes(): number {
     const { stagedBytes } = this.#log.tail;
     const mayInclude =
-      this.#stagedWriter?.writesSynchronously === true && !this.#isLarge(stagedBytes);
+      this.#stagedWriter?.writesSynchronously === true && !this.#isTooLargeForJournal(stagedBytes);
     return mayInclude ? stagedBytes : 0;
   }
 
   #mustSyncSegments(): boolean {
     const { isTruncating, epochsAreWritten } = this.#log;
-    const isChanging = this.#isLeaving || this.#isStopped || isTruncating;
+    const isChanging = this.#isInvalidating || this.#isStopped || isTruncating;
     return isChanging || !epochsAreWritten || this.#flusher.hasFailed;
   }
 
-  #isLarge(stagedBytes = 0): boolean {
+  #isTooLargeForJournal(stagedBytes = 0): boolean {
     const { sizeBytes } = this.#log.activeSegment;
     return sizeBytes + stagedBytes - (this.#durablePosition() ?? sizeBytes) > RANGE_BYTES_MAX;
   }
@@ -296,8 +302,8 @@ export class JournaledLog implements JournalClient {
 
   /** Passes the waiters to the flusher, so that one sync of the segment serves all of them. */
   #moveWaitersToFlusher(waiters = this.#waiters): void {
-    for (const { callback, failed } of waiters.splice(0)) {
-      this.#flusher.syncSoon(callback, failed);
+    for (const { callback, onError } of waiters.splice(0)) {
+      this.#flusher.requestSync(callback, onError);
     }
   }
 
@@ -307,11 +313,11 @@ export class JournaledLog implements JournalClient {
     try {
       disk.open(this.#pathOf(marker), { mode: "any" }).close();
       this.#marker = marker;
-      await this.#log.syncFolder();
+      await this.#log.syncDirectory();
       this.#isMarkerDurable = true;
     } catch (error) {
       // On a full disk, the log keeps syncing its own segment.
-      if (!isDiskError(error) || error.code !== "ENOSPC") this.#log.failed(error);
+      if (!isDiskError(error) || error.code !== "ENOSPC") this.#log.fail(error);
     }
   }
 
@@ -321,7 +327,7 @@ export class JournaledLog implements JournalClient {
 
     this.#marker = { ...old, generation: old.generation + 1 };
     await renameWhenFree(this.#options.disk, this.#pathOf(old), this.#pathOf(this.#marker));
-    await this.#log.syncFolder();
+    await this.#log.syncDirectory();
   }
 
   #pathOf(marker: JournalMarker): string {

@@ -9,7 +9,7 @@ import { JOURNAL, entryOf, fileOf, header, syncedJournal } from "./journal-forma
 import { encodeHeader } from "./journal-format.ts";
 import { markerName } from "./journal-marker.ts";
 import {
-  forgetJournalLoss,
+  clearJournalLoss,
   isJournalLost,
   journaledEndOffset,
   replayJournal,
@@ -156,17 +156,17 @@ test("a directory without a journal is neither written nor synced", async () => 
   const disk = diskWith(undefined, "none");
   const calls = recordCalls(disk, "open", "unlink", "syncFolder");
   await replay(disk);
-  await forgetJournalLoss(disk, "/data");
+  await clearJournalLoss(disk, "/data");
   assert.deepEqual(calls, []);
 });
 
-test("forgetJournalLoss durably clears the record of a lost journal", async () => {
+test("clearJournalLoss durably clears the record of a lost journal", async () => {
   const disk = diskWith();
   await disk.syncFolder("/");
   await replay(disk);
   const rebooted = afterPowerLoss(disk);
   assert.equal(isJournalLost(rebooted, "/data"), true);
-  await forgetJournalLoss(rebooted, "/data");
+  await clearJournalLoss(rebooted, "/data");
   assert.equal(isJournalLost(afterPowerLoss(rebooted), "/data"), false);
 });
 

@@ -39,7 +39,8 @@ import { hasEntry, isOfAnotherTopic, wasReplaced } from "./stale-entries.ts";
 const LOST_FILE = `${JOURNAL_FILE}.lost`;
 /** Concurrent syncs are faster, because the file system commits them together. */
 const CONCURRENCY = 16;
-const DAMAGED = "some entries could not be replayed, because the journal or a segment is damaged.";
+const DAMAGED_MESSAGE =
+  "some entries could not be replayed, because the journal or a segment is damaged.";
 
 interface JournalContext<Log = { readonly path: string }> {
   readonly runtime: Pick<Runtime, "clock" | "disk">;
@@ -68,19 +69,19 @@ export async function replayJournal<Log extends { readonly path: string }>(
   const { disk } = runtime;
   const path = `${directory}/${JOURNAL_FILE}`;
   const { header, entries, hasGap } = await readJournal(disk, path);
-  const marked = markersOf(disk, logs);
-  const journalLogs = marked.filter(({ journalId }) => journalId === header?.journalId);
+  const markers = markersOf(disk, logs);
+  const currentMarkers = markers.filter(({ journalId }) => journalId === header?.journalId);
   // Without a marker, no log relied on the journal. Its creation may have been interrupted.
-  const isLost = (hasGap && journalLogs.length > 0) || journalLogs.length < marked.length;
+  const isLost = (hasGap && currentMarkers.length > 0) || currentMarkers.length < markers.length;
   if (isLost) await recordLoss(disk, directory);
 
   const byKey = groupBy(entries, ({ key }) => key);
-  const markersByKey = groupBy(journalLogs, ({ key }) => key);
+  const markersByKey = groupBy(currentMarkers, ({ key }) => key);
   const staleKeys = new Set(byKey.keys());
   const endOffsets = new Map<Log, number>();
   let restoredBytes = 0;
   let isIncomplete = isLost;
-  await forEachConcurrently(journalLogs, CONCURRENCY, async ({ log, key, generation }) => {
+  await forEachConcurrently(currentMarkers, CONCURRENCY, async ({ log, key, generation }) => {
     // A copy in several passes leaves the markers of earlier generations.
     if (markersByKey.get(key)!.some((other) => other.generation > generation)) return;
     if (isOfAnotherTopic(disk, log.path, key)) return;
@@ -98,22 +99,22 @@ export async function replayJournal<Log extends { readonly path: string }>(
   if (endOffsets.size > 0) await options.raiseRecoveryPoints(endOffsets);
   if (restoredBytes > 0) logger.info(`${path}: restored ${restoredBytes} bytes to the logs.`);
 
-  const isKept = isIncomplete || staleKeys.size > 0;
-  if (!isKept && header !== undefined) await empty(disk, path, header);
-  await removeMarkers(disk, marked);
+  const shouldArchive = isIncomplete || staleKeys.size > 0;
+  if (!shouldArchive && header !== undefined) await clearJournal(disk, path, header);
+  await removeMarkers(disk, markers);
   if (disk.stat(path) === undefined) return;
-  if (isIncomplete) await keep(options, "damaged", DAMAGED);
-  else if (isKept) await keep(options, "stale", describeStale(staleKeys.size));
+  if (isIncomplete) await archiveJournal(options, "damaged", DAMAGED_MESSAGE);
+  else if (shouldArchive) await archiveJournal(options, "stale", describeStale(staleKeys.size));
   else await disk.unlink(path);
   await disk.syncFolder(directory);
 }
 
 /** Renames a journal that precedes a clean shutdown, without replaying it. */
-export async function setJournalAside(context: JournalContext): Promise<void> {
+export async function archiveStaleJournal(context: JournalContext): Promise<void> {
   const { disk } = context.runtime;
 
   await removeMarkers(disk, markersOf(disk, context.logs));
-  await keep(
+  await archiveJournal(
     context,
     "stale",
     "its entries precede the last clean shutdown, as after a copy in several passes.",
@@ -151,7 +152,7 @@ export function isJournalLost(disk: Disk, directory: string): boolean {
 }
 
 /** Call this when the controller has committed that the replicas may have lost records. */
-export async function forgetJournalLoss(disk: Disk, directory: string): Promise<void> {
+export async function clearJournalLoss(disk: Disk, directory: string): Promise<void> {
   if (!isJournalLost(disk, directory)) return;
   await disk.unlink(`${directory}/${LOST_FILE}`);
   await disk.syncFolder(directory);
@@ -186,8 +187,8 @@ function markersOf<Log extends { readonly path: string }>(
   return logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
 }
 
-function removeMarkers(disk: Disk, marked: ReturnType<typeof markersOf>): Promise<void> {
-  return forEachConcurrently(marked, CONCURRENCY, async ({ log, ...marker }) => {
+function removeMarkers(disk: Disk, markers: ReturnType<typeof markersOf>): Promise<void> {
+  return forEachConcurrently(markers, CONCURRENCY, async ({ log, ...marker }) => {
     await disk.unlink(`${log.path}/${markerName(marker)}`);
     await disk.syncFolder(log.path);
   });
@@ -232,22 +233,22 @@ function restore(file: DiskFile, entry: Entry): number {
   return wasReadable ? 0 : bytes.length;
 }
 
-async function empty(disk: Disk, path: string, header: JournalHeader): Promise<void> {
+async function clearJournal(disk: Disk, path: string, header: JournalHeader): Promise<void> {
   await withFile(disk, path, (file) => {
     file.writeAt(encodeHeader({ ...header, firstSequence: Number.MAX_SAFE_INTEGER }), 0);
     return file.sync();
   });
 }
 
-async function keep(
+async function archiveJournal(
   { runtime, logger, directory }: JournalContext,
   suffix: "stale" | "damaged",
   cause: string,
 ): Promise<void> {
   const path = `${directory}/${JOURNAL_FILE}`;
-  const kept = `${path}.${runtime.clock.nowMs()}.${suffix}`;
-  await renameWhenFree(runtime.disk, path, kept);
-  logger.warn(`${path}: ${cause} The journal was renamed to ${kept}.`);
+  const archivePath = `${path}.${runtime.clock.nowMs()}.${suffix}`;
+  await renameWhenFree(runtime.disk, path, archivePath);
+  logger.warn(`${path}: ${cause} The journal was renamed to ${archivePath}.`);
 }
 
 function describeStale(logCount: number): string {

@@ -16,7 +16,7 @@ interface Shape {
   readonly isText: boolean;
 }
 
-const TEXT_SALT = "0123456789abcdefghijklmnopqrstuvwxyz";
+const SALT_ALPHABET = "0123456789abcdefghijklmnopqrstuvwxyz";
 const SHA_512_BYTES = 64;
 const defaultShape = { iterations: 4_096, saltBytes: 25, isText: true };
 const shapesByImage = new WeakMap<ScramCredentialsImage, readonly Shape[]>();
@@ -36,8 +36,8 @@ export function decoyCredential(
   user: string,
 ): ScramKeys {
   const { crypto, mechanism } = server;
-  const derive = (digest: DigestName, use: string): Uint8Array =>
-    crypto.hmac(digest, server.decoyKey(), utf8(`${use} ${mechanism} ${user}`));
+  const derive = (digest: DigestName, purpose: string): Uint8Array =>
+    crypto.hmac(digest, server.decoyKey(), utf8(`${purpose} ${mechanism} ${user}`));
   const key = derive(scramDigests.get(mechanism)!, "key");
 
   const shapes = shapesOf(server.credentials()).filter((shape) => shape.mechanism === mechanism);
@@ -47,7 +47,9 @@ export function decoyCredential(
     derive("sha512", `salt${index}`),
   );
   const bytes = Buffer.concat(blocks, saltBytes);
-  const salt = isText ? bytes.map((byte) => TEXT_SALT.charCodeAt(byte % TEXT_SALT.length)) : bytes;
+  const salt = isText
+    ? bytes.map((byte) => SALT_ALPHABET.charCodeAt(byte % SALT_ALPHABET.length))
+    : bytes;
   return { salt, iterations, storedKey: key, serverKey: key };
 }
 
@@ -55,16 +57,16 @@ export function decoyCredential(
  * Returns the distinct shapes, sorted, so that adding a user with a known shape changes no decoy.
  */
 function shapesOf(credentials: ScramCredentialsImage): readonly Shape[] {
-  const known = shapesByImage.get(credentials);
-  if (known !== undefined) return known;
-  const found = new Map<string, Shape>();
+  const cached = shapesByImage.get(credentials);
+  if (cached !== undefined) return cached;
+  const shapesByKey = new Map<string, Shape>();
   for (const { record } of credentials.records()) {
-    const isText = record.salt.every((byte) => TEXT_SALT.includes(String.fromCharCode(byte)));
+    const isText = record.salt.every((byte) => SALT_ALPHABET.includes(String.fromCharCode(byte)));
     const { mechanism, iterations, salt } = record;
     const shape = { mechanism, iterations, saltBytes: salt.length, isText };
-    found.set(JSON.stringify(shape), shape);
+    shapesByKey.set(JSON.stringify(shape), shape);
   }
-  const shapes = [...found.keys()].toSorted().map((key) => found.get(key)!);
+  const shapes = [...shapesByKey.keys()].toSorted().map((key) => shapesByKey.get(key)!);
   shapesByImage.set(credentials, shapes);
   return shapes;
 }

@@ -1,5 +1,5 @@
 import {
-  otherAuthorizationId,
+  authorizationIdFailure,
   type Identity,
   type SaslExchange,
   type SaslStep,
@@ -14,22 +14,22 @@ const INVALID_TOKEN = '{"status":"invalid_token"}';
 export function oauthBearerExchange(verify: VerifyToken): SaslExchange {
   return (message) => {
     const [header = "", ...pairs] = message.split("\u0001", 100);
-    const start = /^n,(?:a=([^,]*))?,$/.exec(header);
+    const headerMatch = /^n,(?:a=([^,]*))?,$/.exec(header);
     const auth = pairs.find((pair) => pair.startsWith("auth=")) ?? "";
     const token = /^auth=bearer +([\w~+/.-]+=*)$/i.exec(auth)?.[1];
-    if (start === null || token === undefined)
+    if (headerMatch === null || token === undefined)
       return { kind: "failure", reason: "a malformed message" };
-    return verify(token).then((found) => stepOf(found, start[1] ?? ""));
+    return verify(token).then((result) => stepOf(result, headerMatch[1] ?? ""));
   };
 }
 
-function stepOf(found: Identity | string, authorizationId: string): SaslStep {
-  if (typeof found === "string") {
+function stepOf(result: Identity | string, authorizationId: string): SaslStep {
+  if (typeof result === "string") {
     // RFC 7628 sends this as a challenge before failing, but some clients mistake that for success.
-    return { kind: "failure", message: INVALID_TOKEN, reason: found };
+    return { kind: "failure", message: INVALID_TOKEN, reason: result };
   }
-  const isOtherIdentity = authorizationId !== "" && authorizationId !== found.user;
+  const isOtherIdentity = authorizationId !== "" && authorizationId !== result.user;
   return isOtherIdentity
-    ? otherAuthorizationId(found.user)
-    : { kind: "success", reply: "", identity: found };
+    ? authorizationIdFailure(result.user)
+    : { kind: "success", reply: "", identity: result };
 }

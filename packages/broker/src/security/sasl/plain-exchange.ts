@@ -1,6 +1,6 @@
 import type { Crypto } from "@naru/runtime";
 import {
-  otherAuthorizationId,
+  authorizationIdFailure,
   utf8,
   type SaslExchange,
   type SaslFailure,
@@ -19,11 +19,13 @@ export function plainExchange(
   return (message) => {
     const tokens = message.split("\0", 4);
     if (tokens.length !== 3)
-      return malformed(`Invalid SASL/PLAIN response: expected 3 tokens, got ${tokens.length}`);
+      return malformedFailure(
+        `Invalid SASL/PLAIN response: expected 3 tokens, got ${tokens.length}`,
+      );
 
     const [authorizationId, user, password] = tokens as [string, string, string];
-    if (user === "") return malformed("Authentication failed: username not specified");
-    if (password === "") return malformed("Authentication failed: password not specified");
+    if (user === "") return malformedFailure("Authentication failed: username not specified");
+    if (password === "") return malformedFailure("Authentication failed: password not specified");
 
     if (!crypto.isEqual(digestOf(password), digests.get(user) ?? unknownUserDigest)) {
       const reason = digests.has(user) ? "wrong password" : "unknown user";
@@ -34,11 +36,11 @@ export function plainExchange(
         user,
       };
     }
-    if (authorizationId !== "" && authorizationId !== user) return otherAuthorizationId(user);
+    if (authorizationId !== "" && authorizationId !== user) return authorizationIdFailure(user);
     return { kind: "success", reply: "", identity: { user } };
   };
 }
 
-function malformed(message: string): SaslFailure {
+function malformedFailure(message: string): SaslFailure {
   return { kind: "failure", message, reason: "a malformed message" };
 }

@@ -29,7 +29,7 @@ export type SaslStep =
 export type SaslExchange = (message: string) => SaslStep | Promise<SaslStep>;
 
 /** Returns the failure for a client that requests another authorization id (CVE-2017-12610). */
-export function otherAuthorizationId(user: string): SaslFailure {
+export function authorizationIdFailure(user: string): SaslFailure {
   const message =
     "Authentication failed: Client requested an authorization id that is different from username";
   return { kind: "failure", message, reason: "another authorization id", user };

@@ -15,7 +15,7 @@ import {
 } from "../../metadata/scram-credentials-image.ts";
 import { decoyCredential, type ScramKeys } from "./decoy-credential.ts";
 import {
-  otherAuthorizationId,
+  authorizationIdFailure,
   utf8,
   type SaslExchange,
   type SaslFailure,
@@ -47,18 +47,18 @@ const CLIENT_FINAL = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s;
 /** Limits memory use, because the client-first message is retained until the final one arrives. */
 const MESSAGE_LENGTH_MAX = 4_096;
 const NONCE_BYTES = 24;
-const malformed: SaslFailure = { kind: "failure", reason: "a malformed message" };
+const malformedFailure: SaslFailure = { kind: "failure", reason: "a malformed message" };
 
 /** Returns a SCRAM exchange that expects the client-first message. */
 export function scramExchange(server: ScramServer): SaslExchange {
   return (message) => {
-    const first = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FIRST.exec(message);
-    if (first === null) return malformed;
+    const clientFirst = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FIRST.exec(message);
+    if (clientFirst === null) return malformedFailure;
 
-    const [, header = "", authorizationId, bare, name = "", clientNonce] = first;
-    if (/=(?!2C|3D)/.test(name)) return malformed;
+    const [, header = "", authorizationId, clientFirstBare, name = "", clientNonce] = clientFirst;
+    if (/=(?!2C|3D)/.test(name)) return malformedFailure;
     const user = name.replaceAll("=2C", ",").replaceAll("=3D", "=");
-    if ((authorizationId ?? name) !== name) return otherAuthorizationId(user);
+    if ((authorizationId ?? name) !== name) return authorizationIdFailure(user);
     if (message.includes(",tokenauth=true"))
       return { kind: "failure", reason: "delegation tokens are not supported", user };
 
@@ -72,8 +72,18 @@ export function scramExchange(server: ScramServer): SaslExchange {
 
     // librdkafka before 2.6.1 prepends its own nonce again. Both forms contain the server's nonce.
     const nonces = [nonce, clientNonce + nonce];
-    const exchange = { user, header, nonces, credential, authMessage: `${bare},${reply}` };
-    return { kind: "challenge", reply, next: (last) => finish(server, exchange, last) };
+    const exchange = {
+      user,
+      header,
+      nonces,
+      credential,
+      authMessage: `${clientFirstBare},${reply}`,
+    };
+    return {
+      kind: "challenge",
+      reply,
+      next: (clientFinal) => finish(server, exchange, clientFinal),
+    };
   };
 }
 
@@ -82,11 +92,11 @@ function finish(server: ScramServer, exchange: ExchangeState, message: string): 
   const { user, credential } = exchange;
   const failure = (reason: string): SaslFailure => ({ kind: "failure", reason, user });
 
-  const last = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FINAL.exec(message);
-  if (last === null) return malformed;
-  const [, withoutProof, binding, nonce = "", proof = ""] = last;
+  const clientFinal = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FINAL.exec(message);
+  if (clientFinal === null) return malformedFailure;
+  const [, withoutProof, binding, nonce = "", proof = ""] = clientFinal;
   if (!exchange.nonces.includes(nonce)) return failure("the nonce of another login");
-  if (binding !== base64(utf8(exchange.header))) return malformed;
+  if (binding !== base64(utf8(exchange.header))) return malformedFailure;
 
   const digest = scramDigests.get(mechanism)!;
   const authMessage = utf8(`${exchange.authMessage},${withoutProof}`);

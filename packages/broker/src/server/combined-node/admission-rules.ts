@@ -12,7 +12,7 @@ import type { QuorumDescription } from "../remote-controller/find-quorum.ts";
 /**
  * A voter counts as stopped after this long without a fetch. A running one fetches every 500 ms.
  */
-const SILENT_MS_MAX = 5_000;
+const FETCH_AGE_MS_MAX = 5_000;
 
 export type AdmissionStep =
   | { readonly action: "done" }
@@ -39,7 +39,7 @@ export function admissionStep(self: Candidate, quorum: Quorum): AdmissionStep {
   const { nodeId, directoryId } = self;
   const voter = quorum.voters.find(({ replicaId }) => replicaId === nodeId);
   if (voter === undefined && isStatic(quorum))
-    return wait(`Node ${nodeId} is not in controller.quorum.voters of this static quorum.`);
+    return waitStep(`Node ${nodeId} is not in controller.quorum.voters of this static quorum.`);
 
   const isVoter = voter?.replicaDirectoryId === directoryId || isStatic(quorum);
   const replica = isVoter
@@ -47,20 +47,20 @@ export function admissionStep(self: Candidate, quorum: Quorum): AdmissionStep {
     : quorum.observers.find(({ replicaDirectoryId }) => replicaDirectoryId === directoryId);
   // A new voter counts towards the majority at once, so it must not lag.
   if (replica === undefined || replica.logEndOffset < self.caughtUpOffset)
-    return wait(`Controller ${nodeId} has not caught up with the leader.`);
+    return waitStep(`Controller ${nodeId} has not caught up with the leader.`);
   if (isVoter) return { action: "done" };
 
   if (voter === undefined) return { action: "add" };
 
   const running = runningVoters(quorum);
   if (running.includes(nodeId)) {
-    return wait(
+    return waitStep(
       `Another controller with node ID ${nodeId} is running. Stop it, or change node.id.`,
     );
   }
   // Kafka would accept the removal, and the quorum could then neither elect a leader nor undo it.
   if (running.length * 2 <= quorum.voters.length - 1)
-    return wait(`Replacing voter ${nodeId} needs a majority of the other voters.`);
+    return waitStep(`Replacing voter ${nodeId} needs a majority of the other voters.`);
   return { action: "remove", directoryId: voter.replicaDirectoryId };
 }
 
@@ -70,11 +70,11 @@ function runningVoters({ leaderId, voters }: Quorum): number[] {
   return voters
     .filter(
       ({ replicaId, lastFetchTimestamp: fetchMs }) =>
-        replicaId === leaderId || (fetchMs >= 0 && nowMs - fetchMs <= SILENT_MS_MAX),
+        replicaId === leaderId || (fetchMs >= 0 && nowMs - fetchMs <= FETCH_AGE_MS_MAX),
     )
     .map(({ replicaId }) => replicaId);
 }
 
-function wait(reason: string): AdmissionStep {
+function waitStep(reason: string): AdmissionStep {
   return { action: "wait", reason };
 }

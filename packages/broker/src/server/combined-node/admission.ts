@@ -4,7 +4,7 @@ import { isRebuiltCluster } from "../quorum-rebuild/rebuilt-cluster-id.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 import type { FoundLeader } from "../remote-controller/find-quorum.ts";
 import { admissionStep, isStatic } from "./admission-rules.ts";
-import { findLeader, UPGRADE_QUORUM } from "./bootstrap.ts";
+import { findLeader, UPGRADE_QUORUM_ADVICE } from "./bootstrap.ts";
 import { checkIdentity } from "./cluster-identity.ts";
 import type { ControllerIdentity } from "./controller-directory.ts";
 import { probePeer } from "./empty-node-listener.ts";
@@ -32,7 +32,7 @@ export async function becomeVoter(context: NodeContext, self: ControllerIdentity
 
     const change =
       step.action === "add"
-        ? add(context, self, leader)
+        ? addSelfAsVoter(context, self, leader)
         : removeVoter(context, { ...self, directoryId: step.directoryId });
     return change.then(() => "The voters have changed.", messageOf);
   });
@@ -42,7 +42,7 @@ export async function becomeVoter(context: NodeContext, self: ControllerIdentity
     advise(
       { logger },
       "NARU_STATIC_QUORUM",
-      `The quorum has static voters, so a lost disk is not safe to replace. ${UPGRADE_QUORUM}`,
+      `The quorum has static voters, so a lost disk is not safe to replace. ${UPGRADE_QUORUM_ADVICE}`,
     );
 }
 
@@ -53,7 +53,7 @@ async function findUndisputedLeader(
   return (await checkIdentity(context, clusterId)) ?? findLeader(context, clusterId);
 }
 
-async function add(
+async function addSelfAsVoter(
   context: NodeContext,
   self: ControllerIdentity,
   leader: FoundLeader,
@@ -66,7 +66,7 @@ async function add(
 }
 
 /** Resolves when the quorum has as many voters as the configuration lists. */
-export async function untilAllVote(context: NodeContext, clusterId: string): Promise<void> {
+export async function untilAllAreVoters(context: NodeContext, clusterId: string): Promise<void> {
   const addresses = controllerAddresses(context.settings.config);
   await poll(context, `all of ${addresses.join(", ")} to become voters`, async () => {
     const leader = await findUndisputedLeader(context, clusterId);

@@ -2,14 +2,14 @@ import { ConfigError } from "@naru/config";
 import { isErrorNamed, messageOf } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
 import { checkClusterId } from "../check-cluster-id.ts";
-import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-folder-error.ts";
+import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-directory-error.ts";
 import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { readRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
 import { findQuorum, type FoundLeader } from "../remote-controller/find-quorum.ts";
 import { isStatic } from "./admission-rules.ts";
 import { bootstrapStep, type PeerReport } from "./bootstrap-rules.ts";
-import { checkIdentity, describeDispute, KEEP_AND_JOIN } from "./cluster-identity.ts";
+import { checkIdentity, describeDispute, WRONG_CLUSTER_ADVICE } from "./cluster-identity.ts";
 import {
   formatAsFirstVoter,
   formatAsObserver,
@@ -21,7 +21,7 @@ import { poll, type NodeContext } from "./node-context.ts";
 import { hasAuthorizer } from "./quorum-requests.ts";
 
 /** The procedure that makes a static quorum dynamic. */
-export const UPGRADE_QUORUM =
+export const UPGRADE_QUORUM_ADVICE =
   "While all nodes are running on Apache Kafka 4.1 or later, run: naru feature upgrade kraft.version=1";
 
 const NO_LEADER = `No controller leads. A majority of the voters must be running with their data. ${LOST_MAJORITY}`;
@@ -29,7 +29,7 @@ const NO_LEADER = `No controller leads. A majority of the voters must be running
 /** Waits until the other nodes show whether to create or join a cluster, and then formats. */
 export async function bootstrap(
   context: NodeContext,
-  formatted: MetaProperties | undefined,
+  existingMeta: MetaProperties | undefined,
 ): Promise<ControllerIdentity> {
   const { logger, path, settings } = context;
   const addresses = controllerAddresses(settings.config);
@@ -40,11 +40,11 @@ export async function bootstrap(
       const reports = await Promise.all(addresses.map((each) => probePeer(context, each)));
       const step = bootstrapStep(settings.config.nodeId, reports);
       if (step.action === "wait") return step.reason;
-      if (step.action === "create") return formatAsFirstVoter(context, formatted);
+      if (step.action === "create") return formatAsFirstVoter(context, existingMeta);
 
       const chosen = await chooseCluster(context, reports);
       if (typeof chosen === "string") return chosen;
-      checkSameCluster(context, { own: formatted?.clusterId, found: chosen.clusterId });
+      checkSameCluster(context, { localId: existingMeta?.clusterId, quorumId: chosen.clusterId });
       return joinAsObserver(context, chosen.clusterId);
     });
   } finally {
@@ -81,15 +81,15 @@ async function chooseCluster(
   context: NodeContext,
   reports: readonly PeerReport[],
 ): Promise<{ readonly clusterId: string } | string> {
-  const formatted = reports.filter((each) => each.state === "formatted");
-  const clusterId = formatted.find((each) => each.clusterId !== undefined)?.clusterId;
+  const formattedPeers = reports.filter((each) => each.state === "formatted");
+  const clusterId = formattedPeers.find((each) => each.clusterId !== undefined)?.clusterId;
   if (clusterId === undefined) return NO_LEADER;
 
-  const compared = await Promise.all(
-    formatted.map(({ address }) => probePeer(context, address, clusterId)),
+  const clusterIdReports = await Promise.all(
+    formattedPeers.map(({ address }) => probePeer(context, address, clusterId)),
   );
-  const verdict = identityVerdict(clusterId, compared, reports.length);
-  if (verdict.kind === "disputed") return describeDispute(compared);
+  const verdict = identityVerdict(clusterId, clusterIdReports, reports.length);
+  if (verdict.kind === "disputed") return describeDispute(clusterIdReports);
   return verdict.kind === "outvoted" ? verdict : { clusterId };
 }
 
@@ -140,13 +140,13 @@ export function checkRebuiltAuthorizer(context: NodeContext): void {
 /** Throws if the other nodes' cluster is not the one in the configuration or the data directory. */
 function checkSameCluster(
   { path, settings }: NodeContext,
-  { own, found }: { readonly own: string | undefined; readonly found: string },
+  { localId, quorumId }: { readonly localId: string | undefined; readonly quorumId: string },
 ): void {
-  checkClusterId(settings.config, { owner: "the quorum", clusterId: found });
-  if (own === undefined || own === found) return;
+  checkClusterId(settings.config, { owner: "the quorum", clusterId: quorumId });
+  if (localId === undefined || localId === quorumId) return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${path} belongs to cluster ${own}, but the quorum to cluster ${found}. ${KEEP_AND_JOIN}`,
+    `${path} belongs to cluster ${localId}, but the quorum to cluster ${quorumId}. ${WRONG_CLUSTER_ADVICE}`,
   );
 }
 
@@ -163,6 +163,6 @@ function checkMayJoinStatic({ metadataPath, settings }: NodeContext): void {
     `${metadataPath} has no metadata log, and the quorum has static voters (kraft.version 0). A static voter with a ` +
       "new disk can elect a leader that lacks committed metadata. If the disk is already lost, " +
       "start once with naru.allow.empty.static.voter=true while all other nodes are running. " +
-      `Then make the quorum dynamic. ${UPGRADE_QUORUM}`,
+      `Then make the quorum dynamic. ${UPGRADE_QUORUM_ADVICE}`,
   );
 }

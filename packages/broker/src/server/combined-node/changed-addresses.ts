@@ -1,5 +1,5 @@
 import { controllerAddresses, voterAddress } from "../../config/combined-node.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 import type { Voter } from "../data-directory/format-directory.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { findLastVoters, rewriteVoters } from "../metadata-log/rewrite-voters.ts";
@@ -20,12 +20,16 @@ export async function applyChangedAddresses(
   const { runtime, logger, settings, metadataPath, endpoint } = context;
   const { config } = settings;
   const { disk } = runtime;
-  const last = lastControllerProperty(disk, metadataPath, "controller.quorum.bootstrap.servers");
-  if (last === controllerAddresses(config).join()) return;
+  const previousServers = lastControllerProperty(
+    disk,
+    metadataPath,
+    "controller.quorum.bootstrap.servers",
+  );
+  if (previousServers === controllerAddresses(config).join()) return;
 
   const stored = findLastVoters(disk, `${metadataPath}/${METADATA_DIRECTORY}`);
   if (stored === undefined || stored.voters.length === 1) return;
-  await checkOwnMove(context, clusterId, stored.voters);
+  await checkOwnAddressChange(context, clusterId, stored.voters);
 
   const moves: string[] = [];
   const voters = stored.voters.map((voter) => {
@@ -44,22 +48,22 @@ export async function applyChangedAddresses(
 }
 
 /** Throws if this node has a new address, but its cluster still responds at the old one. */
-async function checkOwnMove(
+async function checkOwnAddressChange(
   context: NodeContext,
   clusterId: string,
   voters: readonly Voter[],
 ): Promise<void> {
   const { config } = context.settings;
   const localVoter = voters.find(({ voterId }) => voterId === config.nodeId);
-  const old = localVoter && storedAddress(context, localVoter);
+  const oldAddress = localVoter && storedAddress(context, localVoter);
   const current = [serverOf(context.endpoint), ...controllerAddresses(config)];
-  if (old === undefined || current.includes(old)) return;
+  if (oldAddress === undefined || current.includes(oldAddress)) return;
 
-  const report = await probePeer(context, old, clusterId);
+  const report = await probePeer(context, oldAddress, clusterId);
   if (report.state === "formatted" && report.clusterId === clusterId) {
     throw new DataFolderError(
       "WRONG_OWNER",
-      `A controller of cluster ${clusterId} still runs at ${old}, the previous address of this node. ` +
+      `A controller of cluster ${clusterId} still runs at ${oldAddress}, the previous address of this node. ` +
         "Two copies of one voter would corrupt the quorum. To move the node, stop the original. To run " +
         "a copy as a separate cluster, use 'naru quorum rebuild'.",
     );
@@ -67,7 +71,7 @@ async function checkOwnMove(
 
   if (config.controllerQuorumVoters.length > 0) return;
   context.logger.warn(
-    `This controller has moved from ${old}. If other voters have moved too, start each node once with ` +
+    `This controller has moved from ${oldAddress}. If other voters have moved too, start each node once with ` +
       "controller.quorum.voters, because controller.quorum.bootstrap.servers does not map node IDs to addresses.",
   );
 }

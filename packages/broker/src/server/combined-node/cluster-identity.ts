@@ -1,6 +1,6 @@
 import { deferred } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 import { isRebuiltCluster } from "../quorum-rebuild/rebuilt-cluster-id.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 import type { PeerReport } from "./bootstrap-rules.ts";
@@ -14,11 +14,11 @@ const WATCH_INTERVAL_MS = 5_000;
 /**
  * The safe next step for a node whose directory belongs to another cluster than the other nodes.
  */
-export const KEEP_AND_JOIN =
+export const WRONG_CLUSTER_ADVICE =
   "Keep this directory, because it may hold the only copy of its data. If the other nodes are the " +
   "intended cluster, start this node with another --data-dir. Otherwise stop them, or correct the list of voters.";
 
-interface Survey {
+interface VoterProbeResult {
   readonly verdict: IdentityVerdict;
   readonly reports: readonly PeerReport[];
 }
@@ -31,28 +31,28 @@ export async function checkIdentity(
   context: NodeContext,
   clusterId: string,
 ): Promise<string | undefined> {
-  const { verdict, reports } = await surveyOrThrow(context, clusterId);
+  const { verdict, reports } = await probeVotersOrThrow(context, clusterId);
   return verdict.kind === "disputed" ? describeDispute(reports) : undefined;
 }
 
 /** Throws if the controller must not start. Runs before any file is changed. */
 export async function checkBeforeLaunch(context: NodeContext, clusterId: string): Promise<void> {
   const { nodeId } = context.settings.config;
-  const { reports } = await surveyOrThrow(context, clusterId);
+  const { reports } = await probeVotersOrThrow(context, clusterId);
 
   // With a configured CLUSTER_ID, a node that ran alone has the cluster's ID but another history.
   // Kafka would truncate whichever log has the lower epoch.
-  const rival = reports.find(
+  const otherQuorumPeer = reports.find(
     (each) =>
       each.state === "formatted" &&
       each.clusterId === clusterId &&
       ![-1, nodeId].includes(each.leaderId),
   );
-  if (rival === undefined || !hasOnlyRunAlone(context)) return;
+  if (otherQuorumPeer === undefined || !hasOnlyRunAlone(context)) return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${context.path} belongs to a single node, but ${rival.address} is in a separate quorum with ` +
-      `the same cluster ID, ${clusterId}. ${KEEP_AND_JOIN}`,
+    `${context.path} belongs to a single node, but ${otherQuorumPeer.address} is in a separate quorum with ` +
+      `the same cluster ID, ${clusterId}. ${WRONG_CLUSTER_ADVICE}`,
   );
 }
 
@@ -87,22 +87,25 @@ export function describeDispute(reports: readonly PeerReport[]): string {
   );
 }
 
-async function surveyOrThrow(context: NodeContext, clusterId: string): Promise<Survey> {
-  const { verdict, reports } = await survey(context, clusterId);
+async function probeVotersOrThrow(
+  context: NodeContext,
+  clusterId: string,
+): Promise<VoterProbeResult> {
+  const { verdict, reports } = await probeVoters(context, clusterId);
   if (verdict.kind !== "outvoted") return { verdict, reports };
 
-  const rebuilt = [clusterId, verdict.clusterId].some(isRebuiltCluster)
+  const rebuildHint = [clusterId, verdict.clusterId].some(isRebuiltCluster)
     ? " 'naru quorum rebuild --join' moves a node and its replicas to a rebuilt quorum."
     : "";
   throw new DataFolderError(
     "WRONG_OWNER",
     `${context.path} belongs to cluster ${clusterId}, but the majority of the voters belongs to ` +
-      `cluster ${verdict.clusterId}: ${describeReports(reports)} ${KEEP_AND_JOIN}${rebuilt}`,
+      `cluster ${verdict.clusterId}: ${describeReports(reports)} ${WRONG_CLUSTER_ADVICE}${rebuildHint}`,
   );
 }
 
 /** Resolves as soon as a majority is known, so that a dead machine does not delay a restart. */
-function survey(context: NodeContext, clusterId: string): Promise<Survey> {
+function probeVoters(context: NodeContext, clusterId: string): Promise<VoterProbeResult> {
   const addresses = controllerAddresses(context.settings.config);
   const localAddress = serverOf(context.endpoint);
   const probe = async (address: string): Promise<PeerReport> =>
@@ -110,15 +113,15 @@ function survey(context: NodeContext, clusterId: string): Promise<Survey> {
       ? { address, state: "formatted", clusterId, leaderId: -1 }
       : probePeer(context, address, clusterId);
 
-  const { promise, resolve } = deferred<Survey>();
+  const { promise, resolve } = deferred<VoterProbeResult>();
   const reports: PeerReport[] = [];
-  const count = (report: PeerReport): void => {
+  const addReport = (report: PeerReport): void => {
     reports.push(report);
     const verdict = identityVerdict(clusterId, reports, addresses.length);
     const isDecided = verdict.kind === "majority" || verdict.kind === "outvoted";
     if (isDecided || reports.length === addresses.length) resolve({ verdict, reports });
   };
 
-  for (const address of addresses) void probe(address).then(count);
+  for (const address of addresses) void probe(address).then(addReport);
   return promise;
 }

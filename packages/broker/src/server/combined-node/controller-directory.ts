@@ -13,7 +13,7 @@ import type { Disk } from "@naru/runtime";
 import { segmentsIn } from "../../log/segment-files.ts";
 import { featuresOfNewControllers } from "../../metadata/feature-levels.ts";
 import { readBootstrapRecords } from "../data-directory/bootstrap-checkpoint.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 import { readMeta } from "../data-directory/data-directory.ts";
 import { bootstrapRecords, formatDirectory } from "../data-directory/format-directory.ts";
 import { readKnownControllers } from "../data-directory/known-controllers.ts";
@@ -23,7 +23,7 @@ import {
   METADATA_DIRECTORY,
   partitionDirectoriesIn,
 } from "../data-directory/partition-directories.ts";
-import { setAside } from "../data-directory/set-aside.ts";
+import { renameToStray } from "../data-directory/rename-to-stray.ts";
 import { handOverQuorum, writeIdentity } from "../metadata-log/controller-directory.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
 import { findLastVoters } from "../metadata-log/rewrite-voters.ts";
@@ -110,7 +110,7 @@ export async function retirePreviousLog(context: NodeContext): Promise<void> {
   const previous = `${path}/${METADATA_DIRECTORY}`;
   if (path === metadataPath || runtime.disk.stat(previous) === undefined) return;
 
-  const stray = await setAside(runtime, previous);
+  const stray = await renameToStray(runtime, previous);
   logger.warn(`The controller now uses ${metadataPath}. Renamed its previous log to ${stray}.`);
 }
 
@@ -125,14 +125,14 @@ function hasRecords(disk: Disk, directory: string): boolean {
 /** Formats the directory as the only voter of a new cluster. */
 export async function formatAsFirstVoter(
   { runtime, metadataPath: path, settings, endpoint }: NodeContext,
-  formatted: MetaProperties | undefined,
+  existingMeta: MetaProperties | undefined,
 ): Promise<ControllerIdentity> {
   const { nodeId, naruClusterId } = settings.config;
-  const clusterId = formatted?.clusterId ?? naruClusterId ?? randomUuid(runtime.random);
+  const clusterId = existingMeta?.clusterId ?? naruClusterId ?? randomUuid(runtime.random);
   const directoryId = randomUuid(runtime.random);
   // The features and users that kafka-storage.sh has stored are kept, but not its voters.
   const records =
-    formatted === undefined
+    existingMeta === undefined
       ? bootstrapRecords(featuresOfNewControllers)
       : readBootstrapRecords(runtime.disk, path);
   const identity = { clusterId, nodeId, directoryId };

@@ -12,13 +12,13 @@ const LOOPBACK_OF_WILDCARD: Readonly<Record<string, string>> = {
   "0.0.0.0": "127.0.0.1",
   "::": "::1",
 };
-const SILENT_CODES: readonly unknown[] = ["TIMEOUT", "ECONNREFUSED"];
+const NO_RESPONSE_CODES: readonly unknown[] = ["TIMEOUT", "ECONNREFUSED"];
 
 /**
  * Resolves to whether this node's controller times out or does not listen. Any other error, such as
  * a failed TLS handshake, is not a hang. DescribeQuorum is handled by Kafka's Raft thread.
  */
-export async function isSilent(context: NodeContext): Promise<boolean> {
+export async function isControllerUnresponsive(context: NodeContext): Promise<boolean> {
   const { runtime, settings, security, endpoint, signal } = context;
   // The advertised address could fail because of DNS or a proxy.
   const { host, port } =
@@ -41,21 +41,21 @@ export async function isSilent(context: NodeContext): Promise<boolean> {
     await describeQuorum(connection).finally(() => connection.close());
     return false;
   } catch (error) {
-    return isSilence(error);
+    return isNoResponseError(error);
   }
 }
 
-function isSilence(error: unknown): boolean {
+function isNoResponseError(error: unknown): boolean {
   if (!isError(error)) return false;
-  if ("code" in error && SILENT_CODES.includes(error.code)) return true;
-  return isSilence(error.cause) || isErrorNamed(error, "TimeoutError");
+  if ("code" in error && NO_RESPONSE_CODES.includes(error.code)) return true;
+  return isNoResponseError(error.cause) || isErrorNamed(error, "TimeoutError");
 }
 
 /**
  * Returns a text that changes when the controller appends to its log, as the members of a working
  * quorum do every 500 ms (KIP-835). Unlike a request, this works with expired certificates.
  */
-export function logPosition({ runtime, metadataPath }: NodeContext): string | undefined {
+export function logFingerprint({ runtime, metadataPath }: NodeContext): string | undefined {
   try {
     const files = runtime.disk.list(`${metadataPath}/${METADATA_DIRECTORY}`);
     return files.flatMap(({ name, bytes }) => (name.endsWith(".log") ? name + bytes : [])).join();

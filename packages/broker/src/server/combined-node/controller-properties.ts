@@ -42,7 +42,7 @@ export function controllerProperties(
 ): ControllerProperties {
   const { config, layers, listeners } = settings;
   const { factor, minIsr } = defaultReplication(config);
-  const shared = [...layers.fixed].filter(([key]) => isShared(key, settings));
+  const shared = [...layers.staticConfig].filter(([key]) => isShared(key, settings));
   const isSecret = ([key]: readonly [string, string]): boolean =>
     brokerConfigTable.get(listenerConfigBase(key) ?? key)?.type === "password";
 

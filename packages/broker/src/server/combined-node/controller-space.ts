@@ -9,7 +9,7 @@
  * Not protected: another process can, in the seconds until the recovery has ended.
  */
 import type { Disk } from "@naru/runtime";
-import { unlessDiskFull } from "../../log/disk-full.ts";
+import { tryWriteUnlessDiskFull } from "../../log/disk-full.ts";
 import { diskSpace, probeDisk } from "../../log/disk-space.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
@@ -64,5 +64,7 @@ async function hasSpace(
   if ((diskSpace(disk, metadataPath)?.usableBytes ?? Infinity) < bytes) return false;
 
   // The reported space ignores quotas and inodes, and some file systems report none.
-  return await unlessDiskFull(() => probeDisk(disk, `${metadataPath}/${PROBE_FILE}`, bytes));
+  return await tryWriteUnlessDiskFull(() =>
+    probeDisk(disk, `${metadataPath}/${PROBE_FILE}`, bytes),
+  );
 }

@@ -12,7 +12,7 @@ export class ControllerStores {
   readonly #context: Context;
   readonly #loaded = new Map<string, ListenerCertificates>();
   #replacements: readonly TlsServer[] = [];
-  #readMs = -Infinity;
+  #lastReadMs = -Infinity;
 
   constructor(context: Context) {
     this.#context = context;
@@ -20,7 +20,7 @@ export class ControllerStores {
   }
 
   /** Records the stores of a controller that has just been launched. */
-  launched(): void {
+  recordLaunch(): void {
     const { settings, security } = this.#context;
     this.#replacements = [];
 
@@ -47,9 +47,9 @@ export class ControllerStores {
   areReplaced(): boolean {
     const previous = this.#replacements;
     const nowMs = this.#context.runtime.clock.monotonicMs();
-    if (previous.length === 0 && nowMs - this.#readMs < READ_INTERVAL_MS) return false;
+    if (previous.length === 0 && nowMs - this.#lastReadMs < READ_INTERVAL_MS) return false;
 
-    this.#readMs = nowMs;
+    this.#lastReadMs = nowMs;
     this.#replacements = this.#readReplacements();
     return (
       this.#replacements.length > 0 && this.#replacements.every((each) => previous.includes(each))
@@ -61,7 +61,7 @@ export class ControllerStores {
 
     try {
       return [...this.#loaded].flatMap(([name, loaded]) => {
-        const { server } = loaded.successor(listeners.staticConfigOf(name));
+        const { server } = loaded.loadReplacement(listeners.staticConfigOf(name));
         return server === loaded.server ? [] : [server];
       });
     } catch {

@@ -33,7 +33,7 @@ test("an exit during startup is a failure, and is not retried", async () => {
 
 test("restarts back off up to 30 s, and a stable run resets the backoff", async () => {
   const { clock, supervisor, starts, failures } = supervise([0, 0, 0, 0, 0, 0, 0, 100_000, 0]);
-  supervisor.keepRunning();
+  supervisor.enableRestarts();
   await clock.advance(600_000);
   assert.deepEqual(starts, [0, 1, 3, 7, 15, 31, 61, 91, 192]);
   assert.deepEqual(failures.map(String), ["Error: cannot launch"]);
@@ -45,7 +45,7 @@ for (const [state, lifetimeMs] of [
 ] as const) {
   test(`a controller that is stopped while ${state} is not restarted`, async () => {
     const { clock, supervisor, starts, failures } = supervise([lifetimeMs, 0]);
-    supervisor.keepRunning();
+    supervisor.enableRestarts();
     await clock.advance(500);
     await supervisor.stop();
     await clock.advance(60_000);

@@ -20,7 +20,7 @@ export interface SupervisorOptions {
   untilLaunchable?(signal: AbortSignal): Promise<void>;
   /** Throws if the controller must not start. */
   launch(): ControllerProcess;
-  /** Called if the controller exits before `keepRunning`, or cannot be launched again. */
+  /** Called if the controller exits before `enableRestarts`, or cannot be launched again. */
   onFailure(error: unknown): void;
 }
 
@@ -33,7 +33,7 @@ export class ControllerSupervisor {
   readonly #stop = new AbortController();
   #process: ControllerProcess;
   #isRunning = true;
-  #restarts = false;
+  #shouldRestart = false;
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
@@ -44,18 +44,18 @@ export class ControllerSupervisor {
   }
 
   /** The process, unless it has exited or is being restarted. */
-  get running(): ControllerProcess | undefined {
+  get runningProcess(): ControllerProcess | undefined {
     return this.#isRunning ? this.#process : undefined;
   }
 
   /** Aborted by `stop`. */
-  get stopped(): AbortSignal {
+  get stopSignal(): AbortSignal {
     return this.#stop.signal;
   }
 
   /** An exit before this call usually means a configuration error, which a restart cannot fix. */
-  keepRunning(): void {
-    this.#restarts = true;
+  enableRestarts(): void {
+    this.#shouldRestart = true;
   }
 
   /** Stops the running process. The next one is launched only after its exit. */
@@ -81,7 +81,7 @@ export class ControllerSupervisor {
 
       if (this.#isRunning) {
         this.#isRunning = false;
-        if (!this.#restarts) throw new Error(exit);
+        if (!this.#shouldRestart) throw new Error(exit);
 
         this.restartCounts.exit += 1;
         const wasStable = clock.monotonicMs() - startedMs > BACKOFF_MS_MAX;

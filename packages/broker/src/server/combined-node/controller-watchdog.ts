@@ -1,7 +1,7 @@
 import { LinkedAbortController, messageOf } from "@naru/runtime";
 import { restartFamilies } from "../../metrics/quorum-metrics.ts";
 import { QuorumMonitor } from "../quorum-monitor.ts";
-import { isSilent, logPosition, reachableVoters } from "./controller-probes.ts";
+import { isControllerUnresponsive, logFingerprint, reachableVoters } from "./controller-probes.ts";
 import { untilSpaceForController } from "./controller-space.ts";
 import { ControllerStores } from "./controller-stores.ts";
 import type { ControllerProcess, ControllerSupervisor } from "./controller-supervisor.ts";
@@ -11,15 +11,15 @@ import { restartStep, type ControllerHealth, type RestartStep } from "./restart-
 const CHECK_INTERVAL_MS = 2_000;
 /** One check counts for at most this long, so that a pause of this process is not a hang. */
 const CHECK_MS_MAX = 7_500;
-const HANG_MEMORY_MS = 3_600_000;
+const HANG_COUNT_RESET_MS = 3_600_000;
 const WARNING_INTERVAL_MS = 60_000;
 
-type Activity = Pick<ControllerHealth, "hasStarted" | "idleMs" | "silentMs">;
-const launched: Activity = { hasStarted: false, idleMs: 0, silentMs: 0 };
+type Activity = Pick<ControllerHealth, "hasStarted" | "idleMs" | "unresponsiveMs">;
+const initialActivity: Activity = { hasStarted: false, idleMs: 0, unresponsiveMs: 0 };
 
 /** Watches a controller that has just been launched, until the node or the supervisor stops. */
 export function watchController(context: NodeContext, supervisor: ControllerSupervisor): void {
-  const { signal } = new LinkedAbortController(context.signal, supervisor.stopped);
+  const { signal } = new LinkedAbortController(context.signal, supervisor.stopSignal);
   context.metrics?.sources.push({ families: () => restartFamilies(supervisor.restartCounts) });
   void new ControllerWatchdog({ ...context, signal }, supervisor).run();
 }
@@ -30,10 +30,10 @@ class ControllerWatchdog {
   readonly #supervisor: ControllerSupervisor;
   readonly #monitor: QuorumMonitor;
   readonly #stores: ControllerStores;
-  #activity = launched;
-  #logPosition: string | undefined;
+  #activity = initialActivity;
+  #logFingerprint: string | undefined;
   #recentHangCount = 0;
-  #lastSilentMs = 0;
+  #lastUnresponsiveMs = 0;
   #nextWarningMs: number | undefined;
 
   constructor(context: NodeContext, supervisor: ControllerSupervisor) {
@@ -59,34 +59,34 @@ class ControllerWatchdog {
   }
 
   #onLaunched(): void {
-    this.#activity = launched;
-    this.#stores.launched();
+    this.#activity = initialActivity;
+    this.#stores.recordLaunch();
   }
 
   async #check(): Promise<void> {
     const { runtime, signal } = this.#context;
     const sinceMs = runtime.clock.monotonicMs();
     await runtime.clock.after(CHECK_INTERVAL_MS, signal);
-    const { running } = this.#supervisor;
-    if (running === undefined) return;
+    const { runningProcess } = this.#supervisor;
+    if (runningProcess === undefined) return;
 
-    let step = await this.#decide(running, sinceMs);
+    let step = await this.#decide(runningProcess, sinceMs);
     if (step.action === "restart" && step.reason === "certificate") {
       // A working controller must not be stopped if it could not be launched again.
-      await this.#untilSpaceOrExit(running);
-      step = await this.#decide(running, runtime.clock.monotonicMs());
+      await this.#untilSpaceOrExit(runningProcess);
+      step = await this.#decide(runningProcess, runtime.clock.monotonicMs());
     }
 
-    await this.#act(step);
+    await this.#runStep(step);
   }
 
   async #decide(running: ControllerProcess, sinceMs: number): Promise<RestartStep> {
     const { settings, signal } = this.#context;
     const activity = await this.#observe(sinceMs);
-    const replacement = await this.#observeReplacement();
+    const replacement = await this.#observeNewStores();
 
     signal.throwIfAborted();
-    if (running !== this.#supervisor.running) return { action: "none" };
+    if (running !== this.#supervisor.runningProcess) return { action: "none" };
     this.#activity = activity;
 
     const { nodeId } = settings.config;
@@ -109,33 +109,34 @@ class ControllerWatchdog {
 
   async #observe(sinceMs: number): Promise<Activity> {
     const { runtime, settings } = this.#context;
-    const { hasStarted, idleMs, silentMs } = this.#activity;
+    const { hasStarted, idleMs, unresponsiveMs } = this.#activity;
 
     const localVoter = this.#monitor.view?.voters.find(
       ({ nodeId }) => nodeId === settings.config.nodeId,
     );
     const isIdle = localVoter?.isInSync !== true && !this.#hasAppended();
-    const isUnresponsive = (isIdle || !hasStarted) && (await isSilent(this.#context));
+    const isUnresponsive =
+      (isIdle || !hasStarted) && (await isControllerUnresponsive(this.#context));
 
     const nowMs = runtime.clock.monotonicMs();
-    if (isUnresponsive) this.#lastSilentMs = nowMs;
-    if (nowMs - this.#lastSilentMs > HANG_MEMORY_MS) this.#recentHangCount = 0;
+    if (isUnresponsive) this.#lastUnresponsiveMs = nowMs;
+    if (nowMs - this.#lastUnresponsiveMs > HANG_COUNT_RESET_MS) this.#recentHangCount = 0;
 
     const elapsedMs = Math.min(nowMs - sinceMs, CHECK_MS_MAX);
     return {
       hasStarted: hasStarted || !isUnresponsive,
       idleMs: isIdle ? idleMs + elapsedMs : 0,
-      silentMs: isIdle && isUnresponsive ? silentMs + elapsedMs : 0,
+      unresponsiveMs: isIdle && isUnresponsive ? unresponsiveMs + elapsedMs : 0,
     };
   }
 
   #hasAppended(): boolean {
-    const previous = this.#logPosition;
-    this.#logPosition = logPosition(this.#context);
-    return this.#logPosition !== previous;
+    const previous = this.#logFingerprint;
+    this.#logFingerprint = logFingerprint(this.#context);
+    return this.#logFingerprint !== previous;
   }
 
-  async #observeReplacement(): Promise<
+  async #observeNewStores(): Promise<
     Pick<ControllerHealth, "hasNewStores" | "quorum" | "reachableIds">
   > {
     const { runtime, security } = this.#context;
@@ -153,7 +154,7 @@ class ControllerWatchdog {
     return { hasNewStores, quorum: { ...view, ageMs }, reachableIds };
   }
 
-  async #act(step: RestartStep): Promise<void> {
+  async #runStep(step: RestartStep): Promise<void> {
     const { logger } = this.#context;
     if (step.action === "wait" && step.reason === "majority") return this.#warnOfPendingRestart();
 
@@ -161,7 +162,7 @@ class ControllerWatchdog {
     if (step.action !== "restart") return;
 
     if (step.reason === "hang") {
-      const seconds = Math.round(this.#activity.silentMs / 1_000);
+      const seconds = Math.round(this.#activity.unresponsiveMs / 1_000);
       logger.error(`Restarting the controller, which has not responded for ${seconds} s.`);
       this.#recentHangCount += 1;
     } else logger.warn("Restarting the controller to load its replaced key store or trust store.");

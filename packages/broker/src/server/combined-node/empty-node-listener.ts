@@ -99,7 +99,7 @@ function reportEmptyApi(nodeId: number): Api<DescribeClusterRequest, DescribeClu
     name: "DescribeCluster",
     minVersion: 0,
     maxVersion: 2,
-    needs: [],
+    requiredAcls: [],
     decode: decodeDescribeClusterRequest,
     handle: ({ endpointType }) => ({
       ...response,
@@ -108,6 +108,10 @@ function reportEmptyApi(nodeId: number): Api<DescribeClusterRequest, DescribeClu
       errorMessage: UNFORMATTED,
     }),
     encode: encodeDescribeClusterResponse,
-    failed: (_request, error) => ({ ...response, errorCode: codeOf(error), errorMessage: null }),
+    errorResponse: (_request, error) => ({
+      ...response,
+      errorCode: codeOf(error),
+      errorMessage: null,
+    }),
   };
 }

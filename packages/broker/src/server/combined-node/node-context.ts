@@ -43,7 +43,7 @@ export async function poll<Result extends object>(
     const result = await attempt();
     signal.throwIfAborted();
 
-    metrics?.waitFor(typeof result === "string" ? `${goal}. ${result}` : undefined);
+    metrics?.setWaitingFor(typeof result === "string" ? `${goal}. ${result}` : undefined);
     if (typeof result !== "string") return result;
 
     if (clock.monotonicMs() - loggedMs < LOG_INTERVAL_MS) continue;

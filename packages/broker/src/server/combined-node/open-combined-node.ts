@@ -15,7 +15,7 @@ import { listenerAddressOf } from "../network-settings.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { addressOf, ControllerAddress } from "../remote-controller/controller-address.ts";
 import { joinCluster, type JoinOptions } from "../remote-controller/join-cluster.ts";
-import { becomeVoter, untilAllVote } from "./admission.ts";
+import { becomeVoter, untilAllAreVoters } from "./admission.ts";
 import { watchIdentity } from "./cluster-identity.ts";
 import { checkMetadataLog, readDirectoryState, retirePreviousLog } from "./controller-directory.ts";
 import { controllerProperties, type ControllerProperties } from "./controller-properties.ts";
@@ -43,39 +43,39 @@ export async function openCombinedNode(
       "only 'naru start' runs. For a broker without a controller, set process.roles=broker.";
     throw new ConfigError([{ key: "process.roles", problem }]);
   }
-  const failed = new LinkedAbortController(launcher.signal);
-  const context = await contextOf(options, failed.signal);
+  const startupAbort = new LinkedAbortController(launcher.signal);
+  const context = await contextOf(options, startupAbort.signal);
   const { runtime, logger, settings, metadataPath } = context;
   const lock = await lockDirectories(context);
   let supervisor: ControllerSupervisor | undefined;
   try {
-    context.metrics?.waitFor(`free disk space in ${context.metadataPath}.`);
+    context.metrics?.setWaitingFor(`free disk space in ${context.metadataPath}.`);
     await untilSpaceForController(context);
-    context.metrics?.waitFor(undefined);
+    context.metrics?.setWaitingFor(undefined);
     const state = readDirectoryState(context);
     const identity = await prepareController(context, state);
     const { clusterId } = identity;
     const properties = controllerProperties(settings, { ...context, ...identity });
 
-    let hasVoted = false;
+    let isVoter = false;
     const controller = new ControllerSupervisor({
       clock: runtime.clock,
       logger,
       untilLaunchable: (signal) => untilSpaceForController({ ...context, signal }),
       launch: () => {
-        if (hasVoted) checkMetadataLog(runtime.disk, metadataPath);
+        if (isVoter) checkMetadataLog(runtime.disk, metadataPath);
         return launcher.launch(metadataPath, properties);
       },
-      onFailure: (error) => (hasVoted ? options.onFailure(error) : failed.abort(error)),
+      onFailure: (error) => (isVoter ? options.onFailure(error) : startupAbort.abort(error)),
     });
     supervisor = controller;
     watchController(context, controller);
 
     await becomeVoter(context, identity);
-    if (!state.hasBrokerData) await untilAllVote(context, clusterId);
+    if (!state.hasBrokerData) await untilAllAreVoters(context, clusterId);
     await retirePreviousLog(context);
-    hasVoted = true;
-    controller.keepRunning();
+    isVoter = true;
+    controller.enableRestarts();
 
     const data = await joinCluster(options, { lock, clusterId, isNew: !state.hasBrokerData });
     const stopWatching = watchIdentity(context, clusterId, (error) => options.onFailure(error));

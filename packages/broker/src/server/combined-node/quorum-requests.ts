@@ -21,7 +21,7 @@ export async function addVoter(
   context: NodeContext,
   { clusterId, directoryId }: ControllerIdentity,
 ): Promise<void> {
-  check(
+  throwOnError(
     await send(context, controllerCalls.addRaftVoter, {
       clusterId,
       timeoutMs: TIMEOUT_MS,
@@ -39,7 +39,7 @@ export async function removeVoter(
 ): Promise<void> {
   const voterId = context.settings.config.nodeId;
   const request = { clusterId, voterId, voterDirectoryId: directoryId };
-  check(await send(context, controllerCalls.removeRaftVoter, request));
+  throwOnError(await send(context, controllerCalls.removeRaftVoter, request));
 }
 
 /** Resolves to whether the active controller has an authorizer. */
@@ -59,7 +59,7 @@ export async function hasAuthorizer(context: NodeContext): Promise<boolean> {
 /** Replaces a single node's `min.insync.replicas` of 1, and enables ELR (KIP-966). */
 export async function configureReplication(context: NodeContext): Promise<void> {
   const { config, layers } = context.settings;
-  const minIsr = layers.fixed.has(MIN_ISR)
+  const minIsr = layers.staticConfig.has(MIN_ISR)
     ? config.minInsyncReplicas
     : Math.max(defaultReplication(config).minIsr, await clusterMinIsr(context));
   const values = [
@@ -76,11 +76,11 @@ export async function configureReplication(context: NodeContext): Promise<void> 
     })),
     validateOnly: false,
   });
-  for (const response of responses) check(response, "UNKNOWN_TOPIC_OR_PARTITION");
+  for (const response of responses) throwOnError(response, "UNKNOWN_TOPIC_OR_PARTITION");
 
   const update = { feature: ELIGIBLE_LEADER_REPLICAS, maxVersionLevel: 1, upgradeType: UPGRADE };
   const request = { timeoutMs: TIMEOUT_MS, featureUpdates: [update] };
-  check(await send(context, controllerCalls.updateFeatures, request));
+  throwOnError(await send(context, controllerCalls.updateFeatures, request));
 }
 
 async function clusterMinIsr(context: NodeContext): Promise<number> {
@@ -89,7 +89,7 @@ async function clusterMinIsr(context: NodeContext): Promise<number> {
     includeSynonyms: false,
     includeDocumentation: false,
   });
-  for (const result of results) check(result);
+  for (const result of results) throwOnError(result);
   return Number(results[0]?.configs.find(({ name }) => name === MIN_ISR)?.value ?? 1);
 }
 
@@ -104,11 +104,11 @@ async function send<Draft, Response>(
   return connection.request(call, draft, { timeoutMs }).finally(() => connection.close());
 }
 
-function check(
+function throwOnError(
   { errorCode, errorMessage }: { readonly errorCode: number; readonly errorMessage: string | null },
-  harmless?: ErrorName,
+  ignoredError?: ErrorName,
 ): void {
   const error = errorByCode(errorCode);
-  if (error === "NONE" || error === harmless) return;
+  if (error === "NONE" || error === ignoredError) return;
   throw new ProtocolError(error, `The leader responded with ${error}. ${errorMessage ?? ""}`);
 }

@@ -18,7 +18,7 @@ const replaced: ControllerHealth = {
   nodeId: 1,
   hasStarted: true,
   idleMs: 0,
-  silentMs: 0,
+  unresponsiveMs: 0,
   recentHangCount: 0,
   hasNewStores: true,
   quorum: quorumOf("+++"),
@@ -26,14 +26,14 @@ const replaced: ControllerHealth = {
 };
 
 function silent(ms: number): Partial<ControllerHealth> {
-  return { hasNewStores: false, quorum: undefined, idleMs: ms, silentMs: ms };
+  return { hasNewStores: false, quorum: undefined, idleMs: ms, unresponsiveMs: ms };
 }
 
 const cases: readonly (readonly [string, Partial<ControllerHealth>, string])[] = [
   ["healthy", { hasNewStores: false }, "none"],
   ["briefly silent", silent(29_999), "none"],
   ["hung", silent(30_000), "restart hang"],
-  ["responding without a leader", { ...silent(1e9), silentMs: 0 }, "none"],
+  ["responding without a leader", { ...silent(1e9), unresponsiveMs: 0 }, "none"],
   ["starting slowly", { ...silent(119_999), hasStarted: false }, "none"],
   ["never starting", { ...silent(120_000), hasStarted: false }, "restart hang"],
   ["slow again", { ...silent(119_999), recentHangCount: 2 }, "none"],

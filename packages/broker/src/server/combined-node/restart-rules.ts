@@ -18,7 +18,7 @@ import type { QuorumView } from "../quorum-monitor.ts";
 
 /** The time between SIGTERM and SIGKILL in a restart. */
 export const RESTART_GRACE_MS = 5_000;
-const DECIDE_MS = 7_000;
+const DECISION_WINDOW_MS = 7_000;
 const TURN_MS = 15_000;
 
 const IDLE_MS = 30_000;
@@ -33,7 +33,7 @@ export interface ControllerHealth {
   /** For how long it has neither been in sync nor appended to its log. */
   readonly idleMs: number;
   /** For how long it has been idle and has not responded. */
-  readonly silentMs: number;
+  readonly unresponsiveMs: number;
   /** Each recent hang doubles the time limits, so that a slow machine gets to finish. */
   readonly recentHangCount: number;
   /** Whether valid key or trust stores have replaced the loaded ones. */
@@ -54,7 +54,7 @@ export function restartStep(health: ControllerHealth): RestartStep {
   const factor = 2 ** Math.min(health.recentHangCount, DOUBLINGS_MAX);
   const limitMs = factor * (health.hasStarted ? IDLE_MS : STARTUP_MS);
 
-  if (health.silentMs >= limitMs) return { action: "restart", reason: "hang" };
+  if (health.unresponsiveMs >= limitMs) return { action: "restart", reason: "hang" };
   if (!health.hasNewStores) return { action: "none" };
   if (health.idleMs >= limitMs) return { action: "restart", reason: "certificate" };
   if (quorum === undefined) return { action: "wait", reason: "majority" };
@@ -78,5 +78,5 @@ function isNextToRestart(nodeId: number, quorum: QuorumView): boolean {
   if (leaderTenureMs < RESTART_GRACE_MS) return false;
 
   const turn = Math.floor(leaderTimeMs / TURN_MS) % voters.length;
-  return turn === index && (leaderTimeMs % TURN_MS) + ageMs <= DECIDE_MS;
+  return turn === index && (leaderTimeMs % TURN_MS) + ageMs <= DECISION_WINDOW_MS;
 }

@@ -7,7 +7,7 @@ import {
 } from "../../metadata/feature-levels.ts";
 import type { MetadataRecord, MetadataRecordDraft } from "../../metadata/metadata-record.ts";
 import { readSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 import { BOOTSTRAP_CHECKPOINT, bootstrapRecords } from "./format-directory.ts";
 import { METADATA_DIRECTORY } from "./partition-directories.ts";
 
@@ -20,8 +20,8 @@ const BOOTSTRAP_BYTES_MAX = 16_777_216;
  * and earlier versions to `bootstrap.checkpoint`. As in Kafka, defaults apply if both are missing.
  */
 export function readBootstrapRecords(disk: Disk, path: string): readonly MetadataRecordDraft[] {
-  const origin = `${METADATA_DIRECTORY}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
-  for (const name of [origin, BOOTSTRAP_CHECKPOINT]) {
+  const initialSnapshot = `${METADATA_DIRECTORY}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
+  for (const name of [initialSnapshot, BOOTSTRAP_CHECKPOINT]) {
     const records = recordsIn(disk, `${path}/${name}`);
     if (records.length > 0) return records;
   }
@@ -45,16 +45,16 @@ function decode(value: Uint8Array, file: string): MetadataRecord {
   try {
     record = decodeMetadataRecord(value);
   } catch (error) {
-    throw tooNew(file, String(error), error);
+    throw tooNewError(file, String(error), error);
   }
   if (record.type !== "FeatureLevelRecord" || record.record.name !== METADATA_VERSION)
     return record;
   const level = record.record.featureLevel;
   if (level >= METADATA_VERSION_MIN && level <= METADATA_VERSION_MAX) return record;
-  throw tooNew(file, `metadata.version ${level}`);
+  throw tooNewError(file, `metadata.version ${level}`);
 }
 
-function tooNew(file: string, finding: string, cause?: unknown): DataFolderError {
+function tooNewError(file: string, finding: string, cause?: unknown): DataFolderError {
   return new DataFolderError(
     "TOO_NEW",
     `${file}: found ${finding}, but Naru supports metadata.version ${METADATA_VERSION_MIN} ` +

@@ -1,7 +1,7 @@
 import type { Disk } from "@naru/runtime";
 import { readOffsetCheckpoint } from "../../log/checkpoint-file.ts";
 import { checkpointFileNames } from "../offset-checkpoints.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 
 /** Throws if the directory of a checkpointed log is a symbolic link without a target. */
 export function checkLinks(disk: Disk, path: string): void {

@@ -4,7 +4,7 @@ import { newSegment, readSegment } from "../metadata-log/metadata-segments.ts";
 import { parseSnapshotName } from "../metadata-log/snapshot-file.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { CLEAN_SHUTDOWN, type CleanShutdown } from "./clean-shutdown.ts";
-import { DataFolderError, RESTORE_SINGLE_NODE } from "./data-folder-error.ts";
+import { DataFolderError, RESTORE_SINGLE_NODE_ADVICE } from "./data-directory-error.ts";
 import { METADATA_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
 /** Throws if the metadata log is shorter than the clean shutdown recorded. */
@@ -25,7 +25,7 @@ export async function checkMetadataEnd(
     `${directory}: the metadata log ends at offset ${end.offset}, but ended at offset ${expected} at the last clean shutdown. ` +
       `No data was changed. If you restored a snapshot or a backup here, ${CLEAN_SHUTDOWN} may be left over from the previous data, ` +
       "because 'rm -rf *' keeps hidden files. In that case, repeat the restore into an empty directory. " +
-      `${RESTORE_SINGLE_NODE} To start without the later changes to topics, configurations, ` +
+      `${RESTORE_SINGLE_NODE_ADVICE} To start without the later changes to topics, configurations, ` +
       `users and ACLs, copy the data directory, and then delete ${path}/${CLEAN_SHUTDOWN}. ` +
       "Earlier retention settings then apply, and can delete records.",
   );
@@ -57,7 +57,7 @@ export function checkMetadataExists(disk: Disk, path: string): void {
   throw new DataFolderError(
     "DAMAGED",
     `${directory}: the metadata log ${problem}, but ${affected.length} partition log(s) exist, such as ${affected[0]}. ` +
-      `No data was changed. ${RESTORE_SINGLE_NODE}${fallback}`,
+      `No data was changed. ${RESTORE_SINGLE_NODE_ADVICE}${fallback}`,
   );
 }
 

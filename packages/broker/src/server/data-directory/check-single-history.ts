@@ -14,7 +14,7 @@ import type { Disk } from "@naru/runtime";
 import { SWAP_SUFFIX } from "../../log/file-names.ts";
 import { JOURNAL_FILE } from "../../log/journal/journal-format.ts";
 import { readSegmentEnd } from "../../log/segment-files.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 import { journalPrecedesShutdown } from "./journal-precedes-shutdown.ts";
 import type { StoredLog } from "./stored-logs.ts";
 
@@ -30,7 +30,7 @@ export async function checkSingleHistory(
   if (logs.every(({ markers }) => markers.length === 0)) return;
 
   if (!(await journalPrecedesShutdown(disk, path, logs))) {
-    throw mixedCopies(
+    throw mixedCopiesError(
       `${path}/${JOURNAL_FILE} or one of its markers is not part of the logs that the last clean shutdown recorded.`,
     );
   }
@@ -45,7 +45,7 @@ export async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> 
     const segment = segments[index]!;
     const endOffset = await readSegmentEnd(disk, segment);
     if (next.baseOffset < endOffset && endOffset <= recoveryPoint) {
-      throw mixedCopies(
+      throw mixedCopiesError(
         `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset} unless its last batch is corrupt.`,
       );
     }
@@ -58,14 +58,16 @@ function checkNoLaterSegment(log: StoredLog): void {
   const endOffset = Math.max(recoveryPoint, highWatermark);
 
   // A segment at offset 0 follows no other records.
-  const later = segments
+  const laterSegment = segments
     .filter(({ baseOffset }) => baseOffset > 0)
     .find(
       ({ baseOffset, bytes }) => baseOffset > endOffset || (baseOffset === endOffset && bytes > 0),
     );
-  if (later === undefined) return;
+  if (laterSegment === undefined) return;
 
-  throw mixedCopies(`${later.path} is not part of the log that the last clean shutdown recorded.`);
+  throw mixedCopiesError(
+    `${laterSegment.path} is not part of the log that the last clean shutdown recorded.`,
+  );
 }
 
 /**
@@ -79,12 +81,12 @@ function checkNoReplacedSegment({ path, files, segments, cleanedOffset = 0 }: St
     files.find(({ name }) => name.endsWith(SWAP_SUFFIX));
   if (suspect === undefined) return;
 
-  throw mixedCopies(
+  throw mixedCopiesError(
     `${path}/${suspect.name} may be left over from an earlier copy, and may have records that compaction has deleted since.`,
   );
 }
 
-function mixedCopies(finding: string): DataFolderError {
+function mixedCopiesError(finding: string): DataFolderError {
   return new DataFolderError(
     "DAMAGED",
     `${finding} This happens when a data directory is copied over existing data. No data was changed. ` +

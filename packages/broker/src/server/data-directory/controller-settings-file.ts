@@ -10,7 +10,7 @@ import { decodeText } from "@naru/config";
 import { messageOf, TextDecoder, type Disk } from "@naru/runtime";
 import { controllerSettingsOf, type ControllerSettings } from "../../config/controller-settings.ts";
 import { readIfExists } from "../../log/checkpoint-file.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 import type { DataDirectory } from "./data-directory.ts";
 
 export const CONTROLLER_SETTINGS = "naru-controller-settings.json";

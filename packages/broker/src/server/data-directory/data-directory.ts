@@ -19,8 +19,8 @@ import {
   removeCleanShutdown,
 } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
-import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
-import { formatDirectory, stockVoterEndpoint } from "./format-directory.ts";
+import { DataFolderError, RESTORE_CONTROLLER_ADVICE } from "./data-directory-error.ts";
+import { formatDirectory, defaultVoterEndpoint } from "./format-directory.ts";
 import type { NewDirectory, VoterEndpoint } from "./format-directory.ts";
 import { readKnownControllers } from "./known-controllers.ts";
 import type { MetaProperties } from "./meta-properties.ts";
@@ -34,7 +34,7 @@ import {
 } from "./partition-directories.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
 import { checkRebuildComplete } from "../quorum-rebuild/rebuild-marker.ts";
-import { straySuffix } from "./set-aside.ts";
+import { straySuffix } from "./rename-to-stray.ts";
 
 export interface DataDirectoryOptions {
   readonly runtime: Runtime;
@@ -57,11 +57,11 @@ export interface DataDirectoryOptions {
    * Runs before any write, and may throw to reject the directory. `meta` is undefined if it is new.
    */
   readonly approve?: (meta: MetaProperties | undefined) => void | Promise<void>;
-  readonly held?: HeldDirectory | undefined;
+  readonly held?: LockedDirectory | undefined;
 }
 
 /** A directory that the caller has already locked and formatted. */
-export interface HeldDirectory {
+export interface LockedDirectory {
   readonly lock: DiskLock;
   /** Whether no broker has used it yet. */
   readonly isNew: boolean;
@@ -138,13 +138,13 @@ export class DataDirectory {
       checkLinks(disk, options.path);
       if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
-      const known = await withDirectoryId(options, meta);
+      const metaWithId = await withDirectoryId(options, meta);
 
       const cleanShutdown = readCleanShutdown(disk, options.path);
       if (cleanShutdown !== undefined) await removeCleanShutdown(disk, options.path);
 
       return new DataDirectory(options, lock, {
-        meta: known,
+        meta: metaWithId,
         isNew: options.held?.isNew ?? existing === undefined,
         cleanShutdown,
       });
@@ -286,7 +286,7 @@ export function readMeta(options: DataDirectoryOptions): MetaProperties | undefi
       "WRONG_OWNER",
       `${metaPath}: found cluster.id=${meta.clusterId}, expected ${clusterId}. The directory ` +
         "and the controller belong to different clusters. Check --controllers and --data-dir. " +
-        RESTORE_CONTROLLER,
+        RESTORE_CONTROLLER_ADVICE,
     );
   }
 
@@ -309,12 +309,19 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
     )
     .map(({ name }) => name);
 
-  const origin = snapshotName({ endOffset: 0, epoch: 0 });
-  const known = new Set([origin, `${origin}.tmp`, "partition.metadata", "partition.metadata.tmp"]);
+  const initialSnapshot = snapshotName({ endOffset: 0, epoch: 0 });
+  const expectedNames = new Set([
+    initialSnapshot,
+    `${initialSnapshot}.tmp`,
+    "partition.metadata",
+    "partition.metadata.tmp",
+  ]);
   if (unexpected.length === 0 && disk.stat(metadata) !== undefined) {
-    const inside = disk.list(metadata).map((entry) => entry.name);
+    const metadataFiles = disk.list(metadata).map((entry) => entry.name);
     unexpected.push(
-      ...inside.filter((name) => !known.has(name)).map((name) => `${METADATA_DIRECTORY}/${name}`),
+      ...metadataFiles
+        .filter((name) => !expectedNames.has(name))
+        .map((name) => `${METADATA_DIRECTORY}/${name}`),
     );
   }
   if (unexpected.length === 0) return;
@@ -361,7 +368,7 @@ async function format(options: DataDirectoryOptions): Promise<MetaProperties> {
   const directoryId = randomUuid(runtime.random);
   const clusterId = options.clusterId ?? options.newClusterId ?? randomUuid(runtime.random);
   const meta = { clusterId, nodeId, directoryId };
-  const { voterEndpoint = stockVoterEndpoint, features } = options;
+  const { voterEndpoint = defaultVoterEndpoint, features } = options;
   await formatDirectory(runtime, { ...meta, path, voterEndpoint, features });
   return meta;
 }
@@ -373,10 +380,10 @@ async function withDirectoryId(
 ): Promise<MetaProperties & { directoryId: string }> {
   if (meta.directoryId !== undefined) return { ...meta, directoryId: meta.directoryId };
   const directoryId = randomUuid(runtime.random);
-  const known = { ...meta, directoryId };
-  const text = formatMetaProperties(known);
+  const metaWithId = { ...meta, directoryId };
+  const text = formatMetaProperties(metaWithId);
   await replaceFile(runtime.disk, `${path}/${META_PROPERTIES}`, Buffer.from(text));
-  return known;
+  return metaWithId;
 }
 
 function parentOf(path: string): string {

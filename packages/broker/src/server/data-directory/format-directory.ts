@@ -6,7 +6,7 @@ import {
   type ScramUpsertion,
 } from "../../controller/alter-scram-credentials.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { claimDirectory } from "../../log/partition-metadata.ts";
+import { ensureTopicId } from "../../log/partition-metadata.ts";
 import { featuresOfNewDirectories, type FeatureLevel } from "../../metadata/feature-levels.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
 import type { Quorum, SnapshotDraft } from "../metadata-log/snapshot-file.ts";
@@ -52,7 +52,7 @@ export interface VoterEndpoint {
 /**
  * Matches Kafka's default server.properties, so that Kafka can open the directory with that file.
  */
-export const stockVoterEndpoint: VoterEndpoint = {
+export const defaultVoterEndpoint: VoterEndpoint = {
   name: "CONTROLLER",
   host: "localhost",
   port: 9093,
@@ -84,9 +84,14 @@ export async function formatDirectory(runtime: Runtime, directory: NewDirectory)
 
 function writeBootstrap(
   { clock, crypto, disk }: Runtime,
-  { path, features, records: first = bootstrapRecords(features), users = [] }: NewDirectory,
+  {
+    path,
+    features,
+    records: initialRecords = bootstrapRecords(features),
+    users = [],
+  }: NewDirectory,
 ): Promise<void> {
-  const records = [...first, ...users.map((user) => scramCredentialRecord(crypto, user))];
+  const records = [...initialRecords, ...users.map((user) => scramCredentialRecord(crypto, user))];
   return writeSnapshot(disk, `${path}/${BOOTSTRAP_CHECKPOINT}`, {
     epoch: 0,
     timestampMs: clock.nowMs(),
@@ -111,19 +116,19 @@ export function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): P
 async function formatMetadata(
   runtime: Runtime,
   path: string,
-  first: readonly Voter[],
+  initialVoters: readonly Voter[],
 ): Promise<void> {
   const { disk } = runtime;
   const timestampMs = runtime.clock.nowMs();
   const metadata = `${path}/${METADATA_DIRECTORY}`;
   disk.makeFolder(metadata);
-  const origin = snapshotName({ endOffset: 0, epoch: 0 });
-  await writeSnapshot(disk, `${metadata}/${origin}`, {
+  const initialSnapshot = snapshotName({ endOffset: 0, epoch: 0 });
+  await writeSnapshot(disk, `${metadata}/${initialSnapshot}`, {
     epoch: 0,
     timestampMs,
     lastContainedLogTimestamp: timestampMs,
-    quorum: dynamicQuorum(first),
+    quorum: dynamicQuorum(initialVoters),
     records: [],
   });
-  await claimDirectory(disk, metadata, ONE_UUID);
+  await ensureTopicId(disk, metadata, ONE_UUID);
 }

@@ -49,12 +49,12 @@ async function stateOf(disk: Disk, log: StoredLog): Promise<LogState> {
   const snapshotOffsets = files
     .filter(({ name }) => name.endsWith(SNAPSHOT_SUFFIX))
     .map(({ name }) => parseOffsetFileName(name)?.offset ?? 0);
-  const closedAt = Math.max(active.baseOffset, snapshotOffsets.at(-1) ?? 0);
-  if (closedAt > endOffset) return "inconsistent";
+  const lastCloseOffset = Math.max(active.baseOffset, snapshotOffsets.at(-1) ?? 0);
+  if (lastCloseOffset > endOffset) return "inconsistent";
 
   const isBeingWritten = markers.length > 0 || endOffset > recoveryPoint;
   if (!isBeingWritten || endOffset === active.baseOffset) return "idle";
-  if (closedAt === endOffset) return "inconsistent";
+  if (lastCloseOffset === endOffset) return "inconsistent";
 
   // A journal marker alone may be from the first pass of a copy whose second pass was interrupted.
   return endOffset > recoveryPoint ? "open" : "idle";

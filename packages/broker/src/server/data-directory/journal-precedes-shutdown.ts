@@ -17,17 +17,20 @@ export async function journalPrecedesShutdown(
   logs: readonly StoredLog[],
 ): Promise<boolean> {
   const { journalId, lastEntries } = await readLastEntries(disk, path);
-  const marked = logs.flatMap((log) => log.markers.map((marker) => ({ log, ...marker })));
-  const isForeign = marked.some(
+  const logMarkers = logs.flatMap((log) => log.markers.map((marker) => ({ log, ...marker })));
+  const isForeign = logMarkers.some(
     (each) => each.journalId !== journalId || isOfAnotherTopic(disk, each.log.path, each.key),
   );
   if (isForeign) return false;
 
-  const unlisted = marked.flatMap(({ log }) => (log.recoveryPoint === undefined ? log : []));
-  if (unlisted.length > 0 && !(await wereDeleted(disk, path, unlisted))) return false;
+  const uncheckpointedLogs = logMarkers.flatMap(({ log }) =>
+    log.recoveryPoint === undefined ? log : [],
+  );
+  if (uncheckpointedLogs.length > 0 && !(await wereDeleted(disk, path, uncheckpointedLogs)))
+    return false;
 
   let isAnyStored = false;
-  for (const { log, key } of marked) {
+  for (const { log, key } of logMarkers) {
     const entry = lastEntries.get(key);
     if (entry === undefined || log.recoveryPoint === undefined) continue;
     if (entry.endOffset > log.recoveryPoint) return false;

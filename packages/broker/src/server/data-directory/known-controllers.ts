@@ -8,9 +8,9 @@ import { replaceFile } from "../../log/checkpoint-file.ts";
 import {
   DataFolderError,
   LOST_MAJORITY,
-  RESTORE_CONTROLLER,
-  RESTORE_SINGLE_NODE,
-} from "./data-folder-error.ts";
+  RESTORE_CONTROLLER_ADVICE,
+  RESTORE_SINGLE_NODE_ADVICE,
+} from "./data-directory-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-directory.ts";
 import {
   METADATA_COPY_DIRECTORY,
@@ -48,32 +48,32 @@ export function checkOwnsMetadata(
   path: string,
   { nodeId, isBroker }: { readonly nodeId: number; readonly isBroker: boolean },
 ): void {
-  const known = readKnownControllers(disk, path).join();
+  const knownVoters = readKnownControllers(disk, path).join();
   const has = (name: string): boolean => disk.stat(`${path}/${name}`) !== undefined;
   // With static voters, kafka-storage.sh creates no metadata log. The first startup does.
   const isUnused = (): boolean =>
     has(BOOTSTRAP_CHECKPOINT) && partitionDirectoriesIn(disk, path).length === 0;
-  if (known === "" && (has(METADATA_DIRECTORY) || isUnused())) return;
+  if (knownVoters === "" && (has(METADATA_DIRECTORY) || isUnused())) return;
   if (has(METADATA_COPY_DIRECTORY)) {
     throw new DataFolderError(
       "WRONG_OWNER",
       `${path} belongs to one of several combined nodes, so it cannot start as a standalone ` +
-        `cluster. Start it with --voters or controller.quorum.voters. The voters are at ${known}. ` +
+        `cluster. Start it with --voters or controller.quorum.voters. The voters are at ${knownVoters}. ` +
         LOST_MAJORITY,
     );
   }
 
   const found =
-    known === ""
+    knownVoters === ""
       ? `a previously used directory without ${METADATA_DIRECTORY}, so its metadata is lost or its controllers run elsewhere,`
       : "a broker's data directory, so its controllers run elsewhere";
-  const controllers = `--controllers ${known === "" ? "HOST:PORT" : known}`;
+  const controllers = `--controllers ${knownVoters === "" ? "HOST:PORT" : knownVoters}`;
   const advice = isBroker
     ? `Start the broker with its controllers: naru start ${controllers} --node-id ${nodeId} --data-dir ${path}`
     : `Run the controllers with 'naru quorum start', and start the brokers with ${controllers} (this also works with --brokers).`;
   throw new DataFolderError(
     "WRONG_OWNER",
     `${path}: found ${found} and it cannot start as a standalone cluster. ${advice}` +
-      (known === "" ? ` ${RESTORE_CONTROLLER} ${RESTORE_SINGLE_NODE}` : ""),
+      (knownVoters === "" ? ` ${RESTORE_CONTROLLER_ADVICE} ${RESTORE_SINGLE_NODE_ADVICE}` : ""),
   );
 }

@@ -1,6 +1,6 @@
 import { isUuid } from "@naru/protocol";
 import { TextDecoder, type Disk } from "@naru/runtime";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 import { METADATA_DIRECTORY } from "./partition-directories.ts";
 
 /**
@@ -42,12 +42,12 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   const path = `${directory}/${META_PROPERTIES}`;
   const text = new TextDecoder().decode(disk.readWhole(path, FILE_BYTES_MAX));
   const properties = parseProperties(text);
-  const damaged = (finding: string): DataFolderError =>
+  const damagedError = (finding: string): DataFolderError =>
     new DataFolderError("DAMAGED", `${path}: ${finding}`);
 
   const version = properties.get("version");
   if (version === "0" && disk.stat(`${directory}/${METADATA_DIRECTORY}`) === undefined) {
-    throw damaged(
+    throw damagedError(
       "found version=0, and no metadata log. The directory belongs to a ZooKeeper cluster, and does not contain " +
         "its metadata. To keep the data, migrate the cluster to KRaft with Apache Kafka 3.9, then upgrade it to " +
         "Apache Kafka 4 and run 'kafka-features.sh --bootstrap-server HOST:PORT upgrade --release-version 4.0'. " +
@@ -55,26 +55,28 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
     );
   }
   if (version !== "0" && version !== "1") {
-    throw damaged(`found version=${version ?? "(none)"}, expected version=1.`);
+    throw damagedError(`found version=${version ?? "(none)"}, expected version=1.`);
   }
 
-  return identityIn(properties, damaged);
+  return parseIdentity(properties, damagedError);
 }
 
-function identityIn(
+function parseIdentity(
   properties: ReadonlyMap<string, string>,
-  damaged: (finding: string) => Error,
+  damagedError: (finding: string) => Error,
 ): MetaProperties {
   const clusterId = properties.get("cluster.id");
-  if (clusterId === undefined || clusterId === "") throw damaged("cluster.id is missing.");
+  if (clusterId === undefined || clusterId === "") throw damagedError("cluster.id is missing.");
   const nodeKey = properties.get("version") === "0" ? "broker.id" : "node.id";
   const nodeId = properties.get(nodeKey);
   if (nodeId === undefined || !/^\d{1,10}$/.test(nodeId)) {
-    throw damaged(`found ${nodeKey}=${nodeId ?? "(none)"}, expected a number.`);
+    throw damagedError(`found ${nodeKey}=${nodeId ?? "(none)"}, expected a number.`);
   }
   const directoryId = properties.get("directory.id");
   if (directoryId !== undefined && !isUuid(directoryId)) {
-    throw damaged(`found directory.id=${directoryId}, expected 22 characters of URL-safe base64.`);
+    throw damagedError(
+      `found directory.id=${directoryId}, expected 22 characters of URL-safe base64.`,
+    );
   }
   return { clusterId, nodeId: Number(nodeId), directoryId };
 }

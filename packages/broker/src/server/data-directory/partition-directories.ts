@@ -1,6 +1,6 @@
 import type { Disk } from "@naru/runtime";
 import type { TopicsImage } from "../../metadata/topics-image.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 
 /**
  * A subdirectory of the data directory, classified by its name:

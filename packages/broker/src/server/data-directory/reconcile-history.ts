@@ -1,5 +1,5 @@
 import type { Logger, Runtime } from "@naru/runtime";
-import { setJournalAside } from "../../log/journal/replay-journal.ts";
+import { archiveStaleJournal } from "../../log/journal/replay-journal.ts";
 import {
   checkMetadataEnd,
   checkMetadataExists,
@@ -49,6 +49,6 @@ export async function reconcileHistory({
 
   await checkSingleHistory(disk, path, logs);
   if (logs.some(({ markers }) => markers.length > 0)) {
-    await setJournalAside({ runtime, logger, directory: path, logs });
+    await archiveStaleJournal({ runtime, logger, directory: path, logs });
   }
 }

@@ -4,7 +4,7 @@ import { forEachConcurrently } from "../../log/for-each-concurrently.ts";
 import { PARTITION_METADATA, writeTopicId } from "../../log/partition-metadata.ts";
 import type { FoundPartition } from "./data-directory.ts";
 
-const WRITES_AT_ONCE = 16;
+const WRITE_CONCURRENCY = 16;
 const BLOCK_BYTES = 4_096;
 
 /**
@@ -16,7 +16,7 @@ export async function replaceHardLinks(
   { disk, logger, reserve }: { disk: Disk; logger: Logger; reserve: DiskReserve | undefined },
 ): Promise<void> {
   const failures: Error[] = [];
-  await forEachConcurrently(partitionDirs, WRITES_AT_ONCE, async ({ path, topicId }) => {
+  await forEachConcurrently(partitionDirs, WRITE_CONCURRENCY, async ({ path, topicId }) => {
     try {
       const linkCount = disk.stat(`${path}/${PARTITION_METADATA}`)?.linkCount ?? 1;
       if (linkCount === 1 || topicId === undefined) return;

@@ -16,7 +16,7 @@ import type { TopicImage } from "../../metadata/topics-image.ts";
 import { readIdentity, readImage } from "../metadata-log/controller-directory.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { checkpointFileNames } from "../offset-checkpoints.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError } from "./data-directory-error.ts";
 import { METADATA_COPY_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
 /** The size of a topic's files in one data directory. */
@@ -117,23 +117,23 @@ export class StoppedLogs {
       .filter((log) => log.topic === topic)
       .map(({ name }) => ({
         name,
-        kept: segmentsIn(this.#disk, `${this.#path}/${name}`),
+        keptSegments: segmentsIn(this.#disk, `${this.#path}/${name}`),
         bytes: 0,
       }));
     for (let total = 0; total < bytesMin;) {
       const [oldest] = logs
-        .filter(({ kept }) => kept.some(({ bytes }) => bytes > 0))
-        .toSorted((a, b) => a.kept[0]!.modifiedMs - b.kept[0]!.modifiedMs);
+        .filter(({ keptSegments }) => keptSegments.some(({ bytes }) => bytes > 0))
+        .toSorted((a, b) => a.keptSegments[0]!.modifiedMs - b.keptSegments[0]!.modifiedMs);
       if (oldest === undefined) break;
-      const { bytes } = oldest.kept.shift()!;
+      const { bytes } = oldest.keptSegments.shift()!;
       oldest.bytes += bytes;
       total += bytes;
     }
     return logs
       .filter(({ bytes }) => bytes > 0)
-      .map(({ name, kept, bytes }) => ({
+      .map(({ name, keptSegments, bytes }) => ({
         name,
-        beforeOffset: kept[0]?.baseOffset,
+        beforeOffset: keptSegments[0]?.baseOffset,
         bytes,
         isReplicated,
         isPolicyUnknown,

@@ -62,8 +62,9 @@ export async function writeIncarnation(
   next: { readonly incarnationId: string; readonly isSynced: boolean },
   last: LastIncarnation,
 ): Promise<void> {
-  const all = last.registered === undefined ? [next] : [{ ...last, ...last.registered }, next];
-  const lines = all.map(
+  const incarnations =
+    last.registered === undefined ? [next] : [{ ...last, ...last.registered }, next];
+  const lines = incarnations.map(
     ({ incarnationId, isSynced }) => incarnationId + (isSynced ? SYNCED : UNSYNCED),
   );
   if (await directory.writeOrPostpone(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;

@@ -1,8 +1,8 @@
 import { directoryIds } from "../../controller/directories.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 
-const noDirectories: readonly string[] = Object.values(directoryIds);
+const reservedDirectoryIds: readonly string[] = Object.values(directoryIds);
 
 /**
  * Throws if the directory was one of several `log.dirs`, because the partitions in the other
@@ -16,7 +16,7 @@ export function checkOnlyDirectory(
     for (const [number, partition] of topic.partitions) {
       const index = partition.replicas.indexOf(node.id);
       const directory = partition.directories[index];
-      if (directory === undefined || noDirectories.includes(directory)) continue;
+      if (directory === undefined || reservedDirectoryIds.includes(directory)) continue;
       if (directory === node.directoryId) continue;
 
       throw new DataFolderError(

@@ -17,19 +17,19 @@ import type { VotersRecord, VotersRecordDraft } from "@naru/protocol/messages/vo
 /** Creates the first record of an epoch, for a leader that is the only voter. */
 export function leaderChange(leaderId: number): ControlRecord {
   const voters = [{ voterId: leaderId }];
-  return control("LEADER_CHANGE", (writer) => {
+  return controlRecord("LEADER_CHANGE", (writer) => {
     encodeLeaderChangeMessage(writer, { version: 0, leaderId, voters, grantingVoters: voters }, 0);
   });
 }
 
 export function snapshotHeader(lastContainedLogTimestamp: number): ControlRecord {
-  return control("SNAPSHOT_HEADER", (writer) => {
+  return controlRecord("SNAPSHOT_HEADER", (writer) => {
     encodeSnapshotHeaderRecord(writer, { version: 0, lastContainedLogTimestamp }, 0);
   });
 }
 
 export function snapshotFooter(): ControlRecord {
-  return control("SNAPSHOT_FOOTER", (writer) => {
+  return controlRecord("SNAPSHOT_FOOTER", (writer) => {
     encodeSnapshotFooterRecord(writer, { version: 0 }, 0);
   });
 }
@@ -38,13 +38,13 @@ export function snapshotFooter(): ControlRecord {
  * Creates a kraft.version record. Level 1 stores the voters in the log (KIP-853), 0 in the config.
  */
 export function kraftVersion(level: number): ControlRecord {
-  return control("KRAFT_VERSION", (writer) => {
+  return controlRecord("KRAFT_VERSION", (writer) => {
     encodeKRaftVersionRecord(writer, { version: 0, kRaftVersion: level }, 0);
   });
 }
 
 export function kraftVoters(voters: VotersRecordDraft["voters"]): ControlRecord {
-  return control("KRAFT_VOTERS", (writer) => {
+  return controlRecord("KRAFT_VOTERS", (writer) => {
     encodeVotersRecord(writer, { version: 0, voters }, 0);
   });
 }
@@ -57,7 +57,7 @@ export function readKraftVoters(value: Uint8Array): VotersRecord["voters"] {
   return decodeVotersRecord(new Reader(value), 0).voters;
 }
 
-function control(type: ControlRecordType, encode: (writer: Writer) => void): ControlRecord {
+function controlRecord(type: ControlRecordType, encode: (writer: Writer) => void): ControlRecord {
   const writer = new Writer(512);
   encode(writer);
   return { type, value: writer.toBytes() };

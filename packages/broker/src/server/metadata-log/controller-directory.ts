@@ -83,16 +83,16 @@ export async function handOverQuorum(
   const directory = `${path}/${METADATA_DIRECTORY}`;
   const { quorum, end } = await readStoredMetadata(disk, directory, silentLogger);
 
-  const joining = {
+  const newVoter = {
     ...successor,
     kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
   };
-  const leaving = (quorum.voters ?? []).filter(({ voterId }) => voterId !== successor.voterId);
+  const oldVoters = (quorum.voters ?? []).filter(({ voterId }) => voterId !== successor.voterId);
   const changes = [
     quorum.kraftVersion === 0
-      ? [kraftVersion(1), kraftVoters([joining])]
-      : [kraftVoters([...leaving, joining])],
-    [kraftVoters([joining])],
+      ? [kraftVersion(1), kraftVoters([newVoter])]
+      : [kraftVoters([...oldVoters, newVoter])],
+    [kraftVoters([newVoter])],
   ];
 
   let baseOffset = end.offset;

@@ -62,7 +62,7 @@ async function start(runtime: Runtime): Promise<Started> {
     directoryId,
     bootstrapRecords: readBootstrapRecords(runtime.disk, PATH),
     onFailure: () => {},
-    elections: { balanceMs: undefined, uncleanMs: 300_000 },
+    elections: { preferredMs: undefined, uncleanMs: 300_000 },
     config: {
       nodeId: 1,
       clusterId,
@@ -70,7 +70,7 @@ async function start(runtime: Runtime): Promise<Started> {
       deleteTopicEnable: true,
       defaultPartitions: 1,
       defaultReplicationFactor: 1,
-      fixedConfigs: new Map(),
+      staticConfigs: new Map(),
     },
   });
   return { runtime, directory, log, controller };

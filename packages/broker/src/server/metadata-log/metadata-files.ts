@@ -66,7 +66,7 @@ export class MetadataFiles {
   async append(bytes: Uint8Array, end: LogEnd): Promise<AppendOutcome> {
     this.#isWriting = true;
     try {
-      const file = await this.#activeFor(bytes.length, end.timestampMs);
+      const file = await this.#segmentForAppend(bytes.length, end.timestampMs);
       this.#setDiskFull({ isFull: !appendWhole(file, bytes) });
       if (this.#isDiskFull) return "disk-full";
       await file.sync().catch((error: unknown) => {
@@ -111,12 +111,12 @@ export class MetadataFiles {
   }
 
   /** Returns the active segment, starting a new one if it is full, too old or already rolled. */
-  async #activeFor(bytes: number, nowMs: number): Promise<DiskFile> {
+  async #segmentForAppend(bytes: number, nowMs: number): Promise<DiskFile> {
     const { runtime, config, directory } = this.#options;
-    const open = this.#active;
-    if (open !== undefined) {
-      const isOld = nowMs - (firstTimestampMs(open) ?? nowMs) > config.segmentMs;
-      if (!isOld && open.bytes + bytes <= config.segmentBytes) return open;
+    const currentFile = this.#active;
+    if (currentFile !== undefined) {
+      const isOld = nowMs - (firstTimestampMs(currentFile) ?? nowMs) > config.segmentMs;
+      if (!isOld && currentFile.bytes + bytes <= config.segmentBytes) return currentFile;
       this.#roll();
     }
 
@@ -150,13 +150,13 @@ function firstTimestampMs(file: DiskFile): number | undefined {
 
 /** Appends all of the bytes or none. Returns false if the disk is full. */
 function appendWhole(file: DiskFile, bytes: Uint8Array): boolean {
-  const before = file.bytes;
+  const sizeBefore = file.bytes;
   try {
     file.append([bytes]);
     return true;
   } catch (error) {
     if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-    file.truncate(before);
+    file.truncate(sizeBefore);
     return false;
   }
 }

@@ -64,7 +64,7 @@ const config = (value: number): Uint8Array =>
 /** A log that holds metadata.version and the config values 1 to `count`, one batch each. */
 async function filled({ sim, open }: World, count: number): Promise<void> {
   const log = await open();
-  await sim.run(log.lead());
+  await sim.run(log.becomeLeader());
   await sim.run(log.append([level]));
   for (let value = 1; value <= count; value += 1) await sim.run(log.append([config(value)]));
   log.close();
@@ -88,7 +88,7 @@ suite("the metadata log", () => {
     const log = await here.open();
     assert.equal(log.endOffset, 5);
     assert.equal(log.epoch, 1);
-    await here.sim.run(log.lead());
+    await here.sim.run(log.becomeLeader());
     // The second epoch needs one record only: LeaderChange.
     assert.equal(log.endOffset, 6);
     assert.equal(log.epoch, 2);
@@ -155,7 +155,7 @@ suite("the metadata log", () => {
     const here = await world(5);
     await filled(here, 1);
     const log = await here.open();
-    await here.sim.run(log.lead());
+    await here.sim.run(log.becomeLeader());
     const { endOffset } = log;
     const heal = here.sim.disk.failAt((call) => call.kind === "append", "ENOSPC");
     assert.equal(await here.sim.run(log.append([config(9)])), "disk-full");
@@ -175,7 +175,7 @@ suite("the metadata log", () => {
         .map(({ name }) => name)
         .filter((name) => name.endsWith(".log"));
     const log = await here.open({ segmentMs: 1000 });
-    await here.sim.run(log.lead());
+    await here.sim.run(log.becomeLeader());
     assert.equal(segments().length, 1);
     await here.sim.run(here.sim.clock.after(1001));
     const startOffset = log.endOffset;
@@ -222,7 +222,7 @@ suite("unsupported metadata", () => {
     ] as const) {
       const here = await world(8);
       const log = await here.open();
-      await here.sim.run(log.lead());
+      await here.sim.run(log.becomeLeader());
       const record = draftRecord("FeatureLevelRecord", 0, { name: METADATA_VERSION, featureLevel });
       await here.sim.run(log.append([encodeMetadataRecord(record)]));
       log.close();
@@ -236,14 +236,14 @@ suite("a snapshot", () => {
   async function snapshotted(here: World): Promise<void> {
     await filled(here, 3);
     const log = await here.open({ maxRecordBytesBetweenSnapshots: 1, retentionBytes: 0 });
-    await here.sim.run(log.lead());
+    await here.sim.run(log.becomeLeader());
     const replay = new MetadataReplay(log.image);
     const topic = encodeMetadataRecord(
       draftRecord("TopicRecord", 0, { name: "kept", topicId: TOPIC_ID }),
     );
     await here.sim.run(log.append([topic]));
     const at = { lastOffset: log.endOffset - 1, epoch: log.epoch };
-    const { image } = replay.batch([decodeMetadataRecord(topic)], at)!;
+    const { image } = replay.replayBatch([decodeMetadataRecord(topic)], at)!;
     await here.sim.run(log.snapshotWhenDue(image));
     await here.sim.run(log.append([config(7)]));
     log.close();
@@ -254,7 +254,7 @@ suite("a snapshot", () => {
     await snapshotted(here);
     // The next snapshot allows the first segment to be deleted.
     const second = await here.open({ maxRecordBytesBetweenSnapshots: 1, retentionBytes: 0 });
-    await here.sim.run(second.lead());
+    await here.sim.run(second.becomeLeader());
     await here.sim.run(second.snapshotWhenDue(second.image));
     second.close();
     const names = here.sim.disk.list(DIRECTORY).map((entry) => entry.name);
@@ -316,7 +316,7 @@ test("a data directory that was one of several log.dirs is rejected", async () =
   const here = await world(13);
   await filled(here, 0);
   const log = await here.open();
-  await here.sim.run(log.lead());
+  await here.sim.run(log.becomeLeader());
   const other = "Am-XCiRAStKSHutMdHHJZg";
   const records = [
     draftRecord("TopicRecord", 0, { name: "orders", topicId: TOPIC_ID }),
@@ -342,7 +342,7 @@ test("a data directory that was one of several log.dirs is rejected", async () =
 test("an onNextAppend callback runs once, after the next append, unless it is cancelled", async () => {
   const { sim, open } = await world(1);
   const log = await open();
-  await sim.run(log.lead());
+  await sim.run(log.becomeLeader());
   const { endOffset } = log;
   const seen: number[] = [];
   log.onNextAppend(() => seen.push(log.endOffset));

@@ -19,7 +19,7 @@ import { encodeControlBatch, encodeMetadataBatch } from "./metadata-batch.ts";
 import { MetadataFiles, type AppendOutcome } from "./metadata-files.ts";
 import { MetadataReads } from "./metadata-reads.ts";
 import type { MetadataLogConfig } from "./metadata-snapshots.ts";
-import type { FoundQuorum } from "./stored-quorum.ts";
+import type { StoredQuorum } from "./stored-quorum.ts";
 import { checkOnlyVoter, withEndpoint } from "./stored-quorum.ts";
 import { QUORUM_STATE, formatQuorumState, readQuorumState } from "./quorum-state.ts";
 import type { Quorum } from "./snapshot-file.ts";
@@ -53,7 +53,7 @@ export class MetadataLog implements MetadataSource {
   readonly #reads: MetadataReads;
   /** The metadata image at the time the log was opened. */
   readonly image: MetadataImage;
-  #quorum: FoundQuorum;
+  #quorum: StoredQuorum;
   #epoch: number;
 
   /** Reads and replays the whole log. Rejects a directory that belongs to another quorum. */
@@ -90,7 +90,7 @@ export class MetadataLog implements MetadataSource {
     });
   }
 
-  /** The epoch that this node leads, or the latest stored epoch before `lead` is called. */
+  /** The epoch that this node leads, or the latest stored epoch before `becomeLeader` is called. */
   get epoch(): number {
     return this.#epoch;
   }
@@ -108,7 +108,7 @@ export class MetadataLog implements MetadataSource {
    * Starts a new epoch with this node as the leader. As in Kafka, the epoch's first batch records
    * the leader, and also the voters if no earlier batch has.
    */
-  async lead(): Promise<void> {
+  async becomeLeader(): Promise<void> {
     const { runtime, nodeId: id } = this.#options;
     this.#epoch += 1;
     const line = formatQuorumState({
@@ -203,7 +203,7 @@ export class MetadataLog implements MetadataSource {
       epoch,
       timestampMs,
     });
-    if (outcome === "committed") this.#reads.appended(baseOffset, bytes);
+    if (outcome === "committed") this.#reads.recordAppend(baseOffset, bytes);
     return outcome;
   }
 }

@@ -25,40 +25,40 @@ export interface MetadataReadsOptions {
 /** Reads the metadata log by offset, for the brokers that follow it. */
 export class MetadataReads {
   readonly #options: MetadataReadsOptions;
-  readonly #recent: RecentBatch[] = [];
+  readonly #recentBatches: RecentBatch[] = [];
   #recentBytes = 0;
-  #waiting: { readonly callback: () => void }[] = [];
+  #waiters: { readonly callback: () => void }[] = [];
 
   constructor(options: MetadataReadsOptions) {
     this.#options = options;
   }
 
   /** Caches a batch that was appended and synced, and wakes the waiting fetches. */
-  appended(baseOffset: number, bytes: Uint8Array): void {
-    this.#recent.push({ baseOffset, bytes });
+  recordAppend(baseOffset: number, bytes: Uint8Array): void {
+    this.#recentBatches.push({ baseOffset, bytes });
     this.#recentBytes += bytes.length;
-    while (this.#recentBytes > RECENT_BYTES_MAX && this.#recent.length > 1) {
-      this.#recentBytes -= this.#recent.shift()!.bytes.length;
+    while (this.#recentBytes > RECENT_BYTES_MAX && this.#recentBatches.length > 1) {
+      this.#recentBytes -= this.#recentBatches.shift()!.bytes.length;
     }
-    const due = this.#waiting;
-    this.#waiting = [];
-    for (const { callback } of due) callback();
+    const waiters = this.#waiters;
+    this.#waiters = [];
+    for (const { callback } of waiters) callback();
   }
 
   onNextAppend(callback: () => void): () => void {
-    const waiting = { callback };
-    this.#waiting.push(waiting);
+    const waiter = { callback };
+    this.#waiters.push(waiter);
     return () => {
-      this.#waiting = this.#waiting.filter((each) => each !== waiting);
+      this.#waiters = this.#waiters.filter((each) => each !== waiter);
     };
   }
 
   read(from: { readonly offset: number; readonly epoch: number }, maxBytes: number): MetadataRead {
     const diverging = this.#divergence(from);
     if (diverging !== undefined) return diverging;
-    const first = this.#options.segments()[0]?.baseOffset ?? 0;
+    const startOffset = this.#options.segments()[0]?.baseOffset ?? 0;
     const snapshot = this.#options.snapshots().at(-1);
-    if (from.offset < first && snapshot !== undefined) {
+    if (from.offset < startOffset && snapshot !== undefined) {
       return { kind: "snapshot", id: snapshot };
     }
     return { kind: "records", records: this.#recordsFrom(from.offset, maxBytes) };
@@ -106,16 +106,16 @@ export class MetadataReads {
 
   #recordsFrom(offset: number, maxBytes: number): readonly Uint8Array[] {
     if (offset >= this.#options.endOffset()) return [];
-    const at = this.#recent.findIndex(({ baseOffset }) => baseOffset === offset);
+    const at = this.#recentBatches.findIndex(({ baseOffset }) => baseOffset === offset);
     if (at === -1) return this.#recordsOfFile(offset, maxBytes);
-    const found: Uint8Array[] = [];
+    const batches: Uint8Array[] = [];
     let size = 0;
-    for (const { bytes } of this.#recent.slice(at)) {
-      if (found.length > 0 && size + bytes.length > maxBytes) break;
-      found.push(bytes);
+    for (const { bytes } of this.#recentBatches.slice(at)) {
+      if (batches.length > 0 && size + bytes.length > maxBytes) break;
+      batches.push(bytes);
       size += bytes.length;
     }
-    return found;
+    return batches;
   }
 
   #recordsOfFile(offset: number, maxBytes: number): readonly Uint8Array[] {

@@ -1,4 +1,7 @@
-import { DataFolderError, RESTORE_METADATA } from "../data-directory/data-folder-error.ts";
+import {
+  DataFolderError,
+  RESTORE_METADATA_ADVICE,
+} from "../data-directory/data-directory-error.ts";
 import type { Disk, DiskFile, Logger } from "@naru/runtime";
 import { offsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
@@ -77,7 +80,7 @@ export function readSegment(
         throw new DataFolderError(
           "DAMAGED",
           `${finding} Valid metadata follows it, so this is corruption and not an interrupted ` +
-            `write. Its records (topics, configurations) are lost. ${RESTORE_METADATA}`,
+            `write. Its records (topics, configurations) are lost. ${RESTORE_METADATA_ADVICE}`,
         );
       }
 

@@ -57,16 +57,16 @@ export class MetadataSnapshots {
   /** Oldest first. */
   readonly segments: MetadataSegment[];
   #snapshots: SnapshotId[];
-  #bytesSince: number;
-  #lastMs: number;
+  #bytesSinceSnapshot: number;
+  #lastSnapshotMs: number;
   #isWriting = false;
 
   constructor(options: SnapshotsOptions, stored: StoredMetadata) {
     this.#options = options;
     this.segments = [...stored.segments];
     this.#snapshots = [...stored.snapshots];
-    this.#bytesSince = stored.bytesSinceSnapshot;
-    this.#lastMs = options.runtime.clock.monotonicMs();
+    this.#bytesSinceSnapshot = stored.bytesSinceSnapshot;
+    this.#lastSnapshotMs = options.runtime.clock.monotonicMs();
   }
 
   /** The completed snapshots, oldest first. */
@@ -76,16 +76,16 @@ export class MetadataSnapshots {
 
   /** Counts a batch that was appended to the log. */
   recordAppend(bytes: number): void {
-    this.#bytesSince += bytes;
+    this.#bytesSinceSnapshot += bytes;
   }
 
   isDue(image: MetadataImage): boolean {
     const newest = this.#snapshots.at(-1)?.endOffset ?? 0;
     if (this.#isWriting || image.offset < newest) return false;
     const { config, runtime } = this.#options;
-    if (this.#bytesSince >= config.maxRecordBytesBetweenSnapshots) return true;
+    if (this.#bytesSinceSnapshot >= config.maxRecordBytesBetweenSnapshots) return true;
     const { maxSnapshotIntervalMs: intervalMs } = config;
-    return intervalMs > 0 && runtime.clock.monotonicMs() - this.#lastMs >= intervalMs;
+    return intervalMs > 0 && runtime.clock.monotonicMs() - this.#lastSnapshotMs >= intervalMs;
   }
 
   /** Writes a snapshot and applies retention. */
@@ -101,8 +101,8 @@ export class MetadataSnapshots {
   async #writeAndClean(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<void> {
     const { runtime, logger, directory } = this.#options;
     const id = { endOffset: image.offset + 1, epoch: image.epoch };
-    const bytesBefore = this.#bytesSince;
-    this.#lastMs = runtime.clock.monotonicMs();
+    const bytesBefore = this.#bytesSinceSnapshot;
+    this.#lastSnapshotMs = runtime.clock.monotonicMs();
 
     const path = `${directory}/${snapshotName(id)}`;
     const file = runtime.disk.open(`${path}.part`, { mode: "any" });
@@ -128,16 +128,16 @@ export class MetadataSnapshots {
     await renameWhenFree(runtime.disk, `${path}.part`, path);
     await runtime.disk.syncFolder(directory);
 
-    this.#bytesSince -= bytesBefore;
+    this.#bytesSinceSnapshot -= bytesBefore;
     this.#snapshots.push(id);
     logger.info(`${path}: wrote a metadata snapshot up to offset ${image.offset}.`);
-    await this.#clean();
+    await this.#applyRetention();
   }
 
   /**
    * Removes expired snapshots except the newest, then the segments before the oldest remaining one.
    */
-  async #clean(): Promise<void> {
+  async #applyRetention(): Promise<void> {
     const { disk } = this.#options.runtime;
     const { directory } = this.#options;
     while (this.#snapshots.length > 1 && this.#isBeyondRetention(this.#snapshots[0]!)) {

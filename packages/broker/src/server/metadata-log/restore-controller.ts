@@ -7,7 +7,7 @@ import {
   formatSettings,
   readSettings,
 } from "../data-directory/controller-settings-file.ts";
-import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-folder-error.ts";
+import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-directory-error.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
@@ -125,21 +125,21 @@ async function candidateOf(
 
 function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProperties {
   const { clusterId } = best.meta;
-  const foreign = candidates.find(({ meta }) => meta.clusterId !== clusterId);
-  if (foreign !== undefined) {
-    const found = `${foreign.source} and ${best.source} belong to different clusters`;
+  const otherCluster = candidates.find(({ meta }) => meta.clusterId !== clusterId);
+  if (otherCluster !== undefined) {
+    const problem = `${otherCluster.source} and ${best.source} belong to different clusters`;
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${found}. Specify directories from a single cluster.`,
+      `${problem}. Specify directories from a single cluster.`,
     );
   }
 
   const [voter, ...rest] = best.quorum.voters ?? [];
   if (voter === undefined || rest.length > 0) {
-    const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
+    const problem = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${found}. To replace one of those controllers, add a new controller to the quorum. ` +
+      `${problem}. To replace one of those controllers, add a new controller to the quorum. ` +
         LOST_MAJORITY,
     );
   }
@@ -148,10 +148,10 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
 }
 
 function describe({ source, end, image }: Candidate, candidates: readonly Candidate[]): string {
-  const done = `The controller is restored from ${source}, up to offset ${end.offset - 1}.`;
-  const unseen = [...image.brokers.keys()].filter((id) =>
+  const summary = `The controller is restored from ${source}, up to offset ${end.offset - 1}.`;
+  const uncomparedIds = [...image.brokers.keys()].filter((id) =>
     candidates.every(({ meta }) => meta.nodeId !== id),
   );
-  if (unseen.length === 0) return done;
-  return `${done} Not compared: broker ${unseen.join(", ")}. A broker that has newer metadata will not follow this controller.`;
+  if (uncomparedIds.length === 0) return summary;
+  return `${summary} Not compared: broker ${uncomparedIds.join(", ")}. A broker that has newer metadata will not follow this controller.`;
 }

@@ -63,35 +63,35 @@ export interface SnapshotDraft {
 export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   const { epoch, timestampMs, quorum } = draft;
   let baseOffset = 0;
-  const placed = (count: number): BatchPosition => {
+  const nextPosition = (count: number): BatchPosition => {
     const position = { baseOffset, epoch, timestampMs };
     baseOffset += count;
     return position;
   };
-  const batch = (values: readonly Uint8Array[]): Uint8Array =>
-    encodeMetadataBatch(values, placed(values.length));
-  const control = (records: readonly ControlRecord[]): Uint8Array =>
-    encodeControlBatch(records, placed(records.length));
+  const dataBatch = (values: readonly Uint8Array[]): Uint8Array =>
+    encodeMetadataBatch(values, nextPosition(values.length));
+  const controlBatch = (records: readonly ControlRecord[]): Uint8Array =>
+    encodeControlBatch(records, nextPosition(records.length));
 
-  const head = [snapshotHeader(draft.lastContainedLogTimestamp)];
+  const headerRecords = [snapshotHeader(draft.lastContainedLogTimestamp)];
   if (quorum?.voters !== undefined && quorum.kraftVersion >= 1) {
-    head.push(kraftVersion(quorum.kraftVersion), kraftVoters(quorum.voters));
+    headerRecords.push(kraftVersion(quorum.kraftVersion), kraftVoters(quorum.voters));
   }
-  yield control(head);
+  yield controlBatch(headerRecords);
   let values: Uint8Array[] = [];
   let bytes = 0;
   for (const record of draft.records) {
     const value = encodeMetadataRecord(record);
     if (values.length > 0 && bytes + recordBytesAtMost(value) > BATCH_BYTES_TARGET) {
-      yield batch(values);
+      yield dataBatch(values);
       values = [];
       bytes = 0;
     }
     values.push(value);
     bytes += recordBytesAtMost(value);
   }
-  if (values.length > 0) yield batch(values);
-  yield control([snapshotFooter()]);
+  if (values.length > 0) yield dataBatch(values);
+  yield controlBatch([snapshotFooter()]);
 }
 
 /** Returns the batches of a complete snapshot, or a description of why it is invalid. */

@@ -16,13 +16,13 @@ import { emptyImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 import {
   DataFolderError,
-  RESTORE_METADATA,
-  UPGRADE_FROM_KAFKA_3,
-} from "../data-directory/data-folder-error.ts";
+  RESTORE_METADATA_ADVICE,
+  KAFKA_3_UPGRADE_ADVICE,
+} from "../data-directory/data-directory-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
 import { endOf, readSegment, removeSegment } from "./metadata-segments.ts";
-import type { FoundQuorum } from "./stored-quorum.ts";
+import type { StoredQuorum } from "./stored-quorum.ts";
 import { noQuorum, quorumAfter } from "./stored-quorum.ts";
 import type { SnapshotId } from "./snapshot-file.ts";
 import { parseSnapshotName, readSnapshot, snapshotName } from "./snapshot-file.ts";
@@ -32,7 +32,7 @@ export interface StoredMetadata {
   readonly image: MetadataImage;
   /** Continues from `end`, which may be inside an open transaction that `image` excludes. */
   readonly replay: MetadataReplay;
-  readonly quorum: FoundQuorum;
+  readonly quorum: StoredQuorum;
   readonly end: LogEnd;
   /** Oldest first, without segments that a newer snapshot replaces. */
   readonly segments: readonly MetadataSegment[];
@@ -53,7 +53,7 @@ interface ReadOptions {
 const SNAPSHOT_BYTES_MAX = 1_073_741_824;
 
 /** Returns the empty state of a metadata directory that does not exist yet. */
-export function noStoredMetadata(): StoredMetadata {
+export function emptyStoredMetadata(): StoredMetadata {
   return { ...new StoredMetadataReader("", silentLogger).result(), segments: [], snapshots: [] };
 }
 
@@ -70,7 +70,7 @@ export async function readStoredMetadata(
   const reader = new StoredMetadataReader(directory, logger);
   const snapshots = entries.flatMap(({ name }) => parseSnapshotName(name) ?? []);
   const snapshot = newestGoodSnapshot(disk, { directory, snapshots, logger });
-  if (snapshot !== undefined) reader.snapshot(snapshot.id, snapshot.batches);
+  if (snapshot !== undefined) reader.loadSnapshot(snapshot.id, snapshot.batches);
 
   let segments = segmentsIn(disk, directory);
   checkNoGap(directory, segments, reader.end.offset);
@@ -90,7 +90,7 @@ export async function readStoredMetadata(
     }
   }
 
-  reader.checkKnown();
+  reader.checkSupported();
   if (end.offset < reader.end.offset && !isReadOnly) {
     // The snapshot was fetched from a leader, and is newer than the whole log.
     for (const segment of segments) await removeSegment(disk, segment);
@@ -137,7 +137,7 @@ function checkNoGap(
     throw new DataFolderError(
       "DAMAGED",
       `${directory}: the log begins at offset ${first.baseOffset}, and no valid snapshot covers ` +
-        `the earlier offsets, so the earlier metadata is lost. ${RESTORE_METADATA}`,
+        `the earlier offsets, so the earlier metadata is lost. ${RESTORE_METADATA_ADVICE}`,
     );
   }
 }
@@ -147,10 +147,10 @@ class StoredMetadataReader {
   readonly #directory: string;
   readonly #logger: Logger;
   #replay = new MetadataReplay(emptyImage);
-  #quorum: FoundQuorum = noQuorum;
+  #quorum: StoredQuorum = noQuorum;
   #bytesSinceSnapshot = 0;
   readonly #epochs: { epoch: number; startOffset: number }[] = [];
-  readonly #unknown = new Set<string>();
+  readonly #unsupported = new Set<string>();
   /** The data batches of the snapshot at offset 0, until the log's first data batch. */
   #bootstrap: MetadataBatch[] = [];
   end: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
@@ -160,7 +160,7 @@ class StoredMetadataReader {
     this.#logger = logger;
   }
 
-  snapshot(id: SnapshotId, batches: readonly MetadataBatch[]): void {
+  loadSnapshot(id: SnapshotId, batches: readonly MetadataBatch[]): void {
     const isInLog = id.endOffset > 0;
     for (const batch of batches) {
       this.#quorum = quorumAfter(this.#quorum, batch, { isInLog });
@@ -188,14 +188,14 @@ class StoredMetadataReader {
   }
 
   /** Throws if the metadata version or any record is unsupported, listing all such records. */
-  checkKnown(): void {
+  checkSupported(): void {
     const level = this.#replay.image.features.metadataVersion;
-    if (level > METADATA_VERSION_MAX) this.#unknown.add(`metadata.version ${level}`);
+    if (level > METADATA_VERSION_MAX) this.#unsupported.add(`metadata.version ${level}`);
 
-    if (this.#unknown.size > 0) {
+    if (this.#unsupported.size > 0) {
       throw new DataFolderError(
         "TOO_NEW",
-        `${this.#directory}: found ${[...this.#unknown].join(", ")}, written by a newer Apache ` +
+        `${this.#directory}: found ${[...this.#unsupported].join(", ")}, written by a newer Apache ` +
           `Kafka. Naru supports metadata.version ${METADATA_VERSION_MIN} to ` +
           `${METADATA_VERSION_MAX} (${metadataVersionName(METADATA_VERSION_MAX)}). Use that ` +
           "Kafka version with this directory instead.",
@@ -206,7 +206,7 @@ class StoredMetadataReader {
       throw new DataFolderError(
         "WRONG_OWNER",
         `${this.#directory}: found metadata.version ${level}, expected ${METADATA_VERSION_MIN} to ` +
-          `${METADATA_VERSION_MAX}. ${UPGRADE_FROM_KAFKA_3}`,
+          `${METADATA_VERSION_MAX}. ${KAFKA_3_UPGRADE_ADVICE}`,
       );
     }
   }
@@ -244,14 +244,15 @@ class StoredMetadataReader {
       this.#decode(value, batch.baseOffset + index),
     );
     // After the first unknown record, stop replaying and only collect further unknown records.
-    if (this.#unknown.size === 0) this.#replay.batch(records, { lastOffset, epoch: batch.epoch });
+    if (this.#unsupported.size === 0)
+      this.#replay.replayBatch(records, { lastOffset, epoch: batch.epoch });
   }
 
   #decode(value: Uint8Array, offset: number): MetadataRecord[] {
     const { apiKey, version } = peekMetadataRecord(value);
     const type = Object.entries(metadataRecordTypes).find(([, known]) => known.apiKey === apiKey);
-    if (type === undefined) this.#unknown.add(`record type ${apiKey}`);
-    else if (version > type[1].maxVersion) this.#unknown.add(`${type[0]} version ${version}`);
+    if (type === undefined) this.#unsupported.add(`record type ${apiKey}`);
+    else if (version > type[1].maxVersion) this.#unsupported.add(`${type[0]} version ${version}`);
     else {
       try {
         return [decodeMetadataRecord(value)];

@@ -1,4 +1,4 @@
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { readKraftVersion, readKraftVoters } from "./control-records.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
@@ -6,7 +6,7 @@ import type { QuorumState } from "./quorum-state.ts";
 import type { Quorum } from "./snapshot-file.ts";
 
 /** The quorum configuration found in the log and its snapshots. */
-export interface FoundQuorum extends Quorum {
+export interface StoredQuorum extends Quorum {
   /**
    * Whether the voters are in the log itself, and not only in the bootstrap snapshot at offset 0.
    */
@@ -14,31 +14,31 @@ export interface FoundQuorum extends Quorum {
 }
 
 /** With kraft.version 0 the log has no quorum records. The voters are in each node's config. */
-export const noQuorum: FoundQuorum = { kraftVersion: 0, voters: undefined, isInLog: false };
+export const noQuorum: StoredQuorum = { kraftVersion: 0, voters: undefined, isInLog: false };
 
 /** Applies a batch's control records to the quorum. Data batches leave it unchanged. */
 export function quorumAfter(
-  quorum: FoundQuorum,
+  quorum: StoredQuorum,
   batch: MetadataBatch,
   { isInLog }: { readonly isInLog: boolean },
-): FoundQuorum {
-  let after = quorum;
+): StoredQuorum {
+  let updatedQuorum = quorum;
   batch.controlTypes?.forEach((type, index) => {
     const value = batch.values[index]!;
     if (type === "KRAFT_VERSION") {
-      after = { ...after, kraftVersion: readKraftVersion(value) };
+      updatedQuorum = { ...updatedQuorum, kraftVersion: readKraftVersion(value) };
     } else if (type === "KRAFT_VOTERS") {
-      after = { ...after, voters: readKraftVoters(value), isInLog };
+      updatedQuorum = { ...updatedQuorum, voters: readKraftVoters(value), isInLog };
     }
   });
-  return after;
+  return updatedQuorum;
 }
 
 /** Updates the endpoint of the only voter. Kafka brokers use it to find the leader. */
 export function withEndpoint(
-  quorum: FoundQuorum,
+  quorum: StoredQuorum,
   endpoint: VoterEndpoint | undefined,
-): FoundQuorum {
+): StoredQuorum {
   const voter = quorum.voters?.[0];
   if (voter === undefined || endpoint === undefined) return quorum;
   const isKnown = voter.endpoints.some(

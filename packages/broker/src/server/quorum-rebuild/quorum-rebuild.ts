@@ -13,7 +13,7 @@
  */
 import { ONE_UUID, randomUuid } from "@naru/protocol";
 import { renameWhenFree, type DiskLock, type Runtime } from "@naru/runtime";
-import { claimDirectory } from "../../log/partition-metadata.ts";
+import { ensureTopicId } from "../../log/partition-metadata.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import { lockDirectory } from "../data-directory/data-directory.ts";
 import { dynamicQuorum, writeSnapshot, type Voter } from "../data-directory/format-directory.ts";
@@ -22,7 +22,7 @@ import {
   METADATA_COPY_DIRECTORY,
   METADATA_DIRECTORY,
 } from "../data-directory/partition-directories.ts";
-import { straySuffix } from "../data-directory/set-aside.ts";
+import { straySuffix } from "../data-directory/rename-to-stray.ts";
 import { readIdentity, writeIdentity } from "../metadata-log/controller-directory.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
@@ -65,9 +65,9 @@ export async function rebuildQuorum(
   try {
     for (const root of new Set([path, metadataPath])) locks.push(await lockDirectory(disk, root));
 
-    const earlier = readRebuildMarker(disk, path);
-    if (earlier?.isComplete === false) await complete(runtime, path, earlier);
-    if (earlier?.request === JSON.stringify(request)) return resultOf(path, earlier);
+    const previousMarker = readRebuildMarker(disk, path);
+    if (previousMarker?.isComplete === false) await complete(runtime, path, previousMarker);
+    if (previousMarker?.request === JSON.stringify(request)) return resultOf(path, previousMarker);
 
     const plan = await planRebuild(runtime, request);
     if (!(await confirm(plan))) return undefined;
@@ -128,7 +128,7 @@ async function writeFirstSnapshot(
   const { epoch } = image;
 
   disk.makeFolder(directory);
-  await claimDirectory(disk, directory, ONE_UUID);
+  await ensureTopicId(disk, directory, ONE_UUID);
   await writeSnapshot(
     disk,
     `${directory}/${snapshotName({ endOffset: image.offset + 1, epoch })}`,

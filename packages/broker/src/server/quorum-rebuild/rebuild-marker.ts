@@ -6,7 +6,7 @@
 import { decodeText } from "@naru/config";
 import { messageOf, type Disk } from "@naru/runtime";
 import { readIfExists, replaceFile } from "../../log/checkpoint-file.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 
 const FILE_NAME = "naru-quorum-rebuild.json";
 const FILE_BYTES_MAX = 65_536;

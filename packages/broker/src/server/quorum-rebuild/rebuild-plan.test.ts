@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { encodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { TOPIC_ID as topicId } from "../../log/log.fixture.ts";
-import { claimDirectory } from "../../log/partition-metadata.ts";
+import { ensureTopicId } from "../../log/partition-metadata.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
 import { writeIdentity } from "../metadata-log/controller-directory.ts";
 import { batchesOf, writeLog } from "../metadata-log/logs.fixture.ts";
@@ -49,7 +49,7 @@ test("a plan lists the other brokers, and the partitions that the survivor may l
   await writeIdentity(runtime, "/data", { clusterId: "old", nodeId: 2, directoryId: topicId });
   for (const directory of [0, 1, 5].map((index) => `/data/orders-${index}`)) {
     runtime.disk.makeFolder(directory);
-    await claimDirectory(runtime.disk, directory, topicId);
+    await ensureTopicId(runtime.disk, directory, topicId);
   }
 
   const { quorum } = await planRebuild(runtime, {

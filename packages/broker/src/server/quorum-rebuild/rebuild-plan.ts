@@ -3,8 +3,8 @@ import type { Disk, Runtime } from "@naru/runtime";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { lastControllerProperty } from "../combined-node/controller-properties.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
-import { stockVoterEndpoint, type VoterEndpoint } from "../data-directory/format-directory.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
+import { defaultVoterEndpoint, type VoterEndpoint } from "../data-directory/format-directory.ts";
 import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import {
   partitionDirectoriesIn,
@@ -154,7 +154,7 @@ function newQuorum(
   }
 
   const oldVoterIds = quorum.voters?.map(({ voterId }) => voterId) ?? [
-    ...image.kept.controllers.keys(),
+    ...image.preserved.controllers.keys(),
   ];
   const otherIds = [...image.brokers.keys()].filter((id) => id !== nodeId);
   const isRemoved = (id: number): boolean =>
@@ -163,7 +163,7 @@ function newQuorum(
   const hadAuthorizer =
     image.acls.size > 0 ||
     directories.some((each) => lastControllerProperty(disk, each, "authorizer.class.name"));
-  const { name } = quorum.voters?.[0]?.endpoints[0] ?? stockVoterEndpoint;
+  const { name } = quorum.voters?.[0]?.endpoints[0] ?? defaultVoterEndpoint;
 
   return {
     stored,

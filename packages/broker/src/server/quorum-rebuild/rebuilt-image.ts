@@ -18,7 +18,7 @@ const MISSED_MAX = 1_000_000;
 /**
  * Producer IDs are allocated in blocks of this size. Offsets, which are broker epochs, use it too.
  */
-const BLOCK = 1_000;
+const BLOCK_SIZE = 1_000;
 /** 2026-01-01. Epochs have 31 bits, so the clock counts from here and stops at half their range. */
 const CLOCK_START_MS = 1_767_225_600_000;
 const CLOCK_SECONDS_MAX = 2 ** 30;
@@ -58,10 +58,10 @@ export function rebuiltImage(
     ...copy,
     brokers,
     topics,
-    offset: skipAhead(copy.offset, BLOCK),
+    offset: skipAhead(copy.offset, BLOCK_SIZE),
     epoch: skipAhead(copy.epoch),
-    nextProducerId: skipAhead(copy.nextProducerId, BLOCK),
-    kept: { ...copy.kept, controllers: SortedMap.empty() },
+    nextProducerId: skipAhead(copy.nextProducerId, BLOCK_SIZE),
+    preserved: { ...copy.preserved, controllers: SortedMap.empty() },
   };
 }
 

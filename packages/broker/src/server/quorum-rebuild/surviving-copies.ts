@@ -1,5 +1,8 @@
 import { isErrorNamed, messageOf, silentLogger, type Disk } from "@naru/runtime";
-import { RESTORE_METADATA, type DataFolderError } from "../data-directory/data-folder-error.ts";
+import {
+  RESTORE_METADATA_ADVICE,
+  type DataFolderError,
+} from "../data-directory/data-directory-error.ts";
 import {
   METADATA_COPY_DIRECTORY,
   METADATA_DIRECTORY,
@@ -42,10 +45,11 @@ export async function readSurvivingCopies(
   const copies: SurvivingCopy[] = [];
   for (const directory of brokerLogs) copies.push(await readCopy(disk, directory));
 
-  const committed = latest(copies)?.stored?.end;
-  for (const directory of controllerLogs) copies.push(await readCopy(disk, directory, committed));
+  const committedEnd = latestCopy(copies)?.stored?.end;
+  for (const directory of controllerLogs)
+    copies.push(await readCopy(disk, directory, committedEnd));
 
-  return { copies, best: latest(copies) };
+  return { copies, best: latestCopy(copies) };
 }
 
 function isControllerLog(disk: Disk, directory: string): boolean {
@@ -54,11 +58,19 @@ function isControllerLog(disk: Disk, directory: string): boolean {
   return disk.stat(brokerCopy) !== undefined || readQuorumState(disk, directory) !== undefined;
 }
 
-async function readCopy(disk: Disk, directory: string, committed?: LogEnd): Promise<SurvivingCopy> {
+async function readCopy(
+  disk: Disk,
+  directory: string,
+  committedEnd?: LogEnd,
+): Promise<SurvivingCopy> {
   let hasDiverged = false;
   const onBatch = (batch: MetadataBatch): void => {
-    if (committed && batch.baseOffset < committed.offset && committed.offset <= batch.nextOffset)
-      hasDiverged = !isSameEnd(endOf(batch), committed);
+    if (
+      committedEnd &&
+      batch.baseOffset < committedEnd.offset &&
+      committedEnd.offset <= batch.nextOffset
+    )
+      hasDiverged = !isSameEnd(endOf(batch), committedEnd);
   };
 
   try {
@@ -67,7 +79,7 @@ async function readCopy(disk: Disk, directory: string, committed?: LogEnd): Prom
       onBatch,
     });
     if (stored.image.features.metadataVersion === 0) return { directory, problem: "empty" };
-    const isIncomplete = hasDiverged || stored.end.offset < (committed?.offset ?? 0);
+    const isIncomplete = hasDiverged || stored.end.offset < (committedEnd?.offset ?? 0);
     return isIncomplete
       ? { directory, stored, problem: "lacks committed records" }
       : { directory, stored };
@@ -75,7 +87,7 @@ async function readCopy(disk: Disk, directory: string, committed?: LogEnd): Prom
     if (!isDamage(error)) throw error;
     return {
       directory,
-      problem: `damaged: ${messageOf(error).replace(RESTORE_METADATA, "").trim()}`,
+      problem: `damaged: ${messageOf(error).replace(RESTORE_METADATA_ADVICE, "").trim()}`,
     };
   }
 }
@@ -86,7 +98,7 @@ function isDamage(error: unknown): boolean {
 }
 
 /** Compares as Raft does: by the last epoch, and then by length. */
-function latest(copies: readonly SurvivingCopy[]): SurvivingCopy | undefined {
+function latestCopy(copies: readonly SurvivingCopy[]): SurvivingCopy | undefined {
   const usable = copies.filter(({ problem }) => problem === undefined);
   return usable.toSorted(
     ({ stored: a }, { stored: b }) => b!.end.epoch - a!.end.epoch || b!.end.offset - a!.end.offset,

@@ -22,7 +22,7 @@ export function auditedController(
       draft: RequestDraft,
       origin?: RequestOrigin,
     ) {
-      if (origin === undefined || !controllerApiOf(call).isPublished)
+      if (origin === undefined || !controllerApiOf(call).awaitsMetadata)
         return controller.request(call, draft, origin);
 
       const batches: Iterable<AuditedChange>[] = [];
@@ -38,7 +38,10 @@ export function auditedController(
         stop();
         const changes = batches.flatMap((batch) => Array.from(batch));
         const { principal, clientHost } = origin;
-        audit.forwarded({ principal, clientHost, apiName: call.api.name }, { response, changes });
+        audit.recordForwarded(
+          { principal, clientHost, apiName: call.api.name },
+          { response, changes },
+        );
       }
     },
     catchUp: () => controller.catchUp(),

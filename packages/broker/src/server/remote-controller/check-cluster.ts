@@ -8,7 +8,7 @@ import {
   STREAMS_VERSION,
 } from "../../metadata/feature-levels.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-directory-error.ts";
 import { probePort } from "../probe-port.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
@@ -100,15 +100,15 @@ export async function checkNotOwnController(
 }
 
 /** Throws if the node id belongs to a voter. Brokers and controllers share one id space. */
-export function checkNoVoter(voterIds: readonly number[], nodeId: number): void {
+export function checkNotVoterId(voterIds: readonly number[], nodeId: number): void {
   if (!voterIds.includes(nodeId)) return;
-  const leave =
+  const alternatives =
     voterIds.length > 1
       ? `, start a combined node with --voters, or remove the controller first: naru quorum remove ${nodeId}`
       : ".";
   throw new DataFolderError(
     "WRONG_OWNER",
-    `Node ${nodeId} is a controller of this cluster. Give the broker another id with --node-id${leave}`,
+    `Node ${nodeId} is a controller of this cluster. Give the broker another id with --node-id${alternatives}`,
   );
 }
 

@@ -19,7 +19,7 @@ test("voters learned during a write of the voters file are stored by a later wri
     address.updateVoters([[{ name: "CONTROLLER", host, port: 9093 }]]);
   await runtime.run(async () => {
     await learn("old");
-    await Promise.all([address.keep(), learn("new")]);
+    await Promise.all([address.persistVoters(), learn("new")]);
   });
   assert.deepEqual(readKnownControllers(runtime.disk, "/data"), ["new:9093"]);
 });

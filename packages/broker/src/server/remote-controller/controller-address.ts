@@ -35,16 +35,16 @@ export class ControllerAddress {
   /** The leader named in a response. If undefined, the known controllers are tried in rotation. */
   #leader: string | undefined;
   readonly #connections = new Set<BrokerConnection>();
-  #next = 0;
+  #nextIndex = 0;
   #failures = 0;
   /** The last write of the voters; undefined until the data directory is open. */
-  #written: Promise<void> | undefined;
+  #lastWrite: Promise<void> | undefined;
 
   constructor(options: ControllerAddressOptions) {
     this.#options = options;
     const { controllerQuorumBootstrapServers, controllerQuorumVoters } = options.config;
-    const fixed = controllerQuorumVoters.map((voter) => voter.slice(voter.indexOf("@") + 1));
-    this.#configured = [...new Set([...controllerQuorumBootstrapServers, ...fixed])];
+    const staticVoters = controllerQuorumVoters.map((voter) => voter.slice(voter.indexOf("@") + 1));
+    this.#configured = [...new Set([...controllerQuorumBootstrapServers, ...staticVoters])];
     this.#voters = readKnownControllers(options.runtime.disk, options.path);
   }
 
@@ -54,8 +54,8 @@ export class ControllerAddress {
   }
 
   /** Whether another controller can take over when the leader is gone. */
-  get hasSeveral(): boolean {
-    return this.#count > 1;
+  get hasMultipleVoters(): boolean {
+    return this.#voterCount > 1;
   }
 
   /** Timeout of controller requests. A broker must be able to reconnect within its session. */
@@ -70,38 +70,38 @@ export class ControllerAddress {
       (each) => each.find(({ name }) => name === listenerName) ?? each[0] ?? [],
     );
     if (endpoints.length > 0) this.#voters = endpoints.map(serverOf).toSorted();
-    if (this.#written !== undefined) await this.keep();
+    if (this.#lastWrite !== undefined) await this.persistVoters();
   }
 
   /**
    * Writes the voters to the data directory, now and on every later change. Call it once locked.
    */
-  async keep(): Promise<void> {
+  async persistVoters(): Promise<void> {
     const { runtime, path } = this.#options;
     const write = (): Promise<void> => writeKnownControllers(runtime.disk, path, this.#voters);
     // Concurrent writes would share one temporary file.
-    this.#written = this.#written?.then(write) ?? write();
-    await this.#written;
+    this.#lastWrite = this.#lastWrite?.then(write) ?? write();
+    await this.#lastWrite;
   }
 
   /** Records the leader named in a response. */
-  found(address: BrokerAddress): void {
+  setLeader(address: BrokerAddress): void {
     this.#leader = serverOf(address);
   }
 
   /** Records that a controller did not respond or is not the leader. */
-  lost(address: BrokerAddress): void {
+  invalidateLeader(address: BrokerAddress): void {
     if (this.#leader === serverOf(address)) this.#leader = undefined;
   }
 
   /** Makes one attempt to connect to the leader or, if that is unknown, to the next controller. */
   async connect(signal?: AbortSignal): Promise<BrokerConnection> {
     const { runtime, config } = this.#options;
-    const known = [...new Set([...this.#configured, ...this.#voters])];
-    const address = addressOf(this.#leader ?? known[this.#next++ % known.length]!);
+    const candidates = [...new Set([...this.#configured, ...this.#voters])];
+    const address = addressOf(this.#leader ?? candidates[this.#nextIndex++ % candidates.length]!);
 
     // With several controllers, the next one must be tried within the session.
-    const connectTimeoutMs = this.hasSeveral
+    const connectTimeoutMs = this.hasMultipleVoters
       ? this.timeoutMs
       : config.socketConnectionSetupTimeoutMs;
     const timeouts = { connectTimeoutMs, requestTimeoutMs: this.timeoutMs };
@@ -119,7 +119,7 @@ export class ControllerAddress {
       this.#connections.add(connection);
       return connection;
     } catch (error) {
-      this.lost(address);
+      this.invalidateLeader(address);
       throw error;
     }
   }
@@ -129,9 +129,9 @@ export class ControllerAddress {
    * that their pending requests fail and can be retried at the leader.
    */
   confirmLeader(address: BrokerAddress): void {
-    this.found(address);
+    this.setLeader(address);
     for (const each of this.#connections) if (serverOf(each.address) !== this.#leader) each.close();
-    if (this.#failures >= this.#count)
+    if (this.#failures >= this.#voterCount)
       this.#options.logger.info("The controller is reachable again.");
     this.#failures = 0;
   }
@@ -139,11 +139,11 @@ export class ControllerAddress {
   /** Backs off after a failed attempt. Logs one warning after every controller has been tried. */
   async backOff(error: unknown): Promise<void> {
     const { runtime, logger } = this.#options;
-    const isRedirect = this.#leader !== undefined && this.hasSeveral;
-    if (!isRedirect && ++this.#failures === this.#count) {
+    const isRedirect = this.#leader !== undefined && this.hasMultipleVoters;
+    if (!isRedirect && ++this.#failures === this.#voterCount) {
       const addresses = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
       logger.warn(
-        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${addresses}. Waiting for a ` +
+        `No controller ${this.hasMultipleVoters ? "leads" : "answers"} at ${addresses}. Waiting for a ` +
           "controller. Leader elections and metadata changes are unavailable until then. " +
           messageOf(error),
       );
@@ -151,7 +151,7 @@ export class ControllerAddress {
     await runtime.clock.after(BACKOFF_MS);
   }
 
-  get #count(): number {
+  get #voterCount(): number {
     return Math.max(this.#configured.length, this.#voters.length);
   }
 }

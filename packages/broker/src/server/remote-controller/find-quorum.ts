@@ -17,7 +17,7 @@ const controllersCall = {
   ...describeClusterCall,
   api: { ...apis.DescribeCluster, minVersion: 1 },
 };
-const CONTROLLERS = 2;
+const CONTROLLER_ENDPOINT_TYPE = 2;
 
 /** A quorum as its leader describes it. */
 export interface QuorumDescription {
@@ -76,15 +76,15 @@ export async function findQuorum(
       throw new Error(`${server} belongs to cluster ${clusterId}, not to ${ownClusterId}.`);
 
     const leader = brokers.find(({ brokerId }) => brokerId === controllerId);
-    if (leader !== undefined) address.found(leader);
+    if (leader !== undefined) address.setLeader(leader);
     const quorum = await describeQuorum(connection);
     checkFeatures(levels, server);
     if (!address.config.naruAllowStreamsVersion) checkStreamsVersion(levels, server);
-    address.found(connection.address);
+    address.setLeader(connection.address);
     await address.updateVoters(quorum.nodes.map(({ listeners }) => listeners));
     return { ...quorum, clusterId, server, isApacheKafka: isApacheKafka(connection) };
   } catch (error) {
-    address.lost(connection.address);
+    address.invalidateLeader(connection.address);
     throw error;
   } finally {
     connection.close();
@@ -100,7 +100,10 @@ export function isApacheKafka({ versions }: BrokerConnection): boolean {
 export function describeControllers(
   connection: BrokerConnection,
 ): Promise<DescribeClusterResponse> {
-  const request = { includeClusterAuthorizedOperations: false, endpointType: CONTROLLERS };
+  const request = {
+    includeClusterAuthorizedOperations: false,
+    endpointType: CONTROLLER_ENDPOINT_TYPE,
+  };
   return connection.request(controllersCall, request);
 }
 

@@ -47,7 +47,7 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
   const address = {
     connect: async () => connection,
     confirmLeader() {},
-    lost() {},
+    invalidateLeader() {},
     updateVoters() {},
     backOff() {},
   } as unknown as ControllerAddress;

@@ -18,12 +18,12 @@ import { recordSettings } from "../data-directory/controller-settings-file.ts";
 import type { DataDirectory } from "../data-directory/data-directory.ts";
 import {
   DataFolderError,
-  REBUILD_QUORUM,
-  RESTORE_CONTROLLER,
-} from "../data-directory/data-folder-error.ts";
+  REBUILD_QUORUM_ADVICE,
+  RESTORE_CONTROLLER_ADVICE,
+} from "../data-directory/data-directory-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import { endOf, isSameEnd, type LogEnd } from "../metadata-log/metadata-segments.ts";
-import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/stored-quorum.ts";
+import { noQuorum, quorumAfter, type StoredQuorum } from "../metadata-log/stored-quorum.ts";
 import { readSnapshot } from "../metadata-log/snapshot-file.ts";
 import { serverOf, type ControllerAddress } from "./controller-address.ts";
 import { describeSettings } from "./describe-settings.ts";
@@ -31,7 +31,7 @@ import { isApacheKafka } from "./find-quorum.ts";
 import type { CopiedBatch, MetadataCopy } from "./metadata-copy.ts";
 import { fetchError, fetchMetadata, fetchSnapshot, type Observer } from "./metadata-requests.ts";
 
-const BEGINNING: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
+const EMPTY_LOG_END: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
 type RecordWatcher = (
   records: readonly MetadataRecord[],
@@ -71,17 +71,17 @@ export class FollowedMetadata {
   readonly #recordWatchers = new Set<RecordWatcher>();
   readonly #stop = new AbortController();
   #replay = new MetadataReplay(emptyImage);
-  #quorum: FoundQuorum = noQuorum;
+  #quorum: StoredQuorum = noQuorum;
   #directory: DataDirectory | undefined;
   #leaderEpoch = 0;
   /** Batches that are fetched but not committed yet. */
   #uncommitted: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
-  #applied = BEGINNING;
+  #appliedEnd = EMPTY_LOG_END;
   /** Whether the connected controller is verified to have all the metadata applied here. */
-  #isChecked = false;
-  #check: Deferred<void> | undefined;
+  #isVerified = false;
+  #verification: Deferred<void> | undefined;
   #hasLoggedOutdated = false;
-  #waiting: { readonly endOffset: number; readonly resolve: () => void }[] = [];
+  #waiters: { readonly endOffset: number; readonly resolve: () => void }[] = [];
 
   constructor(options: FollowedMetadataOptions) {
     this.#options = options;
@@ -92,7 +92,7 @@ export class FollowedMetadata {
     const { replay, quorum, end } = await this.#options.copy.read();
     this.#replay = replay;
     this.#quorum = quorum;
-    this.#applied = end;
+    this.#appliedEnd = end;
     void this.#run();
   }
 
@@ -103,9 +103,9 @@ export class FollowedMetadata {
   }
 
   /** Resolves once the controller is verified. Rejects if the next attempt fails. */
-  async checked(): Promise<void> {
+  async whenVerified(): Promise<void> {
     this.#stop.signal.throwIfAborted();
-    if (!this.#isChecked) await (this.#check ??= deferred()).promise;
+    if (!this.#isVerified) await (this.#verification ??= deferred()).promise;
   }
 
   get image(): MetadataImage {
@@ -129,17 +129,17 @@ export class FollowedMetadata {
   }
 
   /** Resolves when all records below this offset are applied, or when fetching has stopped. */
-  async applied(endOffset: number): Promise<void> {
-    if (this.#applied.offset >= endOffset || this.#stop.signal.aborted) return;
+  async whenApplied(endOffset: number): Promise<void> {
+    if (this.#appliedEnd.offset >= endOffset || this.#stop.signal.aborted) return;
     await new Promise<void>((resolve) => {
-      this.#waiting.push({ endOffset, resolve });
+      this.#waiters.push({ endOffset, resolve });
     });
   }
 
   close(): Promise<void> {
     this.#stop.abort();
-    this.#uncheck(this.#stop.signal.reason);
-    for (const { resolve } of this.#waiting.splice(0)) resolve();
+    this.#failVerification(this.#stop.signal.reason);
+    for (const { resolve } of this.#waiters.splice(0)) resolve();
     return this.#options.copy.close();
   }
 
@@ -156,7 +156,7 @@ export class FollowedMetadata {
           onFailure(error);
           return this.close();
         }
-        this.#uncheck(error);
+        this.#failVerification(error);
         await address.backOff(error);
       }
     }
@@ -164,34 +164,34 @@ export class FollowedMetadata {
 
   async #follow(connection: BrokerConnection): Promise<void> {
     const { signal } = this.#stop;
-    const end = (): void => connection.close();
-    signal.addEventListener("abort", end, { once: true });
+    const disconnect = (): void => connection.close();
+    signal.addEventListener("abort", disconnect, { once: true });
     this.#uncommitted = [];
-    this.#leaderEpoch = this.#applied.epoch;
+    this.#leaderEpoch = this.#appliedEnd.epoch;
     try {
       for (let hasSettings = false; !signal.aborted;) {
         await this.#fetch(connection);
         hasSettings ||= await this.#copySettings(connection);
       }
     } finally {
-      this.#options.address.lost(connection.address);
-      signal.removeEventListener("abort", end);
-      end();
+      this.#options.address.invalidateLeader(connection.address);
+      signal.removeEventListener("abort", disconnect);
+      disconnect();
     }
   }
 
   /** Stores the controller's settings for a restore. Resolves to false if it is too early. */
   async #copySettings(connection: BrokerConnection): Promise<boolean> {
-    if (!this.#isChecked || this.#directory === undefined) return false;
+    if (!this.#isVerified || this.#directory === undefined) return false;
     const settings = await describeSettings(connection, this.#quorum.voters?.[0]?.voterId ?? -1);
     await recordSettings(this.#options.runtime.disk, this.#directory, settings);
     return true;
   }
 
-  #uncheck(error: unknown): void {
-    this.#isChecked = false;
-    this.#check?.reject(error);
-    this.#check = undefined;
+  #failVerification(error: unknown): void {
+    this.#isVerified = false;
+    this.#verification?.reject(error);
+    this.#verification = undefined;
   }
 
   get #observer(): Observer {
@@ -201,22 +201,22 @@ export class FollowedMetadata {
       replicaId,
       directoryId: replicaId < 0 ? undefined : this.#directory?.directoryId,
       currentLeaderEpoch: this.#leaderEpoch,
-      highWatermark: this.#applied.offset,
+      highWatermark: this.#appliedEnd.offset,
       timeoutMs: address.timeoutMs,
     };
   }
 
   async #fetch(connection: BrokerConnection): Promise<void> {
     const { clusterId, address } = this.#options;
-    const { offset, epoch } = this.#uncommitted.at(-1)?.end ?? this.#applied;
+    const { offset, epoch } = this.#uncommitted.at(-1)?.end ?? this.#appliedEnd;
     const response = await fetchMetadata(connection, this.#observer, {
-      fetchOffset: this.#isChecked ? offset : Math.max(0, offset - 1),
+      fetchOffset: this.#isVerified ? offset : Math.max(0, offset - 1),
       lastFetchedEpoch: epoch,
     });
 
     if (errorByCode(response.errorCode) === "INCONSISTENT_CLUSTER_ID") {
-      const advice = address.hasSeveral ? "" : ` ${RESTORE_CONTROLLER}`;
-      throw this.#notFollowed(
+      const advice = address.hasMultipleVoters ? "" : ` ${RESTORE_CONTROLLER_ADVICE}`;
+      throw this.#logAndCreateError(
         `The controller at ${serverOf(connection.address)} belongs to a different cluster than ` +
           `this broker (${clusterId}).${advice}`,
       );
@@ -238,14 +238,14 @@ export class FollowedMetadata {
     if (snapshotId.endOffset >= 0 && (await this.#divergesBefore(snapshotId, connection)))
       return this.#onDiverged(connection);
 
-    if (snapshotId.endOffset > this.#applied.offset)
+    if (snapshotId.endOffset > this.#appliedEnd.offset)
       await this.#loadSnapshot(snapshotId, connection);
     else if (records !== null && !this.#append(records)) return this.#onDiverged(connection);
 
-    this.#isChecked = true;
+    this.#isVerified = true;
     this.#hasLoggedOutdated = false;
-    this.#check?.resolve();
-    this.#check = undefined;
+    this.#verification?.resolve();
+    this.#verification = undefined;
     this.#options.address.confirmLeader(connection.address);
     // This comes last, because heartbeats wait for the check and must not wait for the disk.
     await this.#commitTo(partitionData.highWatermark);
@@ -253,17 +253,17 @@ export class FollowedMetadata {
 
   #redirect({ errorCode, currentLeader }: PartitionData, { nodeEndpoints }: FetchResponse): void {
     const { leaderId, leaderEpoch } = currentLeader;
-    if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch) {
+    if (leaderEpoch >= 0 && leaderEpoch < this.#appliedEnd.epoch) {
       if (this.#hasOneVoter) throw this.#outdatedControllerError();
       // One of several voters may only have missed an election.
       throw new Error(
         `The controller is in epoch ${leaderEpoch}, but this broker has applied ${this.#lastApplied}. ` +
-          `If this persists, the quorum has lost committed metadata. ${REBUILD_QUORUM}`,
+          `If this persists, the quorum has lost committed metadata. ${REBUILD_QUORUM_ADVICE}`,
       );
     }
 
     const leader = nodeEndpoints.find(({ nodeId }) => nodeId === leaderId);
-    if (leader !== undefined) this.#options.address.found(leader);
+    if (leader !== undefined) this.#options.address.setLeader(leader);
     const isNewEpoch = leaderEpoch > this.#leaderEpoch;
     if (!isNewEpoch || errorByCode(errorCode) !== "FENCED_LEADER_EPOCH")
       throw fetchError(errorCode);
@@ -285,9 +285,9 @@ export class FollowedMetadata {
       if (batch === "end" || batch === "truncated") return true;
       if (typeof batch === "string") throw new CorruptLog(`the controller has sent ${batch}.`);
       const end = endOf(batch);
-      if (batch.baseOffset >= this.#applied.offset) {
+      if (batch.baseOffset >= this.#appliedEnd.offset) {
         this.#uncommitted.push({ batch, end, bytes: bytes.subarray(at, at + batch.bytes) });
-      } else if (!isSameEnd(end, this.#applied)) return false;
+      } else if (!isSameEnd(end, this.#appliedEnd)) return false;
       at += batch.bytes;
     }
   }
@@ -301,7 +301,7 @@ export class FollowedMetadata {
     for (const { batch, end } of committed) {
       const delta = this.#replayBatch(this.#replay, batch, end);
       if (delta !== undefined) this.#notifyListeners(delta);
-      this.#onReached(end);
+      this.#advanceAppliedEnd(end);
     }
     await copy.snapshotWhenDue(this.image, this.#quorum);
   }
@@ -315,7 +315,7 @@ export class FollowedMetadata {
       this.#quorum = quorumAfter(this.#quorum, batch, { isInLog: true });
       const values = batch.controlTypes === undefined ? batch.values : [];
       const records = values.map((value) => decodeMetadataRecord(value));
-      const delta = replay.batch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
+      const delta = replay.replayBatch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
 
       if (delta !== undefined && replay === this.#replay) {
         for (const watcher of this.#recordWatchers)
@@ -323,8 +323,8 @@ export class FollowedMetadata {
       }
       return delta;
     } catch (cause) {
-      const found = `the controller's metadata before offset ${end.offset} cannot be read`;
-      throw new CorruptLog(`${found}: ${String(cause)}`, { cause });
+      const problem = `the controller's metadata before offset ${end.offset} cannot be read`;
+      throw new CorruptLog(`${problem}: ${String(cause)}`, { cause });
     }
   }
 
@@ -334,7 +334,7 @@ export class FollowedMetadata {
    * could.
    */
   async #divergesBefore(snapshot: SnapshotId, connection: BrokerConnection): Promise<boolean> {
-    const { offset } = this.#applied;
+    const { offset } = this.#appliedEnd;
     if (snapshot.endOffset < offset) return true;
     if (offset === 0) return false;
 
@@ -344,7 +344,7 @@ export class FollowedMetadata {
     if (partitionData?.errorCode !== 0) throw fetchError(partitionData?.errorCode ?? -1);
 
     const batch = readMetadataBatch(partitionData.records ?? new Uint8Array(), 0);
-    return typeof batch !== "string" && !isSameEnd(endOf(batch), this.#applied);
+    return typeof batch !== "string" && !isSameEnd(endOf(batch), this.#appliedEnd);
   }
 
   /** Handles a leader whose log does not contain the last fetched batch. */
@@ -358,27 +358,27 @@ export class FollowedMetadata {
       throw new DataFolderError(
         "DAMAGED",
         `The quorum has lost committed metadata: its leader lacks ${this.#lastApplied} of ` +
-          `${copy.directory}. The broker stops, and keeps that copy and all partitions. ${REBUILD_QUORUM}`,
+          `${copy.directory}. The broker stops, and keeps that copy and all partitions. ${REBUILD_QUORUM_ADVICE}`,
       );
     }
 
     copy.abandon();
     this.#replay = new MetadataReplay(emptyImage);
-    this.#applied = BEGINNING;
+    this.#appliedEnd = EMPTY_LOG_END;
   }
 
   get #lastApplied(): string {
-    return `offset ${this.#applied.offset - 1}, epoch ${this.#applied.epoch}`;
+    return `offset ${this.#appliedEnd.offset - 1}, epoch ${this.#appliedEnd.epoch}`;
   }
 
   #outdatedControllerError(): Error {
-    return this.#notFollowed(
+    return this.#logAndCreateError(
       `The controller lacks metadata that this broker has applied (${this.#lastApplied}), so its ` +
-        `data directory is outdated. This broker will not follow it. ${RESTORE_CONTROLLER}`,
+        `data directory is outdated. This broker will not follow it. ${RESTORE_CONTROLLER_ADVICE}`,
     );
   }
 
-  #notFollowed(message: string): Error {
+  #logAndCreateError(message: string): Error {
     if (!this.#hasLoggedOutdated) this.#options.logger.error(message);
     this.#hasLoggedOutdated = true;
     return new Error(message);
@@ -391,24 +391,24 @@ export class FollowedMetadata {
     const replay = new MetadataReplay(emptyImage);
     const end = { offset: id.endOffset, epoch: id.epoch, timestampMs: 0 };
     for (const batch of batches) this.#replayBatch(replay, batch, end);
-    await this.#options.copy.restart({ id, bytes });
+    await this.#options.copy.resetToSnapshot({ id, bytes });
     const delta = deltaBetween(this.image, replay.image);
     this.#replay = replay;
     this.#uncommitted = [];
     this.#notifyListeners(delta);
-    this.#onReached(end);
+    this.#advanceAppliedEnd(end);
   }
 
   #notifyListeners(delta: MetadataDelta): void {
-    this.uncleanElections.take(delta);
+    this.uncleanElections.applyDelta(delta);
     for (const listener of this.#listeners) listener(delta);
   }
 
-  #onReached(end: LogEnd): void {
-    this.#applied = end;
-    const due = this.#waiting.filter((each) => each.endOffset <= end.offset);
+  #advanceAppliedEnd(end: LogEnd): void {
+    this.#appliedEnd = end;
+    const due = this.#waiters.filter((each) => each.endOffset <= end.offset);
     if (due.length === 0) return;
-    this.#waiting = this.#waiting.filter((each) => each.endOffset > end.offset);
+    this.#waiters = this.#waiters.filter((each) => each.endOffset > end.offset);
     for (const { resolve } of due) resolve();
   }
 }

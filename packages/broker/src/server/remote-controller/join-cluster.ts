@@ -1,7 +1,7 @@
 import { TimeoutError } from "@naru/protocol";
 import { isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
-import { DataDirectory, type HeldDirectory } from "../data-directory/data-directory.ts";
+import { DataDirectory, type LockedDirectory } from "../data-directory/data-directory.ts";
 import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import {
   METADATA_COPY_DIRECTORY,
@@ -16,7 +16,7 @@ import {
   checkFeatures,
   checkNodeId,
   checkNotOwnController,
-  checkNoVoter,
+  checkNotVoterId,
 } from "./check-cluster.ts";
 import { ControllerAddress } from "./controller-address.ts";
 import { findQuorum } from "./find-quorum.ts";
@@ -39,17 +39,17 @@ export interface JoinOptions {
  * nodes start together after a power failure. A directory that cannot join is rejected before
  * anything is written to it.
  *
- * A combined node passes `shared`, the directory that its controller also uses.
+ * A combined node passes `sharedDirectory`, the directory that its controller also uses.
  */
 export async function joinCluster(
   options: JoinOptions,
-  shared?: HeldDirectory & { readonly clusterId: string },
+  sharedDirectory?: LockedDirectory & { readonly clusterId: string },
 ): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
   const { config } = settings;
   const { nodeId } = config;
   const path = dataPathOf(config);
-  if (shared === undefined) await checkNotOwnController(runtime.disk, path, nodeId);
+  if (sharedDirectory === undefined) await checkNotOwnController(runtime.disk, path, nodeId);
   const { toControllers } = security.listeners;
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
   const withRetries = retryingUntilDeadline(
@@ -58,30 +58,30 @@ export async function joinCluster(
     config.initialBrokerRegistrationTimeoutMs,
   );
   const { clusterId, highWatermark, voterIds, server } = await withRetries(() =>
-    findQuorum(address, shared?.clusterId),
+    findQuorum(address, sharedDirectory?.clusterId),
   );
   checkClusterId(config, { owner: "the controller", clusterId });
 
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
-    directory: `${path}/${shared === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY}`,
+    directory: `${path}/${sharedDirectory === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY}`,
     config: metadataLogConfigOf(config),
   });
-  const failed = new AbortController();
+  const failureAbort = new AbortController();
   const onFailure = (error: unknown): void => {
-    failed.abort(error);
+    failureAbort.abort(error);
     options.onFailure(error);
   };
-  const replicaId = shared === undefined ? nodeId : -1;
+  const replicaId = sharedDirectory === undefined ? nodeId : -1;
   const metadata = new FollowedMetadata({ ...node, replicaId, address, copy, onFailure });
 
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
-    if (shared === undefined) checkNoVoter(voterIds, nodeId);
+    if (sharedDirectory === undefined) checkNotVoterId(voterIds, nodeId);
     await metadata.start();
-    await withRetries(() => metadata.checked(), failed.signal);
-    await metadata.applied(highWatermark);
-    failed.signal.throwIfAborted();
+    await withRetries(() => metadata.whenVerified(), failureAbort.signal);
+    await metadata.whenApplied(highWatermark);
+    failureAbort.signal.throwIfAborted();
     // Check the image too, because Naru's controller does not advertise features that it lacks.
     checkFeatures(new Map(metadata.image.features.levels), server);
     await checkNodeId(metadata.image, {
@@ -98,9 +98,9 @@ export async function joinCluster(
       path,
       voterEndpoint: null,
       approve,
-      held: shared,
+      held: sharedDirectory,
     });
-    await address.keep();
+    await address.persistVoters();
     await metadata.persistIn(directory);
     await removeRebuildMarker(runtime.disk, path);
     await security.start(metadata, { disk: runtime.disk, path });

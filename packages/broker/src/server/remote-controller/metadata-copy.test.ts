@@ -35,7 +35,10 @@ for (const earlier of ["written", "buffered"]) {
       const copy = new MetadataCopy(options);
       if (earlier === "written") await copy.open({ wasClean: true });
       await copy.append(batches.slice(0, 2));
-      await copy.restart({ id: { endOffset: 5, epoch }, bytes: Buffer.concat([...snapshot]) });
+      await copy.resetToSnapshot({
+        id: { endOffset: 5, epoch },
+        bytes: Buffer.concat([...snapshot]),
+      });
       await copy.append(batches.slice(5));
       if (earlier === "buffered") await copy.open({ wasClean: true });
       await copy.close();

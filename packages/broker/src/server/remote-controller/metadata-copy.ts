@@ -11,23 +11,23 @@
 import { ONE_UUID } from "@naru/protocol";
 import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { claimDirectory } from "../../log/partition-metadata.ts";
+import { ensureTopicId } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import type { DataFolderError } from "../data-directory/data-folder-error.ts";
-import { setAside } from "../data-directory/set-aside.ts";
+import type { DataFolderError } from "../data-directory/data-directory-error.ts";
+import { renameToStray } from "../data-directory/rename-to-stray.ts";
 import { MetadataFiles } from "../metadata-log/metadata-files.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import type { SnapshotsOptions } from "../metadata-log/metadata-snapshots.ts";
 import { QUORUM_STATE } from "../metadata-log/quorum-state.ts";
 import { snapshotName, type Quorum, type SnapshotId } from "../metadata-log/snapshot-file.ts";
 import {
-  noStoredMetadata,
+  emptyStoredMetadata,
   readStoredMetadata,
   type StoredMetadata,
 } from "../metadata-log/stored-metadata.ts";
 
 /** Maximum bytes buffered in memory. Beyond this, a full disk stops the broker. */
-const WAITING_BYTES_MAX = 134_217_728;
+const BUFFERED_BYTES_MAX = 134_217_728;
 
 /** A raw batch received from the controller. */
 export interface CopiedBatch {
@@ -44,15 +44,15 @@ export class MetadataCopy {
   readonly #options: SnapshotsOptions;
   #files: MetadataFiles;
   /** A pending reset, which replaces the files before the next batch is written. */
-  #restart: CopiedSnapshot | "empty" | undefined;
-  #waiting: CopiedBatch[] = [];
+  #pendingReset: CopiedSnapshot | "empty" | undefined;
+  #bufferedBatches: CopiedBatch[] = [];
   #writing: Promise<void> = Promise.resolve();
   #isOpen = false;
   #isAbandoned = false;
 
   constructor(options: SnapshotsOptions) {
     this.#options = options;
-    this.#files = new MetadataFiles(options, noStoredMetadata());
+    this.#files = new MetadataFiles(options, emptyStoredMetadata());
   }
 
   get directory(): string {
@@ -67,13 +67,13 @@ export class MetadataCopy {
   /** Reads the copy. A corrupt copy is abandoned and fetched again. */
   async read(): Promise<StoredMetadata> {
     const { runtime, logger, directory } = this.#options;
-    if (runtime.disk.stat(directory) === undefined) return noStoredMetadata();
+    if (runtime.disk.stat(directory) === undefined) return emptyStoredMetadata();
     const stored = await readStoredMetadata(runtime.disk, directory, logger).catch(
-      (error: unknown) => this.#afterDamage(error),
+      (error: unknown) => this.#abandonIfDamaged(error),
     );
     this.#files = new MetadataFiles(this.#options, stored);
     // The bootstrap snapshot at offset 0 is not part of the controller's log.
-    return stored.end.offset === 0 ? noStoredMetadata() : stored;
+    return stored.end.offset === 0 ? emptyStoredMetadata() : stored;
   }
 
   /** Enables writing, and writes the buffered batches. Call it once the copy is verified. */
@@ -82,14 +82,14 @@ export class MetadataCopy {
     this.#isOpen = true;
     await this.append([]);
 
-    if (this.mayHaveUncommitted && this.#restart === undefined)
+    if (this.mayHaveUncommitted && this.#pendingReset === undefined)
       await this.#options.runtime.disk.unlink(`${this.directory}/${QUORUM_STATE}`);
   }
 
   /** Resolves when the batches are synced, or buffered if they cannot be written yet. */
   append(batches: readonly CopiedBatch[]): Promise<void> {
     return this.#enqueue(async () => {
-      this.#waiting = this.#waiting.concat(batches);
+      this.#bufferedBatches = this.#bufferedBatches.concat(batches);
       if (this.#isOpen) await this.#write();
     });
   }
@@ -97,22 +97,22 @@ export class MetadataCopy {
   /** Starts an empty copy. The old files are set aside before the first write. */
   abandon(): void {
     this.#isAbandoned = true;
-    this.#restart = "empty";
-    this.#waiting = [];
+    this.#pendingReset = "empty";
+    this.#bufferedBatches = [];
   }
 
   /** Resets the copy to a newer snapshot from the controller. */
-  restart(from: CopiedSnapshot): Promise<void> {
+  resetToSnapshot(from: CopiedSnapshot): Promise<void> {
     return this.#enqueue(async () => {
-      this.#restart = from;
-      this.#waiting = [];
+      this.#pendingReset = from;
+      this.#bufferedBatches = [];
       if (this.#isOpen) await this.#write();
     });
   }
 
   snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
     return this.#enqueue(async () => {
-      const isWritten = this.#restart === undefined && this.#waiting.length === 0;
+      const isWritten = this.#pendingReset === undefined && this.#bufferedBatches.length === 0;
       if (this.#isOpen && isWritten) await this.#files.snapshotWhenDue(image, quorum);
     });
   }
@@ -125,7 +125,7 @@ export class MetadataCopy {
     this.#files.close();
   }
 
-  #afterDamage(error: unknown): StoredMetadata {
+  #abandonIfDamaged(error: unknown): StoredMetadata {
     const isDamage =
       isErrorNamed(error, "DataFolderError") && (error as DataFolderError).code === "DAMAGED";
     if (!isDamage) throw error;
@@ -133,53 +133,53 @@ export class MetadataCopy {
     logger.warn(`${directory} is damaged. Copying it from the controller again.`);
     logger.info(messageOf(error));
     this.abandon();
-    return noStoredMetadata();
+    return emptyStoredMetadata();
   }
 
   #enqueue(work: () => Promise<void>): Promise<void> {
     this.#writing = this.#writing.then(work).catch((error: unknown) => {
-      const waitingBytes = this.#waiting.reduce((sum, { bytes }) => sum + bytes.length, 0);
+      const bufferedBytes = this.#bufferedBatches.reduce((sum, { bytes }) => sum + bytes.length, 0);
       const isFull = isDiskError(error) && error.code === "ENOSPC";
-      if (!isFull || waitingBytes > WAITING_BYTES_MAX) throw error;
+      if (!isFull || bufferedBytes > BUFFERED_BYTES_MAX) throw error;
     });
     return this.#writing;
   }
 
   async #write(): Promise<void> {
     const { directory } = this.#options;
-    if (this.#restart !== undefined || this.#files.end.offset === 0) {
-      await this.#beginDirectory(this.#restart ?? "empty");
+    if (this.#pendingReset !== undefined || this.#files.end.offset === 0) {
+      await this.#recreateDirectory(this.#pendingReset ?? "empty");
     }
-    for (const [epoch, batches] of groupBy(this.#waiting, ({ end }) => end.epoch)) {
+    for (const [epoch, batches] of groupBy(this.#bufferedBatches, ({ end }) => end.epoch)) {
       if (epoch !== this.#files.epochs.at(-1)?.epoch) await this.#files.beginEpoch(epoch);
       const bytes = Buffer.concat(batches.map((batch) => batch.bytes));
       if ((await this.#files.append(bytes, batches.at(-1)!.end)) === "disk-full") {
         throw new DiskError(`${directory}: the disk is full.`, { code: "ENOSPC", path: directory });
       }
-      this.#waiting.splice(0, batches.length);
+      this.#bufferedBatches.splice(0, batches.length);
     }
   }
 
-  async #beginDirectory(from: CopiedSnapshot | "empty"): Promise<void> {
+  async #recreateDirectory(from: CopiedSnapshot | "empty"): Promise<void> {
     const { runtime, logger, directory } = this.#options;
     const { disk } = runtime;
     this.#files.close();
     if (disk.stat(directory) !== undefined) {
       if (this.#isAbandoned)
-        logger.warn(`Renamed ${directory} to ${await setAside(runtime, directory)}.`);
+        logger.warn(`Renamed ${directory} to ${await renameToStray(runtime, directory)}.`);
       else await disk.removeFolder(directory);
     }
     this.#isAbandoned = false;
 
     disk.makeFolder(directory);
     await disk.syncFolder(directory.slice(0, directory.lastIndexOf("/")));
-    await claimDirectory(disk, directory, ONE_UUID);
+    await ensureTopicId(disk, directory, ONE_UUID);
     if (from !== "empty")
       await replaceFile(disk, `${directory}/${snapshotName(from.id)}`, from.bytes);
     this.#files = new MetadataFiles(
       this.#options,
       await readStoredMetadata(disk, directory, logger),
     );
-    this.#restart = undefined;
+    this.#pendingReset = undefined;
   }
 }

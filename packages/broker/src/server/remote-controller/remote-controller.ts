@@ -34,21 +34,21 @@ export interface RemoteControllerOptions {
 export class RemoteController implements ControllerChannel {
   readonly #options: RemoteControllerOptions;
   /** Separate connections, because each is sequential and a timeout fails all of its requests. */
-  readonly #heartbeats: SharedConnection;
+  readonly #heartbeatConnection: SharedConnection;
   readonly #connection: SharedConnection;
-  readonly #forwarding: SharedConnection;
+  readonly #forwardConnection: SharedConnection;
   #isClosed = false;
 
   constructor(options: RemoteControllerOptions) {
     this.#options = options;
     const connect = async (signal: AbortSignal): Promise<BrokerConnection> => {
       // Send nothing to a controller until its metadata log has been verified.
-      await options.metadata.checked();
+      await options.metadata.whenVerified();
       return options.address.connect(signal);
     };
-    this.#heartbeats = new SharedConnection(connect);
+    this.#heartbeatConnection = new SharedConnection(connect);
     this.#connection = new SharedConnection(connect);
-    this.#forwarding = new SharedConnection(connect);
+    this.#forwardConnection = new SharedConnection(connect);
   }
 
   get image(): MetadataImage {
@@ -80,7 +80,7 @@ export class RemoteController implements ControllerChannel {
         ));
 
     // The change is committed, so it succeeds even if this broker cannot fetch it now.
-    if (controllerApiOf(call).isPublished) await this.catchUp();
+    if (controllerApiOf(call).awaitsMetadata) await this.catchUp();
     return response;
   }
 
@@ -90,9 +90,9 @@ export class RemoteController implements ControllerChannel {
 
   close(): void {
     this.#isClosed = true;
-    this.#heartbeats.close();
+    this.#heartbeatConnection.close();
     this.#connection.close();
-    this.#forwarding.close();
+    this.#forwardConnection.close();
   }
 
   /** As in Kafka, a heartbeat times out when the next one is due, long before the session does. */
@@ -104,13 +104,13 @@ export class RemoteController implements ControllerChannel {
     const intervalMs = Math.max(brokerHeartbeatIntervalMs, HEARTBEAT_TIMEOUT_MS_MIN);
     const timeoutMs = Math.min(intervalMs, controllerSocketTimeoutMs);
     try {
-      return await this.#sendOnce(this.#heartbeats, (each) =>
+      return await this.#sendOnce(this.#heartbeatConnection, (each) =>
         each.request(call, draft, { timeoutMs }),
       );
     } catch (error) {
       // The other connections may be dead too, and their next request would wait much longer.
       this.#connection.disconnectIfIdle();
-      this.#forwarding.disconnectIfIdle();
+      this.#forwardConnection.disconnectIfIdle();
       throw error;
     }
   }
@@ -137,12 +137,12 @@ export class RemoteController implements ControllerChannel {
     for (;;) {
       let connection: BrokerConnection | undefined;
       try {
-        connection = await this.#forwarding.get();
+        connection = await this.#forwardConnection.get();
         return await send(connection);
       } catch (error) {
-        const hasMoved = isProtocolError(error) && error.code === "NOT_CONTROLLER";
-        if (connection?.isOpen === true && !hasMoved) throw error;
-        if (this.#isClosed || !address.hasSeveral || clock.monotonicMs() >= deadlineMs) {
+        const isNotController = isProtocolError(error) && error.code === "NOT_CONTROLLER";
+        if (connection?.isOpen === true && !isNotController) throw error;
+        if (this.#isClosed || !address.hasMultipleVoters || clock.monotonicMs() >= deadlineMs) {
           throw new ProtocolError(
             "REQUEST_TIMED_OUT",
             `No controller can be reached. ${messageOf(error)}`,
@@ -161,9 +161,9 @@ export class RemoteController implements ControllerChannel {
     const { highWatermark } = await this.#sendToLeader((each) =>
       describeQuorum(each, { timeoutMs }),
     );
-    const late = deferred<void>();
-    const timer = clock.schedule(config.requestTimeoutMs, late.resolve);
-    await Promise.race([metadata.applied(highWatermark), late.promise]);
+    const timeout = deferred<void>();
+    const timer = clock.schedule(config.requestTimeoutMs, timeout.resolve);
+    await Promise.race([metadata.whenApplied(highWatermark), timeout.promise]);
     timer.cancel();
   }
 }

@@ -1,8 +1,8 @@
 import { escapeControls, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { dateAt } from "@naru/runtime/node";
-import type { LoginReport } from "../../network/listener-security.ts";
+import type { AuthenticationReport } from "../../network/listener-security.ts";
 import { namedAcl } from "../../security/acl-codes.ts";
-import type { Refusal } from "../../security/authorizer.ts";
+import type { Denial } from "../../security/authorizer.ts";
 import type { AuditedChange, ChangeAuthor } from "../../security/guard.ts";
 
 export interface AuditLogOptions {
@@ -24,7 +24,8 @@ const MESSAGES_MAX = 1_000;
 /** Maximum number of items written from each list in a forwarded request's response. */
 const ITEMS_MAX = 100;
 const NAME_LENGTH_MAX = 256;
-const TOO_MANY = "Too many denied requests and failed authentications to log individually";
+const SUPPRESSED_MESSAGE =
+  "Too many denied requests and failed authentications to log individually";
 
 /**
  * Logs denied requests and failed authentications. The audit file also receives successful
@@ -47,7 +48,7 @@ export class AuditLog {
     this.#options = options;
   }
 
-  refusal({
+  recordDenial({
     deniedBy,
     principal,
     host,
@@ -55,7 +56,7 @@ export class AuditLog {
     resourceType,
     resourceName,
     apiName,
-  }: Refusal): void {
+  }: Denial): void {
     const acl =
       deniedBy &&
       Object.entries(namedAcl(deniedBy))
@@ -85,15 +86,21 @@ export class AuditLog {
     );
   }
 
-  login({ clientHost: host, listenerName: listener, mechanism, user, failure }: LoginReport): void {
+  recordAuthentication({
+    clientHost: host,
+    listenerName: listener,
+    mechanism,
+    user,
+    failure,
+  }: AuthenticationReport): void {
     const principal = user === undefined ? undefined : `User:${truncateName(user)}`;
     const client = { principal, host, listener, mechanism };
     if (failure === undefined) return this.#write({ event: "login", ...client });
     const [message, reason] = [failure.message, failure.reason].map(truncateName);
-    const as = principal === undefined ? "" : ` as ${principal}`;
+    const principalSuffix = principal === undefined ? "" : ` as ${principal}`;
     this.#warn(
       host,
-      `Failed authentication with /${host} (${message}) on ${listener}${as}: ${reason}`,
+      `Failed authentication with /${host} (${message}) on ${listener}${principalSuffix}: ${reason}`,
       {
         event: "failed-login",
         ...client,
@@ -102,7 +109,7 @@ export class AuditLog {
     );
   }
 
-  changed(
+  recordChanges(
     { principal, clientHost: host, apiName: request }: ChangeAuthor,
     changes: Iterable<AuditedChange>,
   ): void {
@@ -112,11 +119,11 @@ export class AuditLog {
   }
 
   /** Records a request handled by a remote controller, with the changes committed meanwhile. */
-  forwarded(
+  recordForwarded(
     { principal, clientHost: host, apiName: request }: ChangeAuthor,
     { response, changes }: { response: unknown; changes: readonly AuditedChange[] },
   ): void {
-    const results: unknown = JSON.parse(JSON.stringify(response ?? null, resultField));
+    const results: unknown = JSON.parse(JSON.stringify(response ?? null, redactResultField));
     this.#write({ event: "forwarded", principal, host, request, results, changes });
   }
 
@@ -134,13 +141,16 @@ export class AuditLog {
   #warn(source: string, message: string, event: AuditEvent): void {
     const isRecent = this.#recent.has(message);
     if (!isRecent && this.#recent.size >= MESSAGES_MAX)
-      this.#count("", TOO_MANY, { event: "left-out" });
+      this.#logOrCount("", SUPPRESSED_MESSAGE, { event: "left-out" });
     else if (!isRecent && (this.#bySource.get(source) ?? 0) >= SOURCE_MESSAGES_MAX)
-      this.#count(source, `${TOO_MANY}, from ${source}`, { event: "left-out", source });
-    else this.#count(source, message, event);
+      this.#logOrCount(source, `${SUPPRESSED_MESSAGE}, from ${source}`, {
+        event: "left-out",
+        source,
+      });
+    else this.#logOrCount(source, message, event);
   }
 
-  #count(source: string, message: string, event: AuditEvent): void {
+  #logOrCount(source: string, message: string, event: AuditEvent): void {
     const recent = this.#recent.get(message);
     if (recent !== undefined) {
       recent.count += 1;
@@ -155,9 +165,9 @@ export class AuditLog {
     const timer = this.#options.clock.schedule(WINDOW_MS, () => {
       if (recent.count > 0) return this.#openWindow(source, message, event, recent.count);
       this.#recent.delete(message);
-      const left = this.#bySource.get(source)! - 1;
-      if (left === 0) this.#bySource.delete(source);
-      else this.#bySource.set(source, left);
+      const remainingCount = this.#bySource.get(source)! - 1;
+      if (remainingCount === 0) this.#bySource.delete(source);
+      else this.#bySource.set(source, remainingCount);
     });
     const recent = { event, timer, count: 0 };
     this.#recent.set(message, recent);
@@ -200,7 +210,7 @@ function truncateName(name: string): string {
 }
 
 /** JSON replacer that keeps names and error codes. Error messages may contain secrets. */
-function resultField(key: string, value: unknown): unknown {
+function redactResultField(key: string, value: unknown): unknown {
   if (["errorMessage", "configs", "throttleTimeMs"].includes(key)) return undefined;
   if (typeof value === "string") return truncateName(value);
   return Array.isArray(value) ? value.slice(0, ITEMS_MAX) : value;

@@ -18,7 +18,7 @@ export interface FirstUser {
   readonly resets?: boolean;
 }
 
-interface Start {
+interface StartupContext {
   readonly runtime: Runtime;
   readonly controller: ControllerChannel;
   readonly config: BrokerConfig;
@@ -33,26 +33,27 @@ const SALT_BYTES = 24;
 
 /** Creates the initial users and ACLs from the startup options. */
 export async function createFirstUsers(
-  start: Start,
+  context: StartupContext,
   {
     firstUser,
     security,
   }: { readonly firstUser?: FirstUser | undefined; readonly security?: TestSecurity | undefined },
 ): Promise<void> {
-  const { scramCredentials, acls } = start.controller.image;
+  const { scramCredentials, acls } = context.controller.image;
   if (firstUser !== undefined && (scramCredentials.size === 0 || firstUser.resets === true)) {
-    await setPasswords(start, SHA_512, { [firstUser.name]: firstUser.password() });
+    await setPasswords(context, SHA_512, { [firstUser.name]: firstUser.password() });
   }
 
-  const initialUsers = parseInitialUsers(start.config.naruScramInitialUsers) ?? {};
+  const initialUsers = parseInitialUsers(context.config.naruScramInitialUsers) ?? {};
   if (scramCredentials.size === 0 && Object.keys(initialUsers).length > 0) {
     // A request may change only one credential of each user.
-    for (const mechanism of scramDigests.keys()) await setPasswords(start, mechanism, initialUsers);
+    for (const mechanism of scramDigests.keys())
+      await setPasswords(context, mechanism, initialUsers);
   }
   // A broker that rejoins its cluster must not recreate users or ACLs that a test has deleted.
   if (
     security === undefined ||
-    (hasRemoteController(start.config) && scramCredentials.size + acls.size > 0)
+    (hasRemoteController(context.config) && scramCredentials.size + acls.size > 0)
   )
     return;
 
@@ -60,29 +61,29 @@ export async function createFirstUsers(
     .flatMap(aclsOf)
     .map((acl) => ({ ...acl, resourcePatternType: acl.patternType }));
   await Promise.all([
-    start.controller.request(controllerCalls.createAcls, { creations }).then(throwFirstError),
+    context.controller.request(controllerCalls.createAcls, { creations }).then(throwFirstError),
     ...Array.from(scramDigests.keys(), (mechanism) =>
-      setPasswords(start, mechanism, security.users ?? {}),
+      setPasswords(context, mechanism, security.users ?? {}),
     ),
   ]);
 }
 
 async function setPasswords(
-  { runtime, controller }: Start,
+  { runtime, controller }: StartupContext,
   mechanism: number,
   passwords: Readonly<Record<string, string>>,
 ): Promise<void> {
   const upsertions = await Promise.all(
     Object.entries(passwords).map(async ([name, password]) => {
-      const salted = {
+      const saltParams = {
         salt: runtime.random.bytes(new Uint8Array(SALT_BYTES)),
         iterations: ITERATIONS,
       };
       const saltedPassword = await runtime.crypto.pbkdf2(scramDigests.get(mechanism)!, {
-        ...salted,
+        ...saltParams,
         password: utf8(password),
       });
-      return { name, mechanism, ...salted, saltedPassword };
+      return { name, mechanism, ...saltParams, saltedPassword };
     }),
   );
 

@@ -29,11 +29,11 @@ test("unknown key ids trigger at most one refresh every 30 s", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { keySet } = issuerIn(sim);
   assert.deepEqual(await Promise.all([keySet.current(), keySet.current()]), [1, 1]);
-  assert.equal(await keySet.afterUnknownKey(), 2);
+  assert.equal(await keySet.refreshForUnknownKey(), 2);
   await sim.clock.advance(29_000);
-  assert.equal(await keySet.afterUnknownKey(), 2);
+  assert.equal(await keySet.refreshForUnknownKey(), 2);
   await sim.clock.advance(1_000);
-  assert.equal(await keySet.afterUnknownKey(), 3);
+  assert.equal(await keySet.refreshForUnknownKey(), 3);
 });
 
 test("cached keys stay valid for a day while the issuer is unreachable", async () => {

@@ -20,7 +20,7 @@ export class KeySet<Keys> {
   readonly #options: KeySetOptions<Keys>;
   #keys: Keys | undefined;
   #loadedMs = Number.NEGATIVE_INFINITY;
-  #dueMs = Number.NEGATIVE_INFINITY;
+  #nextRefreshMs = Number.NEGATIVE_INFINITY;
   #unknownKeyMs = Number.NEGATIVE_INFINITY;
   #failureCount = 0;
   #loading: Promise<void> | undefined;
@@ -31,7 +31,7 @@ export class KeySet<Keys> {
 
   /** Returns the keys, refreshing them if due. Returns undefined if none are still valid. */
   async current(): Promise<Keys | undefined> {
-    if (this.#options.clock.monotonicMs() >= this.#dueMs) {
+    if (this.#options.clock.monotonicMs() >= this.#nextRefreshMs) {
       const loading = this.#refresh();
       // After a failed refresh, use the cached keys instead of waiting for the issuer again.
       if (this.#failureCount === 0 || this.#unexpiredKeys() === undefined) await loading;
@@ -40,7 +40,7 @@ export class KeySet<Keys> {
   }
 
   /** Refreshes the keys after an unknown key id. Rate-limited, since any client can send one. */
-  async afterUnknownKey(): Promise<Keys | undefined> {
+  async refreshForUnknownKey(): Promise<Keys | undefined> {
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#unknownKeyMs >= UNKNOWN_KEY_INTERVAL_MS) {
       this.#unknownKeyMs = nowMs;
@@ -67,7 +67,7 @@ export class KeySet<Keys> {
     try {
       this.#keys = await load();
       this.#loadedMs = clock.monotonicMs();
-      this.#dueMs = this.#loadedMs + Math.min(refreshMs, AGE_MS_MAX);
+      this.#nextRefreshMs = this.#loadedMs + Math.min(refreshMs, AGE_MS_MAX);
       this.#failureCount = 0;
     } catch (error) {
       const consequence =
@@ -79,7 +79,7 @@ export class KeySet<Keys> {
           `Could not load keys from sasl.oauthbearer.jwks.endpoint.url: ${messageOf(error)}. ${consequence}.`,
         );
 
-      this.#dueMs =
+      this.#nextRefreshMs =
         clock.monotonicMs() +
         exponentialBackoffMs(this.#failureCount, { initialMs: backoffMs, maxMs: backoffMaxMs });
       this.#failureCount += 1;

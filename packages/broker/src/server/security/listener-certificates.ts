@@ -51,9 +51,11 @@ export class ListenerCertificates implements ListenerTls {
       throw new Error(`ssl.principal.mapping.rules: ${messageOf(cause)}.`, { cause });
     }
     this.#loaded = this.#load(config);
-    const invalid = this.#invalidity(this.server);
-    if (invalid !== undefined)
-      options.logger.error(`Listener ${options.listenerName}: ${invalid} Clients will reject it.`);
+    const validityProblem = this.#validityProblem(this.server);
+    if (validityProblem !== undefined)
+      options.logger.error(
+        `Listener ${options.listenerName}: ${validityProblem} Clients will reject it.`,
+      );
     this.#warnAboutChain();
   }
 
@@ -84,7 +86,7 @@ export class ListenerCertificates implements ListenerTls {
   reload(config: BrokerConfig): void {
     const { logger, listenerName } = this.#options;
     try {
-      const next = this.successor(config);
+      const next = this.loadReplacement(config);
       if (next.server !== this.server)
         logger.info(`Listener ${listenerName} loaded new certificates.`);
       this.#warnIfChainIsLost(next.server);
@@ -101,23 +103,25 @@ export class ListenerCertificates implements ListenerTls {
   }
 
   /** Loads the stores of a configuration. Throws if they may not replace the current ones. */
-  successor(config: BrokerConfig): LoadedCertificates {
+  loadReplacement(config: BrokerConfig): LoadedCertificates {
     const next = this.#load(config);
     const [before, after] = [this.server, next.server];
     if (after === before) return next;
 
     if (next.settings.ca !== this.settings.ca) verifyStores({ ca: next.settings.ca });
-    const invalid = this.#invalidity(after);
-    if (invalid !== undefined) throw new Error(invalid);
+    const validityProblem = this.#validityProblem(after);
+    if (validityProblem !== undefined) throw new Error(validityProblem);
     if (!config.sslAllowDnChanges && after.subject !== before.subject) {
       throw new Error(
         `found a certificate of ${after.subject}, expected ${before.subject} (ssl.allow.dn.changes).`,
       );
     }
-    const lost = before.alternativeNames.filter((name) => !after.alternativeNames.includes(name));
-    if (!config.sslAllowSanChanges && lost.length > 0) {
+    const missingNames = before.alternativeNames.filter(
+      (name) => !after.alternativeNames.includes(name),
+    );
+    if (!config.sslAllowSanChanges && missingNames.length > 0) {
       throw new Error(
-        `found a certificate without the names ${lost.join(", ")} (ssl.allow.san.changes).`,
+        `found a certificate without the names ${missingNames.join(", ")} (ssl.allow.san.changes).`,
       );
     }
     if (
@@ -171,7 +175,7 @@ export class ListenerCertificates implements ListenerTls {
     this.#chainProblems = problems;
   }
 
-  #invalidity({ validFromMs, validToMs }: TlsServer): string | undefined {
+  #validityProblem({ validFromMs, validToMs }: TlsServer): string | undefined {
     const nowMs = this.#options.runtime.clock.nowMs();
     if (nowMs >= validFromMs && nowMs <= validToMs) return undefined;
     const [from, to] = [validFromMs, validToMs].map((ms) => dateAt(ms).toISOString());
@@ -203,8 +207,8 @@ export class ListenerCertificates implements ListenerTls {
       if (code === "UNSUPPORTED_RUNTIME") throw cause;
 
       // Java 8 encrypts PKCS#12 with RC2, which OpenSSL 3 no longer reads.
-      const isOld = code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
-      const expected = isOld
+      const usesLegacyCipher = code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
+      const expected = usesLegacyCipher
         ? `a newer cipher (keytool -importkeystore -srckeystore ${config.sslKeystoreLocation} -destkeystore new.p12)`
         : "a certificate with its key, and the right password";
       throw new Error(

@@ -3,7 +3,7 @@ import type { Logger } from "@naru/runtime";
 import { download } from "@naru/runtime/node";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { jaasOptions } from "./sasl-mechanisms.ts";
-import { issuerAddress, issuerLimits } from "./token-verifier.ts";
+import { validateIssuerUrl, issuerLimits } from "./token-verifier.ts";
 
 /**
  * Returns the SASL options with which this node authenticates to other nodes, or undefined if no
@@ -15,23 +15,24 @@ export function nodeSaslOptions(
   logger: Logger,
 ): SaslOptions | undefined {
   const options = jaasOptions(config);
-  if (mechanism === "OAUTHBEARER") return tokenLogin(config, options, logger);
-  const known = (["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const).find(
+  if (mechanism === "OAUTHBEARER") return oauthBearerOptions(config, options, logger);
+  const passwordMechanism = (["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const).find(
     (name) => name === mechanism,
   );
   const [username, password] = [options.get("username"), options.get("password")];
-  if (known === undefined || username === undefined || password === undefined) return undefined;
-  return { mechanism: known, username, password };
+  if (passwordMechanism === undefined || username === undefined || password === undefined)
+    return undefined;
+  return { mechanism: passwordMechanism, username, password };
 }
 
 /** Gets tokens from a file or with OAuth client credentials (KIP-768). */
-function tokenLogin(
+function oauthBearerOptions(
   config: BrokerConfig,
   options: ReadonlyMap<string, string>,
   logger: Logger,
 ): SaslOptions | undefined {
   if (config.saslOauthbearerTokenEndpointUrl === null) return undefined;
-  const url = issuerAddress(
+  const url = validateIssuerUrl(
     "sasl.oauthbearer.token.endpoint.url",
     config.saslOauthbearerTokenEndpointUrl,
   );
@@ -46,7 +47,7 @@ function tokenLogin(
   const secret = config.saslOauthbearerClientCredentialsClientSecret ?? options.get("clientSecret");
   if (id === undefined || secret === undefined) return undefined;
 
-  const tokenAt = endpointTokens({
+  const getToken = endpointTokens({
     url: new URL(url),
     clientId: id,
     clientSecret: secret,
@@ -55,5 +56,5 @@ function tokenLogin(
     // Each authentication starts a refresh, so a revoked token does not lock the node out.
     refreshFactor: 0,
   });
-  return { mechanism, token: async ({ clock }) => ({ value: await tokenAt(clock, logger) }) };
+  return { mechanism, token: async ({ clock }) => ({ value: await getToken(clock, logger) }) };
 }

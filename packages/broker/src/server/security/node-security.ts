@@ -7,7 +7,7 @@ import {
   type BrokerConfigLayers,
   type ConfigTexts,
 } from "../../config/config-layers.ts";
-import { isLoginKey } from "../../config/listener-config.ts";
+import { isAuthenticationKey } from "../../config/listener-config.ts";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import type { ControllerChannel } from "../../controller/controller-channel.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
@@ -79,7 +79,7 @@ export class NodeSecurity implements ServerSecurity {
     this.listeners = new SecuredListeners({
       runtime,
       settings,
-      parts: {
+      saslContext: {
         clock,
         crypto,
         logger,
@@ -88,8 +88,8 @@ export class NodeSecurity implements ServerSecurity {
         decoyKey: () => this.#decoyKey,
       },
       report: (login) => {
-        this.audit.login(login);
-        options.metrics?.listeners.authenticated(login);
+        this.audit.recordAuthentication(login);
+        options.metrics?.listeners.recordAuthentication(login);
       },
     });
 
@@ -120,11 +120,11 @@ export class NodeSecurity implements ServerSecurity {
         directory.disk,
         `${directory.path}/${DECOY_KEY_FILE}`,
       );
-    controller.subscribe((delta) => this.#follow(delta));
+    controller.subscribe((delta) => this.#applyDelta(delta));
     if (this.listeners.hasTls) this.#watchStores();
 
     const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];
-    for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
+    for (const name of names.filter((key) => isAuthenticationKey(listenerConfigBase(key) ?? key))) {
       advise(
         this.#options,
         "NARU_CONFIGURATION",
@@ -142,8 +142,8 @@ export class NodeSecurity implements ServerSecurity {
     return this.#authorizer?.accessOf(principal, address) ?? fullAccess;
   }
 
-  changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void {
-    this.audit.changed(author, changes);
+  auditChanges(author: ChangeAuthor, changes: Iterable<AuditedChange>): void {
+    this.audit.recordChanges(author, changes);
   }
 
   ofListener(name: string): ListenerSecurity | undefined {
@@ -170,19 +170,19 @@ export class NodeSecurity implements ServerSecurity {
     const valuesOf = (name: string): ConfigTexts =>
       this.#image.configs.of(configResourceTypes.BROKER, name);
     return {
-      fixed: layers.fixed,
+      staticConfig: layers.staticConfig,
       clusterDefault: valuesOf(""),
       broker: valuesOf(String(config.nodeId)),
     };
   }
 
-  #follow({ image, configs }: MetadataDelta): void {
+  #applyDelta({ image, configs }: MetadataDelta): void {
     const hasChanged =
       image.scramCredentials !== this.#image.scramCredentials ||
       image.clientQuotas !== this.#image.clientQuotas;
     this.#image = image;
-    this.#authorizer?.follow(image.acls);
-    this.quotas.follow(image.clientQuotas);
+    this.#authorizer?.updateAcls(image.acls);
+    this.quotas.updateImage(image.clientQuotas);
     if (hasChanged) for (const watcher of this.#watchers) watcher();
     if (configs.some(({ type }) => type === configResourceTypes.BROKER))
       this.listeners.reload(this.layers);
@@ -239,7 +239,7 @@ function authorizerOf(
   return new Authorizer({
     superUsers: new Set(superUsers),
     allowsWithoutAcl: config.allowEveryoneIfNoAclFound,
-    onRefusal: (refusal) => audit.refusal(refusal),
+    onDenial: (refusal) => audit.recordDenial(refusal),
   });
 }
 

@@ -9,7 +9,7 @@ import { scramExchange, type ScramServer } from "../../security/sasl/scram-excha
 import { tokenVerifier } from "./token-verifier.ts";
 
 /** The dependencies of the SASL mechanisms, other than their configuration. */
-export interface MechanismParts extends Omit<ScramServer, "mechanism"> {
+export interface MechanismContext extends Omit<ScramServer, "mechanism"> {
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -24,7 +24,7 @@ export const loginModules = {
 } as const;
 
 /** Kafka's built-in handlers and validators, whose behaviour Naru implements natively. */
-const ownHandlers = [
+const builtInHandlers = [
   "oauthbearer.OAuthBearerValidatorCallbackHandler",
   "oauthbearer.OAuthBearerLoginCallbackHandler",
   "oauthbearer.DefaultJwtValidator",
@@ -36,11 +36,11 @@ const ownHandlers = [
 export function saslMechanism(
   name: string,
   config: BrokerConfig,
-  parts: MechanismParts,
+  context: MechanismContext,
 ): SaslMechanism {
   const reauthMs = config.connectionsMaxReauthMs;
   return {
-    exchange: exchangeOf(name, config, parts),
+    exchange: exchangeOf(name, config, context),
     sessionMaxMs: reauthMs > 0 ? reauthMs : Number.POSITIVE_INFINITY,
   };
 }
@@ -59,14 +59,14 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
     );
   }
 
-  const known = [...Object.values(loginModules), ...ownHandlers];
+  const supportedClasses = [...Object.values(loginModules), ...builtInHandlers];
   for (const name of [
     module?.className,
     saslServerCallbackHandlerClass,
     saslLoginCallbackHandlerClass,
     config.saslOauthbearerJwtValidatorClass,
   ]) {
-    if (typeof name !== "string" || known.includes(name)) continue;
+    if (typeof name !== "string" || supportedClasses.includes(name)) continue;
     throw new Error(
       `Naru cannot load the Java class ${name}. Use one of Kafka's built-in classes.`,
     );
@@ -75,17 +75,17 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
   return module?.options ?? new Map();
 }
 
-function exchangeOf(name: string, config: BrokerConfig, parts: MechanismParts): SaslExchange {
+function exchangeOf(name: string, config: BrokerConfig, context: MechanismContext): SaslExchange {
   const options = jaasOptions(config);
   switch (name) {
     case "PLAIN":
-      return plainExchange(plainUsers(options), parts.crypto);
+      return plainExchange(plainUsers(options), context.crypto);
     case "SCRAM-SHA-256":
-      return scramExchange({ ...parts, mechanism: 1 });
+      return scramExchange({ ...context, mechanism: 1 });
     case "SCRAM-SHA-512":
-      return scramExchange({ ...parts, mechanism: 2 });
+      return scramExchange({ ...context, mechanism: 2 });
     case "OAUTHBEARER":
-      return oauthBearerExchange(tokenVerifier(config, parts.clock, parts.logger));
+      return oauthBearerExchange(tokenVerifier(config, context.clock, context.logger));
     default: {
       const found = name === "GSSAPI" ? "GSSAPI (Kerberos, Kafka's default)" : name;
       throw new Error(

@@ -10,20 +10,20 @@ import type { Endpoint } from "../../config/listeners.ts";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import type {
   ListenerSecurity,
-  LoginReport,
+  AuthenticationReport,
   SaslMechanism,
 } from "../../network/listener-security.ts";
 import { ListenerCertificates } from "./listener-certificates.ts";
 import { nodeSaslOptions } from "./node-sasl-options.ts";
-import { saslMechanism, type MechanismParts } from "./sasl-mechanisms.ts";
+import { saslMechanism, type MechanismContext } from "./sasl-mechanisms.ts";
 import { reloadingTlsSettings, type TlsSettings } from "./tls-settings.ts";
 
 export interface SecuredListenersOptions {
   /** Its disk must hold the key and trust stores, even if the data is kept in memory. */
   readonly runtime: Runtime;
   readonly settings: ParsedBrokerConfig;
-  readonly parts: MechanismParts;
-  readonly report: (login: LoginReport) => void;
+  readonly saslContext: MechanismContext;
+  readonly report: (login: AuthenticationReport) => void;
 }
 
 /** The TLS and SASL settings of a node's listeners, and of its connections to other nodes. */
@@ -40,7 +40,7 @@ export class SecuredListeners {
   constructor(options: SecuredListenersOptions) {
     this.#options = options;
     const { config, listeners } = options.settings;
-    const problems: ConfigProblem[] = scramBetweenControllers(options.settings);
+    const problems: ConfigProblem[] = controllerScramProblems(options.settings);
     const attempt = <Result>(name: string, step: () => Result): Result | undefined => {
       try {
         return step();
@@ -58,14 +58,16 @@ export class SecuredListeners {
     const clientSecurityFor = (name: string, mechanism: string): (() => SecurityOptions) =>
       (name === "" || problems.length > 0
         ? undefined
-        : attempt(name, () => this.#clientSecurityFor(name, mechanism))) ?? (() => unsecured);
-    const [controllers = ""] = hasRemoteController(config) ? config.controllerListenerNames : [];
+        : attempt(name, () => this.#clientSecurityFor(name, mechanism))) ?? (() => NO_SECURITY);
+    const [controllerListenerName = ""] = hasRemoteController(config)
+      ? config.controllerListenerNames
+      : [];
     this.toBrokers = clientSecurityFor(
       listeners.interBrokerListenerName,
       config.saslMechanismInterBrokerProtocol,
     );
     this.toControllers = clientSecurityFor(
-      controllers.toUpperCase(),
+      controllerListenerName.toUpperCase(),
       config.saslMechanismControllerProtocol,
     );
 
@@ -110,7 +112,7 @@ export class SecuredListeners {
     const certificates = this.#certificates.get(name);
     if (certificates === undefined) return `This broker has no listener ${name} with TLS.`;
     try {
-      certificates.successor(this.#configOf(layers, name));
+      certificates.loadReplacement(this.#configOf(layers, name));
       return undefined;
     } catch (error) {
       return `Validation of dynamic config update of listener ${name} failed: ${messageOf(error)}`;
@@ -122,13 +124,13 @@ export class SecuredListeners {
   }
 
   #add(endpoint: Endpoint): void {
-    const { runtime, settings, parts, report } = this.#options;
+    const { runtime, settings, saslContext, report } = this.#options;
     const { listenerName, securityProtocol } = endpoint;
     const config = this.#configOf(settings.layers, listenerName);
 
     if (securityProtocol.endsWith("SSL")) {
       const clientAuth = clientAuthOf(settings, endpoint);
-      const { logger } = parts;
+      const { logger } = saslContext;
       if (clientAuth !== config.sslClientAuth) {
         const key = `listener.name.${listenerName.toLowerCase()}.ssl.client.auth`;
         advise(
@@ -148,7 +150,7 @@ export class SecuredListeners {
 
     const mechanismEntry = (name: string): [string, SaslMechanism] => [
       name,
-      saslMechanism(name, this.#configOf(settings.layers, listenerName, name), parts),
+      saslMechanism(name, this.#configOf(settings.layers, listenerName, name), saslContext),
     ];
     this.#listeners.set(listenerName, {
       tls: this.#certificates.get(listenerName),
@@ -157,20 +159,21 @@ export class SecuredListeners {
         : undefined,
       loginTimeoutMs: config.naruLoginTimeoutMs,
       failureDelayMs: config.connectionFailedAuthenticationDelayMs,
-      loginFrameMaxBytes: config.saslServerMaxReceiveSize,
+      saslFrameMaxBytes: config.saslServerMaxReceiveSize,
       report,
     });
   }
 
   #clientSecurityFor(name: string, mechanism: string): () => SecurityOptions {
-    const { runtime, settings, parts } = this.#options;
+    const { runtime, settings, saslContext } = this.#options;
     const protocol = settings.listeners.protocols.get(name);
     if (protocol === undefined)
       throw new Error("it is missing from listener.security.protocol.map.");
-    if (protocol === "PLAINTEXT") return () => unsecured;
+    if (protocol === "PLAINTEXT") return () => NO_SECURITY;
 
     const config = this.#configOf(settings.layers, name, mechanism);
-    const sasl = protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config, parts.logger);
+    const sasl =
+      protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config, saslContext.logger);
     if (protocol !== "SSL" && sasl === undefined) {
       const problem =
         `this node has no credentials to authenticate to other nodes with ${mechanism}. Check ` +
@@ -178,7 +181,7 @@ export class SecuredListeners {
         "username and password in sasl.jaas.config.";
       if (hasRemoteController(config)) throw new Error(problem);
       advise(
-        parts,
+        saslContext,
         "NARU_CONFIGURATION",
         `Listener ${name}: ${problem} A single-node cluster does not need them.`,
       );
@@ -190,14 +193,14 @@ export class SecuredListeners {
     const listenerCertificates = this.#certificates.get(name);
     const stores: () => TlsSettings =
       listenerCertificates === undefined
-        ? reloadingTlsSettings(config, runtime.disk, parts.logger)
+        ? reloadingTlsSettings(config, runtime.disk, saslContext.logger)
         : () => listenerCertificates.settings;
     return () => ({ tls: { ...stores(), checksServerName }, sasl });
   }
 }
 
 /** SCRAM works from a broker to a controller, and for tools, but not from voter to voter. */
-function scramBetweenControllers({ config, listeners }: ParsedBrokerConfig): ConfigProblem[] {
+function controllerScramProblems({ config, listeners }: ParsedBrokerConfig): ConfigProblem[] {
   const key = "sasl.mechanism.controller.protocol";
   const mechanism = config.saslMechanismControllerProtocol;
   const protocol = listeners.protocols.get(config.controllerListenerNames[0]?.toUpperCase() ?? "");
@@ -211,4 +214,4 @@ function scramBetweenControllers({ config, listeners }: ParsedBrokerConfig): Con
   return [{ key, problem }];
 }
 
-const unsecured: SecurityOptions = { tls: undefined, sasl: undefined };
+const NO_SECURITY: SecurityOptions = { tls: undefined, sasl: undefined };

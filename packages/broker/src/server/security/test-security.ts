@@ -81,18 +81,18 @@ export function testSecurityEntries({
   users,
   superuserPassword = "",
 }: TestSecurity): ConfigEntry[] {
-  const quoted = (text: string): string => `"${text.replaceAll(/["\\]/g, "\\$&")}"`;
-  const known = Object.entries({ ...users, [SUPERUSER]: superuserPassword }).map(
-    ([name, password]) => `${quoted(`user_${name}`)}=${quoted(password)}`,
+  const quote = (text: string): string => `"${text.replaceAll(/["\\]/g, "\\$&")}"`;
+  const userEntries = Object.entries({ ...users, [SUPERUSER]: superuserPassword }).map(
+    ([name, password]) => `${quote(`user_${name}`)}=${quote(password)}`,
   );
-  const credentials = `username="${SUPERUSER}" password=${quoted(superuserPassword)}`;
+  const credentials = `username="${SUPERUSER}" password=${quote(superuserPassword)}`;
 
   return Object.entries({
     "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
     "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
     "sasl.mechanism.inter.broker.protocol": "PLAIN",
     "sasl.mechanism.controller.protocol": "PLAIN",
-    "sasl.jaas.config": `${loginModules.plain} required ${credentials} ${known.join(" ")};`,
+    "sasl.jaas.config": `${loginModules.plain} required ${credentials} ${userEntries.join(" ")};`,
     "connection.failed.authentication.delay.ms": "0",
     "authorizer.class.name": STANDARD_AUTHORIZER,
     "super.users": `User:${SUPERUSER}`,

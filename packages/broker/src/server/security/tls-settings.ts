@@ -94,16 +94,18 @@ function protocolOf(
   config: BrokerConfig,
 ): Pick<TlsSettings, "minVersion" | "maxVersion" | "ciphers"> {
   const [enabled, suites] = [config.sslEnabledProtocols, config.sslCipherSuites];
-  const served = [
+  const supported = [
     ["TLSv1.2", TLS_12_SUITE],
     ["TLSv1.3", TLS_13_SUITE],
   ] as const;
-  const old = enabled.find((name) => !served.some(([version]) => version === name));
-  if (old !== undefined)
-    throw new Error(`ssl.enabled.protocols: found ${old}, expected TLSv1.2 and TLSv1.3 only.`);
+  const unsupported = enabled.find((name) => !supported.some(([version]) => version === name));
+  if (unsupported !== undefined)
+    throw new Error(
+      `ssl.enabled.protocols: found ${unsupported}, expected TLSv1.2 and TLSv1.3 only.`,
+    );
 
   const ciphers = suites.length === 0 ? undefined : suites.map(openSslName).join(":");
-  const versions = served
+  const versions = supported
     .filter(([version]) => enabled.length === 0 || enabled.includes(version))
     .filter(([, pattern]) => suites.length === 0 || suites.some((suite) => pattern.test(suite)))
     .map(([version]) => version);

@@ -30,7 +30,7 @@ export const issuerLimits = { maxBytes: 1_048_576, timeoutMs: 5_000 } as const;
  * Creates the OAUTHBEARER token verifier. Throws unless the JWKS URL, issuer and audience are set.
  */
 export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger): VerifyToken {
-  const url = issuerAddress(
+  const url = validateIssuerUrl(
     "sasl.oauthbearer.jwks.endpoint.url",
     config.saslOauthbearerJwksEndpointUrl,
   );
@@ -49,7 +49,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
     logger,
     load: async () =>
       (await import("jose")).createLocalJWKSet(
-        jsonOf(await download(url, issuerLimits)) as JSONWebKeySet,
+        parseJson(await download(url, issuerLimits)) as JSONWebKeySet,
       ),
     refreshMs: config.saslOauthbearerJwksEndpointRefreshMs,
     backoffMs: config.saslOauthbearerJwksEndpointRetryBackoffMs,
@@ -84,7 +84,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
 }
 
 /** Validates an issuer URL. It must use a scheme that prevents tampering in transit. */
-export function issuerAddress(key: string, text: string | null): string {
+export function validateIssuerUrl(key: string, text: string | null): string {
   const url = URL.parse(text ?? "");
   const isLocal =
     url?.protocol === "http:" && isLoopbackHost(url.hostname.replaceAll(/[[\]]/g, ""));
@@ -97,7 +97,7 @@ export function issuerAddress(key: string, text: string | null): string {
 }
 
 /** Parses JSON. Hides the error of JSON.parse, which quotes text that may be secret. */
-function jsonOf(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -119,6 +119,6 @@ async function verifyJwt(
     return await verify(await keySet.current());
   } catch (error) {
     if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
-    return verify(await keySet.afterUnknownKey());
+    return verify(await keySet.refreshForUnknownKey());
   }
 }

@@ -60,10 +60,12 @@ export class ClusterDeadLetterTopics implements DeadLetterTopics {
     const message = this.#misconfiguration(topic);
     if (message !== undefined) return { kind: "permanent", message };
 
-    const created = publisher.image.topics.byName(topic) ? undefined : await this.#create(topic);
+    const createError = publisher.image.topics.byName(topic)
+      ? undefined
+      : await this.#create(topic);
     const image = publisher.image.topics.byName(topic);
     if (image === undefined) {
-      const error = created ?? { error: "UNKNOWN_TOPIC_OR_PARTITION", message: null };
+      const error = createError ?? { error: "UNKNOWN_TOPIC_OR_PARTITION", message: null };
       return failureOf(`The dead-letter topic ${topic} could not be created`, error);
     }
 

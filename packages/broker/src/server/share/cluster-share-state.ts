@@ -32,7 +32,7 @@ const coordinatorErrors: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_NOT_AVAILABLE",
   "COORDINATOR_LOAD_IN_PROGRESS",
 ]);
-const unavailable: ShareStateFailure = {
+const coordinatorUnavailable: ShareStateFailure = {
   error: "COORDINATOR_NOT_AVAILABLE",
   message: `The share coordinator is not available. Check the partitions of ${SHARE_STATE_TOPIC}.`,
 };
@@ -41,7 +41,7 @@ export interface ClusterShareStateOptions {
   readonly clock: Clock;
   readonly nodeId: number;
   readonly local: ShareCoordinator;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
   readonly image: () => MetadataImage;
   readonly createTopic: () => Promise<void>;
 }
@@ -97,7 +97,7 @@ export class ClusterShareState implements ShareStatePersister {
   /** Fails the operations that wait for a retry. */
   close(): void {
     this.#isClosed = true;
-    for (const end of this.#backoffs) end();
+    for (const endBackoff of this.#backoffs) endBackoff();
   }
 
   get #hasTopic(): boolean {
@@ -125,7 +125,7 @@ export class ClusterShareState implements ShareStatePersister {
       if (!this.#isClosed) await this.#backOff(attempt);
     }
 
-    return unavailable;
+    return coordinatorUnavailable;
   }
 
   /** Returns undefined if the state topic does not exist. */
@@ -144,13 +144,16 @@ export class ClusterShareState implements ShareStatePersister {
 
   #backOff(attempt: number): Promise<void> {
     return new Promise((resolve) => {
-      const end = (): void => {
+      const endBackoff = (): void => {
         timer.cancel();
-        this.#backoffs.delete(end);
+        this.#backoffs.delete(endBackoff);
         resolve();
       };
-      const timer = this.#options.clock.schedule(exponentialBackoffMs(attempt, RETRY_BACKOFF), end);
-      this.#backoffs.add(end);
+      const timer = this.#options.clock.schedule(
+        exponentialBackoffMs(attempt, RETRY_BACKOFF),
+        endBackoff,
+      );
+      this.#backoffs.add(endBackoff);
     });
   }
 }

@@ -10,24 +10,24 @@ import type { OtherBrokers } from "../other-brokers.ts";
 const LATEST_TIMESTAMP = -1;
 const CONSUMER_REPLICA_ID = -1;
 
-interface Leaders {
+interface LeaderAccess {
   readonly nodeId: number;
   readonly replicas: Replicas;
-  readonly others: OtherBrokers;
+  readonly otherBrokers: OtherBrokers;
 }
 
 type Entry = readonly [partition: number, offset: number | ErrorName];
 
 /** Returns the high watermarks of partitions, with one request to each remote leader. */
 export async function latestOffsets(
-  { nodeId, replicas, others }: Leaders,
+  { nodeId, replicas, otherBrokers }: LeaderAccess,
   topic: TopicImage,
   partitions: readonly number[],
 ): Promise<ReadonlyMap<number, number | ErrorName>> {
   const byLeader = groupBy(partitions, (index) => topic.partitions.get(index)?.leader ?? NO_LEADER);
   const entries = Array.from(byLeader, async ([leader, indexes]): Promise<Entry[]> => {
     if (leader === NO_LEADER) return indexes.map((index) => [index, "LEADER_NOT_AVAILABLE"]);
-    if (leader !== nodeId) return requestOffsets(others, leader, topic.name, indexes);
+    if (leader !== nodeId) return requestOffsets(otherBrokers, leader, topic.name, indexes);
     return indexes.map((index) => [index, localOffset(replicas.byId(topic.id, index))]);
   });
   return new Map((await Promise.all(entries)).flat());
@@ -41,7 +41,7 @@ function localOffset(partition: Partition | undefined): number | ErrorName {
 }
 
 async function requestOffsets(
-  others: OtherBrokers,
+  otherBrokers: OtherBrokers,
   leader: number,
   name: string,
   indexes: readonly number[],
@@ -52,7 +52,7 @@ async function requestOffsets(
   }));
 
   try {
-    const { topics } = await others.request(leader, listOffsetsCall, {
+    const { topics } = await otherBrokers.request(leader, listOffsetsCall, {
       replicaId: CONSUMER_REPLICA_ID,
       topics: [{ name, partitions }],
     });

@@ -35,7 +35,7 @@ export function shareCoordinatorOf(options: ShareLeadershipOptions): ShareCoordi
   publisher.onPublished((delta) => {
     followLeadership(delta, { shards, replicas, clock, loadBytes, commitTimeoutMs });
     const { deleted } = delta.topics;
-    if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted.map(({ id }) => id)));
+    if (deleted.length > 0) coordinator.onTopicsDeleted(new Set(deleted.map(({ id }) => id)));
   });
 
   return coordinator;

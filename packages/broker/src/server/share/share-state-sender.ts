@@ -14,7 +14,7 @@ import type { OtherBrokers } from "../other-brokers.ts";
 
 interface SenderOptions {
   readonly clock: Clock;
-  readonly others: Pick<OtherBrokers, "request">;
+  readonly otherBrokers: Pick<OtherBrokers, "request">;
 }
 
 interface Call<Fields, Value> {
@@ -33,7 +33,7 @@ type Batch<Fields, Value> = Map<string, Call<Fields, Value>>;
 export class ShareStateSender<Fields, Value = unknown> {
   readonly #options: SenderOptions;
   readonly #api: ApiCall<ShareStateRequest<Fields>, ShareStateResponse<Value>>;
-  readonly #open = new Map<string, Batch<Fields, Value>>();
+  readonly #pendingBatches = new Map<string, Batch<Fields, Value>>();
 
   constructor(
     options: SenderOptions,
@@ -51,13 +51,13 @@ export class ShareStateSender<Fields, Value = unknown> {
 
   #batchFor(nodeId: number, key: SharePartitionKey): Batch<Fields, Value> {
     const destination = `${nodeId}:${key.groupId}`;
-    const open = this.#open.get(destination);
+    const pendingBatch = this.#pendingBatches.get(destination);
     // A response has only one result for each partition.
-    if (open?.has(shareCoordinatorKey(key)) === false) return open;
+    if (pendingBatch?.has(shareCoordinatorKey(key)) === false) return pendingBatch;
     const batch: Batch<Fields, Value> = new Map();
-    this.#open.set(destination, batch);
+    this.#pendingBatches.set(destination, batch);
     this.#options.clock.atEndOfTurn(() => {
-      this.#open.delete(destination);
+      this.#pendingBatches.delete(destination);
       void this.#request(nodeId, key.groupId, batch);
     });
     return batch;
@@ -72,7 +72,7 @@ export class ShareStateSender<Fields, Value = unknown> {
     let message = `Broker ${nodeId} returned no result for the share partition.`;
 
     try {
-      const { results } = await this.#options.others.request(nodeId, this.#api, {
+      const { results } = await this.#options.otherBrokers.request(nodeId, this.#api, {
         groupId,
         topics,
       });

@@ -51,11 +51,18 @@ export async function buildDeadLetterBatch(
   let lastOffset = -1;
   try {
     for (const [offset, range] of offsetsOf(source.ranges)) {
-      const bare = { timestamp, key: null, value: null, headers: headersOf(source, range, offset) };
-      const letter = copiesRecords ? { ...bare, ...(await records.at(offset)) } : bare;
+      const headersOnly = {
+        timestamp,
+        key: null,
+        value: null,
+        headers: headersOf(source, range, offset),
+      };
+      const deadLetter = copiesRecords
+        ? { ...headersOnly, ...(await records.at(offset)) }
+        : headersOnly;
       if (builder.count > 0) {
-        if (!builder.tryAppend(letter, limitBytes)) break;
-      } else if (!builder.tryAppend(letter, maxMessageBytes)) builder.append(bare);
+        if (!builder.tryAppend(deadLetter, limitBytes)) break;
+      } else if (!builder.tryAppend(deadLetter, maxMessageBytes)) builder.append(headersOnly);
       lastOffset = offset;
       if (builder.count >= recordsMax) break;
     }

@@ -93,7 +93,7 @@ export class DeadLetterWriter {
   /** Cancels all writes. */
   close(): void {
     this.#isClosed = true;
-    for (const end of this.#backoffs) end();
+    for (const endBackoff of this.#backoffs) endBackoff();
   }
 
   #isCancelled({ signal }: DeadLetterWrite): boolean {
@@ -103,7 +103,7 @@ export class DeadLetterWriter {
   /** Each attempt reads the configuration again, so an operator can switch to a working topic. */
   async #attempt(write: DeadLetterWrite, recordsMax: number): Promise<Attempt> {
     const { clock, topics } = this.#options;
-    await this.#inFlight.enter();
+    await this.#inFlight.acquire();
 
     try {
       if (this.#isCancelled(write)) return { failure: undefined };
@@ -120,21 +120,24 @@ export class DeadLetterWriter {
       if (this.#isCancelled(write)) return { failure: undefined };
       return { batch, failure: await topics.produce(target, bytes) };
     } finally {
-      this.#inFlight.leave();
+      this.#inFlight.release();
     }
   }
 
   #backOff(attempt: number, signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
-      const end = (): void => {
+      const endBackoff = (): void => {
         timer.cancel();
-        this.#backoffs.delete(end);
-        signal.removeEventListener("abort", end);
+        this.#backoffs.delete(endBackoff);
+        signal.removeEventListener("abort", endBackoff);
         resolve();
       };
-      const timer = this.#options.clock.schedule(exponentialBackoffMs(attempt, RETRY_BACKOFF), end);
-      this.#backoffs.add(end);
-      signal.addEventListener("abort", end);
+      const timer = this.#options.clock.schedule(
+        exponentialBackoffMs(attempt, RETRY_BACKOFF),
+        endBackoff,
+      );
+      this.#backoffs.add(endBackoff);
+      signal.addEventListener("abort", endBackoff);
     });
   }
 }

@@ -5,7 +5,7 @@ import { settingsOfEntries } from "../../command-config.ts";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { UsageError } from "./parsed-flags.ts";
-import { bareFailure, clientConfigFile } from "./tool.ts";
+import { toolErrorText, clientConfigFile } from "./tool.ts";
 
 /** Values by key. If a key is repeated, the last value wins. */
 export type Properties = ReadonlyMap<string, string>;
@@ -27,11 +27,11 @@ export async function fileProperties(
 ): Promise<Properties> {
   if (file === undefined) return new Map();
   try {
-    const read = parseProperties(await services.readText(file));
-    return new Map(read.map(({ key, value }) => [key, value]));
+    const entries = parseProperties(await services.readText(file));
+    return new Map(entries.map(({ key, value }) => [key, value]));
   } catch (error) {
     const isMissing = error instanceof Error && "code" in error && error.code === "ENOENT";
-    const message = isMissing ? `${file}: there is no such file.` : bareFailure(error);
+    const message = isMissing ? `${file}: there is no such file.` : toolErrorText(error);
     throw new UsageError(message, { showsUsage: false });
   }
 }

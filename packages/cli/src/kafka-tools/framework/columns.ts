@@ -1,9 +1,9 @@
 /** Formats rows as space-separated columns, each of a given width or as wide as its widest cell. */
-export function columns(
+export function formatColumns(
   rows: readonly (readonly string[])[],
-  leastWidths: readonly (number | undefined)[],
+  minWidths: readonly (number | undefined)[],
 ): string[] {
-  const widths = leastWidths.map((minWidth, index) => {
+  const widths = minWidths.map((minWidth, index) => {
     if (minWidth === undefined) return 0;
     return Math.max(minWidth, ...rows.map((row) => row[index]?.length ?? 0));
   });

@@ -5,7 +5,7 @@ import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { clientSettings, type Properties } from "./client-properties.ts";
 import type { ParsedFlags } from "./parsed-flags.ts";
-import { withUsage } from "./tool.ts";
+import { usageError } from "./tool.ts";
 
 const LETTER_A = 65;
 const LETTER_COUNT = 26;
@@ -28,7 +28,7 @@ export function requireFlags<Name extends string>(
   names: readonly NoInfer<Name>[],
 ): void {
   const missing = names.find((name) => !options.has(name));
-  if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
+  if (missing !== undefined) throw usageError(`Missing required argument "[${missing}]"`);
 }
 
 /** Returns random capital letters, which compress as poorly as the payloads of Kafka's tools. */

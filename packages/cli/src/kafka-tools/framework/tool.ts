@@ -2,7 +2,7 @@
 import type { KafkaOptions } from "@naru/client";
 import { failureText } from "../../failure.ts";
 import type { Io } from "../../io.ts";
-import { settingsIn, type Services } from "../../services.ts";
+import { readCommandConfig, type Services } from "../../services.ts";
 import type { Flag } from "./flag.ts";
 import { ParsedFlags, UsageError } from "./parsed-flags.ts";
 import { usage } from "./usage.ts";
@@ -31,8 +31,8 @@ export async function runTool<Name extends string>(
   try {
     const options = new ParsedFlags(flags, args);
     if (args.length === 0 && descriptionWithoutArguments !== undefined)
-      throw withUsage(descriptionWithoutArguments);
-    if (options.has("help")) throw withUsage(description);
+      throw usageError(descriptionWithoutArguments);
+    if (options.has("help")) throw usageError(description);
     if (options.has("version")) {
       io.out(KAFKA_VERSION);
       return 0;
@@ -48,7 +48,7 @@ export async function runTool<Name extends string>(
 }
 
 /** Returns a usage error that is followed by the help. */
-export function withUsage(message: string): UsageError {
+export function usageError(message: string): UsageError {
   return new UsageError(message, { showsUsage: true });
 }
 
@@ -58,40 +58,43 @@ export function clientConfigFile(flagValue: string | undefined): string | undefi
 }
 
 /** Reads client settings from the file named by --command-config or NARU_COMMAND_CONFIG. */
-export async function settingsOf(
+export async function readClientSettings(
   flagValue: string | undefined,
   { services, io }: { readonly services: Services; readonly io: Pick<Io, "err"> },
 ): Promise<KafkaOptions> {
   const file = clientConfigFile(flagValue);
   try {
-    const { settings, notes } = await settingsIn(file, services);
+    const { settings, notes } = await readCommandConfig(file, services);
     for (const note of notes) io.err(note);
     return settings;
   } catch (error) {
     const isMissing = error instanceof Error && "code" in error && error.code === "ENOENT";
-    const message = isMissing && file !== undefined ? file : bareFailure(error);
+    const message = isMissing && file !== undefined ? file : toolErrorText(error);
     throw new UsageError(message, { showsUsage: false });
   }
 }
 
 /** Prints the error and returns 1 if `run` fails. Kafka's tools print a stack trace instead. */
-export async function orFailure(io: Pick<Io, "err">, run: () => Promise<number>): Promise<number> {
+export async function reportFailures(
+  io: Pick<Io, "err">,
+  run: () => Promise<number>,
+): Promise<number> {
   try {
     return await run();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    io.err(bareFailure(error));
+    io.err(toolErrorText(error));
     return 1;
   }
 }
 
 /** Returns the shell's exit code for the signal that stopped the tool, or 0. */
-export function exitCodeOfStop({ stop }: Services): number {
+export function signalExitCode({ stop }: Services): number {
   if (!stop.aborted) return 0;
   return stop.reason === "SIGTERM" ? 143 : 130;
 }
 
 /** Returns a failure's message without the command name. */
-export function bareFailure(error: unknown): string {
+export function toolErrorText(error: unknown): string {
   return failureText(error).replace(/^naru: /, "");
 }

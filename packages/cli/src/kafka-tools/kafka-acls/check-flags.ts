@@ -1,16 +1,16 @@
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import type { flags, ToolOptions } from "./flags.ts";
 
 type Name = keyof typeof flags;
 
-const notWithRoles = ["operation", "deny-principal", "deny-host"] as const;
-const clashes: readonly (readonly [Name, readonly Name[]])[] = [
+const roleConflictFlags = ["operation", "deny-principal", "deny-host"] as const;
+const conflicts: readonly (readonly [Name, readonly Name[]])[] = [
   [
     "list",
     ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"],
   ],
-  ["producer", notWithRoles],
-  ["consumer", notWithRoles],
+  ["producer", roleConflictFlags],
+  ["consumer", roleConflictFlags],
 ];
 
 /** Kafka's messages for missing and conflicting flags, in the order in which it checks them. */
@@ -30,7 +30,7 @@ const rules: readonly (readonly [
     (has) => (["add", "remove", "list"] as const).filter(has).length !== 1,
     "Command must include exactly one action: --list, --add, --remove. ",
   ],
-  ...clashes.flatMap(([flag, others]) =>
+  ...conflicts.flatMap(([flag, others]) =>
     others.map((other): (typeof rules)[number] => [
       (has) => has(flag) && has(other),
       `Option "[${flag}]" can't be used with option "[${other}]"`,
@@ -58,5 +58,5 @@ const rules: readonly (readonly [
 /** Throws for the first invalid flag. */
 export function checkFlags(options: ToolOptions): void {
   const violation = rules.find(([applies]) => applies((name) => options.has(name)));
-  if (violation !== undefined) throw withUsage(violation[1]);
+  if (violation !== undefined) throw usageError(violation[1]);
 }

@@ -5,7 +5,7 @@ import { kafkaName } from "../../acl/acl-names.ts";
 import { printText, type Io } from "../../io.ts";
 import { textLines } from "../kafka-console-producer/text-lines.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings, usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import {
   requestedAcls,
@@ -26,7 +26,7 @@ export function kafkaAcls(args: readonly string[], services: Services, io: Io): 
     { args, io },
     async (options) => {
       checkFlags(options);
-      const settings = await settingsOf(options.text("command-config"), { services, io });
+      const settings = await readClientSettings(options.text("command-config"), { services, io });
       const controller = options.text("bootstrap-controller");
       const endpoints = controller === undefined ? "brokers" : "controllers";
 
@@ -41,7 +41,7 @@ export function kafkaAcls(args: readonly string[], services: Services, io: Io): 
         return 0;
       } catch (error) {
         if (error instanceof UsageError) throw error;
-        io.out(`Error while executing ACL command: ${bareFailure(error)}`);
+        io.out(`Error while executing ACL command: ${toolErrorText(error)}`);
         return 1;
       } finally {
         cluster.close();
@@ -54,12 +54,12 @@ async function add(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<vo
   for (const { pattern, entries } of requestedAcls(options)) {
     const { patternType } = pattern;
     if (patternType !== "literal" && patternType !== "prefixed") {
-      throw withUsage(
+      throw usageError(
         `A '--resource-pattern-type' value of '${kafkaName(patternType ?? "any")}' is not valid when adding acls.`,
       );
     }
     if (entries.length === 0)
-      throw withUsage(
+      throw usageError(
         "You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.",
       );
 
@@ -80,7 +80,7 @@ async function add(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<vo
 }
 
 async function remove(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
-  const answers = (async function* () {
+  const inputLines = (async function* () {
     for await (const lines of textLines(io.input)) yield* lines;
   })();
 
@@ -95,9 +95,9 @@ async function remove(admin: PublicAdmin, options: ToolOptions, io: Io): Promise
         `Are you sure you want to ${action} resource filter \`${resourceText(pattern)}\`? (y/n)`,
       );
 
-      const answer = await answers.next();
-      if (answer.done === true) throw new Error("found no answer, expected y or n, or --force.");
-      if (answer.value.toLowerCase() !== "y") continue;
+      const reply = await inputLines.next();
+      if (reply.done === true) throw new Error("found no answer, expected y or n, or --force.");
+      if (reply.value.toLowerCase() !== "y") continue;
     }
     await admin.deleteAcls(
       entries.length === 0 ? [pattern] : entries.map((entry) => ({ ...pattern, ...entry })),

@@ -2,13 +2,13 @@ import type { AclBinding, AclBindingFilter } from "@naru/client";
 import {
   CLUSTER_NAME,
   kafkaName,
-  operationNamed,
+  parseOperation,
   operationsOn,
   roles,
   type Operation,
   type ResourceType,
 } from "../../acl/acl-names.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import type { flags, ToolOptions } from "./flags.ts";
 
 /** A resource pattern from the flags. The pattern type defaults to ANY. */
@@ -45,7 +45,7 @@ export function patternsOf(options: ToolOptions): Pattern[] {
 export function requestedAcls(options: ToolOptions): { pattern: Pattern; entries: Entry[] }[] {
   const patterns = patternsOf(options);
   if (patterns.length === 0) {
-    throw withUsage(
+    throw usageError(
       "You must provide at least one resource: --topic <topic> or --cluster " +
         "or --group <group> or --delegation-token <Delegation Token ID>",
     );
@@ -85,10 +85,10 @@ function operationsOf(options: ToolOptions, type: ResourceType): Operation[] {
       : [...new Set(selected.flatMap((role) => roles[role][type] ?? []))];
   }
   return valuesOf(options, "operation", "all").map((name) => {
-    const operation = operationNamed(name, type);
+    const operation = parseOperation(name, type);
     if (operation !== undefined) return operation;
     const known = [...operationsOn[type], "all"].map(kafkaName).join(", ");
-    throw withUsage(`ResourceType ${kafkaName(type)} only supports operations [${known}]`);
+    throw usageError(`ResourceType ${kafkaName(type)} only supports operations [${known}]`);
   });
 }
 

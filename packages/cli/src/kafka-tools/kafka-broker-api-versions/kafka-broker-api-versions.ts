@@ -4,7 +4,7 @@ import { apis, type ApiDefinition } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { printText, type Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
-import { orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import { reportFailures, runTool, readClientSettings, usageError } from "../framework/tool.ts";
 import { flags } from "./flags.ts";
 
 const description = "Lists the API versions that each broker supports.";
@@ -19,11 +19,11 @@ export function kafkaBrokerApiVersions(
     { flags, description, descriptionWithoutArguments: description },
     { args, io },
     (options) =>
-      orFailure(io, async () => {
+      reportFailures(io, async () => {
         const servers = options.text("bootstrap-server");
         if (servers === undefined)
-          throw withUsage('Missing required argument "[bootstrap-server]"');
-        const settings = await settingsOf(options.text("command-config"), { services, io });
+          throw usageError('Missing required argument "[bootstrap-server]"');
+        const settings = await readClientSettings(options.text("command-config"), { services, io });
 
         const cluster = await services.connect(servers, settings);
         await printBrokers(cluster, io).finally(() => cluster.close());

@@ -1,16 +1,16 @@
 import type { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { scalaOrder, SMALL_SET } from "../framework/scala-order.ts";
+import { scalaOrder, SMALL_SET_SIZE_MAX } from "../framework/scala-order.ts";
 import { alterResource } from "./alter-resource.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 import { singular, type EntityType } from "./entities.ts";
-import { alterQuotas, isClientQuota, isIpQuota, type QuotaOwner } from "./quotas.ts";
+import { alterQuotas, isClientQuota, isIpQuota, type QuotaEntitySelector } from "./quotas.ts";
 import { alterScram, isScram } from "./scram.ts";
 
 /** Runs --alter for one entity, or for one client of a user. */
 export async function alter(
   admin: ToolAdmin,
-  { types, names }: QuotaOwner,
+  { types, names }: QuotaEntitySelector,
   { changes, io }: { readonly changes: ChangedConfigs; readonly io: Io },
 ): Promise<void> {
   const [type = "topics"] = types;
@@ -21,7 +21,7 @@ export async function alter(
     const keys = scalaOrder([...changes.added.keys(), ...changes.deleted]);
     const unknown = keys.filter((key) => !isIpQuota(key));
     if (unknown.length > 0)
-      throw onlyQuotas("connection quota", "added", [type, unknown.join(",")]);
+      throw unexpectedConfigsError("connection quota", "added", [type, unknown.join(",")]);
     await alterQuotas(admin, { types, names }, changes);
   } else {
     await alterResource(admin, { type, name }, changes);
@@ -37,7 +37,7 @@ export async function alter(
 /** Alters either the quotas of users and clients, or a user's credentials. */
 async function alterUserOrClient(
   admin: ToolAdmin,
-  { types, names }: QuotaOwner,
+  { types, names }: QuotaEntitySelector,
   changes: ChangedConfigs,
 ): Promise<void> {
   const { added, deleted } = changes;
@@ -47,16 +47,23 @@ async function alterUserOrClient(
   const kind = hasClient ? "quota" : "quota and SCRAM credential";
   const type: EntityType = hasClient ? "clients" : "users";
   // List unknown keys before SCRAM mechanisms, as Kafka's tool does.
-  const isKnownLast = (a: string, b: string): number => Number(isScram(a)) - Number(isScram(b));
+  const compareScramLast = (a: string, b: string): number =>
+    Number(isScram(a)) - Number(isScram(b));
 
-  const notAdded = keys.filter((key) => !isKnown(key)).toSorted(isKnownLast);
-  if (notAdded.length > 0) {
-    throw onlyQuotas(kind, "added", [type, hasClient ? union(notAdded) : setText(notAdded)]);
+  const invalidAdditions = keys.filter((key) => !isKnown(key)).toSorted(compareScramLast);
+  if (invalidAdditions.length > 0) {
+    throw unexpectedConfigsError(kind, "added", [
+      type,
+      hasClient ? formatScalaUnion(invalidAdditions) : formatScalaSet(invalidAdditions),
+    ]);
   }
 
-  const notDeleted = deleted.filter((key) => !isKnown(key)).toSorted(isKnownLast);
-  if (notDeleted.length > 0) {
-    throw onlyQuotas(kind, "deleted", [type, setText(notDeleted, "ArrayBuffer")]);
+  const invalidDeletions = deleted.filter((key) => !isKnown(key)).toSorted(compareScramLast);
+  if (invalidDeletions.length > 0) {
+    throw unexpectedConfigsError(kind, "deleted", [
+      type,
+      formatScalaSet(invalidDeletions, "ArrayBuffer"),
+    ]);
   }
 
   const hasQuota = [...keys, ...deleted].some(isClientQuota);
@@ -79,22 +86,22 @@ async function alterUserOrClient(
 }
 
 /** Kafka's tool prints its collections as Scala does. */
-function setText(keys: readonly string[], name = "Set"): string {
+function formatScalaSet(keys: readonly string[], name = "Set"): string {
   return `${name}(${keys.join(", ")})`;
 }
 
 /** Formats the union of two sets. Scala prints large and small sets differently. */
-function union(keys: readonly string[]): string {
-  return setText(scalaOrder(keys), keys.length > SMALL_SET ? "HashSet" : "Set");
+function formatScalaUnion(keys: readonly string[]): string {
+  return formatScalaSet(scalaOrder(keys), keys.length > SMALL_SET_SIZE_MAX ? "HashSet" : "Set");
 }
 
-function onlyQuotas(
+function unexpectedConfigsError(
   kind: string,
-  done: "added" | "deleted",
+  verb: "added" | "deleted",
   [type, unknown]: readonly [EntityType, string],
 ): Error {
   return new Error(
-    `Only ${kind} configs can be ${done} for '${type}' using --bootstrap-server. ` +
+    `Only ${kind} configs can be ${verb} for '${type}' using --bootstrap-server. ` +
       `Unexpected config names: ${unknown}`,
   );
 }

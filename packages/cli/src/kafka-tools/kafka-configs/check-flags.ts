@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { lookup } from "node:dns/promises";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import { entityTypes, hasShortFlag, namesIn, typesIn, type EntityType } from "./entities.ts";
 import type { FlagName, ToolOptions } from "./flags.ts";
 
@@ -15,12 +15,12 @@ export interface ConfigCommand {
 /** Returns the request. Throws Kafka's message for conflicting flags. */
 export async function checkFlags(options: ToolOptions): Promise<ConfigCommand> {
   if (options.has("alter") === options.has("describe")) {
-    throw withUsage("Command must include exactly one action: --describe, --alter");
+    throw usageError("Command must include exactly one action: --describe, --alter");
   }
   const action = options.has("alter") ? "alter" : "describe";
   for (const flag of ["add-config", "delete-config"] as const) {
     if (action !== "describe" || !options.has(flag)) continue;
-    throw withUsage(`Option "[describe]" can't be used with option "[${flag}]"`);
+    throw usageError(`Option "[describe]" can't be used with option "[${flag}]"`);
   }
   const types = checkTypes(options);
   const names = namesIn(options);
@@ -57,8 +57,8 @@ function checkTypes(options: ToolOptions): readonly EntityType[] {
     throw new Error("Only 'users' and 'clients' entity types may be specified together");
   }
 
-  const long: readonly FlagName[] = ["entity-name", "entity-type", "entity-default"];
-  if (long.some((flag) => options.has(flag)) && hasShortFlag(options)) {
+  const entityFlags: readonly FlagName[] = ["entity-name", "entity-type", "entity-default"];
+  if (entityFlags.some((flag) => options.has(flag)) && hasShortFlag(options)) {
     throw new Error(
       "--entity-{type,name,default} should not be used in conjunction with specific entity flags",
     );
@@ -111,14 +111,14 @@ async function isHost(name: string): Promise<boolean> {
 }
 
 /** The entity types that have a default entity. */
-const withDefaults: readonly EntityType[] = ["users", "clients", "brokers", "ips"];
+const typesWithDefault: readonly EntityType[] = ["users", "clients", "brokers", "ips"];
 
 function checkDescribe(
   options: ToolOptions,
   types: readonly EntityType[],
   names: readonly string[],
 ): void {
-  const hasDefaults = types.some((type) => withDefaults.includes(type));
+  const hasDefaults = types.some((type) => typesWithDefault.includes(type));
   if (!hasDefaults && options.has("entity-default")) {
     throw new Error(`--entity-default must not be specified with --describe of ${types.join(",")}`);
   }
@@ -132,7 +132,7 @@ function checkAlter(
   types: readonly EntityType[],
   names: readonly string[],
 ): void {
-  const hasDefaults = types.some((type) => withDefaults.includes(type));
+  const hasDefaults = types.some((type) => typesWithDefault.includes(type));
   if (hasDefaults && names.length === 0) {
     throw new Error(
       "An entity-name or default entity must be specified with --alter of users, clients, brokers or ips",

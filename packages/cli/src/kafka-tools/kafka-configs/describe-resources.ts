@@ -55,11 +55,11 @@ function text(value: string | null): string {
 async function exists(
   type: ResourceType,
   name: string,
-  from: { readonly admin: ToolAdmin; readonly cluster: Cluster },
+  context: { readonly admin: ToolAdmin; readonly cluster: Cluster },
 ): Promise<boolean> {
   if (type === "topics") await checkTopicName(name);
   // The default entity ("") always exists. A broker logger exists if its broker does.
-  return name === "" || (await namesOf(type, from)).includes(name);
+  return name === "" || (await namesOf(type, context)).includes(name);
 }
 
 /** Returns the resource names of a type, in the order of Kafka's tool. */

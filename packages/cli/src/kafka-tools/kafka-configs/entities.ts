@@ -15,7 +15,7 @@ export type EntityType = (typeof entityTypes)[number];
 
 type ShorthandFlags = readonly (readonly [FlagName, EntityType])[];
 
-const withName: ShorthandFlags = [
+const namedEntityFlags: ShorthandFlags = [
   ["topic", "topics"],
   ["client", "clients"],
   ["user", "users"],
@@ -34,25 +34,27 @@ const defaultEntityFlags: ShorthandFlags = [
 
 /** Returns whether a flag such as --topic gives both the type and the name. */
 export function hasShortFlag(options: ToolOptions): boolean {
-  return [...withName, ...defaultEntityFlags].some(([flag]) => options.has(flag));
+  return [...namedEntityFlags, ...defaultEntityFlags].some(([flag]) => options.has(flag));
 }
 
 /** Returns the entity types from the flags, without validating them. */
 export function typesIn(options: ToolOptions): string[] {
-  const short = [...withName, ...defaultEntityFlags].filter(([flag]) => options.has(flag));
-  return [...options.all("entity-type"), ...short.map(([, type]) => type)];
+  const shorthands = [...namedEntityFlags, ...defaultEntityFlags].filter(([flag]) =>
+    options.has(flag),
+  );
+  return [...options.all("entity-type"), ...shorthands.map(([, type]) => type)];
 }
 
 /** Returns the entity names from the flags. "" is the default entity. */
 export function namesIn(options: ToolOptions): string[] {
   const names = [...options.all("entity-name")];
-  const long = options.order.flatMap((flag) => {
+  const entityNames = options.order.flatMap((flag) => {
     if (flag === "entity-default") return [""];
     return flag === "entity-name" ? names.splice(0, 1) : [];
   });
   return [
-    ...long,
-    ...withName.flatMap(([flag]) => options.text(flag) ?? []),
+    ...entityNames,
+    ...namedEntityFlags.flatMap(([flag]) => options.text(flag) ?? []),
     ...defaultEntityFlags.flatMap(([flag]) => (options.has(flag) ? [""] : [])),
   ];
 }

@@ -3,7 +3,7 @@ import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { javaExecutionException } from "../framework/java-exception.ts";
-import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { alter } from "./alter.ts";
 import { withApiName } from "./unsupported-api.ts";
@@ -33,33 +33,36 @@ async function run(
 ): Promise<number> {
   try {
     const request = await checkFlags(options);
-    await act(request, { options, services, io });
+    await runAction(request, { options, services, io });
     return 0;
   } catch (error) {
     if (error instanceof UsageError) throw error;
     // Argument errors have no error code, and are printed without the exception header.
     if (!(error instanceof Error && "code" in error)) {
-      io.err(bareFailure(error));
+      io.err(toolErrorText(error));
       return 1;
     }
 
     io.err(`Error while executing config command with args '${args.join(" ")}'`);
-    io.err(reason(error, options));
+    io.err(formatError(error, options));
     return 1;
   }
 }
 
-interface Call {
+interface ToolContext {
   readonly options: ToolOptions;
   readonly services: Services;
   readonly io: Io;
 }
 
-async function act(request: ConfigCommand, { options, services, io }: Call): Promise<void> {
+async function runAction(
+  request: ConfigCommand,
+  { options, services, io }: ToolContext,
+): Promise<void> {
   const file = options.text("command-config");
   // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
-  const settings = await settingsOf(file, { services, io });
+  const settings = await readClientSettings(file, { services, io });
 
   const { action, types, names } = request;
   if (action === "alter" && types.length !== names.length) {
@@ -90,21 +93,22 @@ async function describe(
   const [type = "topics"] = types;
   if (type === "users" || type === "clients" || type === "ips") {
     await describeQuotas(admin, { types, names }, io);
-    const isOfUsers = types.length === 1 && type === "users";
-    if (isOfUsers && !names.includes("")) await describeScram(admin, names, io);
+    const isUsersOnly = types.length === 1 && type === "users";
+    if (isUsersOnly && !names.includes("")) await describeScram(admin, names, io);
     return;
   }
   await describeResources({ type, name: names[0], isAll }, { admin, cluster, io });
 }
 
-function reason(error: Error, options: ToolOptions): string {
+function formatError(error: Error, options: ToolOptions): string {
   if ("path" in error && "code" in error && error.code === "ENOENT") {
     return `java.nio.file.NoSuchFileException: ${String(error.path)}`;
   }
-  if (!(error instanceof ProtocolError)) return bareFailure(error);
+  if (!(error instanceof ProtocolError)) return toolErrorText(error);
   // Kafka reports an API that a controller does not support as an unsupported endpoint type.
-  const isElsewhere = error.code === "UNSUPPORTED_VERSION" && options.has("bootstrap-controller");
-  return isElsewhere
+  const isWrongEndpoint =
+    error.code === "UNSUPPORTED_VERSION" && options.has("bootstrap-controller");
+  return isWrongEndpoint
     ? javaExecutionException("UNSUPPORTED_ENDPOINT_TYPE", NOT_FOR_CONTROLLERS)
     : javaExecutionException(error.code, error.message);
 }

@@ -7,13 +7,13 @@ import type { ChangedConfigs } from "./changed-configs.ts";
 import type { EntityType } from "./entities.ts";
 
 /** The entity of a quota: its types (users, clients, ips) and names. */
-export interface QuotaOwner {
+export interface QuotaEntitySelector {
   readonly types: readonly EntityType[];
   readonly names: readonly string[];
 }
 
 /** The wire name of each entity type, by its name in Kafka's tool. */
-const parts = { users: "user", clients: "client-id", ips: "ip" } as const;
+const wireEntityTypes = { users: "user", clients: "client-id", ips: "ip" } as const;
 const titles = [
   ["user", "user-principal"],
   ["client-id", "client-id"],
@@ -39,10 +39,14 @@ export function isIpQuota(key: string): boolean {
 }
 
 /** Runs --describe for users, clients and ips. Prints a line for each entity with quotas. */
-export async function describeQuotas(admin: ToolAdmin, owner: QuotaOwner, io: Io): Promise<void> {
-  for (const { entity, quotas } of await quotasOf(admin, owner)) {
-    const entityParts = titles.flatMap(([part, title]) => {
-      const name = entity[part];
+export async function describeQuotas(
+  admin: ToolAdmin,
+  selector: QuotaEntitySelector,
+  io: Io,
+): Promise<void> {
+  for (const { entity, quotas } of await quotasOf(admin, selector)) {
+    const entityParts = titles.flatMap(([wireType, title]) => {
+      const name = entity[wireType];
       if (name === undefined) return [];
       return [name === null ? `the default ${title}` : `${title} '${name}'`];
     });
@@ -55,28 +59,28 @@ export async function describeQuotas(admin: ToolAdmin, owner: QuotaOwner, io: Io
 /** Runs --alter for quotas. A quota that is not set cannot be deleted. */
 export async function alterQuotas(
   admin: ToolAdmin,
-  { types, names }: QuotaOwner,
+  { types, names }: QuotaEntitySelector,
   { added, deleted }: ChangedConfigs,
 ): Promise<void> {
-  const [old] = await quotasOf(admin, { types, names });
-  const missing = deleted.filter((key) => old?.quotas[key] === undefined);
+  const [existing] = await quotasOf(admin, { types, names });
+  const missing = deleted.filter((key) => existing?.quotas[key] === undefined);
   if (missing.length > 0) throw new Error(`Invalid config(s): ${missing.join(",")}`);
   const quotas: Record<string, number | null> = {};
   for (const [key, value] of added) quotas[key] = quotaValue(key, value);
   for (const key of deleted) quotas[key] = null;
   const entity = Object.fromEntries(
-    types.map((type, index) => [partOf(type), names[index] || null]),
+    types.map((type, index) => [wireTypeOf(type), names[index] || null]),
   );
   await withApiName("AlterClientQuotas", admin.alterClientQuotas({ entity, quotas }));
 }
 
 async function quotasOf(
   admin: ToolAdmin,
-  { types, names }: QuotaOwner,
+  { types, names }: QuotaEntitySelector,
 ): Promise<readonly ClientQuota[]> {
   if (names.length > types.length) throw new Error("More entity names specified than entity types");
   const components = types.map((type, index) => ({
-    entityType: partOf(type),
+    entityType: wireTypeOf(type),
     match: names[index] === "" ? null : names[index],
   }));
   const found = await withApiName(
@@ -87,8 +91,8 @@ async function quotasOf(
   return hashMapOrder(found, ({ entity }) => entityHash(entity), found.length);
 }
 
-function partOf(type: EntityType): keyof ClientQuotaEntity {
-  if (type === "users" || type === "clients" || type === "ips") return parts[type];
+function wireTypeOf(type: EntityType): keyof ClientQuotaEntity {
+  if (type === "users" || type === "clients" || type === "ips") return wireEntityTypes[type];
   throw new Error(`Unexpected entity type: ${type}`);
 }
 
@@ -100,8 +104,8 @@ function quotaValue(key: string, text: string): number {
 /** Returns Java's hash code for an array that contains the entity's map. */
 function entityHash(entity: ClientQuotaEntity): number {
   let hash = 0;
-  for (const [part, name] of Object.entries(entity)) {
-    hash += javaStringHash(part) ^ (name === null ? 0 : javaStringHash(name));
+  for (const [wireType, name] of Object.entries(entity)) {
+    hash += javaStringHash(wireType) ^ (name === null ? 0 : javaStringHash(name));
   }
   return (31 + hash) | 0;
 }

@@ -36,13 +36,13 @@ export async function configsOf(
 ): Promise<Configs> {
   // Kafka's tool validates topic names locally, with the same messages as the broker.
   if (type === "topics") await checkTopicName(name);
-  const [found] = await admin.describeConfigs([{ type: resourceTypes[type], name }]);
-  if (found === undefined) throw new Error(`the broker's answer leaves out ${name}.`);
-  if (found.error !== "NONE") {
-    throw new ProtocolError(found.error, found.message ?? javaMessage(found.error));
+  const [result] = await admin.describeConfigs([{ type: resourceTypes[type], name }]);
+  if (result === undefined) throw new Error(`the broker's answer leaves out ${name}.`);
+  if (result.error !== "NONE") {
+    throw new ProtocolError(result.error, result.message ?? javaMessage(result.error));
   }
-  const source = isAll ? undefined : ownSource(type, name);
-  return found.configs
+  const source = isAll ? undefined : overrideSource(type, name);
+  return result.configs
     .filter(({ configSource }) => source === undefined || configSources[configSource] === source)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
@@ -55,12 +55,12 @@ export async function checkTopicName(name: string): Promise<void> {
 }
 
 /** Returns the configuration source of a value that was set on the resource itself. */
-function ownSource(type: ResourceType, name: string): string | undefined {
+function overrideSource(type: ResourceType, name: string): string | undefined {
   if (type === "brokers" && name === "") return "DYNAMIC_DEFAULT_BROKER_CONFIG";
-  return ownSources[type];
+  return overrideSources[type];
 }
 
-const ownSources: Readonly<Record<ResourceType, string | undefined>> = {
+const overrideSources: Readonly<Record<ResourceType, string | undefined>> = {
   topics: "DYNAMIC_TOPIC_CONFIG",
   brokers: "DYNAMIC_BROKER_CONFIG",
   "client-metrics": "DYNAMIC_CLIENT_METRICS_CONFIG",

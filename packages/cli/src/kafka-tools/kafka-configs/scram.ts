@@ -57,8 +57,8 @@ export async function alterScram(
   const deletions = deleted
     .filter(isScram)
     .map((mechanism) => ({ user, mechanism, password: null }));
-  const altered = admin.alterScramCredentials([...deletions, ...upsertions]);
-  await withApiName("AlterUserScramCredentials", altered);
+  const request = admin.alterScramCredentials([...deletions, ...upsertions]);
+  await withApiName("AlterUserScramCredentials", request);
 }
 
 /** Parses `[iterations=8192,password=secret]`. The iteration count is optional. */

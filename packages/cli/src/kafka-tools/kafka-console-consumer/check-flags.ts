@@ -7,27 +7,27 @@ import {
   type Properties,
 } from "../framework/client-properties.ts";
 import { UsageError, type ParsedFlags } from "../framework/parsed-flags.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** Throws Kafka's message for conflicting flags. */
 export function checkFlags(options: ToolOptions): void {
   if (options.has("topic") === options.has("include")) {
-    throw withUsage("Exactly one of the following arguments is required: [topic], [include]");
+    throw usageError("Exactly one of the following arguments is required: [topic], [include]");
   }
   if (options.integer("partition") !== undefined) {
     if (!options.has("topic")) {
-      throw withUsage("The topic is required when partition is specified.");
+      throw usageError("The topic is required when partition is specified.");
     }
     if (options.has("from-beginning") && options.has("offset")) {
-      throw withUsage("Options from-beginning and offset cannot be specified together.");
+      throw usageError("Options from-beginning and offset cannot be specified together.");
     }
   } else if (options.has("offset")) {
-    throw withUsage("The partition is required when offset is specified.");
+    throw usageError("The partition is required when offset is specified.");
   }
   if (!options.has("bootstrap-server")) {
-    throw withUsage('Missing required argument "[bootstrap-server]"');
+    throw usageError('Missing required argument "[bootstrap-server]"');
   }
 }
 
@@ -39,7 +39,7 @@ export function usedFlagName<Name extends string>(
 ): Name {
   if (!options.has(older)) return newer;
   if (options.has(newer))
-    throw withUsage(`Options --${older} and --${newer} cannot be specified together.`);
+    throw usageError(`Options --${older} and --${newer} cannot be specified together.`);
   io.out(
     `Option --${older} is deprecated and will be removed in a future version. Use --${newer} instead.`,
   );
@@ -56,10 +56,10 @@ export async function consumerProperties(
   // The share consumer spells the deprecated flag with a hyphen.
   const deprecated = options.has("consumer-config") ? "consumer-config" : "consumer.config";
   const config = usedFlagName(options, [deprecated, "command-config"], io);
-  const inFile = await clientFileProperties(options.text(config), services);
+  const configProperties = await clientFileProperties(options.text(config), services);
   const inlineProperties = propertiesFromArgs(options.all(inlineFlag));
-  checkGroup(options, [inFile, inlineProperties]);
-  return new Map([...inFile, ...inlineProperties]);
+  checkGroup(options, [configProperties, inlineProperties]);
+  return new Map([...configProperties, ...inlineProperties]);
 }
 
 /** Throws if --group, the config file and the property flags specify different group IDs. */
@@ -67,14 +67,14 @@ function checkGroup(options: ToolOptions, sources: readonly Properties[]): void 
   const groupIds = [options.text("group"), ...sources.map((each) => each.get("group.id"))];
   const groups = [...new Set(groupIds.filter((name) => name !== undefined))];
   if (groups.length > 1) {
-    throw withUsage(
+    throw usageError(
       "The group ids provided in different places (directly using '--group', via '--consumer-property', " +
         "or via '--consumer.config') do not match. Detected group ids: " +
         groups.map((group) => `'${group}'`).join(", "),
     );
   }
   if (groups.length > 0 && options.has("partition")) {
-    throw withUsage("Options group and partition cannot be specified together.");
+    throw usageError("Options group and partition cannot be specified together.");
   }
 }
 
@@ -116,7 +116,7 @@ export function startOffset(options: ToolOptions): "earliest" | "latest" | numbe
   const name = text.toLowerCase();
   if (name === "earliest" || name === "latest") return name;
   if (/^\+?\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
-  throw withUsage(
+  throw usageError(
     `The provided offset value '${text}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,
   );
 }

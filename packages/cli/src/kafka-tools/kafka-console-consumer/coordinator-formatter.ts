@@ -21,32 +21,32 @@ type RecordOf<Type extends GroupRecord["type"]> = Extract<GroupRecord, { type: T
 type ValueOf<Type extends GroupRecord["type"]> = NonNullable<RecordOf<Type>["value"]>;
 
 /** The record types that each formatter prints, by the type at the start of the key. */
-const printed = {
+const printedTypes = {
   offsets: new Set([0, 1]),
   groups: new Set([2]),
   transactions: new Set([0]),
 } as const satisfies Record<string, ReadonlySet<number>>;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY_BYTES = new Uint8Array(0);
 
 /** Returns the formatter for offsets, classic groups or transactions. It skips other records. */
-export function coordinatorFormatter(kind: keyof typeof printed): MessageFormatter {
+export function coordinatorFormatter(kind: keyof typeof printedTypes): MessageFormatter {
   const isTransactions = kind === "transactions";
   const typeOf = isTransactions ? transactionRecordTypeId : groupRecordTypeId;
   const decode = isTransactions ? decodeTransactionRecord : decodeGroupRecord;
   return (record) => {
     const { key, value } = record;
-    if (key === null) return NOTHING;
+    if (key === null) return EMPTY_BYTES;
     try {
-      if (!printed[kind].has(typeOf(key))) return NOTHING;
+      if (!printedTypes[kind].has(typeOf(key))) return EMPTY_BYTES;
       return Buffer.from(JSON.stringify(jsonOf(decode(key, value))));
     } catch (error) {
-      throw unreadable(record, error);
+      throw unreadableRecordError(record, error);
     }
   };
 }
 
-function unreadable({ offset }: ConsumerRecord, cause: unknown): Error {
+function unreadableRecordError({ offset }: ConsumerRecord, cause: unknown): Error {
   const reason = cause instanceof Error ? cause.message : String(cause);
   return new Error(`Could not read record at offset ${offset} due to: ${reason}`, { cause });
 }

@@ -36,8 +36,8 @@ function columnsOf(properties: Properties): Column[] {
   };
 
   const [key, value, header] = [rendererFor("key"), rendererFor("value"), rendererFor("headers")];
-  const text = (of: (record: ConsumerRecord & Partial<ShareDelivery>) => string): Column => {
-    return (record) => [Buffer.from(of(record))];
+  const text = (getText: (record: ConsumerRecord & Partial<ShareDelivery>) => string): Column => {
+    return (record) => [Buffer.from(getText(record))];
   };
   const separator = bytesOf(properties, "headers.separator", ",");
   const all: readonly (readonly [string, Column])[] = [
@@ -81,7 +81,7 @@ function bytesOf(properties: Properties, key: string, fallback: string): Uint8Ar
 function propertyDeserializer(properties: Properties, key: string): Deserializer | undefined {
   const className = properties.get(key);
   if (className === undefined) return undefined;
-  const found = deserializerOf(key, className);
-  if (typeof found === "string") throw new Error(found);
-  return found;
+  const deserializerOrError = deserializerOf(key, className);
+  if (typeof deserializerOrError === "string") throw new Error(deserializerOrError);
+  return deserializerOrError;
 }

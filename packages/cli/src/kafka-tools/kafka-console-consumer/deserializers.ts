@@ -23,7 +23,7 @@ const deserializers: Readonly<Record<string, Deserializer>> = {
     if (/^[\da-f]{8}-([\da-f]{4}-){3}[\da-f]{12}$/i.test(text)) return text.toLowerCase();
     throw new Error("Error parsing data into UUID");
   },
-  BytesDeserializer: (bytes) => Array.from(bytes, printable).join(""),
+  BytesDeserializer: (bytes) => Array.from(bytes, escapeByte).join(""),
   ByteBufferDeserializer: ({ length }) =>
     `java.nio.HeapByteBuffer[pos=0 lim=${length} cap=${length}]`,
   // Always throws, because the formatter replaces null with the null literal before deserializing.
@@ -35,8 +35,8 @@ const deserializers: Readonly<Record<string, Deserializer>> = {
 /** Returns a deserializer by its Java class name, or an error message. */
 export function deserializerOf(key: string, className: string): Deserializer | string {
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : "";
-  const known = Object.hasOwn(deserializers, name) ? deserializers[name] : undefined;
-  if (known !== undefined) return known;
+  const deserializer = Object.hasOwn(deserializers, name) ? deserializers[name] : undefined;
+  if (deserializer !== undefined) return deserializer;
   if (name === "ByteArrayDeserializer") {
     return `${key}: ${className} shows an address in Java's memory. Leave it out to see the bytes.`;
   }
@@ -61,7 +61,7 @@ function fixedSizeDeserializer(
 
 const BACKSLASH = 0x5c;
 
-function printable(byte: number): string {
+function escapeByte(byte: number): string {
   const isPlain = byte >= 0x20 && byte <= 0x7e && byte !== BACKSLASH;
   if (isPlain) return String.fromCharCode(byte);
   return String.raw`\x${byte.toString(16).toUpperCase().padStart(2, "0")}`;

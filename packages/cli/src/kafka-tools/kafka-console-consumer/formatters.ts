@@ -5,7 +5,7 @@ import {
   propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import { usedFlagName } from "./check-flags.ts";
 import type { ToolOptions } from "./flags.ts";
 import { coordinatorFormatter } from "./coordinator-formatter.ts";
@@ -14,13 +14,13 @@ import type { MessageFormatter } from "./message-formatter.ts";
 
 const DEFAULT_FORMATTER = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
 const PACKAGE = "org.apache.kafka.tools.consumer.";
-const NOTHING = new Uint8Array(0);
+const EMPTY_BYTES = new Uint8Array(0);
 
 const formatters: Readonly<Record<string, (properties: Properties) => MessageFormatter>> = {
   DefaultMessageFormatter: defaultFormatter,
   // Kafka's version also logs each record, but at a level that its tools do not print.
   LoggingMessageFormatter: defaultFormatter,
-  NoOpMessageFormatter: () => () => NOTHING,
+  NoOpMessageFormatter: () => () => EMPTY_BYTES,
   OffsetsMessageFormatter: () => coordinatorFormatter("offsets"),
   GroupMetadataMessageFormatter: () => coordinatorFormatter("groups"),
   TransactionLogMessageFormatter: () => coordinatorFormatter("transactions"),
@@ -53,7 +53,7 @@ async function formatterProperties(
 /** Returns a formatter by its Java class name. As in Kafka, an unknown name is a usage error. */
 function formatterOf(className: string, properties: Properties): MessageFormatter {
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : "";
-  const known = Object.hasOwn(formatters, name) ? formatters[name] : undefined;
-  if (known === undefined) throw withUsage(className);
-  return known(properties);
+  const createFormatter = Object.hasOwn(formatters, name) ? formatters[name] : undefined;
+  if (createFormatter === undefined) throw usageError(className);
+  return createFormatter(properties);
 }

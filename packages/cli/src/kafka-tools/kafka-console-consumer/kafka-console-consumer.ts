@@ -1,14 +1,14 @@
 import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
+import { signalExitCode, reportFailures, runTool } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { checkFlags, consumerProperties, settingsOfConsumer, startOffset } from "./check-flags.ts";
-import { Consumption } from "./consumption.ts";
+import { ConsumeLoop } from "./consume-loop.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 import { selectedFormatter } from "./formatters.ts";
 
 /** Java syntax that JavaScript interprets differently or does not support. */
-const ONLY_IN_JAVA = /\\[AGHNQRXZhpz]|[*+?}]\+|\(\?(?:[a-z]+|>)|&&/i;
+const JAVA_ONLY_SYNTAX = /\\[AGHNQRXZhpz]|[*+?}]\+|\(\?(?:[a-z]+|>)|&&/i;
 
 /** Printed for every group that uses the classic protocol. */
 const CONSUMER_PROTOCOL_NOTE =
@@ -29,7 +29,9 @@ export function kafkaConsoleConsumer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
+  return runTool(tool, { args, io }, (options) =>
+    reportFailures(io, () => run(options, services, io)),
+  );
 }
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
@@ -47,7 +49,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   if (isClassic && !options.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
 
   try {
-    const consumption = new Consumption({
+    const loop = new ConsumeLoop({
       consumer: await consumerOf(cluster, { options, settings: settings.consumer, offset }),
       formatter,
       maxMessages,
@@ -56,15 +58,15 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
       services,
       io,
     });
-    await consumption.run();
+    await loop.run();
   } finally {
     cluster.close();
     if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
-  return exitCodeOfStop(services);
+  return signalExitCode(services);
 }
 
-interface Call {
+interface ConsumerContext {
   readonly options: ToolOptions;
   readonly settings: KafkaOptions["consumer"];
   readonly offset: ReturnType<typeof startOffset>;
@@ -73,7 +75,7 @@ interface Call {
 /** Creates a group member, or a standalone consumer for --partition. */
 async function consumerOf(
   cluster: Cluster,
-  { options, settings, offset }: Call,
+  { options, settings, offset }: ConsumerContext,
 ): Promise<Consumer> {
   const topic = options.text("topic");
   const partition = options.integer("partition");
@@ -91,10 +93,10 @@ async function consumerOf(
 /** Compiles a Java pattern that must match a whole name. Throws for Java-only syntax. */
 function includePattern(text: string): RegExp {
   const [, flags = "", rest = text] = /^\(\?(i)\)(.*)$/.exec(text) ?? [];
-  const foreign = ONLY_IN_JAVA.exec(rest)?.[0];
-  if (foreign !== undefined) {
+  const javaSyntax = JAVA_ONLY_SYNTAX.exec(rest)?.[0];
+  if (javaSyntax !== undefined) {
     throw new Error(
-      `--include: found '${foreign}' in '${text}', which is Java syntax that Naru does not support.`,
+      `--include: found '${javaSyntax}' in '${text}', which is Java syntax that Naru does not support.`,
     );
   }
   try {

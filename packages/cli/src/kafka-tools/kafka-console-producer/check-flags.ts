@@ -4,14 +4,14 @@ import {
   propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import type { FlagName, ToolOptions } from "./flags.ts";
 
 const LINE_READER = "org.apache.kafka.tools.LineMessageReader";
 
 /** Deprecated flags and their replacements, in the order in which Kafka's tool checks them. */
-const pairs = [
+const deprecatedFlags = [
   ["producer.config", "command-config"],
   ["producer-property", "command-property"],
   ["property", "reader-property"],
@@ -19,13 +19,13 @@ const pairs = [
 
 /** Throws Kafka's message for conflicting flags, and warns about deprecated flags. */
 export function checkFlags(options: ToolOptions, io: Pick<Io, "out">): void {
-  if (!options.has("topic")) throw withUsage('Missing required argument "[topic]"');
+  if (!options.has("topic")) throw usageError('Missing required argument "[topic]"');
 
-  for (const [older, newer] of pairs) {
+  for (const [older, newer] of deprecatedFlags) {
     if (!options.has(older) || !options.has(newer)) continue;
-    throw withUsage(`Options --${newer} and --${older} cannot be specified together.`);
+    throw usageError(`Options --${newer} and --${older} cannot be specified together.`);
   }
-  for (const [older, newer] of [pairs[1], pairs[0], pairs[2]]) {
+  for (const [older, newer] of [deprecatedFlags[1], deprecatedFlags[0], deprecatedFlags[2]]) {
     if (options.has(older)) io.out(warning(older, "in a future version", newer));
   }
   if (options.has("max-partition-memory-bytes")) {
@@ -46,9 +46,9 @@ function warning(older: FlagName, timing: string, newer: FlagName): string {
 }
 
 function checkServer(servers: string | undefined): void {
-  if (servers === undefined) throw withUsage("Error while validating the bootstrap address\n");
+  if (servers === undefined) throw usageError("Error while validating the bootstrap address\n");
   const isValid = servers.split(",").every((server) => /^.+:\d+$/.test(server.trim()));
-  if (!isValid) throw withUsage("Please provide valid host:port like host1:9091,host2:9092\n");
+  if (!isValid) throw usageError("Please provide valid host:port like host1:9091,host2:9092\n");
 }
 
 /** Returns the properties from a file and a flag, under either of the flag's names. */
@@ -63,9 +63,9 @@ export async function propertiesOf(
 ): Promise<Properties> {
   const file = names.files.find((name) => options.has(name));
   const args = names.inline.flatMap((name) => options.all(name));
-  const inFile = await fileProperties(
+  const configProperties = await fileProperties(
     file === undefined ? names.defaultFile : options.text(file),
     services,
   );
-  return new Map([...inFile, ...propertiesFromArgs(args)]);
+  return new Map([...configProperties, ...propertiesFromArgs(args)]);
 }

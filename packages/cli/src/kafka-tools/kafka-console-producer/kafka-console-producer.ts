@@ -1,11 +1,11 @@
 import { Producer, type KafkaOptions, type ProducerRecord } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { clientSettings } from "../framework/client-properties.ts";
-import { clientConfigFile, exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
+import { clientConfigFile, signalExitCode, reportFailures, runTool } from "../framework/tool.ts";
 import { untilStopped } from "../../produce/until-stopped.ts";
 import type { Services } from "../../services.ts";
 import { checkFlags, propertiesOf } from "./check-flags.ts";
-import { Delivery } from "./delivery.ts";
+import { RecordSender } from "./record-sender.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 import { lineReader } from "./line-reader.ts";
 import { mergedProperties } from "./merged-properties.ts";
@@ -23,7 +23,9 @@ export function kafkaConsoleProducer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
+  return runTool(tool, { args, io }, (options) =>
+    reportFailures(io, () => run(options, services, io)),
+  );
 }
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
@@ -36,8 +38,8 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const toRecord = lineReader(options.text("topic") ?? "", readerProperties);
   const settings = await producerSettings(options, services, io);
   const records = recordsOf(toRecord, services, io);
-  await deliver(records, { options, settings, services, io });
-  return exitCodeOfStop(services);
+  await sendRecords(records, { options, settings, services, io });
+  return signalExitCode(services);
 }
 
 async function producerSettings(
@@ -64,27 +66,27 @@ async function producerSettings(
   return settings;
 }
 
-interface Task {
+interface ToolContext {
   readonly options: ToolOptions;
   readonly settings: KafkaOptions;
   readonly services: Services;
   readonly io: Io;
 }
 
-async function deliver(
+async function sendRecords(
   records: AsyncIterable<ProducerRecord>,
-  { options, settings, services, io }: Task,
+  { options, settings, services, io }: ToolContext,
 ): Promise<void> {
   const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
 
   try {
     const producer = new Producer(cluster, settings.producer ?? {});
-    const delivery = new Delivery(producer, settings.producer?.bufferMemory ?? Infinity, io);
+    const sender = new RecordSender(producer, settings.producer?.bufferMemory ?? Infinity, io);
 
     try {
       for await (const record of records) {
-        await (options.has("sync") ? delivery.sendAndWait(record) : delivery.send(record));
+        await (options.has("sync") ? sender.sendAndWait(record) : sender.send(record));
       }
     } finally {
       // Closing flushes the records that preceded an invalid line.

@@ -25,16 +25,16 @@ export function lineReader(topic: string, properties: Properties): LineReader {
     text === undefined || text === nullMarker ? null : text;
 
   return (line, lineNumber) => {
-    const before = (start: number, separator: string, name: string): string | undefined => {
+    const readUntil = (start: number, separator: string, name: string): string | undefined => {
       const end = line.indexOf(separator, start);
       if (end >= 0) return line.slice(start, end);
       if (format.ignoresErrors) return undefined;
       throw new Error(`No ${name} found on line number ${lineNumber}: '${line}'`);
     };
 
-    const headers = hasHeaders ? before(0, headersDelimiter, "headers delimiter") : undefined;
+    const headers = hasHeaders ? readUntil(0, headersDelimiter, "headers delimiter") : undefined;
     const keyStart = headers === undefined ? 0 : headers.length + headersDelimiter.length;
-    const key = hasKey ? before(keyStart, keySeparator, "key separator") : undefined;
+    const key = hasKey ? readUntil(keyStart, keySeparator, "key separator") : undefined;
     const valueStart = key === undefined ? keyStart : keyStart + key.length + keySeparator.length;
     const text = orNull(headers);
 

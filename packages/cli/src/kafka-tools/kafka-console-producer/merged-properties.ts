@@ -2,7 +2,7 @@ import type { Properties } from "../framework/client-properties.ts";
 import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** A flag, its property, and its default. A null default leaves the choice to the client. */
-const merged: readonly (readonly [FlagName, string, string | null])[] = [
+const flagProperties: readonly (readonly [FlagName, string, string | null])[] = [
   ["timeout", "linger.ms", "1000"],
   ["request-required-acks", "acks", "-1"],
   ["request-timeout-ms", "request.timeout.ms", "1500"],
@@ -22,7 +22,7 @@ export function mergedProperties(options: ToolOptions, properties: Properties): 
   // As in Kafka's tool, --compression-codec or its default always overrides the property.
   all.set("compression.type", codec(options));
   if (!all.has("client.id")) all.set("client.id", "console-producer");
-  for (const [flag, key, fallback] of merged) {
+  for (const [flag, key, fallback] of flagProperties) {
     const value = options.has(flag) ? numberOrKeyword(options, flag) : undefined;
     if (value !== undefined) all.set(key, value);
     else if (fallback !== null && !all.has(key)) all.set(key, fallback);

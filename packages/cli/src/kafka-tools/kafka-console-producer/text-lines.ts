@@ -13,9 +13,9 @@ export async function* textLines(
   let isAfterReturn = false;
 
   const linesOf = (text: string): string[] => {
-    const fresh = isAfterReturn && text.startsWith("\n") ? text.slice(1) : text;
+    const newText = isAfterReturn && text.startsWith("\n") ? text.slice(1) : text;
     if (text !== "") isAfterReturn = text.endsWith("\r");
-    const lines = (rest + fresh).split(/\r\n|\r|\n/);
+    const lines = (rest + newText).split(/\r\n|\r|\n/);
     rest = lines.pop() ?? "";
     return lines;
   };

@@ -4,7 +4,7 @@ import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { clientSettings } from "../framework/client-properties.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
-import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { signalExitCode, reportFailures, runTool, usageError } from "../framework/tool.ts";
 import { consumerProperties } from "../kafka-console-consumer/check-flags.ts";
 import type { FlagName } from "../kafka-console-consumer/flags.ts";
 import { selectedFormatter } from "../kafka-console-consumer/formatters.ts";
@@ -23,19 +23,21 @@ export function kafkaConsoleShareConsumer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
+  return runTool(tool, { args, io }, (options) =>
+    reportFailures(io, () => run(options, services, io)),
+  );
 }
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   const [topic, server] = [options.text("topic"), options.text("bootstrap-server")];
-  if (topic === undefined) throw withUsage("--topic is a required argument");
-  if (server === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
+  if (topic === undefined) throw usageError("--topic is a required argument");
+  if (server === undefined) throw usageError('Missing required argument "[bootstrap-server]"');
 
   const properties = new Map([
     ["client.id", NAME],
     ...(await consumerProperties(options, services, io)),
   ]);
-  const printing = await printOptions(options, services, io);
+  const outputOptions = await printOptions(options, services, io);
   const acquireMode = properties.get("share.acquire.mode");
   properties.delete("share.acquire.mode");
   const settings = clientSettings(properties, "consumer", io);
@@ -50,12 +52,12 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
       shareAcknowledgementMode: "explicit",
       shareAcquireMode: acquireMode as ShareConsumerOptions["shareAcquireMode"],
     });
-    await printRecords(consumer, printing, io);
+    await printRecords(consumer, outputOptions, io);
   } finally {
     await kafka.close();
     if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
-  return exitCodeOfStop(services);
+  return signalExitCode(services);
 }
 
 async function printOptions(
@@ -64,7 +66,7 @@ async function printOptions(
   io: Io,
 ): Promise<PrintOptions> {
   const types = (["reject", "release"] as const).filter((type) => options.has(type));
-  if (types.length > 1) throw withUsage("At most one of --reject and --release may be specified.");
+  if (types.length > 1) throw usageError("At most one of --reject and --release may be specified.");
   const maxMessages = options.integer("max-messages") ?? -1;
   const timeoutMs = options.integer("timeout-ms") ?? -1;
   return {

@@ -1,6 +1,6 @@
 import type { ShareConsumer, ShareRecord } from "@naru/client";
 import type { Io } from "../../io.ts";
-import { bareFailure } from "../framework/tool.ts";
+import { toolErrorText } from "../framework/tool.ts";
 import type { MessageFormatter } from "../kafka-console-consumer/message-formatter.ts";
 
 /** How records are printed and acknowledged, and when to stop. */
@@ -30,7 +30,7 @@ export async function printRecords(
         await io.write(options.formatter(record));
       } catch (error) {
         if (!options.rejectsOnError) throw error;
-        io.err(`Error processing message, rejecting this message: ${bareFailure(error)}`);
+        io.err(`Error processing message, rejecting this message: ${toolErrorText(error)}`);
         acknowledgement = "reject";
       }
 
@@ -53,15 +53,15 @@ async function* receive(
 ): AsyncGenerator<ShareRecord> {
   const limits = timeoutMs === undefined ? { signal } : { signal, timeoutMs };
   try {
-    for (let left = maxMessages; left > 0;) {
-      const records = await consumer.poll({ ...limits, maxRecords: left });
+    for (let remainingCount = maxMessages; remainingCount > 0;) {
+      const records = await consumer.poll({ ...limits, maxRecords: remainingCount });
       if (records.length === 0 && timeoutMs !== undefined)
         throw new Error("org.apache.kafka.common.errors.TimeoutException");
-      left -= records.length;
+      remainingCount -= records.length;
       yield* records;
     }
   } catch (error) {
     if (signal.aborted) return;
-    io.err(`Error processing message, terminating consumer process: ${bareFailure(error)}`);
+    io.err(`Error processing message, terminating consumer process: ${toolErrorText(error)}`);
   }
 }

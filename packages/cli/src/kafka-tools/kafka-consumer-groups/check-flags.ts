@@ -1,7 +1,7 @@
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
-import { withUsage } from "../framework/tool.ts";
-import { flags, selectors, type FlagName, type ToolOptions } from "./flags.ts";
+import { usageError } from "../framework/tool.ts";
+import { flags, resetTargetFlags, type FlagName, type ToolOptions } from "./flags.ts";
 import type { Flag } from "../framework/flag.ts";
 
 const actions = [
@@ -21,9 +21,9 @@ const EXECUTE_IS_MISSING =
 
 /** Returns the requested action. Throws Kafka's message for conflicting flags. */
 export function checkFlags(options: ToolOptions, io: Pick<Io, "err">): Action {
-  checkAvailable(options);
+  checkFlagDependencies(options);
   if (!options.has("bootstrap-server") && !options.has("validate-regex")) {
-    throw withUsage('Missing required argument "[bootstrap-server]"');
+    throw usageError('Missing required argument "[bootstrap-server]"');
   }
 
   const selected = actions.filter((action) => options.has(action));
@@ -31,20 +31,20 @@ export function checkFlags(options: ToolOptions, io: Pick<Io, "err">): Action {
   if (options.has("describe")) checkDescribe(options, hasGroups);
   if (options.has("delete")) checkDelete(options, hasGroups);
   if (options.has("delete-offsets") && !(options.has("group") && options.has("topic"))) {
-    throw withUsage("Option [delete-offsets] takes the following options: [group], [topic]");
+    throw usageError("Option [delete-offsets] takes the following options: [group], [topic]");
   }
   if (options.has("reset-offsets")) checkReset(options, { hasGroups }, io);
-  checkClashes(options);
+  checkConflicts(options);
 
   const [action] = selected;
   if (action !== undefined && selected.length === 1) return action;
-  throw withUsage(
+  throw usageError(
     "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets, --validate-regex",
   );
 }
 
 /** Rejects a flag that needs another flag. */
-export function checkAvailable(options: ToolOptions): void {
+export function checkFlagDependencies(options: ToolOptions): void {
   for (const [name, { onlyWith }] of Object.entries<Flag>(flags)) {
     const isAvailable = onlyWith?.some((other) => options.has(other as FlagName)) ?? true;
     if (isAvailable || !options.has(name as FlagName)) continue;
@@ -54,9 +54,9 @@ export function checkAvailable(options: ToolOptions): void {
 }
 
 function checkDelete(options: ToolOptions, hasGroups: boolean): void {
-  if (!hasGroups) throw oneOf("delete", "[group], [all-groups]");
+  if (!hasGroups) throw missingOptionError("delete", "[group], [all-groups]");
   if (options.has("topic")) {
-    throw withUsage(
+    throw usageError(
       "The consumer does not support topic-specific offset deletion from a consumer group.",
     );
   }
@@ -64,15 +64,15 @@ function checkDelete(options: ToolOptions, hasGroups: boolean): void {
 
 /** Checks the flags of --describe. */
 export function checkDescribe(options: ToolOptions, hasGroups: boolean): void {
-  if (!hasGroups) throw oneOf("describe", "[group], [all-groups]");
+  if (!hasGroups) throw missingOptionError("describe", "[group], [all-groups]");
   const views = (["members", "offsets", "state"] as const).filter((view) => options.has(view));
   if (views.length > 1) {
-    throw withUsage(
+    throw usageError(
       "Option [describe] takes at most one of these options: [members], [offsets], [state]",
     );
   }
   if (options.text("state") !== undefined) {
-    throw withUsage("Option [describe] does not take a value for [state]");
+    throw usageError("Option [describe] does not take a value for [state]");
   }
 }
 
@@ -82,15 +82,15 @@ function checkReset(
   io: Pick<Io, "err">,
 ): void {
   if (options.has("dry-run") && options.has("execute")) {
-    throw withUsage("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
+    throw usageError("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
   }
   if (!options.has("dry-run") && !options.has("execute")) io.err(EXECUTE_IS_MISSING);
-  if (!hasGroups) throw oneOf("reset-offsets", "[all-groups], [group]");
-  const [first, second] = CLASH_ORDER.filter((selector) => options.has(selector));
+  if (!hasGroups) throw missingOptionError("reset-offsets", "[all-groups], [group]");
+  const [first, second] = CONFLICT_ORDER.filter((selector) => options.has(selector));
   if (first !== undefined && second !== undefined) throw conflictError(first, second);
 }
 
-const CLASH_ORDER: readonly (typeof selectors)[number][] = [
+const CONFLICT_ORDER: readonly (typeof resetTargetFlags)[number][] = [
   "to-offset",
   "to-datetime",
   "by-duration",
@@ -102,7 +102,7 @@ const CLASH_ORDER: readonly (typeof selectors)[number][] = [
 ];
 
 /** Rejects group and topic flags for actions that apply to all groups or topics, or to none. */
-export function checkClashes(options: ToolOptions): void {
+export function checkConflicts(options: ToolOptions): void {
   if (options.has("group")) {
     for (const other of ["all-groups", "list"] as const) {
       if (options.has(other)) throw conflictError("group", other);
@@ -115,11 +115,11 @@ export function checkClashes(options: ToolOptions): void {
 }
 
 /** Returns the error for an action that lacks one of its flags. */
-export function oneOf(action: Action, options: string): UsageError {
-  return withUsage(`Option [${action}] takes one of these options: ${options}`);
+export function missingOptionError(action: Action, options: string): UsageError {
+  return usageError(`Option [${action}] takes one of these options: ${options}`);
 }
 
 /** Returns the error for two flags that exclude each other. */
 export function conflictError(name: FlagName, other: FlagName): UsageError {
-  return withUsage(`Option "[${name}]" can't be used with option "[${other}]"`);
+  return usageError(`Option "[${name}]" can't be used with option "[${other}]"`);
 }

@@ -6,10 +6,10 @@ import {
 } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
+import { formatColumns } from "../framework/columns.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
 import type { ToolOptions } from "./flags.ts";
-import { topicArgument } from "./topic-argument.ts";
+import { parseTopicArgument } from "./topic-argument.ts";
 
 /** Runs --delete-offsets, and prints the outcome for each partition. */
 export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
@@ -44,7 +44,8 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
 
   io.out("");
   const table = [["TOPIC", "PARTITION", "STATUS"], ...rows];
-  for (const row of table) for (const line of columns([row], [topicWidth, 10, 15])) io.out(line);
+  for (const row of table)
+    for (const line of formatColumns([row], [topicWidth, 10, 15])) io.out(line);
 }
 
 interface ResolvedPartitions {
@@ -59,7 +60,7 @@ async function resolvePartitions(
 ): Promise<ResolvedPartitions> {
   const partitions: TopicPartition[] = [];
   const unknown: PartitionOutcome[] = [];
-  for (const { topic, partitions: requested } of args.map(topicArgument)) {
+  for (const { topic, partitions: requested } of args.map(parseTopicArgument)) {
     const [view] = requested === null ? await admin.describeTopics([topic]) : [];
     if (view !== undefined && view.error !== "NONE") {
       unknown.push({ topic, partition: -1, error: view.error });

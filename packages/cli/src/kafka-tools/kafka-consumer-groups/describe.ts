@@ -1,7 +1,7 @@
 import type { ToolAdmin, GroupDescription, GroupMember } from "@naru/client/tools";
 import { lagRows, partitionCount, type LagRow } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
+import { formatColumns } from "../framework/columns.ts";
 import type { ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
@@ -35,10 +35,10 @@ function print({ groupId, state }: GroupDescription, lines: readonly string[], i
 function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
   if (rows.length === 0) return [];
 
-  const epoch = (cell: string): string[] => (isVerbose ? [cell] : []);
+  const epochCell = (cell: string): string[] => (isVerbose ? [cell] : []);
   const titles = [
     ["GROUP", "TOPIC", "PARTITION"],
-    epoch("LEADER-EPOCH"),
+    epochCell("LEADER-EPOCH"),
     ["CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"],
   ].flat();
 
@@ -46,7 +46,7 @@ function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
     row.group,
     row.topic,
     String(row.partition),
-    ...epoch(row.leaderEpoch < 0 ? "-" : String(row.leaderEpoch)),
+    ...epochCell(row.leaderEpoch < 0 ? "-" : String(row.leaderEpoch)),
     orDash(row.offset),
     orDash(row.endOffset),
     orDash(row.lag),
@@ -56,29 +56,29 @@ function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
   ]);
 
   const widths = [15, 15, 10, ...(isVerbose ? [15] : []), 15, 15, 15, 15, 15, undefined];
-  return columns([titles, ...cells], widths);
+  return formatColumns([titles, ...cells], widths);
 }
 
 function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
   const { groupId, members } = group;
   // A consumer group that still has classic members gets an UPGRADED column.
-  const isMixed = group.groupEpoch !== null && members.some(({ isClassic }) => isClassic);
+  const hasClassicMembers = group.groupEpoch !== null && members.some(({ isClassic }) => isClassic);
   const hasStatic = members.some(({ groupInstanceId }) => groupInstanceId !== null);
-  const instance = (cell: string): string[] => (hasStatic ? [cell] : []);
+  const instanceCell = (cell: string): string[] => (hasStatic ? [cell] : []);
   const verboseCells = (...cells: string[]): string[] => (isVerbose ? cells : [""]);
 
   const titles = [
     ["GROUP", "CONSUMER-ID"],
-    instance("GROUP-INSTANCE-ID"),
+    instanceCell("GROUP-INSTANCE-ID"),
     ["HOST", "CLIENT-ID", "#PARTITIONS"],
     verboseCells("CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"),
-    isVerbose && isMixed ? ["UPGRADED"] : [],
+    isVerbose && hasClassicMembers ? ["UPGRADED"] : [],
   ].flat();
 
   const cells = members.map((member) => [
     groupId,
     member.memberId,
-    ...instance(member.groupInstanceId ?? "-"),
+    ...instanceCell(member.groupInstanceId ?? "-"),
     member.host,
     member.clientId,
     String(partitionCount(member)),
@@ -88,12 +88,12 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
       orDash(group.assignmentEpoch),
       assignmentText(member.targetAssignment ?? []),
     ),
-    ...(isVerbose && isMixed ? [String(!member.isClassic)] : []),
+    ...(isVerbose && hasClassicMembers ? [String(!member.isClassic)] : []),
   ]);
 
   const widths = [15, 15, ...(hasStatic ? [17] : []), 15, 15, 15];
-  const verboseWidths = isMixed ? [15, 20, 15, 20, undefined] : [15, 20, 15, 20];
-  return columns([titles, ...cells], [...widths, ...(isVerbose ? verboseWidths : [0])]);
+  const verboseWidths = hasClassicMembers ? [15, 20, 15, 20, undefined] : [15, 20, 15, 20];
+  return formatColumns([titles, ...cells], [...widths, ...(isVerbose ? verboseWidths : [0])]);
 }
 
 /** Formats an assignment as `orders:0,1;payments:2`. */
@@ -121,7 +121,10 @@ function stateLines(group: GroupDescription, isVerbose: boolean): string[] {
     ...verboseCells(orDash(group.groupEpoch), orDash(group.assignmentEpoch)),
     String(members.length),
   ];
-  return columns([titles, cells], [15, 25, 20, 20, ...(isVerbose ? [15, 25] : []), undefined]);
+  return formatColumns(
+    [titles, cells],
+    [15, 25, 20, 20, ...(isVerbose ? [15, 25] : []), undefined],
+  );
 }
 
 function orDash(number: number | null): string {

@@ -3,7 +3,7 @@ import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 /** The flags that select a reset target, in the order in which Kafka lists them. */
-export const selectors = [
+export const resetTargetFlags = [
   "to-datetime",
   "from-file",
   "shift-by",

@@ -3,7 +3,7 @@ import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
-import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { checkFlags, type Action } from "./check-flags.ts";
 import { deleteGroups } from "./delete.ts";
@@ -35,38 +35,38 @@ export function kafkaConsumerGroups(
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   const action = checkFlags(options, io);
   if (action === "validate-regex") {
-    io.out(await validity(options.text("validate-regex") ?? ""));
+    io.out(await validateRegex(options.text("validate-regex") ?? ""));
     return 0;
   }
-  const settings = await settingsOf(options.text("command-config"), { services, io });
+  const settings = await readClientSettings(options.text("command-config"), { services, io });
   try {
-    await act(action, { options, services, io, settings });
+    await runAction(action, { options, services, io, settings });
   } catch (error) {
     if (error instanceof UsageError) throw error;
     io.out("");
-    io.out(`Error: Executing consumer group command failed due to ${reason(error)}`);
+    io.out(`Error: Executing consumer group command failed due to ${formatError(error)}`);
   }
   return 0;
 }
 
 /** Validates with the coordinator's rules, since the coordinator compiles the expression. */
-async function validity(regex: string): Promise<string> {
+async function validateRegex(regex: string): Promise<string> {
   const { compilePattern } = await import("@naru/broker");
   const compiled = compilePattern(regex);
-  const found = "problem" in compiled ? `invalid: ${compiled.problem}` : "valid";
-  return `The regular expression \`${regex}\` is ${found}.`;
+  const result = "problem" in compiled ? `invalid: ${compiled.problem}` : "valid";
+  return `The regular expression \`${regex}\` is ${result}.`;
 }
 
-interface Call {
+interface ToolContext {
   readonly options: ToolOptions;
   readonly services: Services;
   readonly io: Io;
-  readonly settings: Awaited<ReturnType<typeof settingsOf>>;
+  readonly settings: Awaited<ReturnType<typeof readClientSettings>>;
 }
 
-async function act(
+async function runAction(
   action: Exclude<Action, "validate-regex">,
-  { options, services, io, settings }: Call,
+  { options, services, io, settings }: ToolContext,
 ): Promise<void> {
   const timeoutMs = options.integer("timeout");
   const cluster = await services.connect(options.text("bootstrap-server") ?? "", {
@@ -93,7 +93,7 @@ async function act(
   }
 }
 
-function reason(error: unknown): string {
+function formatError(error: unknown): string {
   if (error instanceof ProtocolError) return javaException(error.code, error.message);
-  return bareFailure(error);
+  return toolErrorText(error);
 }

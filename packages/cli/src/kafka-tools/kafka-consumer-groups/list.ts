@@ -1,7 +1,7 @@
 import type { ToolAdmin, ListedGroup } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
-import { withUsage } from "../framework/tool.ts";
+import { formatColumns } from "../framework/columns.ts";
+import { usageError } from "../framework/tool.ts";
 import type { ToolOptions } from "./flags.ts";
 
 const STATES = [
@@ -33,12 +33,12 @@ export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Prom
   const rows = [
     cells("GROUP", "TYPE", "STATE"),
     ...groups.map(({ groupId, groupType, groupState }) =>
-      cells(groupId, capitalized(groupType), groupState),
+      cells(groupId, capitalize(groupType), groupState),
     ),
   ];
 
   const widest = Math.max(15, ...groups.map(({ groupId }) => groupId.length));
-  for (const line of columns(rows, [widest + 10, 20, 20])) io.out(line);
+  for (const line of formatColumns(rows, [widest + 10, 20, 20])) io.out(line);
 }
 
 /** Returns the consumer groups, including those that only commit offsets. */
@@ -51,7 +51,7 @@ export async function consumerGroups(
 }
 
 /** Formats a group type such as `classic` as the tools print it. */
-export function capitalized(word: string): string {
+export function capitalize(word: string): string {
   return word.slice(0, 1).toUpperCase() + word.slice(1);
 }
 
@@ -65,7 +65,7 @@ export function parseNames(
   return text.split(",").map((entry) => {
     const name = known.find((each) => each.toLowerCase() === entry.trim().toLowerCase());
     if (name !== undefined) return name;
-    throw withUsage(
+    throw usageError(
       `Invalid ${labels.list} '${text}'. Valid ${labels.all} are: ${known.join(", ")}`,
     );
   });

@@ -8,7 +8,7 @@ import { stringify } from "csv-stringify/sync";
 export type GroupPlan = readonly [groupId: string, offsets: readonly NewOffset[]];
 
 /** Kafka's tool quotes a name that is long, or contains a character that sorts before `-`. */
-const QUOTED = /^.{25,}$|[^--\u{10FFFF}]/su;
+const NEEDS_QUOTES = /^.{25,}$|[^--\u{10FFFF}]/su;
 /** A spreadsheet evaluates such a cell unless an apostrophe precedes it. */
 const FORMULA = /^'*[=+\-@\t\r]/;
 
@@ -21,7 +21,7 @@ export function formatOffsets(
     const group = hasGroups ? [FORMULA.test(groupId) ? `'${groupId}` : groupId] : [];
     return offsets.map(({ topic, partition, offset }) => [...group, topic, partition, offset]);
   });
-  return stringify(rows, { quoted_match: QUOTED });
+  return stringify(rows, { quoted_match: NEEDS_QUOTES });
 }
 
 /** Parses the offsets of each group. Throws with the file and the line of the first invalid row. */

@@ -9,28 +9,28 @@ import {
   type ResetTarget,
   type TopicPartition,
 } from "@naru/client/tools";
-import { noGroupError } from "../../group/known-errors.ts";
+import { isGroupNotFoundError } from "../../group/known-errors.ts";
 import { logTime } from "../../group/times.ts";
 import { printText, type Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
+import { formatColumns } from "../framework/columns.ts";
 import { javaException } from "../framework/java-exception.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { selectors, type ToolOptions } from "./flags.ts";
+import { resetTargetFlags, type ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 import { formatOffsets, parseOffsets, type GroupPlan } from "./offsets-csv.ts";
 import { targetOf } from "./reset-target.ts";
-import { namedPartitions } from "./topic-argument.ts";
+import { resolveTopicArguments } from "./topic-argument.ts";
 
-interface Call {
+interface ResetContext {
   readonly cluster: Cluster;
   readonly options: ToolOptions;
   readonly services: Services;
 }
 
 /** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
-export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promise<void> {
-  const { options } = call;
+export async function resetOffsets(admin: ToolAdmin, context: ResetContext, io: Io): Promise<void> {
+  const { options } = context;
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];
@@ -39,7 +39,7 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
   for (const groupId of groupIds) {
     const state = await stateOf(admin, groupId);
     if (state === "Empty") {
-      plans.push([groupId, await resetGroup(admin, { ...call, groupId }, io)]);
+      plans.push([groupId, await resetGroup(admin, { ...context, groupId }, io)]);
       continue;
     }
 
@@ -69,14 +69,14 @@ async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
     const [group] = await admin.describeGroups([groupId]);
     return group?.state ?? "Empty";
   } catch (error) {
-    if (noGroupError(error)) return "Empty";
+    if (isGroupNotFoundError(error)) return "Empty";
     throw error;
   }
 }
 
 async function resetGroup(
   admin: ToolAdmin,
-  { cluster, options, services, groupId }: Call & { readonly groupId: string },
+  { cluster, options, services, groupId }: ResetContext & { readonly groupId: string },
   io: Io,
 ): Promise<readonly NewOffset[]> {
   const partitions = await partitionsOf(admin, groupId, options);
@@ -108,7 +108,7 @@ async function planReset(cluster: Cluster, request: ResetRequest): Promise<Reset
   try {
     return await planOffsetReset(cluster, request);
   } catch (error) {
-    if (error instanceof NothingToShiftError) throw withUsage(error.message);
+    if (error instanceof NothingToShiftError) throw usageError(error.message);
     throw error;
   }
 }
@@ -119,9 +119,9 @@ async function partitionsOf(
   options: ToolOptions,
 ): Promise<readonly TopicPartition[]> {
   if (options.has("all-topics")) return admin.listGroupOffsets(groupId);
-  if (options.has("topic")) return namedPartitions(admin, options.all("topic"));
+  if (options.has("topic")) return resolveTopicArguments(admin, options.all("topic"));
   if (options.has("from-file")) return [];
-  throw withUsage("One of the reset scopes should be defined: --all-topics, --topic.");
+  throw usageError("One of the reset scopes should be defined: --all-topics, --topic.");
 }
 
 /** Returns the reset target, or undefined if --from-file has no rows for the group. */
@@ -141,8 +141,8 @@ async function resolvedTarget(
   }
   const target = targetOf(options, services.runtime.clock.nowMs());
   if (target !== undefined) return target;
-  const names = selectors.map((name) => `[${name}]`).join(", ");
-  throw withUsage(`Option '[reset-offsets]' requires one of the following scenarios: [${names}]`);
+  const names = resetTargetFlags.map((name) => `[${name}]`).join(", ");
+  throw usageError(`Option '[reset-offsets]' requires one of the following scenarios: [${names}]`);
 }
 
 /** Formats the new offsets as a table. */
@@ -156,5 +156,5 @@ export function tableLines(plans: readonly GroupPlan[]): string[] {
     ]),
   );
   const titles = ["GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"];
-  return columns([titles, ...rows], [15, 15, 10, undefined]);
+  return formatColumns([titles, ...rows], [15, 15, 10, undefined]);
 }

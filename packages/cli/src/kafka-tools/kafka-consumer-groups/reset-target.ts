@@ -1,5 +1,5 @@
 import type { ResetTarget } from "@naru/client/tools";
-import { durationMs, timeMs } from "../../group/times.ts";
+import { parseDurationMs, parseTimeMs } from "../../group/times.ts";
 import type { ToolOptions } from "./flags.ts";
 
 /** Returns the reset target that the flags select, or undefined if there is none. */
@@ -17,7 +17,9 @@ export function targetOf(options: ToolOptions, nowMs: number): ResetTarget | und
 
 /** Parses `--to-datetime`. As in Kafka's tools, a time without a zone is in UTC. */
 export function datetimeMs(datetime: string): number {
-  const ms = datetime.includes("T") ? (timeMs(`${datetime}Z`) ?? timeMs(datetime)) : undefined;
+  const ms = datetime.includes("T")
+    ? (parseTimeMs(`${datetime}Z`) ?? parseTimeMs(datetime))
+    : undefined;
   if (ms !== undefined) return ms;
   const reason = datetime.includes("T")
     ? `Unparseable date: "${datetime}"`
@@ -30,7 +32,7 @@ function timestamp(options: ToolOptions, nowMs: number): number | undefined {
   if (datetime !== undefined) return datetimeMs(datetime);
   const duration = options.text("by-duration");
   if (duration === undefined) return undefined;
-  const ms = durationMs(duration);
+  const ms = parseDurationMs(duration);
   if (ms === undefined) throw new Error("Text cannot be parsed to a Duration");
   return nowMs - ms;
 }

@@ -1,13 +1,13 @@
 import { comparePartitions, type ToolAdmin, type TopicPartition } from "@naru/client/tools";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 
 /** Resolves --topic arguments to partitions: all for `orders`, or two for `orders:0,1`. */
-export async function namedPartitions(
+export async function resolveTopicArguments(
   admin: ToolAdmin,
   args: readonly string[],
 ): Promise<TopicPartition[]> {
-  const requested = args.map(topicArgument);
+  const requested = args.map(parseTopicArgument);
   const topics = await admin.describeTopics([...new Set(requested.map(({ topic }) => topic))]);
 
   const topicPartitions = new Map<string, TopicPartition>();
@@ -34,15 +34,15 @@ export async function namedPartitions(
 }
 
 /** Parses `orders` or `orders:0,1`. */
-export function topicArgument(arg: string): { topic: string; partitions: number[] | null } {
+export function parseTopicArgument(arg: string): { topic: string; partitions: number[] | null } {
   const [topic = "", list, ...rest] = arg.split(":");
   if (list === undefined) return { topic, partitions: null };
   if (topic === "" || list === "" || rest.length > 0) {
-    throw withUsage(`Invalid topic arg '${arg}', expected topic name and partitions`);
+    throw usageError(`Invalid topic arg '${arg}', expected topic name and partitions`);
   }
   const partitions = list.split(",").map((part) => {
     if (/^\d+$/.test(part)) return Number(part);
-    throw withUsage(`Invalid partition '${part}' specified in topic arg '${arg}''`);
+    throw usageError(`Invalid partition '${part}' specified in topic arg '${arg}''`);
   });
   return { topic, partitions };
 }

@@ -8,7 +8,7 @@ import {
 } from "../framework/client-properties.ts";
 import { javaDateFormat } from "../framework/java-date-format.ts";
 import { clientOf, metricLines, requireFlags } from "../framework/perf-tool.ts";
-import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { signalExitCode, reportFailures, runTool, usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 
@@ -35,7 +35,7 @@ export function kafkaConsumerPerfTest(
     { flags, description, descriptionWithoutArguments: description },
     { args, io },
     (options) =>
-      orFailure(io, async () => {
+      reportFailures(io, async () => {
         checkFlags(options, io);
         const properties = await propertiesOf(options, services);
         await using kafka = await clientOf(properties, "consumer", services, io);
@@ -47,7 +47,7 @@ export function kafkaConsumerPerfTest(
         };
         if (options.has("print-metrics"))
           for (const line of metricLines(consumer.metrics(), names)) io.out(line);
-        return exitCodeOfStop(services);
+        return signalExitCode(services);
       }),
   );
 }
@@ -59,10 +59,10 @@ function checkFlags(options: ToolOptions, io: Io): void {
     ["messages", "num-records"],
   ] as const) {
     if (options.has(flag) !== options.has(other)) continue;
-    throw withUsage(`Exactly one of the following arguments is required: [${flag}], [${other}]`);
+    throw usageError(`Exactly one of the following arguments is required: [${flag}], [${other}]`);
   }
   if (options.has("consumer.config") && options.has("command-config")) {
-    throw withUsage(`Option "[consumer.config]" can't be used with option "[command-config]"`);
+    throw usageError(`Option "[consumer.config]" can't be used with option "[command-config]"`);
   }
   for (const [old, name] of [
     ["messages", "num-records"],

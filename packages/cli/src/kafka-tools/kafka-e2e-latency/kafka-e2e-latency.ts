@@ -3,14 +3,20 @@ import { indexes, ledPartitions } from "@naru/lab/tools";
 import { Histogram, type Random } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import { randomLetters, requireFlags } from "../framework/perf-tool.ts";
-import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import {
+  signalExitCode,
+  reportFailures,
+  runTool,
+  readClientSettings,
+  usageError,
+} from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 
 const description =
   "Measures the time from sending a record to receiving it, one record at a time.";
 /** The required flags, in the order of the deprecated positional arguments. */
-const required = [
+const requiredFlags = [
   "bootstrap-server",
   "topic",
   "num-records",
@@ -26,35 +32,35 @@ export async function kafkaE2eLatency(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const code = await orFailure(io, () =>
+  const code = await reportFailures(io, () =>
     runTool(
       { flags, description, descriptionWithoutArguments: description },
-      { args: withFlags(args, io), io },
-      (read) => measure(read, services, io),
+      { args: positionalsToFlags(args, io), io },
+      (options) => measure(options, services, io),
     ),
   );
-  return exitCodeOfStop(services) || code;
+  return signalExitCode(services) || code;
 }
 
-function withFlags(args: readonly string[], io: Io): readonly string[] {
+function positionalsToFlags(args: readonly string[], io: Io): readonly string[] {
   if (args.length === 0 || args.some((arg) => arg.startsWith("--"))) return args;
-  if (args.length !== required.length && args.length !== required.length + 1) {
+  if (args.length !== requiredFlags.length && args.length !== requiredFlags.length + 1) {
     throw new Error(
       `Invalid number of arguments. Expected 5 or 6 positional arguments, but got ${args.length}. ` +
-        `Usage: ${required.join(" ")} [optional] command-config`,
+        `Usage: ${requiredFlags.join(" ")} [optional] command-config`,
     );
   }
   io.out(
     "WARNING: Positional argument usage is deprecated and will be removed in Apache Kafka 5.0. " +
-      `Please use named arguments instead: --${required.join(", --")}`,
+      `Please use named arguments instead: --${requiredFlags.join(", --")}`,
   );
-  return args.flatMap((arg, index) => [`--${required[index] ?? "command-config"}`, arg]);
+  return args.flatMap((arg, index) => [`--${requiredFlags[index] ?? "command-config"}`, arg]);
 }
 
 function checkFlags(options: ToolOptions): void {
-  requireFlags(options, required);
+  requireFlags(options, requiredFlags);
   if (!["1", "all"].includes(options.text("producer-acks")!)) {
-    throw withUsage(
+    throw usageError(
       "Invalid value for --producer-acks. Latency testing requires synchronous acknowledgement. Please use '1' or 'all'.",
     );
   }
@@ -69,14 +75,14 @@ function checkFlags(options: ToolOptions): void {
   ] as const;
   for (const [name, min, expected] of limits) {
     if ((options.integer(name) ?? min) < min)
-      throw withUsage(`Value for --${name} must be ${expected}.`);
+      throw usageError(`Value for --${name} must be ${expected}.`);
   }
 }
 
 async function measure(options: ToolOptions, services: Services, io: Io): Promise<number> {
   checkFlags(options);
   const { clock, random } = services.runtime;
-  const settings = await settingsOf(options.text("command-config"), { services, io });
+  const settings = await readClientSettings(options.text("command-config"), { services, io });
 
   await using kafka = await services.kafka(options.text("bootstrap-server")!, settings);
   const consumer = await consumerAtEnd(kafka, options.text("topic")!, io);
@@ -88,10 +94,10 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
   const latencies = new Histogram();
   for (let index = 0; index < options.integer("num-records")!; index += 1) {
     const record = randomRecord(options, random);
-    const fromMs = clock.monotonicMs();
+    const startMs = clock.monotonicMs();
     await producer.send(record);
     const received = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS, signal: services.stop });
-    const latencyMs = clock.monotonicMs() - fromMs;
+    const latencyMs = clock.monotonicMs() - startMs;
 
     if (received.length === 0)
       throw new Error(`poll() timed out before finding a result (timeout:[${POLL_TIMEOUT_MS}ms])`);

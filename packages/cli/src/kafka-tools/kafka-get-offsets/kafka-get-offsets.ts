@@ -1,6 +1,6 @@
 import { ToolAdmin, type Cluster, type OffsetSpec } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings, usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
@@ -19,23 +19,24 @@ export function kafkaGetOffsets(
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   if (!options.has("bootstrap-server")) {
-    throw withUsage('Missing required argument "[bootstrap-server]"');
+    throw usageError('Missing required argument "[bootstrap-server]"');
   }
-  const settings = await settingsOf(options.text("command-config"), { services, io });
+  const settings = await readClientSettings(options.text("command-config"), { services, io });
 
   try {
     const spec = offsetSpec(options.text("time") ?? "latest");
-    const isWanted = partitionFilter(options);
+    const isSelected = partitionFilter(options);
 
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
-      for (const line of await lines(cluster, { options, spec, isWanted })) io.out(line);
+      for (const line of await fetchOffsetLines(cluster, { options, spec, isSelected }))
+        io.out(line);
     } finally {
       cluster.close();
     }
     return 0;
   } catch (error) {
-    io.err(`Error occurred: ${bareFailure(error)}`);
+    io.err(`Error occurred: ${toolErrorText(error)}`);
     return 1;
   }
 }
@@ -43,36 +44,36 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
 interface OffsetQuery {
   readonly options: ToolOptions;
   readonly spec: OffsetSpec;
-  readonly isWanted: PartitionFilter;
+  readonly isSelected: PartitionFilter;
 }
 
-async function lines(
+async function fetchOffsetLines(
   cluster: Cluster,
-  { options, spec, isWanted }: OffsetQuery,
+  { options, spec, isSelected }: OffsetQuery,
 ): Promise<readonly string[]> {
   const admin = new ToolAdmin(cluster);
   const topicPartitions = (await admin.listTopics())
     .filter(({ isInternal }) => !(isInternal && options.has("exclude-internal-topics")))
     .map(({ name, partitions }) => ({
       name,
-      indexes: partitions.map(({ index }) => index).filter((index) => isWanted(name, index)),
+      indexes: partitions.map(({ index }) => index).filter((index) => isSelected(name, index)),
     }))
     .filter(({ indexes }) => indexes.length > 0);
   if (topicPartitions.length === 0) {
     throw new Error("Could not match any topic-partitions with the specified filters");
   }
 
-  const found: string[] = [];
+  const offsetLines: string[] = [];
   for (const { name, indexes } of topicPartitions) {
     const offsets = await admin.listOffsets(name, spec);
     // Sort as strings, so that 10 comes before 2, as in Kafka's tool.
     for (const index of indexes.toSorted((a, b) => (String(a) < String(b) ? -1 : 1))) {
       const offset = offsets.get(index) ?? -1;
-      if (offset >= 0) found.push(`${name}:${index}:${offset}`);
+      if (offset >= 0) offsetLines.push(`${name}:${index}:${offset}`);
     }
   }
 
-  return found;
+  return offsetLines;
 }
 
 const specs: Readonly<Record<string, OffsetSpec>> = {
@@ -91,8 +92,8 @@ const specs: Readonly<Record<string, OffsetSpec>> = {
 };
 
 function offsetSpec(text: string): OffsetSpec {
-  const known = Object.hasOwn(specs, text) ? specs[text] : undefined;
-  if (known !== undefined) return known;
+  const namedSpec = Object.hasOwn(specs, text) ? specs[text] : undefined;
+  if (namedSpec !== undefined) return namedSpec;
   if (/^\d+$/.test(text)) return { timestampMs: Number(text) };
   throw new Error(
     `Malformed time argument ${text}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / ` +

@@ -14,10 +14,10 @@ export function partitionFilter(options: ToolOptions): PartitionFilter {
     const filters = rules.split(",").map(ruleFilter);
     return (topic, partition) => filters.some((filter) => filter(topic, partition));
   }
-  const isTopic = topicFilter(options.text("topic") ?? ".*");
+  const matchesTopic = topicFilter(options.text("topic") ?? ".*");
   const list = options.text("partitions");
   const partitions = list === undefined ? null : new Set(partitionIds(list));
-  return (topic, partition) => isTopic(topic) && (partitions?.has(partition) ?? true);
+  return (topic, partition) => matchesTopic(topic) && (partitions?.has(partition) ?? true);
 }
 
 const RULE = /^([^:,]*)(?::(?:(\d*)|(\d*)-(\d*)))?$/;
@@ -30,10 +30,10 @@ function ruleFilter(rule: string): PartitionFilter {
     throw new Error(`org.apache.kafka.tools.TerseException: Invalid rule specification: ${rule}`);
   }
   const [, name = "", single = "", from = "", to = ""] = match;
-  const isTopic = topicFilter(name === "" ? ".*" : name);
+  const matchesTopic = topicFilter(name === "" ? ".*" : name);
   const first = single === "" ? Number(from) : Number(single);
   const end = single === "" ? (to === "" ? Infinity : Number(to)) : first + 1;
-  return (topic, partition) => isTopic(topic) && partition >= first && partition < end;
+  return (topic, partition) => matchesTopic(topic) && partition >= first && partition < end;
 }
 
 function partitionIds(list: string): number[] {

@@ -3,7 +3,7 @@ import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 /** Mutually exclusive shortcuts that select a type of group. */
-export const kinds = ["consumer", "share", "streams"] as const;
+export const groupTypeFlags = ["consumer", "share", "streams"] as const;
 
 export const flags = {
   "bootstrap-server": {

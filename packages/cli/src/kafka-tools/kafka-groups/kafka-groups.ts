@@ -1,10 +1,10 @@
 import { PublicAdmin, type GroupListing } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { capitalized } from "../kafka-consumer-groups/list.ts";
-import { columns } from "../framework/columns.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import { capitalize } from "../kafka-consumer-groups/list.ts";
+import { formatColumns } from "../framework/columns.ts";
+import { toolErrorText, runTool, readClientSettings, usageError } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { flags, kinds, type ToolOptions } from "./flags.ts";
+import { flags, groupTypeFlags, type ToolOptions } from "./flags.ts";
 
 const tool = { flags, description: "This tool helps to list groups of all types." };
 
@@ -14,25 +14,25 @@ export function kafkaGroups(args: readonly string[], services: Services, io: Io)
 }
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
-  if (!options.has("list")) throw withUsage("Command must include exactly one action: --list.");
+  if (!options.has("list")) throw usageError("Command must include exactly one action: --list.");
   if (!options.has("bootstrap-server")) {
-    throw withUsage('Missing required argument "[bootstrap-server]"');
+    throw usageError('Missing required argument "[bootstrap-server]"');
   }
 
-  const isWanted = groupFilter(options);
-  const settings = await settingsOf(options.text("command-config"), { services, io });
+  const isSelected = groupFilter(options);
+  const settings = await readClientSettings(options.text("command-config"), { services, io });
 
   try {
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
       const groups = await new PublicAdmin(cluster).listGroups();
-      for (const line of lines(groups.filter(isWanted))) io.out(line);
+      for (const line of tableLines(groups.filter(isSelected))) io.out(line);
     } finally {
       cluster.close();
     }
     return 0;
   } catch (error) {
-    io.out(`Error while executing groups command : ${bareFailure(error)}`);
+    io.out(`Error while executing groups command : ${toolErrorText(error)}`);
     return 1;
   }
 }
@@ -41,18 +41,18 @@ const TYPES = ["classic", "consumer", "share", "streams"];
 
 /** Returns the filter from the flags. Without one, all groups match. */
 function groupFilter(options: ToolOptions): (group: GroupListing) => boolean {
-  const selected = kinds.filter((kind) => options.has(kind));
+  const selected = groupTypeFlags.filter((kind) => options.has(kind));
   const hasType = options.has("group-type") || options.has("protocol");
   for (const kind of selected) {
     const other =
       selected.find((each) => each !== kind) ?? (hasType ? filterName(options) : undefined);
     if (other !== undefined)
-      throw withUsage(`Option "[${kind}]" can't be used with option "[${other}]"`);
+      throw usageError(`Option "[${kind}]" can't be used with option "[${other}]"`);
   }
 
   const type = options.text("group-type")?.toLowerCase();
   if (type !== undefined && !TYPES.includes(type)) {
-    throw withUsage("--group-type must be a valid group type.");
+    throw usageError("--group-type must be a valid group type.");
   }
   const protocol = options.text("protocol");
   const [kind] = selected;
@@ -78,10 +78,10 @@ function filterName(options: ToolOptions): string {
 /**
  * Every column is as wide as the longest group id. Rows end with one more space than the header.
  */
-function lines(groups: readonly GroupListing[]): string[] {
+function tableLines(groups: readonly GroupListing[]): string[] {
   const widest = Math.max(20, ...groups.map(({ groupId }) => groupId.length));
   const widths = [widest, widest, widest];
-  const rows = groups.map(({ groupId, type, protocol }) => [groupId, capitalized(type), protocol]);
-  const [header = ""] = columns([["GROUP", "TYPE", "PROTOCOL"]], widths);
-  return [header, ...columns(rows, widths).map((line) => `${line} `)];
+  const rows = groups.map(({ groupId, type, protocol }) => [groupId, capitalize(type), protocol]);
+  const [header = ""] = formatColumns([["GROUP", "TYPE", "PROTOCOL"]], widths);
+  return [header, ...formatColumns(rows, widths).map((line) => `${line} `)];
 }

@@ -2,7 +2,7 @@ import { ToolAdmin, type Cluster, type ElectionType } from "@naru/client/tools";
 import type { ErrorName } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaException } from "../framework/java-exception.ts";
-import { orFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { reportFailures, runTool, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { requestedPartitions } from "./requested-partitions.ts";
 import { flags, type ToolOptions } from "./flags.ts";
@@ -19,7 +19,7 @@ export function kafkaLeaderElection(
 ): Promise<number> {
   const tool = { flags, description, descriptionWithoutArguments: description };
   return runTool(tool, { args, io }, (options) =>
-    orFailure(io, () => run(options, { services, io })),
+    reportFailures(io, () => run(options, { services, io })),
   );
 }
 
@@ -40,7 +40,7 @@ async function run(
   }
 
   const file = options.text("command-config") ?? options.text("admin.config");
-  const settings = await settingsOf(file, context);
+  const settings = await readClientSettings(file, context);
   const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
 
   try {

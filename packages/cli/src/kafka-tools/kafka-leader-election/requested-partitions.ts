@@ -10,10 +10,10 @@ export async function requestedPartitions(
   const topic = options.text("topic");
   if (topic !== undefined) return [{ topic, partition: options.integer("partition") ?? 0 }];
   const file = options.text("path-to-json-file");
-  return file === undefined ? undefined : inFile(await textOf(file, services));
+  return file === undefined ? undefined : parseElectionJson(await readElectionFile(file, services));
 }
 
-async function textOf(file: string, services: Services): Promise<string> {
+async function readElectionFile(file: string, services: Services): Promise<string> {
   try {
     return await services.readText(file);
   } catch (error) {
@@ -21,21 +21,21 @@ async function textOf(file: string, services: Services): Promise<string> {
   }
 }
 
-function inFile(text: string): TopicPartition[] {
+function parseElectionJson(text: string): TopicPartition[] {
   const data = tryParseJson(text);
   if (data === undefined) throw new Error("Replica election data is empty");
   const { partitions } = data as { readonly partitions?: unknown };
   if (!Array.isArray(partitions)) {
     throw new Error('Replica election data is missing "partitions" field');
   }
-  const found = partitions.map(partitionIn);
-  const names = found.map(({ topic, partition }) => `${topic}-${partition}`);
+  const topicPartitions = partitions.map(parsePartition);
+  const names = topicPartitions.map(({ topic, partition }) => `${topic}-${partition}`);
   const duplicates = names.filter((name, index) => names.indexOf(name) !== index);
   if (duplicates.length > 0) {
     const list = [...new Set(duplicates)].join(", ");
     throw new Error(`Replica election data contains duplicate partitions: [${list}]`);
   }
-  return found;
+  return topicPartitions;
 }
 
 function tryParseJson(text: string): unknown {
@@ -46,7 +46,7 @@ function tryParseJson(text: string): unknown {
   }
 }
 
-function partitionIn(entry: unknown): TopicPartition {
+function parsePartition(entry: unknown): TopicPartition {
   const { topic, partition } = (entry ?? {}) as Partial<TopicPartition>;
   if (typeof topic === "string" && Number.isInteger(partition)) {
     return { topic, partition: partition! };

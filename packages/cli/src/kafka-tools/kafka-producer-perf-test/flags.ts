@@ -61,29 +61,35 @@ export function readFlags(args: readonly string[]): ToolOptions {
   );
   if (missing !== undefined) throw new Error(`argument --${missing} is required`);
 
-  const among = (...names: Name[]): Name[] => names.filter((name) => options.has(name));
-  const payloads = among("record-size", "payload-file", "payload-monotonic");
+  const presentFlags = (...names: Name[]): Name[] => names.filter((name) => options.has(name));
+  const payloadFlags = presentFlags("record-size", "payload-file", "payload-monotonic");
   const number = (name: Name): number => options.integer(name, Number.MAX_SAFE_INTEGER) ?? NaN;
 
   const rules: (readonly [boolean, string])[] = [
     [
-      payloads.length === 0,
+      payloadFlags.length === 0,
       "one of the arguments --record-size --payload-file --payload-monotonic is required",
     ],
-    [payloads.length > 1, `argument --${payloads[1]}: not allowed with argument --${payloads[0]}`],
+    [
+      payloadFlags.length > 1,
+      `argument --${payloadFlags[1]}: not allowed with argument --${payloadFlags[0]}`,
+    ],
     [
       !Number(options.text("throughput")),
       `argument --throughput: found '${options.text("throughput")}', expected a rate above 0, or -1`,
     ],
-    ...among("num-records", "record-size", "transaction-duration-ms", "reporting-interval").map(
-      (name) => [number(name) <= 0, `--${name} should be greater than zero.`] as const,
-    ),
+    ...presentFlags(
+      "num-records",
+      "record-size",
+      "transaction-duration-ms",
+      "reporting-interval",
+    ).map((name) => [number(name) <= 0, `--${name} should be greater than zero.`] as const),
     [
       number("warmup-records") >= number("num-records"),
       "The value for --warmup-records must be strictly fewer than the number of records in the test, --num-records.",
     ],
     [
-      among(
+      presentFlags(
         "bootstrap-server",
         "command-property",
         "producer-props",
@@ -95,7 +101,7 @@ export function readFlags(args: readonly string[]): ToolOptions {
     ...renamedFlags.map(
       ([old, name]) =>
         [
-          among(old, name).length > 1,
+          presentFlags(old, name).length > 1,
           `--${name} and --${old} cannot be specified together.`,
         ] as const,
     ),

@@ -9,7 +9,7 @@ import {
 } from "../framework/client-properties.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { clientOf, metricLines, randomLetters } from "../framework/perf-tool.ts";
-import { bareFailure, exitCodeOfStop } from "../framework/tool.ts";
+import { toolErrorText, signalExitCode } from "../framework/tool.ts";
 import { usage } from "../framework/usage.ts";
 import type { Services } from "../../services.ts";
 import { flags, readFlags, renamedFlags, type ToolOptions } from "./flags.ts";
@@ -30,10 +30,10 @@ export async function kafkaProducerPerfTest(
   }
   try {
     await measure(readFlags(args), services, io);
-    return exitCodeOfStop(services);
+    return signalExitCode(services);
   } catch (error) {
     io.err(
-      `kafka-producer-perf-test: error: ${error instanceof UsageError ? messageOf(error) : bareFailure(error)}`,
+      `kafka-producer-perf-test: error: ${error instanceof UsageError ? messageOf(error) : toolErrorText(error)}`,
     );
     return 1;
   }

@@ -29,7 +29,7 @@ export class PerfRun {
   readonly #total: SendStats;
   readonly #errors = new Set<string>();
   #window: SendStats;
-  #steady: SendStats | undefined;
+  #steadyStats: SendStats | undefined;
   #hasReportedSteady = false;
   #sentCount = 0;
   #inFlightBytes = 0;
@@ -59,8 +59,8 @@ export class PerfRun {
     if (stop.aborted) await producer.close({ timeoutMs: 1_000 });
     await producer.flush();
     this.#io.out(this.#total.totalLine(this.#nowMs(), "records"));
-    if (this.#steady !== undefined)
-      this.#io.out(this.#steady.totalLine(this.#nowMs(), "steady state records"));
+    if (this.#steadyStats !== undefined)
+      this.#io.out(this.#steadyStats.totalLine(this.#nowMs(), "steady state records"));
   }
 
   #sendSlice(sender: Pick<Producer, "send">, bufferBytes: number): Promise<void> {
@@ -69,7 +69,7 @@ export class PerfRun {
     const dueCount =
       recordsPerSecond < 0
         ? Infinity
-        : 1 + ((nowMs - this.#total.fromMs) * recordsPerSecond) / 1_000;
+        : 1 + ((nowMs - this.#total.startMs) * recordsPerSecond) / 1_000;
     const untilCount = Math.min(recordCount, Math.floor(dueCount));
     const untilBytes = this.#inFlightBytes + SLICE_BYTES;
     while (this.#sentCount < untilCount && this.#inFlightBytes < bufferBytes) {
@@ -82,9 +82,10 @@ export class PerfRun {
 
   #send(sender: Pick<Producer, "send">, sentMs: number): void {
     const { topic, valueOf, warmUpCount } = this.#plan;
-    if (warmUpCount > 0 && this.#sentCount === warmUpCount) this.#steady = new SendStats(sentMs);
+    if (warmUpCount > 0 && this.#sentCount === warmUpCount)
+      this.#steadyStats = new SendStats(sentMs);
 
-    const steady = this.#steady;
+    const steadyStats = this.#steadyStats;
     const value = valueOf(this.#sentCount++);
     const bytes = value.length;
     this.#inFlightBytes += bytes + RECORD_OVERHEAD_BYTES;
@@ -96,9 +97,9 @@ export class PerfRun {
         const record = { latencyMs: nowMs - sentMs, bytes };
         this.#total.record(record);
         this.#window.record(record);
-        steady?.record(record);
+        steadyStats?.record(record);
 
-        if (nowMs - this.#window.fromMs >= this.#plan.reportEveryMs) this.#report(nowMs);
+        if (nowMs - this.#window.startMs >= this.#plan.reportEveryMs) this.#report(nowMs);
       },
       (error: unknown) => {
         this.#inFlightBytes -= bytes + RECORD_OVERHEAD_BYTES;
@@ -111,7 +112,10 @@ export class PerfRun {
   }
 
   #report(nowMs: number): void {
-    if (!this.#hasReportedSteady && this.#window.fromMs >= (this.#steady?.fromMs ?? Infinity)) {
+    if (
+      !this.#hasReportedSteady &&
+      this.#window.startMs >= (this.#steadyStats?.startMs ?? Infinity)
+    ) {
       this.#hasReportedSteady = true;
       this.#io.out("In steady state.");
     }

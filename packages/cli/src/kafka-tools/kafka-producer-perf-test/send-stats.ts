@@ -3,12 +3,12 @@ import { Histogram } from "@naru/runtime";
 
 /** Statistics of the records acknowledged in a period, formatted as in Kafka's tool. */
 export class SendStats {
-  readonly fromMs: number;
+  readonly startMs: number;
   readonly #latencies = new Histogram();
   #bytes = 0;
 
-  constructor(fromMs: number) {
-    this.fromMs = fromMs;
+  constructor(startMs: number) {
+    this.startMs = startMs;
   }
 
   record({ latencyMs, bytes }: Record<"latencyMs" | "bytes", number>): void {
@@ -29,7 +29,7 @@ export class SendStats {
 
   #line(nowMs: number, noun: string, digits: Record<"rate" | "latency", number>): string {
     const { count, meanMs, maxMs } = this.#latencies;
-    const seconds = Math.max(1, nowMs - this.fromMs) / 1_000;
+    const seconds = Math.max(1, nowMs - this.startMs) / 1_000;
     return [
       `${count} ${noun} sent`,
       `${(count / seconds).toFixed(digits.rate)} records/sec (${(this.#bytes / MB / seconds).toFixed(2)} MB/sec)`,

@@ -9,8 +9,8 @@ export async function partitionsOf(
   topics: readonly string[],
 ): Promise<PlacedPartition[]> {
   const partitions = await readPartitions(admin, topics);
-  const found = new Set(topicsOf(partitions));
-  const missing = topics.find((name) => !found.has(name));
+  const existingTopics = new Set(topicsOf(partitions));
+  const missing = topics.find((name) => !existingTopics.has(name));
   if (missing === undefined) return partitions;
   throw new Error(javaException("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${missing} not found.`));
 }
@@ -20,9 +20,9 @@ export async function currentPlanText(
   admin: Admin,
   partitions: readonly Assignment[],
 ): Promise<string> {
-  const holders = new Set(partitions.flatMap(({ replicas }) => replicas));
+  const replicaBrokerIds = new Set(partitions.flatMap(({ replicas }) => replicas));
   const brokers = await admin.describeLogDirs(
-    (await runningBrokers(admin)).filter((id) => holders.has(id)),
+    (await runningBrokers(admin)).filter((id) => replicaBrokerIds.has(id)),
   );
   const logDirs = brokers.flatMap(({ brokerId, logDirs: directories }) =>
     directories.flatMap(({ logDir, replicas }) =>

@@ -32,9 +32,9 @@ const RETRY_BACKOFF_MS = 100;
 const LONG_MAX = 2 ** 63;
 
 /** Runs --execute: validates the plan, sets throttles and starts the reassignments. */
-export async function execute(tool: ReassignContext): Promise<void> {
-  const { admin, options, io } = tool;
-  const plan = await readPlan(tool);
+export async function execute(context: ReassignContext): Promise<void> {
+  const { admin, options, io } = context;
+  const plan = await readPlan(context);
   const { partitions } = plan;
   checkPlan(plan);
 
@@ -48,22 +48,22 @@ export async function execute(tool: ReassignContext): Promise<void> {
   }
 
   const running = await runningBrokers(admin);
-  const unknown = partitions
+  const unknownBrokerId = partitions
     .flatMap(({ replicas }) => replicas)
     .find((id) => !running.includes(id));
-  if (unknown !== undefined) throw new Error(`Unknown broker id ${unknown}`);
+  if (unknownBrokerId !== undefined) throw new Error(`Unknown broker id ${unknownBrokerId}`);
 
-  const found = new Map(
+  const currentByName = new Map(
     (await partitionsOf(admin, topicsOf(partitions))).map((each) => [nameOf(each), each]),
   );
   const names = partitions.map(nameOf);
-  const missing = names.filter((name) => !found.has(name)).join(", ");
+  const missing = names.filter((name) => !currentByName.has(name)).join(", ");
   if (missing !== "") {
     throw new Error(
       javaException("UNKNOWN_TOPIC_OR_PARTITION", `Unable to find partition: ${missing}`),
     );
   }
-  const current = names.map((name) => found.get(name)!);
+  const current = names.map((name) => currentByName.get(name)!);
 
   printText(
     io,
@@ -72,27 +72,27 @@ export async function execute(tool: ReassignContext): Promise<void> {
   io.out("Save this to use as the --reassignment-json-file option during rollback");
 
   const copies = current.map((each, index) => copyOf(each, partitions[index]!.replicas));
-  await throttle(tool, plan, withOthers(copies, inProgress));
+  await applyThrottles(context, plan, includeInProgress(copies, inProgress));
 
   const failures = await reassign(
-    tool,
+    context,
     partitions.map((each) => ({ ...each, targetReplicas: each.replicas })),
   );
   if (failures.length > 0)
     throw new TerseError(`Error reassigning partition(s):\n${failures.join("\n")}`);
   io.out(`Successfully started partition reassignment${plural(names)} for ${names.join()}`);
-  await moveLogDirs(tool, plan.logDirs);
+  await moveLogDirs(context, plan.logDirs);
 }
 
 /** Runs --cancel: cancels the plan's active reassignments and log directory moves. */
-export async function cancel(tool: ReassignContext): Promise<void> {
-  const { admin, io } = tool;
-  const plan = await readPlan(tool);
+export async function cancel(context: ReassignContext): Promise<void> {
+  const { admin, io } = context;
+  const plan = await readPlan(context);
   const inProgress = new Set((await admin.listPartitionReassignments()).map(nameOf));
   const active = plan.partitions.filter((each) => inProgress.has(nameOf(each)));
 
   const failures = await reassign(
-    tool,
+    context,
     active.map((each) => ({ ...each, targetReplicas: null })),
   );
   if (failures.length > 0) {
@@ -115,8 +115,8 @@ export async function cancel(tool: ReassignContext): Promise<void> {
   // Kafka's tool prints this message without a line feed.
   if (reverseMoves.length === 0)
     await io.write(Buffer.from("None of the specified partition moves are active."));
-  await moveLogDirs(tool, reverseMoves);
-  await clearThrottles(tool, plan);
+  await moveLogDirs(context, reverseMoves);
+  await clearThrottles(context, plan);
 }
 
 function checkPlan({ partitions }: Plan): void {
@@ -137,14 +137,17 @@ function checkPlan({ partitions }: Plan): void {
 }
 
 /** A throttle also covers reassignments that are already in progress. */
-function withOthers(copies: readonly Copy[], inProgress: readonly PartitionReassignment[]): Copy[] {
+function includeInProgress(
+  copies: readonly Copy[],
+  inProgress: readonly PartitionReassignment[],
+): Copy[] {
   const others = inProgress.map((move) =>
     copyOf({ ...move, adding: move.addingReplicas }, move.addingReplicas),
   );
   return [...new Map([...others, ...copies].map((copy) => [nameOf(copy), copy])).values()];
 }
 
-async function throttle(
+async function applyThrottles(
   { admin, options, io }: ReassignContext,
   { logDirs }: Plan,
   copies: readonly Copy[],

@@ -1,7 +1,7 @@
 // The flags of Kafka 4.3's kafka-reassign-partitions.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 
 export const flags = {
   "bootstrap-server": { value: "String: host:port", doc: "Comma-separated brokers to connect to." },
@@ -64,38 +64,40 @@ export const flags = {
 export type ToolOptions = ParsedFlags<keyof typeof flags>;
 
 /** The modes of the tool, with the flags that each needs. */
-const required = {
+const requiredFlags = {
   generate: ["topics-to-move-json-file", "broker-list"],
   execute: ["reassignment-json-file"],
   verify: ["reassignment-json-file"],
   cancel: ["reassignment-json-file"],
   list: [],
 } as const;
-type Action = keyof typeof required;
+type Action = keyof typeof requiredFlags;
 
 /** Returns the action that the flags select. Throws Kafka's message for invalid flags. */
 export function actionOf(options: ToolOptions): Action {
-  const actions = Object.keys(required) as Action[];
+  const actions = Object.keys(requiredFlags) as Action[];
   const [action, ...rest] = actions.filter((name) => options.has(name));
   if (action === undefined || rest.length > 0) {
-    throw withUsage(
+    throw usageError(
       `Command must include exactly one action: ${actions.map((name) => `--${name}`).join(", ")}`,
     );
   }
 
   if (options.has("bootstrap-server") === options.has("bootstrap-controller")) {
-    throw withUsage(
+    throw usageError(
       options.has("bootstrap-server")
         ? "Please don't specify both --bootstrap-server and --bootstrap-controller"
         : "Please specify either --bootstrap-server or --bootstrap-controller",
     );
   }
 
-  const missing = required[action].find((name) => !options.has(name));
-  if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
+  const missing = requiredFlags[action].find((name) => !options.has(name));
+  if (missing !== undefined) throw usageError(`Missing required argument "[${missing}]"`);
 
   const table: Readonly<Record<string, Flag>> = flags;
-  const foreign = options.order.find((name) => table[name]?.onlyWith?.includes(action) === false);
-  if (foreign === undefined) return action;
-  throw withUsage(`Option "[${foreign}]" can't be used with action "[${action}]"`);
+  const invalidFlag = options.order.find(
+    (name) => table[name]?.onlyWith?.includes(action) === false,
+  );
+  if (invalidFlag === undefined) return action;
+  throw usageError(`Option "[${invalidFlag}]" can't be used with action "[${action}]"`);
 }

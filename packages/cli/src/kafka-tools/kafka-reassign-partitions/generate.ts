@@ -2,14 +2,14 @@ import { placeReplicas } from "@naru/broker/tools";
 import { groupBy } from "@naru/runtime";
 import { printText } from "../../io.ts";
 import { currentPlanText, partitionsOf } from "./current-plan.ts";
-import { duplicatesIn, entriesIn, planText, type ReassignContext } from "./plan.ts";
+import { duplicatesIn, readJsonList, planText, type ReassignContext } from "./plan.ts";
 
 /** Runs --generate: proposes an assignment with the controller's replica placement algorithm. */
-export async function generate(tool: ReassignContext): Promise<void> {
-  const { admin, services, io } = tool;
-  const brokers = await listedBrokers(tool);
-  const topics = (await entriesIn(tool, "topics-to-move-json-file", "topics")).map(({ topic }) =>
-    String(topic),
+export async function generate(context: ReassignContext): Promise<void> {
+  const { admin, services, io } = context;
+  const brokers = await listedBrokers(context);
+  const topics = (await readJsonList(context, "topics-to-move-json-file", "topics")).map(
+    ({ topic }) => String(topic),
   );
   const duplicates = duplicatesIn(topics).join(", ");
   if (duplicates !== "")
@@ -22,9 +22,9 @@ export async function generate(tool: ReassignContext): Promise<void> {
         partitions: topicPartitions.length,
         replicationFactor: topicPartitions[0]!.target.length,
       };
-      const placed = placeReplicas(placement, brokers, services.runtime.random);
-      if (typeof placed === "string") throw new Error(placed);
-      return placed.map((replicas, partition) => ({ topic, partition, replicas }));
+      const assignments = placeReplicas(placement, brokers, services.runtime.random);
+      if (typeof assignments === "string") throw new Error(assignments);
+      return assignments.map((replicas, partition) => ({ topic, partition, replicas }));
     },
   );
 

@@ -1,6 +1,6 @@
 import { PublicAdmin } from "@naru/client/tools";
 import { printText, type Io } from "../../io.ts";
-import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { cancel, execute } from "./execute.ts";
 import { actionOf, flags } from "./flags.ts";
@@ -22,7 +22,7 @@ export function kafkaReassignPartitions(
     { args, io },
     async (options) => {
       const action = actions[actionOf(options)];
-      const settings = await settingsOf(options.text("command-config"), { services, io });
+      const settings = await readClientSettings(options.text("command-config"), { services, io });
       const endpoints = options.has("bootstrap-controller") ? "controllers" : "brokers";
       const servers = options.text("bootstrap-controller") ?? options.text("bootstrap-server")!;
       const cluster = await services.connect(servers, { ...settings, endpoints });
@@ -31,7 +31,10 @@ export function kafkaReassignPartitions(
         await action({ admin: new PublicAdmin(cluster), options, services, io });
         return 0;
       } catch (error) {
-        printText(io, error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
+        printText(
+          io,
+          error instanceof TerseError ? error.message : `Error: ${toolErrorText(error)}`,
+        );
         return 1;
       } finally {
         cluster.close();

@@ -29,9 +29,9 @@ export interface Plan {
 
 const ANY_LOG_DIR = "any";
 
-export async function readPlan(tool: ReassignContext): Promise<Plan> {
-  const entries = (await entriesIn(tool, "reassignment-json-file", "partitions"))
-    .map(assignmentIn)
+export async function readPlan(context: ReassignContext): Promise<Plan> {
+  const entries = (await readJsonList(context, "reassignment-json-file", "partitions"))
+    .map(parseAssignment)
     .toSorted(comparePartitions);
   const logDirs = entries.flatMap(({ topic, partition, replicas, logDirs }) =>
     logDirs.map((logDir, index) => ({ topic, partition, brokerId: replicas[index]!, logDir })),
@@ -45,7 +45,7 @@ export async function readPlan(tool: ReassignContext): Promise<Plan> {
 }
 
 /** Reads the list under `key` in the JSON file that a flag names. */
-export async function entriesIn(
+export async function readJsonList(
   { options, services }: ReassignContext,
   flag: "reassignment-json-file" | "topics-to-move-json-file",
   key: string,
@@ -72,7 +72,7 @@ export async function entriesIn(
   return entries.map((entry: object) => ({ ...entry }));
 }
 
-function assignmentIn(
+function parseAssignment(
   entry: Record<string, unknown>,
 ): Assignment & { readonly logDirs: readonly string[] } {
   const { topic, partition, replicas } = entry;
@@ -124,7 +124,7 @@ export function topicsOf(partitions: readonly TopicPartition[]): string[] {
 /** Returns the items that occur more than once. */
 export function duplicatesIn<Item>(items: readonly Item[]): Item[] {
   return [...groupBy(items, (item) => item)]
-    .filter(([, same]) => same.length > 1)
+    .filter(([, occurrences]) => occurrences.length > 1)
     .map(([item]) => item);
 }
 

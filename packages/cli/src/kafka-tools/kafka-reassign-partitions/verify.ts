@@ -37,12 +37,12 @@ export async function list({ admin, io }: ReassignContext): Promise<void> {
 }
 
 /** Runs --verify. Throttles are kept while any reassignment in the cluster is in progress. */
-export async function verify(tool: ReassignContext): Promise<void> {
-  const { admin, io } = tool;
-  const plan = await readPlan(tool);
+export async function verify(context: ReassignContext): Promise<void> {
+  const { admin, io } = context;
+  const plan = await readPlan(context);
   const moves = await admin.listPartitionReassignments();
-  const found = await readPartitions(admin, topicsOf(plan.partitions));
-  const byName = new Map(found.map((each) => [nameOf(each), each]));
+  const current = await readPartitions(admin, topicsOf(plan.partitions));
+  const byName = new Map(current.map((each) => [nameOf(each), each]));
   io.out("Status of partition reassignment:");
   for (const planned of plan.partitions)
     io.out(partitionState(planned, byName.get(nameOf(planned))));
@@ -51,10 +51,10 @@ export async function verify(tool: ReassignContext): Promise<void> {
     io,
     replicas.map((replica, index) => replicaState(replica, plan.logDirs[index]!.logDir)).join("\n"),
   );
-  const areSettled = replicas.every(
+  const areLogDirMovesDone = replicas.every(
     (each) => each.currentReplicaLogDir !== undefined && each.futureReplicaLogDir === undefined,
   );
-  if (moves.length === 0 && areSettled) await clearThrottles(tool, plan);
+  if (moves.length === 0 && areLogDirMovesDone) await clearThrottles(context, plan);
 }
 
 /** Removes the throttles of all running brokers and of the plan's topics, unless preserved. */
@@ -76,12 +76,12 @@ export async function clearThrottles(
   await clearTopicThrottles(admin, topics);
 }
 
-function partitionState(planned: Assignment, found: PlacedPartition | undefined): string {
+function partitionState(planned: Assignment, current: PlacedPartition | undefined): string {
   const name = nameOf(planned);
-  if (found?.isMoving === true) return `Reassignment of partition ${name} is still in progress.`;
-  const [has, target] = [found?.replicas.join() ?? "", planned.replicas.join()];
-  if (has === target) return `Reassignment of partition ${name} is completed.`;
-  return `There is no active reassignment of partition ${name}, but replica set is ${has} rather than ${target}.`;
+  if (current?.isMoving === true) return `Reassignment of partition ${name} is still in progress.`;
+  const [actual, target] = [current?.replicas.join() ?? "", planned.replicas.join()];
+  if (actual === target) return `Reassignment of partition ${name} is completed.`;
+  return `There is no active reassignment of partition ${name}, but replica set is ${actual} rather than ${target}.`;
 }
 
 function replicaState(replica: ReplicaLogDirInfo, target: string): string {

@@ -1,6 +1,6 @@
 import { ItemError, type ToolAdmin, type ListedGroup } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
+import { formatColumns } from "../framework/columns.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
 import { printDeletions } from "../kafka-consumer-groups/delete.ts";
 import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
@@ -46,5 +46,5 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
       if (!error.code.includes("TOPIC")) groupFailure = ["", status];
     }
   }
-  for (const line of [...groupFailure, "", ...columns(rows, [15])]) io.out(line);
+  for (const line of [...groupFailure, "", ...formatColumns(rows, [15])]) io.out(line);
 }

@@ -1,7 +1,7 @@
 import type { ToolAdmin, ShareGroupDescription } from "@naru/client/tools";
 import { partitionCount } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
-import { columns } from "../framework/columns.ts";
+import { formatColumns } from "../framework/columns.ts";
 import { assignmentText } from "../kafka-consumer-groups/describe.ts";
 import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 import { parseNames } from "../kafka-consumer-groups/list.ts";
@@ -21,7 +21,7 @@ export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Prom
   const groups = await admin.listGroups({ types: ["share"], states });
   const rows = groups.map(({ groupId, groupState }) => [groupId, groupState]);
   const lines = options.has("state")
-    ? columns([["GROUP", "STATE"], ...rows], [15])
+    ? formatColumns([["GROUP", "STATE"], ...rows], [15])
     : groups.map(({ groupId }) => groupId);
   for (const line of lines) io.out(line);
 }
@@ -108,7 +108,7 @@ function table<Row>(
   );
   const text = (value: string | number): string => (value === -1 ? "-" : String(value));
   const cells = rows.map((row) => visibleColumns.map(([, , cell]) => text(cell(row))));
-  return columns(
+  return formatColumns(
     [visibleColumns.map(([title]) => title), ...cells],
     visibleColumns.map(([, width]) => width),
   );

@@ -3,11 +3,11 @@ import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
-import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 import { tableLines } from "../kafka-consumer-groups/reset-offsets.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
-import { namedPartitions } from "../kafka-consumer-groups/topic-argument.ts";
+import { resolveTopicArguments } from "../kafka-consumer-groups/topic-argument.ts";
 import { checkFlags } from "./check-flags.ts";
 import { deleteGroups, deleteOffsets } from "./delete.ts";
 import { describe, list } from "./describe.ts";
@@ -34,7 +34,7 @@ export function kafkaShareGroups(
       const reason =
         error instanceof ItemError
           ? javaException(error.code, error.brokerMessage ?? undefined)
-          : bareFailure(error);
+          : toolErrorText(error);
 
       io.out("");
       io.out(`Error: Executing share group command failed due to ${reason}`);
@@ -47,7 +47,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<vo
   const action = checkFlags(options);
   const timeoutMs = options.integer("timeout");
   const cluster = await services.connect(options.text("bootstrap-server")!, {
-    ...(await settingsOf(options.text("command-config"), { services, io })),
+    ...(await readClientSettings(options.text("command-config"), { services, io })),
     ...(timeoutMs !== undefined && { requestTimeoutMs: timeoutMs }),
   });
   try {
@@ -66,7 +66,7 @@ async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Pro
     throw new UsageError(`Share group '${groupId}' is not empty.`, { showsUsage: false });
 
   const partitions = options.has("topic")
-    ? await namedPartitions(admin, options.all("topic"))
+    ? await resolveTopicArguments(admin, options.all("topic"))
     : await admin.listShareGroupOffsets(groupId);
   const target = targetOf(options, cluster.runtime.clock.nowMs())!;
   const { offsets, notes } = await planOffsetReset(cluster, {

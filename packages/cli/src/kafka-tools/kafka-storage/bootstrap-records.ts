@@ -22,17 +22,17 @@ const scramKeys: readonly string[] = ["name", "password", "iterations", "salt", 
 /** Returns the feature levels for --release-version and --feature, with metadata.version first. */
 export function featuresOf(options: ToolOptions): { name: string; level: number }[] {
   const release = options.text("release-version") ?? "4.3";
-  const short = release.split(".").slice(0, 2).join(".");
-  const known = Object.entries(metadataVersions).findLast(
-    ([, name]) => name === short || name.startsWith(`${short}-`),
+  const majorMinor = release.split(".").slice(0, 2).join(".");
+  const versionEntry = Object.entries(metadataVersions).findLast(
+    ([, name]) => name === majorMinor || name.startsWith(`${majorMinor}-`),
   );
-  if (known === undefined) {
+  if (versionEntry === undefined) {
     throw new Error(
       `Unknown metadata.version '${release}'. Supported metadata.version are: ${Object.values(metadataVersions).join(", ")}`,
     );
   }
 
-  const metadataVersion = Number(known[0]);
+  const metadataVersion = Number(versionEntry[0]);
   const levels = new Map<string, number>([[METADATA_VERSION, metadataVersion]]);
   for (const { name, level, since } of featureDefaults)
     if (metadataVersion >= since) levels.set(name, level);
@@ -64,7 +64,7 @@ export async function scramUserOf(
   { crypto, random }: Runtime,
 ): Promise<ScramUpsertion> {
   const { mechanism, digest, values } = readScram(arg);
-  const [name, password, count = "4096", saltText, salted] = scramKeys.map((key) =>
+  const [name, password, count = "4096", saltText, saltedPasswordText] = scramKeys.map((key) =>
     values.get(key),
   );
   if (name === undefined) throw new Error("You must supply 'name' to add-scram");
@@ -77,7 +77,7 @@ export async function scramUserOf(
   const salt =
     saltText === undefined ? random.bytes(new Uint8Array(24)) : Buffer.from(saltText, "base64");
   const user = { name, mechanism, iterations, salt };
-  if ((password === undefined) === (salted === undefined))
+  if ((password === undefined) === (saltedPasswordText === undefined))
     throw new Error("You must supply one of 'password' or 'saltedpassword' to add-scram");
   if (password !== undefined) {
     return {
@@ -92,7 +92,7 @@ export async function scramUserOf(
 
   if (saltText === undefined)
     throw new Error("You must supply 'salt' with 'saltedpassword' to add-scram");
-  return { ...user, saltedPassword: Buffer.from(salted!, "base64") };
+  return { ...user, saltedPassword: Buffer.from(saltedPasswordText!, "base64") };
 }
 
 function readScram(arg: string): (typeof mechanisms)[number] & { values: Map<string, string> } {
@@ -103,12 +103,12 @@ function readScram(arg: string): (typeof mechanisms)[number] & { values: Map<str
   if (found === undefined) throw new Error(`The add-scram mechanism ${name} is not supported.`);
   const values = new Map<string, string>();
   for (const pair of list.split(",")) {
-    const [, key = "", quoted, bare = ""] = /^(\w+)=(?:"(.*)"|(.*))$/s.exec(pair) ?? [];
+    const [, key = "", quoted, unquoted = ""] = /^(\w+)=(?:"(.*)"|(.*))$/s.exec(pair) ?? [];
     if (!scramKeys.includes(key))
       throw new Error(
         `Expected only ${scramKeys.join(", ")} in add-scram, and no comma in a value`,
       );
-    values.set(key, quoted ?? bare);
+    values.set(key, quoted ?? unquoted);
   }
   return { ...found, values };
 }

@@ -49,10 +49,10 @@ function checkFlags(options: ToolOptions, entries: readonly ConfigEntry[]): void
     );
   }
 
-  const wrongLevel = isStatic || flag === undefined ? 1 : 0;
-  if (options.all("feature").includes(`kraft.version=${wrongLevel}`)) {
+  const invalidKraftVersion = isStatic || flag === undefined ? 1 : 0;
+  if (options.all("feature").includes(`kraft.version=${invalidKraftVersion}`)) {
     throw new Error(
-      `Cannot set kraft.version to ${wrongLevel}. It is 1 exactly when controller.quorum.voters is ` +
+      `Cannot set kraft.version to ${invalidKraftVersion}. It is 1 exactly when controller.quorum.voters is ` +
         `empty and one of the flags ${FLAGS_TEXT} is used.`,
     );
   }

@@ -10,7 +10,7 @@ import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
 import { printText, type Io } from "../../io.ts";
 import { fileProperties } from "../framework/client-properties.ts";
-import { orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { reportFailures, runTool, usageError } from "../framework/tool.ts";
 import { listOf } from "../../secure/secure-entries.ts";
 import type { Services } from "../../services.ts";
 import { featuresOf, scramUserOf } from "./bootstrap-records.ts";
@@ -32,20 +32,20 @@ interface StorageConfig {
 
 /** Apache Kafka's kafka-storage: formats or describes a log directory. */
 export function kafkaStorage(args: readonly string[], services: Services, io: Io): Promise<number> {
-  const spelled = args.map((arg) =>
+  const expandedArgs = args.map((arg) =>
     Object.hasOwn(shortFlags, arg) ? `--${shortFlags[arg]}` : arg,
   );
   return runTool(
     { flags, description, descriptionWithoutArguments: description },
-    { args: spelled, io },
+    { args: expandedArgs, io },
     (options) =>
-      orFailure(io, async () => {
+      reportFailures(io, async () => {
         const { runtime } = services;
         if (args[0] === "info") return info(await configOf(options, services), runtime, io);
         if (args[0] === "format")
           await format(options, await configOf(options, services), runtime, io);
         else if (args[0] === "random-uuid") io.out(randomUuid(runtime.random));
-        else throw withUsage(description);
+        else throw usageError(description);
         return 0;
       }),
   );
@@ -84,17 +84,22 @@ async function configOf(options: ToolOptions, services: Services): Promise<Stora
 }
 
 function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number {
-  const list = (lines: readonly string[], [singular, plural]: readonly [string, string]): void => {
+  const printList = (
+    lines: readonly string[],
+    [singular, plural]: readonly [string, string],
+  ): void => {
     if (lines.length > 0)
       printText(io, `Found ${lines.length === 1 ? singular : plural}:\n  ${lines.join("\n  ")}\n`);
   };
-  const found = directories.filter((directory) => runtime.disk.stat(directory) !== undefined);
+  const existingDirs = directories.filter(
+    (directory) => runtime.disk.stat(directory) !== undefined,
+  );
   const identities = directories.map((directory) => readIdentity(runtime, directory));
   const first = identities.find((identity) => identity !== undefined);
 
   const problems = directories.flatMap((directory, index) => {
     const identity = identities[index];
-    if (!found.includes(directory)) return `${directory} does not exist`;
+    if (!existingDirs.includes(directory)) return `${directory} does not exist`;
     if (identity === undefined) return `${directory} is not formatted.`;
     if (identity.clusterId !== first?.clusterId)
       return "Mismatched cluster IDs between storage directories.";
@@ -103,14 +108,14 @@ function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number 
       : "Mismatched node IDs between storage directories.";
   });
 
-  list(found, ["log directory", "log directories"]);
+  printList(existingDirs, ["log directory", "log directories"]);
   if (first !== undefined) {
     printText(
       io,
       `Found metadata: {cluster.id=${first.clusterId}, directory.id=${first.directoryId}, node.id=${first.nodeId}, version=1}\n`,
     );
   }
-  list(problems, ["problem", "problems"]);
+  printList(problems, ["problem", "problems"]);
   return problems.length === 0 ? 0 : 1;
 }
 
@@ -128,7 +133,9 @@ async function format(
   });
   const features = featuresOf(options);
   const users = await Promise.all(options.all("add-scram").map((arg) => scramUserOf(arg, runtime)));
-  const directories = config.directories.filter((directory) => isNew(directory, options, runtime));
+  const directories = config.directories.filter((directory) =>
+    isUnformatted(directory, options, runtime),
+  );
   if (directories.length === 0) return io.out("All of the log directories are already formatted.");
 
   io.out(bootstrapLine(features, users));
@@ -154,13 +161,13 @@ async function format(
  * Returns whether a directory is unformatted. Throws if it is formatted, unless it belongs to this
  * cluster and --ignore-formatted is set.
  */
-function isNew(directory: string, options: ToolOptions, runtime: Runtime): boolean {
-  const present = readIdentity(runtime, directory);
-  if (present === undefined) return true;
+function isUnformatted(directory: string, options: ToolOptions, runtime: Runtime): boolean {
+  const identity = readIdentity(runtime, directory);
+  if (identity === undefined) return true;
   const clusterId = requireFlag(options, "cluster-id");
-  if (present.clusterId !== clusterId) {
+  if (identity.clusterId !== clusterId) {
     throw new Error(
-      `Invalid cluster.id in: ${directory}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
+      `Invalid cluster.id in: ${directory}/meta.properties. Expected ${clusterId}, but read ${identity.clusterId}`,
     );
   }
   if (options.has("ignore-formatted")) return false;

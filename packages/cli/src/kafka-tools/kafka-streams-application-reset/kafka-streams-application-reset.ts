@@ -10,11 +10,11 @@ import type { Io } from "../../io.ts";
 import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
-import { clientConfigFile, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { clientConfigFile, reportFailures, runTool, usageError } from "../framework/tool.ts";
 import { withKafka, type Services } from "../../services.ts";
 import {
   ownersText,
-  stoppedApplication,
+  describeStoppedApplication,
   type StoppedApplication,
 } from "../../streams/stopped-application.ts";
 import { flags, targets, type ToolOptions } from "./flags.ts";
@@ -23,7 +23,7 @@ const description =
   "This tool resets a stopped application: it moves the offsets of its input topics, and " +
   "deletes its internal topics.";
 
-interface Call {
+interface ResetContext {
   readonly options: ToolOptions;
   readonly groupId: string;
   readonly admin: Admin;
@@ -43,14 +43,14 @@ export function kafkaStreamsApplicationReset(
     { args, io },
     (options) => {
       const [groupId] = options.all("application-id");
-      if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
+      if (groupId === undefined) throw usageError("Missing required option(s) [application-id]");
       const [first, second] = targets.filter((name) => options.has(name));
       if (second !== undefined)
-        throw withUsage(`Option "[${first}]" can't be used with option "[${second}]"`);
+        throw usageError(`Option "[${first}]" can't be used with option "[${second}]"`);
 
-      const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
-      return orFailure(failures, () =>
-        withKafka(services, clusterOf(options), (kafka) =>
+      const errorIo = { err: (line: string) => io.err(`ERROR: ${line}`) };
+      return reportFailures(errorIo, () =>
+        withKafka(services, connectionOptionsOf(options), (kafka) =>
           reset({
             options,
             groupId,
@@ -65,26 +65,26 @@ export function kafkaStreamsApplicationReset(
   );
 }
 
-async function reset(call: Call): Promise<number> {
-  const { options, groupId, admin, io } = call;
+async function reset(context: ResetContext): Promise<number> {
+  const { options, groupId, admin, io } = context;
   const dryRun = options.has("dry-run");
   const inputs = listOf(options, "input");
   const intermediates = listOf(options, "intermediate");
   const topicNames = [...inputs, ...intermediates];
-  const stopped = await stoppedApplication(admin, groupId, {
+  const application = await describeStoppedApplication(admin, groupId, {
     force: options.has("force"),
     inputs: topicNames,
   });
-  const { topics, ownersOf } = stopped;
+  const { topics, ownersOf } = application;
   const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
-  const chosen = listOf(options, "internal");
-  if (chosen.length === 0) rejectContested(stopped, groupId);
-  if (!dryRun) await stopped.removeMembers();
+  const specifiedTopics = listOf(options, "internal");
+  if (specifiedTopics.length === 0) rejectAmbiguousTopics(application, groupId);
+  if (!dryRun) await application.removeMembers();
 
-  const foreign = chosen.find((topic) => !internalTopics.includes(topic));
-  if (foreign !== undefined)
+  const notInternal = specifiedTopics.find((topic) => !internalTopics.includes(topic));
+  if (notInternal !== undefined)
     throw new Error(
-      `--internal-topics: ${foreign} is no internal topic of ${groupId}. --dry-run lists them.`,
+      `--internal-topics: ${notInternal} is no internal topic of ${groupId}. --dry-run lists them.`,
     );
   if (dryRun)
     io.out(
@@ -94,8 +94,9 @@ async function reset(call: Call): Promise<number> {
   if (inputs.length > 0) io.out(`Reset-offsets for input topics [${inputs.join(", ")}]`);
   if (intermediates.length > 0)
     io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
-  await moveOffsets(call, topics);
-  const [kind, toDelete] = chosen.length > 0 ? ["specified", chosen] : ["inferred", internalTopics];
+  await resetOffsets(context, topics);
+  const [kind, toDelete] =
+    specifiedTopics.length > 0 ? ["specified", specifiedTopics] : ["inferred", internalTopics];
   io.out(`Deleting ${kind} internal topics [${toDelete.join(", ")}]`);
   if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
@@ -103,52 +104,52 @@ async function reset(call: Call): Promise<number> {
 }
 
 /** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
-function rejectContested(stopped: StoppedApplication, groupId: string): void {
-  const { topics, groupIds, ownersOf } = stopped;
-  const contested = topics.filter((topic) =>
+function rejectAmbiguousTopics(application: StoppedApplication, groupId: string): void {
+  const { topics, groupIds, ownersOf } = application;
+  const ambiguousTopics = topics.filter((topic) =>
     ownersOf(topic).some((id) => id.length > groupId.length && groupIds.includes(id)),
   );
-  if (contested.length === 0) return;
+  if (ambiguousTopics.length === 0) return;
 
   throw new Error(
     "Nothing was changed, because these topic names also fit another group:\n" +
-      `${ownersText(contested, stopped)}\n` +
+      `${ownersText(ambiguousTopics, application)}\n` +
       "List all topics to delete with --internal-topics, or use 'naru streams reset'.",
   );
 }
 
-async function moveOffsets(call: Call, existing: readonly string[]): Promise<void> {
-  const { options, groupId, admin, io } = call;
-  const found = (kind: "input" | "intermediate"): string[] => {
+async function resetOffsets(context: ResetContext, existing: readonly string[]): Promise<void> {
+  const { options, groupId, admin, io } = context;
+  const existingTopicsOf = (kind: "input" | "intermediate"): string[] => {
     const missing = listOf(options, kind).filter((topic) => !existing.includes(topic));
     if (missing.length > 0) io.out(`Following ${kind} topics are not found, skipping them`);
     for (const topic of missing) io.out(`Topic: ${topic}`);
     return listOf(options, kind).filter((topic) => existing.includes(topic));
   };
 
-  const inputs = found("input");
-  const intermediates = found("intermediate");
+  const inputs = existingTopicsOf("input");
+  const intermediates = existingTopicsOf("intermediate");
   if (inputs.length + intermediates.length === 0) return;
   if (inputs.length > 0)
     io.out(`Following input topics offsets will be reset to (for consumer group ${groupId})`);
-  const offsets = await plan(call, inputs, await inputTarget(call));
+  const offsets = await plan(context, inputs, await inputTarget(context));
   for (const { topic, partition, offset } of offsets)
     io.out(`Topic: ${topic} Partition: ${partition} Offset: ${offset}`);
 
-  const ends = await plan(call, intermediates, { to: "latest" });
-  if (ends.length > 0)
+  const endOffsets = await plan(context, intermediates, { to: "latest" });
+  if (endOffsets.length > 0)
     io.out(
       `Following intermediate topics offsets will be reset to end (for consumer group ${groupId})`,
     );
-  for (const { topic } of ends) io.out(`Topic: ${topic}`);
+  for (const { topic } of endOffsets) io.out(`Topic: ${topic}`);
 
   if (!options.has("dry-run"))
-    await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...ends]);
+    await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...endOffsets]);
   io.out("Done.");
 }
 
 async function plan(
-  { groupId, admin, cluster, io }: Call,
+  { groupId, admin, cluster, io }: ResetContext,
   topics: readonly string[],
   target: ResetTarget,
 ): Promise<NewOffset[]> {
@@ -161,7 +162,7 @@ async function plan(
   return offsets.filter(({ topic }) => topics.includes(topic));
 }
 
-async function inputTarget({ options, groupId, services }: Call): Promise<ResetTarget> {
+async function inputTarget({ options, groupId, services }: ResetContext): Promise<ResetTarget> {
   const file = options.text("from-file");
   if (file === undefined)
     return (
@@ -179,7 +180,7 @@ function listOf(options: ToolOptions, kind: "input" | "intermediate" | "internal
   return options.all(`${kind}-topics`).flatMap((text) => text.split(","));
 }
 
-function clusterOf(options: ToolOptions): Parameters<typeof withKafka>[1] {
+function connectionOptionsOf(options: ToolOptions): Parameters<typeof withKafka>[1] {
   return {
     bootstrapServer: options.text("bootstrap-server"),
     commandConfig: clientConfigFile(options.text("command-config") ?? options.text("config-file")),

@@ -2,12 +2,12 @@ import type { ToolAdmin } from "@naru/client/tools";
 import { outcomeError } from "./outcome-error.ts";
 import type { TopicToolOptions } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
-import { matchingTopics, mustExist } from "./topic-filter.ts";
+import { matchingTopics, checkTopicExists } from "./topic-filter.ts";
 
 /** Runs --alter: adds partitions to every matching topic. Prints nothing on success. */
 export async function alter(admin: ToolAdmin, options: TopicToolOptions): Promise<void> {
   const topics = await matchingTopics(admin, options);
-  mustExist(topics, options);
+  checkTopicExists(topics, options);
   if (topics.length === 0) return;
   const totalCount = options.integer("partitions") ?? 0;
   const assignment = options.text("replica-assignment");

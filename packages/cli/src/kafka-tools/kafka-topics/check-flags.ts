@@ -7,10 +7,10 @@ import {
   type TopicFlag,
 } from "./flags.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
-import { withUsage } from "../framework/tool.ts";
+import { usageError } from "../framework/tool.ts";
 
 const actions: readonly Action[] = ["create", "list", "describe", "alter", "delete"];
-const reports = [
+const partitionFilterFlags = [
   "under-replicated-partitions",
   "under-min-isr-partitions",
   "at-min-isr-partitions",
@@ -25,7 +25,7 @@ export function checkFlags(options: TopicToolOptions, io: Pick<Io, "out" | "err"
   const selected = actions.filter((action) => options.has(action));
   const [action] = selected;
   if (action === undefined || selected.length > 1) {
-    throw withUsage(
+    throw usageError(
       "Command must include exactly one action: --list, --describe, --create, --alter or --delete",
     );
   }
@@ -58,12 +58,12 @@ function checkRequired(options: TopicToolOptions, action: Action): void {
   }
   const hasTopic = options.has("topic");
   if (isDescribedIfExists(options, action) && !hasTopic && !options.has("topic-id")) {
-    throw withUsage("--topic or --topic-id is required to describe a topic");
+    throw usageError("--topic or --topic-id is required to describe a topic");
   }
   if (action !== "list" && action !== "describe" && !hasTopic) throw missingFlagError("topic");
   if (action !== "alter") return;
   if (options.has("config")) {
-    throw withUsage(
+    throw usageError(
       `Option combination "[[bootstrap-server], [config]]" can't be used with option "[alter]" ` +
         `(To alter topic configurations, the kafka-configs tool can be used.)`,
     );
@@ -82,15 +82,15 @@ function checkCombinations(options: TopicToolOptions, action: Action): void {
     }
   }
   if (!options.has("topics-with-overrides")) return;
-  for (const report of reports) {
-    if (options.has(report)) throw conflictError(report, "topics-with-overrides");
+  for (const filterFlag of partitionFilterFlags) {
+    if (options.has(filterFlag)) throw conflictError(filterFlag, "topics-with-overrides");
   }
 }
 
 function missingFlagError(name: FlagName): UsageError {
-  return withUsage(`Missing required argument "[${name}]"`);
+  return usageError(`Missing required argument "[${name}]"`);
 }
 
 function conflictError(name: string, other: string): UsageError {
-  return withUsage(`Option "[${name}]" can't be used with option "[${other}]"`);
+  return usageError(`Option "[${name}]" can't be used with option "[${other}]"`);
 }

@@ -9,7 +9,7 @@ import {
 import { isUuid, ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import type { TopicToolOptions } from "./flags.ts";
-import { matchingTopics, mustExist } from "./topic-filter.ts";
+import { matchingTopics, checkTopicExists } from "./topic-filter.ts";
 
 /** The DescribeConfigs source of a default value. */
 const DEFAULT_CONFIG = 5;
@@ -73,7 +73,7 @@ function describeTopic(
     reassignments.find((each) => each.topic === topic.name && each.partition === index);
 
   const isOverviewOnly = options.has("topics-with-overrides");
-  if (!isReport(options) && (!isOverviewOnly || overrides.length > 0)) {
+  if (!hasPartitionFilter(options) && (!isOverviewOnly || overrides.length > 0)) {
     const configText = overrides.map(({ name, value }) => `${name}=${value ?? "null"}`).join(",");
     io.out(topicLine(topic, reassignmentOf(0), configText));
   }
@@ -93,7 +93,7 @@ async function describedTopics(
   const topicId = options.text("topic-id");
   if (topicId !== undefined && topicId !== ZERO_UUID) return topicOfId(cluster, topicId, options);
   const names = (await matchingTopics(admin, options)).map(({ name }) => name);
-  mustExist(names, options);
+  checkTopicExists(names, options);
   if (names.length === 0) return [];
   const partitionCountMax = options.integer("partition-size-limit-per-response");
   return admin.describeTopicPartitions(
@@ -121,7 +121,7 @@ async function topicOfId(
   return found;
 }
 
-function isReport(options: TopicToolOptions): boolean {
+function hasPartitionFilter(options: TopicToolOptions): boolean {
   return (
     options.has("under-replicated-partitions") ||
     options.has("unavailable-partitions") ||
@@ -130,10 +130,13 @@ function isReport(options: TopicToolOptions): boolean {
   );
 }
 
-function isShown(partition: DescribedTopic["partitions"][number], now: PartitionContext): boolean {
-  const { options, liveBrokers, minIsr, reassignment } = now;
+function isShown(
+  partition: DescribedTopic["partitions"][number],
+  context: PartitionContext,
+): boolean {
+  const { options, liveBrokers, minIsr, reassignment } = context;
   const { leaderId, isr } = partition;
-  if (!isReport(options)) return true;
+  if (!hasPartitionFilter(options)) return true;
   const isUnavailable = leaderId < 0 || !liveBrokers.has(leaderId);
   return (
     (options.has("under-replicated-partitions") &&
@@ -171,16 +174,16 @@ function partitionLine(
   reassignment: PartitionReassignment | undefined,
 ): string {
   const { index, leaderId, replicas, isr, eligibleLeaders, lastKnownEligibleLeaders } = partition;
-  const moving =
+  const reassignmentText =
     reassignment === undefined
       ? ""
       : `\tAdding Replicas: ${reassignment.addingReplicas.join(",")}` +
         `\tRemoving Replicas: ${reassignment.removingReplicas.join(",")}`;
-  const eligible = (ids: readonly number[] | null | undefined): string =>
+  const formatElr = (ids: readonly number[] | null | undefined): string =>
     ids === undefined ? "N/A" : (ids ?? []).join(",");
   return (
     `\tTopic: ${topic}\tPartition: ${index}\tLeader: ${leaderId < 0 ? "none" : leaderId}` +
-    `\tReplicas: ${replicas.join(",")}\tIsr: ${isr.join(",")}${moving}` +
-    `\tElr: ${eligible(eligibleLeaders)}\tLastKnownElr: ${eligible(lastKnownEligibleLeaders)}`
+    `\tReplicas: ${replicas.join(",")}\tIsr: ${isr.join(",")}${reassignmentText}` +
+    `\tElr: ${formatElr(eligibleLeaders)}\tLastKnownElr: ${formatElr(lastKnownEligibleLeaders)}`
   );
 }

@@ -1,6 +1,6 @@
 import { ToolAdmin, type Cluster } from "@naru/client/tools";
 import { printText, type Io } from "../../io.ts";
-import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { alter } from "./alter.ts";
 import { checkFlags } from "./check-flags.ts";
@@ -26,18 +26,18 @@ export function kafkaTopics(args: readonly string[], services: Services, io: Io)
 
 async function run(options: TopicToolOptions, services: Services, io: Io): Promise<number> {
   const action = checkFlags(options, io);
-  const settings = await settingsOf(options.text("command-config"), { services, io });
+  const settings = await readClientSettings(options.text("command-config"), { services, io });
   try {
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
-    await act(action, { options, cluster, io });
+    await runAction(action, { options, cluster, io });
     return 0;
   } catch (error) {
-    io.out(`Error while executing topic command : ${bareFailure(error)}`);
+    io.out(`Error while executing topic command : ${toolErrorText(error)}`);
     return 1;
   }
 }
 
-async function act(
+async function runAction(
   action: Action,
   { options, cluster, io }: { options: TopicToolOptions; cluster: Cluster; io: Io },
 ): Promise<void> {

@@ -5,8 +5,8 @@ export function replicaAssignment(text: string): number[][] {
   for (const [index, brokers] of partitions.entries()) {
     const repeated = brokers.filter((id, at) => brokers.indexOf(id) !== at);
     if (repeated.length > 0) {
-      const listed = [...new Set(repeated)].join(",");
-      throw new Error(`Partition replica lists may not contain duplicate entries: ${listed}`);
+      const duplicateIds = [...new Set(repeated)].join(",");
+      throw new Error(`Partition replica lists may not contain duplicate entries: ${duplicateIds}`);
     }
     if (brokers.length !== first.length) {
       throw new Error(

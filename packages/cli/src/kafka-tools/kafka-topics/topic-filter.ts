@@ -7,10 +7,10 @@ export async function matchingTopics(
   options: TopicToolOptions,
 ): Promise<TopicView[]> {
   const pattern = options.text("topic");
-  const isWanted = pattern === undefined ? () => true : topicFilter(pattern);
+  const isSelected = pattern === undefined ? () => true : topicFilter(pattern);
   const topics = await admin.listTopics();
   return topics.filter(({ name, isInternal }) => {
-    return isWanted(name) && !(isInternal && options.has("exclude-internal"));
+    return isSelected(name) && !(isInternal && options.has("exclude-internal"));
   });
 }
 
@@ -30,7 +30,7 @@ export function topicFilter(pattern: string): (name: string) => boolean {
 }
 
 /** Throws Kafka's error if a named topic was not found. */
-export function mustExist(found: readonly unknown[], options: TopicToolOptions): void {
+export function checkTopicExists(found: readonly unknown[], options: TopicToolOptions): void {
   const name = options.text("topic");
   if (found.length === 0 && name !== undefined && !options.has("if-exists")) {
     throw new Error(`Topic '${name}' does not exist as expected`);

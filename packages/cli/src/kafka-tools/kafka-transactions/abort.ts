@@ -2,7 +2,7 @@ import type { AbortTransactionSpec, PublicAdmin, TopicPartition } from "@naru/cl
 import type { ProtocolError } from "@naru/protocol";
 import { nameOf } from "../../name-of.ts";
 import type { ToolOptions } from "./parse.ts";
-import { Failure, orFail } from "./report.ts";
+import { ToolError, withFailureContext } from "./report.ts";
 
 /** Runs `abort`. Prints nothing on success. */
 export async function abort(admin: PublicAdmin, options: ToolOptions): Promise<void> {
@@ -18,7 +18,7 @@ export async function abort(admin: PublicAdmin, options: ToolOptions): Promise<v
   const text =
     `AbortTransactionSpec(topicPartition=${nameOf(topicPartition)}, producerId=${spec.exactProducerId ?? spec.producerId}, ` +
     `producerEpoch=${spec.producerEpoch}, coordinatorEpoch=${spec.coordinatorEpoch})`;
-  await orFail(
+  await withFailureContext(
     `Failed to abort transaction ${text}`,
     () => admin.abortTransaction(spec),
     (error) => `WriteTxnMarkers request with ${text} failed ${reasonOf(error, spec)}`,
@@ -28,18 +28,19 @@ export async function abort(admin: PublicAdmin, options: ToolOptions): Promise<v
 function specOfFlags(topicPartition: TopicPartition, options: ToolOptions): AbortTransactionSpec {
   const producerId = options.number("producer-id");
   if (producerId === undefined) {
-    throw new Failure(
+    throw new ToolError(
       "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) " +
         "or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
     );
   }
 
   const producerEpoch = options.number("producer-epoch");
-  if (producerEpoch === undefined) throw new Failure("Missing required argument --producer-epoch");
+  if (producerEpoch === undefined)
+    throw new ToolError("Missing required argument --producer-epoch");
 
   const coordinatorEpoch = options.number("coordinator-epoch");
   if (coordinatorEpoch === undefined) {
-    throw new Failure("Missing required argument --coordinator-epoch");
+    throw new ToolError("Missing required argument --coordinator-epoch");
   }
 
   return {
@@ -55,7 +56,7 @@ async function specOfPartition(
   topicPartition: TopicPartition,
   startOffset: number,
 ): Promise<AbortTransactionSpec> {
-  const found = await orFail(
+  const found = await withFailureContext(
     `Failed to validate producer state for partition ${nameOf(topicPartition)}`,
     () => admin.describeProducers([topicPartition]),
   );
@@ -64,7 +65,7 @@ async function specOfPartition(
     .flatMap(({ producers }) => producers)
     .find(({ transactionStartOffset }) => transactionStartOffset === startOffset);
   if (producer === undefined) {
-    throw new Failure(
+    throw new ToolError(
       `Could not find any open transactions starting at offset ${startOffset} on partition ${nameOf(topicPartition)}`,
     );
   }

@@ -3,7 +3,7 @@ import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { nameOf } from "../../name-of.ts";
 import type { ToolOptions } from "./parse.ts";
-import { orFail, printRows } from "./report.ts";
+import { withFailureContext, printRows } from "./report.ts";
 
 /** Runs `describe`: prints the state of one transactional ID. */
 export async function describe(
@@ -12,7 +12,7 @@ export async function describe(
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
   const id = options.text("transactional-id") ?? "";
-  const found = await orFail(
+  const transaction = await withFailureContext(
     `Failed to describe transaction state of transactional-id \`${id}\``,
     async () => (await admin.describeTransactions([id]))[0]!,
     ({ code }) => {
@@ -24,17 +24,17 @@ export async function describe(
     },
   );
 
-  const { startMs } = found;
+  const { startMs } = transaction;
   const row = [
-    String(found.coordinatorId),
+    String(transaction.coordinatorId),
     id,
-    String(found.exactProducerId ?? found.producerId),
-    String(found.producerEpoch),
-    found.state,
-    String(found.timeoutMs),
+    String(transaction.exactProducerId ?? transaction.producerId),
+    String(transaction.producerEpoch),
+    transaction.state,
+    String(transaction.timeoutMs),
     startMs === undefined ? "None" : String(startMs),
     startMs === undefined ? "None" : String(nowMs - startMs),
-    hashMapOrder(found.partitions, javaHash).map(nameOf).join(","),
+    hashMapOrder(transaction.partitions, javaHash).map(nameOf).join(","),
   ];
   printRows(transactionTitles, [row], io);
 }
@@ -67,14 +67,14 @@ export async function describeProducers(
     partition: options.number("partition") ?? 0,
   };
   const brokerId = options.number("broker-id");
-  const on = brokerId === undefined ? "leader" : `broker ${brokerId}`;
+  const target = brokerId === undefined ? "leader" : `broker ${brokerId}`;
 
-  const found = await orFail(
-    `Failed to describe producers for partition ${nameOf(topicPartition)} on ${on}`,
+  const partitions = await withFailureContext(
+    `Failed to describe producers for partition ${nameOf(topicPartition)} on ${target}`,
     () => admin.describeProducers([topicPartition], { brokerId }),
   );
 
-  const rows = found
+  const rows = partitions
     .flatMap(({ producers }) => producers)
     .map((producer) => [
       String(producer.exactProducerId ?? producer.producerId),

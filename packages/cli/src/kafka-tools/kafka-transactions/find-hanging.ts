@@ -1,7 +1,7 @@
 import { findHangingTransactions, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { ToolOptions } from "./parse.ts";
-import { Failure, orFail, printRows } from "./report.ts";
+import { ToolError, withFailureContext, printRows } from "./report.ts";
 
 const DEFAULT_MINUTES = 15;
 const MINUTE_MS = 60_000;
@@ -16,16 +16,16 @@ export async function findHanging(
   const partition = options.number("partition");
   const brokerId = options.number("broker-id");
   if (topic === undefined && brokerId === undefined) {
-    throw new Failure(
+    throw new ToolError(
       "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search",
     );
   }
   if (partition !== undefined && topic === undefined) {
-    throw new Failure("The --partition argument requires --topic to be provided");
+    throw new ToolError("The --partition argument requires --topic to be provided");
   }
 
   const minutes = options.number("max-transaction-timeout") ?? DEFAULT_MINUTES;
-  const hanging = await orFail("Failed to describe 1 topics", () =>
+  const hanging = await withFailureContext("Failed to describe 1 topics", () =>
     findHangingTransactions(cluster, {
       topic,
       partition,

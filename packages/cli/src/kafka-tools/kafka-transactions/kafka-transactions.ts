@@ -1,14 +1,14 @@
 import { PublicAdmin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
-import { bareFailure, KAFKA_VERSION, settingsOf } from "../framework/tool.ts";
+import { toolErrorText, KAFKA_VERSION, readClientSettings } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { abort } from "./abort.ts";
 import { describe, describeProducers } from "./describe.ts";
 import { findHanging } from "./find-hanging.ts";
 import { list } from "./list.ts";
 import { parse, type ToolOptions } from "./parse.ts";
-import { Failure, orFail, failureMessage } from "./report.ts";
+import { ToolError, withFailureContext, failureMessage } from "./report.ts";
 import type { SubcommandName } from "./subcommands.ts";
 
 /** The commit of the Kafka release, which the tool prints after its version. */
@@ -50,11 +50,11 @@ async function run(
   { services, io }: Context,
 ): Promise<number> {
   try {
-    const settings = await settingsOf(options.text("command-config"), { services, io });
+    const settings = await readClientSettings(options.text("command-config"), { services, io });
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
 
     try {
-      await act(name, cluster, { options, io, nowMs: services.runtime.clock.nowMs() });
+      await runSubcommand(name, cluster, { options, io, nowMs: services.runtime.clock.nowMs() });
     } finally {
       cluster.close();
     }
@@ -62,21 +62,21 @@ async function run(
   } catch (error) {
     if (error instanceof UsageError) {
       io.err(failureMessage("Failed to load admin client properties", error.message));
-    } else io.err(error instanceof Failure ? error.message : bareFailure(error));
+    } else io.err(error instanceof ToolError ? error.message : toolErrorText(error));
     return 1;
   }
 }
 
-interface Call {
+interface SubcommandContext {
   readonly options: ToolOptions;
   readonly io: Io;
   readonly nowMs: number;
 }
 
-async function act(
+async function runSubcommand(
   name: SubcommandName,
   cluster: Cluster,
-  { options, io, nowMs }: Call,
+  { options, io, nowMs }: SubcommandContext,
 ): Promise<void> {
   const admin = new PublicAdmin(cluster);
   switch (name) {
@@ -92,7 +92,7 @@ async function act(
       return findHanging(cluster, options, { io, nowMs });
     case "forceTerminateTransaction": {
       const id = options.text("transactionalId") ?? "";
-      return orFail(
+      return withFailureContext(
         `Failed to force terminate transactionalId \`${id}\``,
         () => admin.forceTerminateTransaction(id),
         () => `InitProducerId request for transactionalId \`${id}\` failed due to unexpected error`,

@@ -1,13 +1,13 @@
 import type { PublicAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { ToolOptions } from "./parse.ts";
-import { orFail, printRows } from "./report.ts";
+import { withFailureContext, printRows } from "./report.ts";
 
 /** Runs `list`: prints the transactional IDs of all coordinators. */
 export async function list(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
   const durationMs = options.number("duration-filter");
   const transactionalIdPattern = options.text("transactional-id-pattern");
-  const listed = await orFail(
+  const transactions = await withFailureContext(
     "Failed to list transactions",
     () =>
       admin.listTransactions({
@@ -17,7 +17,7 @@ export async function list(admin: PublicAdmin, options: ToolOptions, io: Io): Pr
     ({ message }) => message.replace(/\.$/, ""),
   );
 
-  const rows = listed.map(
+  const rows = transactions.map(
     ({ transactionalId, coordinatorId, producerId, exactProducerId, state }) => [
       transactionalId,
       String(coordinatorId),

@@ -40,10 +40,10 @@ const ROOT_USAGE = `${PROGRAM} [-h] [-v] [--command-config FILE] --bootstrap-ser
 export function parse(args: readonly string[]): Invocation {
   const queue = [...args];
   const values = new Map<string, string | number>();
-  const globals = takeFlags(queue, globalFlags, values);
-  if (globals === "help") return { kind: "help", lines: rootHelp() };
-  if (globals === "version") return { kind: "version" };
-  if (globals !== undefined) return usageError(ROOT_USAGE, globals);
+  const globalResult = takeFlags(queue, globalFlags, values);
+  if (globalResult === "help") return { kind: "help", lines: rootHelp() };
+  if (globalResult === "version") return { kind: "version" };
+  if (globalResult !== undefined) return usageError(ROOT_USAGE, globalResult);
   const name = queue.shift();
   if (name === undefined) return usageError(ROOT_USAGE, "too few arguments");
   if (!isSubcommand(name)) {
@@ -69,11 +69,11 @@ function parseSubcommand(
     return usageError(usage, `unrecognized arguments: '${queue.join(" ")}'`);
   }
 
-  for (const [all, usageText] of [
+  for (const [flagTable, usageText] of [
     [flags, usage],
     [globalFlags, ROOT_USAGE],
   ] as const) {
-    const missing = Object.entries<TransactionsFlag>(all).find(
+    const missing = Object.entries<TransactionsFlag>(flagTable).find(
       ([flag, { isRequired }]) => isRequired === true && !values.has(flag),
     );
     if (missing !== undefined) return usageError(usageText, `argument --${missing[0]} is required`);
@@ -108,12 +108,12 @@ const infoFlags: Readonly<Record<string, "help" | "version">> = {
   "--version": "version",
 };
 
-function readValue({ kind }: TransactionsFlag, name: string | undefined): string | number | Error {
-  if (name === undefined) return new Error("expected one argument");
-  if (kind === "text") return name;
-  const isNumber = /^[+-]?\d+$/.test(name) && Math.abs(Number(name)) <= maxValues[kind];
-  if (isNumber) return Number(name);
-  return new Error(`could not convert '${name}' to ${kind} (For input string: "${name}")`);
+function readValue({ kind }: TransactionsFlag, text: string | undefined): string | number | Error {
+  if (text === undefined) return new Error("expected one argument");
+  if (kind === "text") return text;
+  const isNumber = /^[+-]?\d+$/.test(text) && Math.abs(Number(text)) <= maxValues[kind];
+  if (isNumber) return Number(text);
+  return new Error(`could not convert '${text}' to ${kind} (For input string: "${text}")`);
 }
 
 const maxValues = { Short: 32_767, Integer: 2_147_483_647, Long: Number.MAX_SAFE_INTEGER } as const;

@@ -2,13 +2,13 @@ import { throwFirstFailure } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaMessage } from "../framework/java-exception.ts";
-import { bareFailure } from "../framework/tool.ts";
+import { toolErrorText } from "../framework/tool.ts";
 
 /** An error that is printed on standard error and exits with code 1. */
-export class Failure extends Error {}
+export class ToolError extends Error {}
 
 /** Runs `attempt`. As in Kafka's tool, a failure's message is prefixed with `description`. */
-export async function orFail<T>(
+export async function withFailureContext<T>(
   description: string,
   attempt: () => Promise<T>,
   reasonOf: (error: ProtocolError) => string = ({ code }) => javaMessage(code),
@@ -16,8 +16,8 @@ export async function orFail<T>(
   try {
     return await attempt().catch(throwFirstFailure);
   } catch (error) {
-    const reason = error instanceof ProtocolError ? reasonOf(error) : bareFailure(error);
-    throw new Failure(failureMessage(description, reason));
+    const reason = error instanceof ProtocolError ? reasonOf(error) : toolErrorText(error);
+    throw new ToolError(failureMessage(description, reason));
   }
 }
 

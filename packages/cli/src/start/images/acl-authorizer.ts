@@ -30,10 +30,10 @@ export function withStandardAuthorizer(
   const name = entry?.value.trim() ?? "";
   if (entry === undefined || !zooKeeperAuthorizers.includes(name)) return [...entries];
 
-  const sign = signOfSeveralBrokers(entries, Object.keys(environment));
-  if (sign !== undefined) {
+  const evidence = multiBrokerEvidence(entries, Object.keys(environment));
+  if (evidence !== undefined) {
     const problem =
-      `${KEY}: ${name} is accepted only for a single broker, but ${sign}. Naru does not use ZooKeeper, so each ` +
+      `${KEY}: ${name} is accepted only for a single broker, but ${evidence}. Naru does not use ZooKeeper, so each ` +
       "broker would be a separate cluster. For several brokers, set process.roles and controller.quorum.voters. " +
       `For a single broker, set ${KEY}=${STANDARD_AUTHORIZER}.`;
     throw new ConfigError([{ key: KEY, source: entry.source, problem }]);
@@ -46,15 +46,15 @@ export function withStandardAuthorizer(
   return entries.map((each) => (each.key === KEY ? { ...each, value: STANDARD_AUTHORIZER } : each));
 }
 
-function signOfSeveralBrokers(
+function multiBrokerEvidence(
   entries: readonly ConfigEntry[],
   variables: readonly string[],
 ): string | undefined {
   const settings = new Settings(entries);
   const zooKeeper = entries.findLast(({ key }) => key === "zookeeper.connect");
   if (zooKeeper === undefined || settings.list("process.roles").length > 0) return undefined;
-  const count = countKeys.find((key) => Number(settings.get(key)) > 1);
-  if (count !== undefined) return `${count} is ${settings.get(count)}`;
+  const keyAboveOne = countKeys.find((key) => Number(settings.get(key)) > 1);
+  if (keyAboveOne !== undefined) return `${keyAboveOne} is ${settings.get(keyAboveOne)}`;
   if (settings.list(zooKeeper.key).length > 1) return "zookeeper.connect lists several servers";
   const command = variables.find((name) => /^(KAFKA_)?BROKER_ID_COMMAND$/.test(name));
   if (command !== undefined) return `${command} is set`;

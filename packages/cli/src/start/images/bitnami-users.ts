@@ -39,19 +39,21 @@ export function bitnamiUserEntries(
     return groups.flatMap((group) => group?.passwords ?? []);
   };
 
-  const logins = settings.missingLogins().flatMap(({ listener: { role }, mechanism, key }) => {
-    const className = mechanism === "OAUTHBEARER" ? undefined : loginModuleOf(mechanism);
-    if (className === undefined) return [];
-    const options = new Map<string, string>();
-    for (const [user, password] of apply(role === "client" ? [] : [users[role]]))
-      options.set("username", user).set("password", password);
-    if (mechanism === "PLAIN") {
-      for (const [user, password] of apply(acceptedBy(role, users)))
-        options.set(`user_${user}`, password);
-      if (options.size === 0) return [];
-    }
-    return { key, value: formatLoginModule({ className, options }), source };
-  });
+  const logins = settings
+    .missingLoginModules()
+    .flatMap(({ listener: { role }, mechanism, key }) => {
+      const className = mechanism === "OAUTHBEARER" ? undefined : loginModuleOf(mechanism);
+      if (className === undefined) return [];
+      const options = new Map<string, string>();
+      for (const [user, password] of apply(role === "client" ? [] : [users[role]]))
+        options.set("username", user).set("password", password);
+      if (mechanism === "PLAIN") {
+        for (const [user, password] of apply(acceptedBy(role, users)))
+          options.set(`user_${user}`, password);
+        if (options.size === 0) return [];
+      }
+      return { key, value: formatLoginModule({ className, options }), source };
+    });
   const scram = settings.get(SCRAM_USERS) === undefined ? apply(scramUsers(settings, users)) : [];
   const value = JSON.stringify(Object.fromEntries(scram));
   return [

@@ -2,14 +2,14 @@ import { ConfigError } from "@naru/config";
 import { messageOf } from "@naru/runtime";
 import type { Environment, ImageContext } from "./image-context.ts";
 
-const OWN_VARIABLE = new RegExp(
+const BITNAMI_VARIABLE = new RegExp(
   "^KAFKA_(CLIENT_(USERS|PASSWORDS)|((INTER_)?BROKER|CONTROLLER)_(USER|PASSWORD)|" +
     "CERTIFICATE_PASSWORD|TLS_(TYPE|TRUSTSTORE_FILE|(\\w+_)?CLIENT_AUTH))(_FILE)?$",
 );
 
 /** Whether Bitnami's scripts interpret a variable that does not name a configuration key. */
 export function isBitnamiVariable(name: string): boolean {
-  return OWN_VARIABLE.test(name);
+  return BITNAMI_VARIABLE.test(name);
 }
 
 /** Returns the paths at which Bitnami's image finds a mounted file. Other images have none. */

@@ -37,15 +37,18 @@ export class Settings {
   }
 
   get listeners(): Listener[] {
-    const lowered = (key: string): string[] => this.list(key).map((item) => item.toLowerCase());
+    const lowerCaseList = (key: string): string[] =>
+      this.list(key).map((item) => item.toLowerCase());
     const protocols = new Map(
-      lowered("listener.security.protocol.map").map((pair) => pair.split(":") as [string, string]),
+      lowerCaseList("listener.security.protocol.map").map(
+        (pair) => pair.split(":") as [string, string],
+      ),
     );
-    const controllers = lowered("controller.listener.names");
+    const controllers = lowerCaseList("controller.listener.names");
     const [interBroker] = ["inter.broker.listener.name", "security.inter.broker.protocol"].flatMap(
-      lowered,
+      lowerCaseList,
     );
-    const listenerNames = lowered("listeners").map((listener) => listener.replace(/:.*/, ""));
+    const listenerNames = lowerCaseList("listeners").map((listener) => listener.replace(/:.*/, ""));
 
     return Array.from(new Set([...listenerNames, ...controllers]), (name) => ({
       name,
@@ -74,7 +77,7 @@ export class Settings {
   }
 
   /** Returns each SASL mechanism of a listener that has no login module yet, with its key. */
-  missingLogins(): { listener: Listener; mechanism: string; key: string }[] {
+  missingLoginModules(): { listener: Listener; mechanism: string; key: string }[] {
     return this.listeners
       .filter(({ name }) => !this.#values.has(`listener.name.${name}.sasl.jaas.config`))
       .flatMap((listener) =>

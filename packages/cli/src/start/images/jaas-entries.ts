@@ -24,7 +24,7 @@ export async function jaasEntries(
   context: ImageContext,
 ): Promise<ConfigEntry[]> {
   const { environment, warn } = context;
-  const missing = new Settings(entries).missingLogins();
+  const missing = new Settings(entries).missingLoginModules();
   const configuredPath = jaasPathIn(environment);
   if (missing.length === 0) {
     if (configuredPath !== undefined)

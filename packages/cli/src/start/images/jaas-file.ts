@@ -57,7 +57,7 @@ export function loginModuleOf(mechanism: string): string | undefined {
 /** Returns a module as a value of `sasl.jaas.config`. */
 export function formatLoginModule({ className, options }: LoginModule): string {
   const pairs = Array.from(options, ([name, value]) => {
-    return `${/^[a-z][\w.-]*$/i.test(name) ? name : quoted(name)}=${quoted(value)}`;
+    return `${/^[a-z][\w.-]*$/i.test(name) ? name : quote(name)}=${quote(value)}`;
   });
   return `${[className, "required", ...pairs].join(" ")};`;
 }
@@ -66,7 +66,7 @@ export function formatLoginModule({ className, options }: LoginModule): string {
 export function parseJaasFile(text: string): JaasSections {
   const tokens = tokensOf(text).reverse();
   let line = 1;
-  const take = (kind: Token["kind"], expected: string): string => {
+  const expectToken = (kind: Token["kind"], expected: string): string => {
     const token = tokens.pop();
     line = token?.line ?? line;
     if (token?.kind === kind) return token.text;
@@ -76,29 +76,29 @@ export function parseJaasFile(text: string): JaasSections {
         : "";
     throw new Error(`line ${line}: expected ${expected}.${hint}`);
   };
-  const takeModule = (): LoginModule => {
-    const className = take("text", "the class of a login module, or '}'");
-    if (!CONTROL_FLAG.test(take("text", "the control flag 'required'")))
+  const parseModule = (): LoginModule => {
+    const className = expectToken("text", "the class of a login module, or '}'");
+    if (!CONTROL_FLAG.test(expectToken("text", "the control flag 'required'")))
       throw new Error(`line ${line}: expected the control flag 'required'.`);
     const options = new Map<string, string>();
     while (tokens.at(-1)?.kind === "text") {
-      const name = take("text", "an option");
-      take("=", "'=' after the name of an option");
-      options.set(name, take("text", "the value of an option"));
+      const name = expectToken("text", "an option");
+      expectToken("=", "'=' after the name of an option");
+      options.set(name, expectToken("text", "the value of an option"));
     }
-    take(";", "another option, or ';' after the last option");
+    expectToken(";", "another option, or ';' after the last option");
     return { className, options };
   };
 
   const sections = new Map<string, LoginModule[]>();
   while (tokens.length > 0) {
-    const name = take("text", "the name of a section, such as KafkaServer");
+    const name = expectToken("text", "the name of a section, such as KafkaServer");
     if (sections.has(name)) throw new Error(`line ${line}: the section is defined twice.`);
-    take("{", "'{' after the name of a section");
+    expectToken("{", "'{' after the name of a section");
     const modules: LoginModule[] = [];
-    while (tokens.at(-1)?.kind !== "}") modules.push(takeModule());
-    take("}", "'}'");
-    take(";", "';' after '}'");
+    while (tokens.at(-1)?.kind !== "}") modules.push(parseModule());
+    expectToken("}", "'}'");
+    expectToken(";", "';' after '}'");
     sections.set(name, modules);
   }
   return sections;
@@ -109,7 +109,7 @@ function tokensOf(text: string): Token[] {
   let line = 1;
   for (const [, skipped, symbol, double, single, word] of text.matchAll(TOKEN)) {
     const value =
-      word ?? (double ?? single)?.replaceAll(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/gs, unescaped);
+      word ?? (double ?? single)?.replaceAll(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/gs, decodeEscape);
     if (skipped !== undefined) line += skipped.match(/\r\n?|\n/g)?.length ?? 0;
     else if (value !== undefined) tokens.push({ kind: "text", text: value, line });
     else if (symbol !== undefined) tokens.push({ kind: symbol as Token["kind"], text: "", line });
@@ -118,11 +118,11 @@ function tokensOf(text: string): Token[] {
   return tokens;
 }
 
-function unescaped(_: string, escape: string): string {
+function decodeEscape(_: string, escape: string): string {
   if (/^[0-7]/.test(escape)) return String.fromCodePoint(Number.parseInt(escape, 8));
   return escapes[escape] ?? escape;
 }
 
-function quoted(text: string): string {
+function quote(text: string): string {
   return `"${text.replaceAll(/["\\]/g, "\\$&").replaceAll("\n", "\\n").replaceAll("\r", "\\r")}"`;
 }

@@ -4,7 +4,7 @@ import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { BrokerView } from "../../cluster/cluster-view.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
-import { withOptions } from "../calls/call-options.ts";
+import { withAdminRetries } from "../calls/call-options.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import { type DescribeOptions } from "../topics/describe-topics.ts";
@@ -35,7 +35,7 @@ export function describeCluster(
   cluster: Cluster,
   options: DescribeClusterOptions,
 ): Promise<ClusterDescription> {
-  return withOptions(cluster, "admin: the cluster was not described", options, async () => {
+  return withAdminRetries(cluster, "admin: the cluster was not described", options, async () => {
     const response = await requestCluster(cluster, options);
     throwErrorOf("cluster", response);
 

@@ -41,7 +41,7 @@ export function describeLogDirsOf(
   cluster: Cluster,
 ): BatchedCall<{ readonly brokerId: number }, BrokerLogDirs> {
   return {
-    failed: "brokers did not describe their log.dirs",
+    failureText: "brokers did not describe their log.dirs",
     route: namedBroker,
     async send(brokerId, requested) {
       const response = await cluster.requestNode(brokerId, describeLogDirsCall, { topics: null });

@@ -6,7 +6,7 @@ import {
 } from "@naru/protocol/messages/describe-quorum";
 import { removeRaftVoterCall } from "@naru/protocol/messages/remove-raft-voter";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { callAt } from "../calls/batched-call.ts";
+import { callRouted } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { quorumLeader } from "../calls/routing.ts";
@@ -64,8 +64,8 @@ export function describeMetadataQuorum(
   cluster: Cluster,
   options: AdminCallOptions,
 ): Promise<QuorumInfo> {
-  const call = { failed: "the quorum was not described", route: quorumLeader };
-  return callAt(cluster, call, options, async () => {
+  const call = { failureText: "the quorum was not described", route: quorumLeader };
+  return callRouted(cluster, call, options, async () => {
     const response = await cluster.requestAny(describeQuorumCall, {
       topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
     });
@@ -103,8 +103,8 @@ export function addRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const subject = `controller ${voter.voterId}`;
-  const call = { failed: `${subject} was not added`, route: quorumLeader };
-  return callAt(cluster, call, options, async () => {
+  const call = { failureText: `${subject} was not added`, route: quorumLeader };
+  return callRouted(cluster, call, options, async () => {
     const response = await cluster.requestAny(addRaftVoterCall, {
       clusterId: options.clusterId ?? null,
       timeoutMs: requestTimeoutMs(cluster, options),
@@ -122,8 +122,8 @@ export function removeRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const subject = `controller ${voter.voterId}`;
-  const call = { failed: `${subject} was not removed`, route: quorumLeader };
-  return callAt(cluster, call, options, async () => {
+  const call = { failureText: `${subject} was not removed`, route: quorumLeader };
+  return callRouted(cluster, call, options, async () => {
     const response = await cluster.requestAny(removeRaftVoterCall, {
       clusterId: options.clusterId ?? null,
       ...voter,

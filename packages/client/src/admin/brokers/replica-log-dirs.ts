@@ -4,7 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { namedBroker } from "../calls/routing.ts";
 import { describeLogDirsOf, type LogDirDescription } from "./log-dirs.ts";
 
@@ -29,7 +29,7 @@ export interface ReplicaLogDirInfo extends TopicPartitionReplica {
 
 export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogDir, void> {
   return {
-    failed: "replicas were not moved",
+    failureText: "replicas were not moved",
     route: namedBroker,
     async send(brokerId, replicas) {
       const dirs = Array.from(
@@ -46,7 +46,7 @@ export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogD
       });
       return valuesOrErrors(replicas, {
         describe: (replica) => `${nameOfPartition(replica)} on broker ${brokerId}`,
-        resultFor: partitionsIn(topics),
+        resultFor: partitionLookup(topics),
         valueOf: () => undefined,
       });
     },
@@ -58,7 +58,7 @@ export function describeReplicaLogDirsOf(
 ): BatchedCall<TopicPartitionReplica, ReplicaLogDirInfo> {
   const { send } = describeLogDirsOf(cluster);
   return {
-    failed: "replicas were not described",
+    failureText: "replicas were not described",
     route: namedBroker,
     async send(brokerId, replicas) {
       const [result] = await send(brokerId, [{ brokerId }]);

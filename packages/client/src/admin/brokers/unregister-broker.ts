@@ -1,6 +1,6 @@
 import { unregisterBrokerCall } from "@naru/protocol/messages/unregister-broker";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { callAt } from "../calls/batched-call.ts";
+import { callRouted } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { quorumLeader } from "../calls/routing.ts";
@@ -12,8 +12,8 @@ export function unregisterBroker(
   options: AdminCallOptions,
 ): Promise<void> {
   const subject = `broker ${brokerId}`;
-  const call = { failed: `${subject} was not unregistered`, route: quorumLeader };
-  return callAt(cluster, call, options, async () => {
+  const call = { failureText: `${subject} was not unregistered`, route: quorumLeader };
+  return callRouted(cluster, call, options, async () => {
     throwErrorOf(subject, await cluster.requestAny(unregisterBrokerCall, { brokerId }));
   });
 }

@@ -3,13 +3,13 @@ import { groupBy, isError, isErrorNamed, toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { asRetriable } from "../../consumer/error-rules.ts";
 import { PartialFailureError } from "../../partial-failure-error.ts";
-import { withOptions, type AdminCallOptions } from "./call-options.ts";
-import { isRetriableAt, type Route } from "./routing.ts";
+import { withAdminRetries, type AdminCallOptions } from "./call-options.ts";
+import { isRetriableOnRoute, type Route } from "./routing.ts";
 
 /** A request for several items, each of which succeeds or fails independently. */
 export interface BatchedCall<Item, Value> {
   /** Describes the failure, as in "topics were not created". */
-  readonly failed: string;
+  readonly failureText: string;
   readonly route: Route<Item>;
   /** Sends the request to one broker. Returns a value or an error for each item, in order. */
   readonly send: (nodeId: number, items: readonly Item[]) => Promise<readonly (Value | Error)[]>;
@@ -25,8 +25,8 @@ export async function callForEach<Item, Value>(
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value[]> {
-  const outcomes = await settleWithin(cluster, items, call, options);
-  return valuesOf(call.failed, outcomes);
+  const outcomes = await settleWithTimeout(cluster, items, call, options);
+  return valuesOrThrow(call.failureText, outcomes);
 }
 
 /** Like `callForEach` for a single item. Throws the item's own error. */
@@ -36,15 +36,15 @@ export async function callForOne<Item, Value>(
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value> {
-  const [outcome] = await settleWithin(cluster, [item], call, options);
+  const [outcome] = await settleWithTimeout(cluster, [item], call, options);
   if (isError(outcome)) throw outcome;
   return outcome as Value;
 }
 
 /** Sends a request that succeeds or fails as a whole, and retries it as its route defines. */
-export function callAt<Value>(
+export function callRouted<Value>(
   cluster: Cluster,
-  call: Pick<BatchedCall<unknown, Value>, "failed" | "route">,
+  call: Pick<BatchedCall<unknown, Value>, "failureText" | "route">,
   options: AdminCallOptions,
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
@@ -52,13 +52,16 @@ export function callAt<Value>(
   return callForOne(cluster, undefined, { ...call, send: sendRequest }, options);
 }
 
-export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Error)[]): Value[] {
+export function valuesOrThrow<Value>(
+  failureText: string,
+  outcomes: readonly (Value | Error)[],
+): Value[] {
   const failures = new Map<number, Error>();
   for (const [index, outcome] of outcomes.entries()) {
     if (isError(outcome)) failures.set(index, outcome);
   }
   if (failures.size === 0) return outcomes as Value[];
-  throw new PartialFailureError(failed, outcomes.length, failures);
+  throw new PartialFailureError(failureText, outcomes.length, failures);
 }
 
 /** Rethrows an error. For a PartialFailureError, throws the error of the first failed item. */
@@ -66,14 +69,14 @@ export function throwFirstFailure(error: unknown): never {
   throw isErrorNamed(error, "PartialFailureError") ? error.cause : error;
 }
 
-async function settleWithin<Item, Value>(
+async function settleWithTimeout<Item, Value>(
   cluster: Cluster,
   items: readonly Item[],
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<(Value | Error)[]> {
   const retry = (attempt: () => Promise<void>): Promise<void> =>
-    withOptions(cluster, `admin: ${call.failed}`, options, attempt);
+    withAdminRetries(cluster, `admin: ${call.failureText}`, options, attempt);
   const outcomes = await settleEach(cluster, items, call, retry);
   if (outcomes.some(isError)) options.signal?.throwIfAborted();
   return outcomes;
@@ -87,7 +90,7 @@ export async function settleEach<Item, Value>(
   retry: (attempt: () => Promise<void>) => Promise<void>,
 ): Promise<(Value | Error)[]> {
   if (!Array.isArray(items)) {
-    throw new TypeError(`admin: ${call.failed}: found ${typeof items}, expected an array.`);
+    throw new TypeError(`admin: ${call.failureText}: found ${typeof items}, expected an array.`);
   }
   const outcomes: (Value | Error)[] = [];
   const pending = new Set(items.keys());
@@ -103,7 +106,7 @@ export async function settleEach<Item, Value>(
       outcomes[index] = outcome;
       const shouldRetry =
         isError(outcome) &&
-        isRetriableAt(cluster, call.route, {
+        isRetriableOnRoute(cluster, call.route, {
           item: batch[position]!,
           error: outcome,
           attempt: attempts,
@@ -133,7 +136,7 @@ export async function settleEach<Item, Value>(
   return outcomes;
 }
 
-interface Round<Item, Value> {
+interface BatchAttempt<Item, Value> {
   readonly items: readonly Item[];
   readonly attempt: number;
   readonly lastError: unknown;
@@ -144,7 +147,7 @@ interface Round<Item, Value> {
 async function sendToBrokers<Item, Value>(
   cluster: Cluster,
   call: BatchedCall<Item, Value>,
-  { items, attempt, lastError, onOutcome }: Round<Item, Value>,
+  { items, attempt, lastError, onOutcome }: BatchAttempt<Item, Value>,
 ): Promise<void> {
   // An item's destination is a broker's id, or the error that prevented routing it.
   const destinations = await call.route.find(cluster, items, attempt, lastError);

@@ -25,7 +25,7 @@ export function nameOfPartition({ topic, partition }: TopicPartition): string {
 }
 
 /** Returns a function that looks up partitions in a response that is grouped by topic. */
-export function partitionsIn<Found extends { readonly partitionIndex: number }>(
+export function partitionLookup<Found extends { readonly partitionIndex: number }>(
   topics: readonly { readonly name: string; readonly partitions: readonly Found[] }[],
 ): (topicPartition: TopicPartition) => Found | undefined {
   const found = new Map<string, Found>();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ProtocolError } from "@naru/protocol";
 import { ScriptedCluster } from "../../scripted-broker.fixture.ts";
-import { requestTimeoutMs, withOptions } from "./call-options.ts";
+import { requestTimeoutMs, withAdminRetries } from "./call-options.ts";
 
 test("a timeout during a retry has the previous error as its cause", async () => {
   const cluster = await ScriptedCluster.start();
@@ -11,7 +11,7 @@ test("a timeout during a retry has the previous error as its cause", async () =>
   const attempt = (): Promise<void> =>
     failures.pop() ? Promise.reject(cause) : new Promise(() => {});
 
-  const call = withOptions(cluster.client(), "call", { timeoutMs: 500 }, attempt);
+  const call = withAdminRetries(cluster.client(), "call", { timeoutMs: 500 }, attempt);
   await assert.rejects(cluster.run(call), { cause, message: /500 ms\. Last error: Moved\.$/ });
 });
 

@@ -31,7 +31,7 @@ export function requestTimeoutMs(
  * request is in flight. `operation` is the prefix of the timeout error's message. A call that is
  * still retried after the grace period logs an outage.
  */
-export async function withOptions<T>(
+export async function withAdminRetries<T>(
   cluster: Cluster,
   operation: string,
   options: AdminCallOptions,
@@ -39,37 +39,42 @@ export async function withOptions<T>(
 ): Promise<T> {
   const { timeoutMs = cluster.retry.timeoutMs, signal } = options;
   signal?.throwIfAborted();
-  const ended = new AbortController();
-  const end = (): void => ended.abort(signal?.reason);
-  signal?.addEventListener("abort", end, { once: true });
+  const abortController = new AbortController();
+  const onAbort = (): void => abortController.abort(signal?.reason);
+  signal?.addEventListener("abort", onAbort, { once: true });
 
   let cause: unknown;
   const { adminOutages, runtime } = cluster;
   const reportAtMs = runtime.clock.monotonicMs() + GRACE_MS;
-  const recorded = (): Promise<T> =>
+  const trackedAttempt = (): Promise<T> =>
     attempt().catch((error: unknown) => {
       cause = error;
-      const isRetried = isRetriable(error) && !ended.signal.aborted;
+      const isRetried = isRetriable(error) && !abortController.signal.aborted;
       if (isRetried && runtime.clock.monotonicMs() >= reportAtMs) adminOutages.failed(error);
       throw error;
     });
   const timer = scheduleExpiry(runtime.clock, timeoutMs, () => {
-    const last = cause === undefined ? "" : ` Last error: ${messageOf(cause)}`;
-    ended.abort(
-      new TimeoutError(`${operation}: timed out after ${timeoutMs} ms.${last}`, { cause }),
+    const lastErrorText = cause === undefined ? "" : ` Last error: ${messageOf(cause)}`;
+    abortController.abort(
+      new TimeoutError(`${operation}: timed out after ${timeoutMs} ms.${lastErrorText}`, { cause }),
     );
   });
 
-  const isEnded = new Promise<never>((_, reject) => {
-    ended.signal.addEventListener("abort", () => reject(ended.signal.reason as Error));
+  const abortRejection = new Promise<never>((_, reject) => {
+    abortController.signal.addEventListener("abort", () =>
+      reject(abortController.signal.reason as Error),
+    );
   });
   try {
-    const done = cluster.withRetries(operation, recorded, { signal: ended.signal, timeoutMs });
-    const result = await Promise.race([done, isEnded]);
+    const pendingResult = cluster.withRetries(operation, trackedAttempt, {
+      signal: abortController.signal,
+      timeoutMs,
+    });
+    const result = await Promise.race([pendingResult, abortRejection]);
     adminOutages.recovered();
     return result;
   } finally {
     timer.cancel();
-    signal?.removeEventListener("abort", end);
+    signal?.removeEventListener("abort", onAbort);
   }
 }

@@ -26,7 +26,7 @@ export interface Route<Item> {
   /**
    * Whether the broker's metadata may lag behind the controller's, so a new topic can be unknown.
    */
-  readonly isFollower?: boolean;
+  readonly mayLagController?: boolean;
   /** Returns whether the client's metadata has the item, in which case the broker will catch up. */
   readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
 }
@@ -52,8 +52,11 @@ export const controller: Route<unknown> = {
     const isKnown = attempt === 1 && cluster.metadata.controllerId >= 0;
     if (!isKnown) await cluster.refresh([]);
     const { controllerId } = cluster.metadata;
-    const none = new ProtocolError("NOT_CONTROLLER", "The cluster has no active controller.");
-    return items.map(() => (controllerId < 0 ? none : controllerId));
+    const noControllerError = new ProtocolError(
+      "NOT_CONTROLLER",
+      "The cluster has no active controller.",
+    );
+    return items.map(() => (controllerId < 0 ? noControllerError : controllerId));
   },
   retriableErrors: new Set(["NOT_CONTROLLER", "THROTTLING_QUOTA_EXCEEDED"]),
 };
@@ -119,15 +122,15 @@ export const leader: Route<TopicPartition> = {
     }
     return items.map((item) => {
       const leaderId = metadata.leaderOf(item.topic, item.partition);
-      return leaderId ?? leaderless(cluster, item);
+      return leaderId ?? noLeaderError(cluster, item);
     });
   },
   retriableErrors: transientErrors,
-  isFollower: true,
+  mayLagController: true,
   isKnown: isKnownPartition,
 };
 
-function leaderless(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
+function noLeaderError(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
   const name = nameOfPartition(topicPartition);
   const error = cluster.metadata.errorOf(topicPartition.topic);
   if (isKnownPartition(cluster, topicPartition) || error === "LEADER_NOT_AVAILABLE") {
@@ -170,9 +173,9 @@ export const transactionCoordinator: Route<string> = coordinatorOf((id) => {
 const UNKNOWN_TOPIC_ATTEMPTS = 4;
 
 /** Returns whether the next attempt may succeed. */
-export function isRetriableAt<Item>(
+export function isRetriableOnRoute<Item>(
   cluster: Cluster,
-  { retriableErrors, isFollower = false, isKnown }: Route<Item>,
+  { retriableErrors, mayLagController = false, isKnown }: Route<Item>,
   {
     item,
     error,
@@ -181,5 +184,7 @@ export function isRetriableAt<Item>(
 ): boolean {
   if (!isProtocolError(error)) return isRetriable(error);
   if (error.code !== "UNKNOWN_TOPIC_OR_PARTITION") return retriableErrors.has(error.code);
-  return (isFollower && attempt < UNKNOWN_TOPIC_ATTEMPTS) || isKnown?.(cluster, item) === true;
+  return (
+    (mayLagController && attempt < UNKNOWN_TOPIC_ATTEMPTS) || isKnown?.(cluster, item) === true
+  );
 }

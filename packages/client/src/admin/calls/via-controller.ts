@@ -13,7 +13,7 @@ export function settleViaController<Item, Value>(
   call: Omit<BatchedCall<Item, Value>, "route">,
 ): Promise<(Value | Error)[]> {
   return settleEach(cluster, items, { ...call, route: anyBroker }, (attempt) =>
-    cluster.withRetries(call.failed, attempt, {
+    cluster.withRetries(call.failureText, attempt, {
       mayRetry: ({ code }) => code === "NOT_CONTROLLER",
     }),
   );
@@ -22,11 +22,14 @@ export function settleViaController<Item, Value>(
 /** Like `settleViaController`, for a request that succeeds or fails as a whole. */
 export async function viaController<Value>(
   cluster: Cluster,
-  failed: string,
+  failureText: string,
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
   const sendRequest = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
-  const [outcome] = await settleViaController(cluster, [undefined], { failed, send: sendRequest });
+  const [outcome] = await settleViaController(cluster, [undefined], {
+    failureText,
+    send: sendRequest,
+  });
   if (isError(outcome)) throw outcome;
   return outcome as Value;
 }

@@ -30,7 +30,7 @@ export function alterConfigsOf(
   options: CreateTopicsOptions,
 ): BatchedCall<ConfigAlteration, void> {
   return {
-    failed: "configurations were not altered",
+    failureText: "configurations were not altered",
     route: configOwner,
     async send(nodeId, alterations) {
       const response = await requestAt(cluster, nodeId, incrementalAlterConfigsCall, {

@@ -46,5 +46,5 @@ export const configOwner: Route<ConfigResource> = {
     });
   },
   retriableErrors: new Set<ErrorName>(["NOT_CONTROLLER"]),
-  isFollower: true,
+  mayLagController: true,
 };

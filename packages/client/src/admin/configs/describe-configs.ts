@@ -99,7 +99,7 @@ export function describeConfigsOf(
   options: DescribeConfigsOptions,
 ): BatchedCall<ConfigResource, Config> {
   return {
-    failed: "configurations were not described",
+    failureText: "configurations were not described",
     route: configOwner,
     async send(nodeId, resources) {
       const response = await requestConfigs(cluster, nodeId, resources, options);

@@ -6,7 +6,7 @@ import type { GroupMetadata } from "../../consumer/group/group-member.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import {
   withRetriableErrors,
@@ -51,7 +51,7 @@ export function listConsumerGroupOffsetsOf(
   const route = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
 
   return {
-    failed: "groups did not return their offsets",
+    failureText: "groups did not return their offsets",
     // An offset is unstable until the transaction that commits it has completed.
     route: withRetriableErrors(route, "UNSTABLE_OFFSET_COMMIT"),
     async send(nodeId, specs) {
@@ -77,7 +77,7 @@ export function offsetsIn(
   topics: FetchedGroup["topics"],
   requested?: readonly TopicPartition[],
 ): GroupOffset[] {
-  const find = partitionsIn(topics);
+  const find = partitionLookup(topics);
   const all = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
   );
@@ -107,7 +107,7 @@ export interface AlterGroupOffsetsOptions extends AdminCallOptions {
 }
 
 /** All partitions are in one group, so they have one coordinator. */
-function inGroup(groupId: string): Route<TopicPartition> {
+function coordinatorRoute(groupId: string): Route<TopicPartition> {
   return coordinatorOf(() => groupKey(groupId));
 }
 
@@ -124,10 +124,10 @@ export function alterConsumerGroupOffsetsOf(
 ): BatchedCall<OffsetToAlter, void> {
   const hasRetention = retentionMs !== undefined;
   const commitCall = hasRetention ? retentionCommitCall : offsetCommitCall;
-  const route = { ...inGroup(groupId), isKnown: isKnownPartition };
+  const route = { ...coordinatorRoute(groupId), isKnown: isKnownPartition };
 
   return {
-    failed: `offsets of group ${groupId} were not altered`,
+    failureText: `offsets of group ${groupId} were not altered`,
     // A member's generation ends with the rebalance, so its commit is not retried.
     route: member === undefined ? withRetriableErrors(route, "REBALANCE_IN_PROGRESS") : route,
     async send(nodeId, offsets) {
@@ -147,15 +147,15 @@ export function alterConsumerGroupOffsetsOf(
         })),
       });
 
-      const unknown = response.topics.filter(({ partitions }) =>
+      const unknownTopics = response.topics.filter(({ partitions }) =>
         partitions.some(({ errorCode }) => errorCode === codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
       );
       // Fresh metadata distinguishes a missing topic from one that the coordinator has yet to load.
-      if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
+      if (unknownTopics.length > 0) await cluster.refresh(unknownTopics.map(({ name }) => name));
 
       return valuesOrErrors(offsets, {
         describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
-        resultFor: partitionsIn(response.topics),
+        resultFor: partitionLookup(response.topics),
         valueOf: () => undefined,
       });
     },
@@ -167,8 +167,8 @@ export function deleteConsumerGroupOffsetsOf(
   groupId: string,
 ): BatchedCall<TopicPartition, void> {
   return {
-    failed: `offsets of group ${groupId} were not deleted`,
-    route: inGroup(groupId),
+    failureText: `offsets of group ${groupId} were not deleted`,
+    route: coordinatorRoute(groupId),
     async send(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, offsetDeleteCall, {
         groupId,
@@ -178,7 +178,7 @@ export function deleteConsumerGroupOffsetsOf(
 
       return valuesOrErrors(partitions, {
         describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
-        resultFor: partitionsIn(response.topics),
+        resultFor: partitionLookup(response.topics),
         valueOf: () => undefined,
       });
     },

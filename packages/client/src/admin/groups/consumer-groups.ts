@@ -6,7 +6,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { coordinatorOf, type Route } from "../calls/routing.ts";
 import type { AclOperation } from "../security/acl-operations.ts";
 import type { DescribeOptions } from "../topics/describe-topics.ts";
-import { describeClassicGroup, describeEither } from "./describe-groups.ts";
+import { describeClassicGroup, describeGroupWithFallback } from "./describe-groups.ts";
 import type { GroupDescription, GroupMember, GroupQuery } from "./group-description.ts";
 
 interface DescribedGroup {
@@ -52,7 +52,7 @@ export function describeConsumerGroupsOf(
   options: DescribeOptions,
 ): BatchedCall<string, ConsumerGroupDescription> {
   return describeWith(cluster, options, async (query) => {
-    const group = await describeEither(cluster, query);
+    const group = await describeGroupWithFallback(cluster, query);
     const { groupId, protocolType } = group;
     if (protocolType === "consumer" || protocolType === "") return consumerGroupOf(group);
     throw new ProtocolError(
@@ -83,7 +83,7 @@ function describeWith<Description>(
   describe: (query: GroupQuery) => Promise<Description>,
 ): BatchedCall<string, Description> {
   return {
-    failed: "groups were not described",
+    failureText: "groups were not described",
     route: groupCoordinator,
     send: (_, groupIds) =>
       Promise.all(

@@ -32,7 +32,7 @@ async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
 
 export function deleteConsumerGroupsOf(cluster: Cluster): BatchedCall<string, void> {
   return {
-    failed: "groups were not deleted",
+    failureText: "groups were not deleted",
     route: groupCoordinator,
     async send(nodeId, groupIds) {
       const request = { groupsNames: groupIds };

@@ -18,7 +18,7 @@ import type {
 import { missingGroupError, throwGroupError } from "./coordinator.ts";
 
 /** Describes a group with ConsumerGroupDescribe, falling back to DescribeGroups. */
-export async function describeEither(
+export async function describeGroupWithFallback(
   cluster: Cluster,
   query: GroupQuery,
 ): Promise<GroupDescription> {
@@ -65,7 +65,7 @@ export function classicMembersOf({ protocolType, members }: DescribedGroup): Gro
     groupInstanceId: member.groupInstanceId,
     clientId: member.clientId,
     host: member.clientHost,
-    assignment: protocolType === CONSUMERS ? assignmentOf(member) : [],
+    assignment: protocolType === CONSUMER_PROTOCOL_TYPE ? assignmentOf(member) : [],
     memberEpoch: null,
     targetAssignment: null,
     isClassic: true,
@@ -73,16 +73,16 @@ export function classicMembersOf({ protocolType, members }: DescribedGroup): Gro
 }
 
 /** Other protocol types, such as Kafka Connect, have their own assignment formats. */
-const CONSUMERS = "consumer";
+const CONSUMER_PROTOCOL_TYPE = "consumer";
 
 /** Decodes a member's assignment, which is empty until the first rebalance completes. */
 function assignmentOf({ memberAssignment }: DescribedMember): AssignedTopic[] {
   if (memberAssignment.length === 0) return [];
   const reader = new Reader(memberAssignment);
   const version = reader.int16("version");
-  const newest = Math.min(version, NEWEST_ASSIGNMENT);
-  return decodeConsumerProtocolAssignment(reader, newest).assignedPartitions;
+  const decodeVersion = Math.min(version, MAX_ASSIGNMENT_VERSION);
+  return decodeConsumerProtocolAssignment(reader, decodeVersion).assignedPartitions;
 }
 
 /** Later versions only append fields, so they are read as this one. */
-const NEWEST_ASSIGNMENT = 3;
+const MAX_ASSIGNMENT_VERSION = 3;

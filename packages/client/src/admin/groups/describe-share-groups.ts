@@ -43,7 +43,7 @@ export function describeShareGroupsOf(
   { includeAuthorizedOperations = false }: DescribeOptions,
 ): BatchedCall<string, ShareGroupDescription> {
   return {
-    failed: "share groups were not described",
+    failureText: "share groups were not described",
     route: groupCoordinator,
     async send(_, groupIds) {
       const coordinator = await cluster.coordinators.find(groupKey(groupIds[0]!));

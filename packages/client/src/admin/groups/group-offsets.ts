@@ -17,7 +17,10 @@ export interface PartitionOutcome extends TopicPartition {
 }
 
 /** Returns the committed offsets in a response. Throws the error of the group or of a partition. */
-export function committedIn(groupId: string, group: FetchedGroup | undefined): GroupOffset[] {
+export function committedOffsetsOf(
+  groupId: string,
+  group: FetchedGroup | undefined,
+): GroupOffset[] {
   if (group === undefined) throw missingGroupError(groupId);
   for (const { errorCode } of [group, ...group.topics.flatMap(({ partitions }) => partitions)]) {
     throwGroupError(groupId, errorCode);
@@ -42,9 +45,9 @@ export function alterGroupOffsets(
 ): Promise<PartitionOutcome[]> {
   const member = { groupId, groupInstanceId: null, ...committer };
   // An offset that was read from the group also has the leader epoch and metadata of that commit.
-  const bare = offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+  const offsetsOnly = offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
   const call = alterConsumerGroupOffsetsOf(cluster, groupId, { member });
-  return partitionOutcomes(cluster, groupId, bare, call);
+  return partitionOutcomes(cluster, groupId, offsetsOnly, call);
 }
 
 /** Retries the whole idempotent request after a transient coordinator error. */

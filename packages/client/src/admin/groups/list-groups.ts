@@ -6,7 +6,7 @@ import {
 } from "@naru/protocol/messages/list-groups";
 import { describeGroupsCall } from "@naru/protocol/messages/describe-groups";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import { withAdminRetries, type AdminCallOptions } from "../calls/call-options.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
 
 /** Filters, using Kafka's names for states and types. Without filters, all groups are listed. */
@@ -19,7 +19,7 @@ export type { ListedGroup };
 
 /** Lists the groups of all brokers, querying one broker at a time. */
 export function listGroups(cluster: Cluster, options: ListGroupsOptions): Promise<ListedGroup[]> {
-  return withOptions(cluster, "list of groups", options, async () => {
+  return withAdminRetries(cluster, "list of groups", options, async () => {
     const { brokers } = await cluster.refresh([]);
     const groups: ListedGroup[] = [];
     for (const nodeId of brokers.keys()) {

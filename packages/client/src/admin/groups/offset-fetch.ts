@@ -12,7 +12,7 @@ import { requestAt } from "../calls/routing.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
 
 /** The first version with `requireStable`, which waits for transactional commits (KIP-447). */
-const STABLE_VERSION = 7;
+const REQUIRE_STABLE_VERSION = 7;
 /** The first version with a list of groups (KIP-709, Kafka 3.0). */
 const BATCHED_VERSION = 8;
 
@@ -38,7 +38,9 @@ const offsetFetchCall = apiCall(
       return { groupId, topics: partitions === undefined ? null : indexesByTopic(partitions) };
     });
     const requireStable =
-      request.requireStable === "ifSupported" ? version >= STABLE_VERSION : request.requireStable;
+      request.requireStable === "ifSupported"
+        ? version >= REQUIRE_STABLE_VERSION
+        : request.requireStable;
     const selection = version < BATCHED_VERSION ? groups[0] : { groups };
     encodeOffsetFetchRequest(writer, { ...selection, requireStable }, version);
   },

@@ -71,7 +71,7 @@ export async function planOffsetReset(
   };
   const [starts, ends] = [await list("earliest"), await list("latest")];
   // ListOffsets gives negative timestamps other meanings.
-  const times =
+  const offsetsAtTime =
     target.to === "time" ? await list({ timestamp: Math.max(0, target.timestampMs) }) : [];
   const listed = await currentOffsets(admin, request, options);
   const current = new Map(listed.map((each) => [nameOfPartition(each), each]));
@@ -87,7 +87,11 @@ export async function planOffsetReset(
     // unacknowledged.
     const origin = lag === 0 && target.to === "shift" ? committed : stored;
     const before = { topic, partition, committed: origin, startOffset, endOffset };
-    return { ...before, committed, offset: newOffset(target, before, times[index] ?? -1, notes) };
+    return {
+      ...before,
+      committed,
+      offset: newOffset(target, before, offsetsAtTime[index] ?? -1, notes),
+    };
   });
 
   return { offsets, notes };

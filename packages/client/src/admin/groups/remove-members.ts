@@ -42,7 +42,7 @@ function leaveGroupOf(
   { groupId, reason }: { readonly groupId: string; readonly reason: string },
 ): BatchedCall<MemberToRemove, void> {
   return {
-    failed: `members of group ${groupId} were not removed`,
+    failureText: `members of group ${groupId} were not removed`,
     route: coordinatorOf(() => groupKey(groupId)),
     async send(nodeId, members) {
       const response = await cluster.requestNode(nodeId, leaveGroupCall, {

@@ -8,7 +8,7 @@ import { toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, comparePartitions, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, comparePartitions, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import {
   withRetriableErrors,
@@ -46,7 +46,7 @@ export function listShareGroupOffsetsOf(
     );
   };
   return {
-    failed: "share groups did not return their offsets",
+    failureText: "share groups did not return their offsets",
     // The coordinator passes on the errors of the leaders that it queries for the lag.
     route: { find, retriableErrors: transientErrors },
     send: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
@@ -83,8 +83,8 @@ export function alterShareGroupOffsetsOf(
   groupId: string,
 ): BatchedCall<ShareStartOffset, void> {
   return {
-    failed: `offsets of share group ${groupId} were not altered`,
-    route: { ...inGroup(groupId), isFollower: true },
+    failureText: `offsets of share group ${groupId} were not altered`,
+    route: { ...coordinatorRoute(groupId), mayLagController: true },
     async send(nodeId, offsets) {
       const topics = byTopicName(offsets, ({ partition, startOffset }) => ({
         partitionIndex: partition,
@@ -98,7 +98,7 @@ export function alterShareGroupOffsetsOf(
 
       return valuesOrErrors(offsets, {
         describe: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
-        resultFor: partitionsIn(
+        resultFor: partitionLookup(
           response.responses.map(({ topicName, partitions }) => ({ name: topicName, partitions })),
         ),
         valueOf: () => undefined,
@@ -113,8 +113,8 @@ export function deleteShareGroupOffsetsOf(
   groupId: string,
 ): BatchedCall<string, void> {
   return {
-    failed: `offsets of share group ${groupId} were not deleted`,
-    route: inGroup(groupId),
+    failureText: `offsets of share group ${groupId} were not deleted`,
+    route: coordinatorRoute(groupId),
     async send(nodeId, names) {
       const topics = names.map((topicName) => ({ topicName }));
       const response = await cluster.requestNode(nodeId, deleteShareGroupOffsetsCall, {
@@ -132,7 +132,7 @@ export function deleteShareGroupOffsetsOf(
   };
 }
 
-function inGroup(groupId: string): Route<unknown> {
+function coordinatorRoute(groupId: string): Route<unknown> {
   return withRetriableErrors(
     coordinatorOf(() => groupKey(groupId)),
     "REBALANCE_IN_PROGRESS",

@@ -3,7 +3,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 
@@ -24,7 +24,7 @@ export function deleteRecordsOf(
   options: AdminCallOptions,
 ): BatchedCall<RecordsToDelete, DeletedRecords> {
   return {
-    failed: "partitions did not have their records deleted",
+    failureText: "partitions did not have their records deleted",
     route: leader,
     async send(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, deleteRecordsCall, {
@@ -35,7 +35,7 @@ export function deleteRecordsOf(
         timeoutMs: requestTimeoutMs(cluster, options),
       });
 
-      const resultFor = partitionsIn(response.topics);
+      const resultFor = partitionLookup(response.topics);
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,
         resultFor,

@@ -3,7 +3,7 @@ import { electLeadersCall } from "@naru/protocol/messages/elect-leaders";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { errorOf, throwErrorOf } from "../calls/item-results.ts";
-import { callAt, valuesOf } from "../calls/batched-call.ts";
+import { callRouted, valuesOrThrow } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
@@ -36,8 +36,8 @@ export async function electLeaders(
   request: ElectionRequest,
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
-  const failed = "partitions did not elect a leader";
-  const results = await callAt(cluster, { failed, route: controller }, options, (nodeId) =>
+  const failureText = "partitions did not elect a leader";
+  const results = await callRouted(cluster, { failureText, route: controller }, options, (nodeId) =>
     requestElections(cluster, nodeId, request, options),
   );
   const partitions = request.partitions ?? [];
@@ -48,7 +48,7 @@ export async function electLeaders(
           (topicPartition) =>
             results.get(nameOfPartition(topicPartition)) ?? notElected(topicPartition),
         );
-  return valuesOf(failed, inOrder);
+  return valuesOrThrow(failureText, inOrder);
 }
 
 /** Sends ElectLeaders and returns the results, keyed by partition names such as `orders-0`. */

@@ -7,7 +7,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 import { fromVersion } from "../calls/version-fallback.ts";
@@ -52,7 +52,7 @@ export async function requestListOffsets(
     }),
     timeoutMs: options.timeoutMs,
   });
-  return partitionsIn(response.topics);
+  return partitionLookup(response.topics);
 }
 
 /** A partition and the offset to look up in it. */
@@ -82,11 +82,11 @@ export function listOffsetsOf(
   options: ListOffsetsOptions,
 ): BatchedCall<OffsetQuery, ListedOffset> {
   return {
-    failed: "partitions did not return offsets",
+    failureText: "partitions did not return offsets",
     route: leader,
     async send(nodeId, queries) {
       const offsets: (ListedOffset | Error)[] = [];
-      for (const indexes of eachPartitionOnce(queries)) {
+      for (const indexes of splitIntoRequests(queries)) {
         const batch = indexes.map((index) => queries[index]!);
         const results = await queryOnce(cluster, nodeId, batch, options);
         for (const [at, index] of indexes.entries()) offsets[index] = results[at]!;
@@ -100,7 +100,7 @@ export function listOffsetsOf(
  * Splits queries into requests and returns the query indexes of each. Brokers reject a request that
  * names a partition twice, for example for both its earliest and its latest offset.
  */
-function eachPartitionOnce(queries: readonly OffsetQuery[]): Iterable<readonly number[]> {
+function splitIntoRequests(queries: readonly OffsetQuery[]): Iterable<readonly number[]> {
   const counts = new Map<string, number>();
   const requests = groupBy(queries.keys(), (index) => {
     const name = nameOfPartition(queries[index]!);

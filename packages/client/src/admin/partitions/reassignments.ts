@@ -3,8 +3,8 @@ import { listPartitionReassignmentsCall } from "@naru/protocol/messages/list-par
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { callAt, type BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { callRouted, type BatchedCall } from "../calls/batched-call.ts";
+import { byTopic, indexesByTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 
@@ -33,7 +33,7 @@ export function alterReassignmentsOf(
   options: ReassignmentOptions,
 ): BatchedCall<NewPartitionReassignment, void> {
   return {
-    failed: "partitions were not reassigned",
+    failureText: "partitions were not reassigned",
     route: controller,
     async send(nodeId, partitions) {
       const response = await requestAt(cluster, nodeId, alterPartitionReassignmentsCall, {
@@ -48,7 +48,7 @@ export function alterReassignmentsOf(
 
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,
-        resultFor: partitionsIn(response.responses),
+        resultFor: partitionLookup(response.responses),
         valueOf: () => undefined,
       });
     },
@@ -61,8 +61,8 @@ export function listPartitionReassignments(
   partitions: readonly TopicPartition[] | undefined,
   options: AdminCallOptions,
 ): Promise<PartitionReassignment[]> {
-  const call = { failed: "reassignments were not listed", route: controller };
-  return callAt(cluster, call, options, (nodeId) =>
+  const call = { failureText: "reassignments were not listed", route: controller };
+  return callRouted(cluster, call, options, (nodeId) =>
     requestReassignments(cluster, nodeId, partitions),
   );
 }

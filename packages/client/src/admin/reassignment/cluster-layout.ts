@@ -64,8 +64,8 @@ function withStoppedBrokers(
   const stopped = new Set(partitions.flatMap(({ replicas }) => replicas));
   for (const { nodeId } of running) stopped.delete(nodeId);
 
-  const unknown = { host: "", port: -1, rack: null, isFenced: true };
-  return [...running, ...Array.from(stopped, (nodeId) => ({ nodeId, ...unknown }))];
+  const stoppedBrokerFields = { host: "", port: -1, rack: null, isFenced: true };
+  return [...running, ...Array.from(stopped, (nodeId) => ({ nodeId, ...stoppedBrokerFields }))];
 }
 
 async function readBrokers(admin: Admin, nodes: readonly ClusterNode[]): Promise<PlacedBroker[]> {

@@ -21,14 +21,14 @@ export interface SpreadRules {
   holdersOf(placement: Placement): readonly number[];
   canShift(placement: Placement, from: number, to: number): boolean;
   /** Returns the new replicas. */
-  shifted(placement: Placement, from: number, to: number): readonly number[];
+  replicasAfterShift(placement: Placement, from: number, to: number): readonly number[];
 }
 
 /** Spreads preferred leaders by reordering the replicas of each partition. */
 export const leaderRules: SpreadRules = {
   holdersOf: ({ replicas }) => replicas.slice(0, 1),
   canShift: ({ replicas }, _from, to) => replicas.includes(to),
-  shifted: ({ replicas }, _from, to) => [to, ...replicas.filter((id) => id !== to)],
+  replicasAfterShift: ({ replicas }, _from, to) => [to, ...replicas.filter((id) => id !== to)],
 };
 
 interface Shift {
@@ -47,10 +47,10 @@ export function spreadEvenly(
   brokers: readonly number[],
   rules: SpreadRules,
 ): void {
-  new Spread(placements, brokers, rules).run();
+  new Balancer(placements, brokers, rules).run();
 }
 
-class Spread {
+class Balancer {
   readonly #brokers: readonly number[];
   readonly #rules: SpreadRules;
   readonly #topics: TopicLoad[] = [];
@@ -74,16 +74,19 @@ class Spread {
     for (let before = -1; before !== this.#shiftCount;) {
       before = this.#shiftCount;
       for (const topic of this.#topics) {
-        this.#level((id) => countOf(topic, id), new ShiftFinder([topic], this.#rules, () => true));
+        this.#balance(
+          (id) => countOf(topic, id),
+          new ShiftFinder([topic], this.#rules, () => true),
+        );
       }
       const keepsTopicEven: ShiftFilter = (topic, from, to) =>
         countOf(topic, from) > countOf(topic, to);
       const finder = new ShiftFinder(this.#topics, this.#rules, keepsTopicEven);
-      this.#level((id) => this.#totalOf(id), finder);
+      this.#balance((id) => this.#totalOf(id), finder);
     }
   }
 
-  #level(loadOf: (id: number) => number, finder: ShiftFinder): void {
+  #balance(loadOf: (id: number) => number, finder: ShiftFinder): void {
     let brokers = [...this.#brokers];
     while (brokers.length > 1) {
       brokers.sort((a, b) => loadOf(a) - loadOf(b) || this.#totalOf(a) - this.#totalOf(b) || a - b);
@@ -92,7 +95,7 @@ class Spread {
       const { chain, reached } = findChain(brokers, (id) => loadOf(id) <= limit, finder);
       for (const shift of chain) {
         this.#apply(shift);
-        finder.applied(shift);
+        finder.onShiftApplied(shift);
       }
       // These brokers can pass units only to each other, and are as even as they can be.
       if (chain.length === 0) brokers = brokers.filter((id) => !reached.has(id));
@@ -103,7 +106,7 @@ class Spread {
     const hosted = topic.get(from)!;
     hosted.splice(hosted.lastIndexOf(placement), 1);
     this.#totals.set(from, this.#totalOf(from) - 1);
-    placement.replicas = this.#rules.shifted(placement, from, to);
+    placement.replicas = this.#rules.replicasAfterShift(placement, from, to);
     this.#add(topic, placement, to);
     this.#shiftCount += 1;
   }
@@ -128,7 +131,7 @@ class ShiftFinder {
   readonly #rules: SpreadRules;
   readonly #allows: ShiftFilter;
   /** For each source, the destinations for which a search has failed. */
-  readonly #failed = new Map<number, Set<number>>();
+  readonly #failedDestinations = new Map<number, Set<number>>();
   #lastIndex = 0;
 
   constructor(topics: readonly TopicLoad[], rules: SpreadRules, allows: ShiftFilter) {
@@ -138,7 +141,7 @@ class ShiftFinder {
   }
 
   find(from: number, to: number, chain: readonly Shift[]): Shift | undefined {
-    const failed = this.#failed.get(from) ?? new Set();
+    const failed = this.#failedDestinations.get(from) ?? new Set();
     if (failed.has(to)) return undefined;
 
     const canShift = (each: Placement): boolean =>
@@ -157,13 +160,13 @@ class ShiftFinder {
       return { topic, placement, from, to };
     }
 
-    this.#failed.set(from, failed.add(to));
+    this.#failedDestinations.set(from, failed.add(to));
     return undefined;
   }
 
-  applied({ from, to }: Shift): void {
-    this.#failed.delete(to);
-    for (const destinations of this.#failed.values()) destinations.delete(from);
+  onShiftApplied({ from, to }: Shift): void {
+    this.#failedDestinations.delete(to);
+    for (const destinations of this.#failedDestinations.values()) destinations.delete(from);
   }
 }
 

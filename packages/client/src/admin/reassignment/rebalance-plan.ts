@@ -29,7 +29,7 @@ export interface RebalancePlan {
  * cordoned. The priorities are racks, then each topic, then the totals of the brokers.
  */
 export function planRebalance(layout: ClusterLayout, scope: RebalanceScope): RebalancePlan {
-  const open = openBrokers(layout);
+  const eligible = openBrokers(layout);
   const isSelected = ({ topic }: PlacedPartition): boolean => scope.topics?.has(topic) ?? true;
   const placements = layout.partitions.map((partition) => ({
     partition,
@@ -39,10 +39,11 @@ export function planRebalance(layout: ClusterLayout, scope: RebalanceScope): Reb
   }));
   if (!scope.isLeadersOnly) {
     const rules = new ReplicaRules(layout.brokers);
-    for (const placement of placements) if (!placement.isFixed) rules.spreadRacks(placement, open);
-    spreadEvenly(placements, open, rules);
+    for (const placement of placements)
+      if (!placement.isFixed) rules.spreadRacks(placement, eligible);
+    spreadEvenly(placements, eligible, rules);
   }
-  spreadEvenly(placements, open, leaderRules);
+  spreadEvenly(placements, eligible, leaderRules);
 
   const isProgressing = (partition: PlacedPartition): boolean =>
     partition.isMoving && unregisteredReplicas(layout, partition).length === 0;
@@ -72,30 +73,30 @@ class ReplicaRules implements SpreadRules {
   canShift(placement: Placement, from: number, to: number): boolean {
     if (placement.replicas.includes(to)) return false;
     if (this.#racks.get(from) === this.#racks.get(to)) return true;
-    return this.#inRack(placement, to) < this.#inRack(placement, from);
+    return this.#countInRack(placement, to) < this.#countInRack(placement, from);
   }
 
-  shifted({ replicas }: Placement, from: number, to: number): readonly number[] {
+  replicasAfterShift({ replicas }: Placement, from: number, to: number): readonly number[] {
     return replicas.map((id) => (id === from ? to : id));
   }
 
   /** Moves replicas out of racks that have at least two more than another rack. */
-  spreadRacks(placement: Placement, open: readonly number[]): void {
+  spreadRacks(placement: Placement, eligible: readonly number[]): void {
     const byRackCount = (a: number, b: number): number =>
-      this.#inRack(placement, a) - this.#inRack(placement, b);
+      this.#countInRack(placement, a) - this.#countInRack(placement, b);
     for (;;) {
       const { replicas } = placement;
       const from = replicas
-        .filter((id) => open.includes(id))
+        .filter((id) => eligible.includes(id))
         .toSorted(byRackCount)
         .at(-1);
-      const [to] = open.filter((id) => !replicas.includes(id)).toSorted(byRackCount);
+      const [to] = eligible.filter((id) => !replicas.includes(id)).toSorted(byRackCount);
       if (from === undefined || to === undefined || byRackCount(from, to) < 2) return;
-      placement.replicas = this.shifted(placement, from, to);
+      placement.replicas = this.replicasAfterShift(placement, from, to);
     }
   }
 
-  #inRack({ replicas }: Placement, id: number): number {
+  #countInRack({ replicas }: Placement, id: number): number {
     return replicas.filter((each) => this.#racks.get(each) === this.#racks.get(id)).length;
   }
 }

@@ -25,45 +25,48 @@ export class ReplicaChooser {
     readonly partitions: readonly Partition[];
   }) {
     this.#brokers = new Map(layout.brokers.map((broker) => [broker.nodeId, broker]));
-    for (const { topic, target } of layout.partitions) this.#count(topic, target, 1);
+    for (const { topic, target } of layout.partitions) this.#adjustCounts(topic, target, 1);
   }
 
   /** Returns `count` replicas, preferred leader first, or undefined with too few brokers. */
   choose(partition: Partition, { count, without, unregistered }: Goal): number[] | undefined {
     const { topic, target, isr, leader } = partition;
     let chosen = target.filter((id) => id !== without && !unregistered.includes(id));
-    const inRack = (id: number): number =>
+    const countInRack = (id: number): number =>
       chosen.filter((each) => this.#rackOf(each) === this.#rackOf(id)).length;
     const loads = (id: number): number[] => this.#replicaCounts.of(topic, id);
 
     while (chosen.length > count) {
-      const dropped = lowest(chosen, (id) => [
+      const dropped = lowestRanked(chosen, (id) => [
         isr.includes(id),
-        this.#isOpen(id),
-        -inRack(id),
+        this.#isEligible(id),
+        -countInRack(id),
         id === leader,
         ...loads(id).map((load) => -load),
       ]);
       chosen = chosen.filter((id) => id !== dropped);
     }
     while (chosen.length < count) {
-      const open = [...this.#brokers.keys()].filter(
-        (id) => this.#isOpen(id) && id !== without && !chosen.includes(id),
+      const candidates = [...this.#brokers.keys()].filter(
+        (id) => this.#isEligible(id) && id !== without && !chosen.includes(id),
       );
-      if (open.length === 0) return undefined;
-      chosen.push(lowest(open, (id) => [inRack(id), ...loads(id)]));
+      if (candidates.length === 0) return undefined;
+      chosen.push(lowestRanked(candidates, (id) => [countInRack(id), ...loads(id)]));
     }
 
-    this.#count(topic, target, -1);
+    this.#adjustCounts(topic, target, -1);
     // Draining a broker moves leadership immediately, so the first replica must be in sync.
     const cannotLead = (id: number): boolean => without !== undefined && !isr.includes(id);
-    const first = lowest(chosen, (id) => [cannotLead(id), ...this.#leaderCounts.of(topic, id)]);
+    const first = lowestRanked(chosen, (id) => [
+      cannotLead(id),
+      ...this.#leaderCounts.of(topic, id),
+    ]);
     chosen = [first, ...chosen.filter((id) => id !== first)];
-    this.#count(topic, chosen, 1);
+    this.#adjustCounts(topic, chosen, 1);
     return chosen;
   }
 
-  #isOpen(id: number): boolean {
+  #isEligible(id: number): boolean {
     const broker = this.#brokers.get(id);
     return broker !== undefined && !broker.isFenced && !broker.isCordoned;
   }
@@ -72,7 +75,7 @@ export class ReplicaChooser {
     return this.#brokers.get(id)?.rack ?? "";
   }
 
-  #count(topic: string, replicas: readonly number[], change: 1 | -1): void {
+  #adjustCounts(topic: string, replicas: readonly number[], change: 1 | -1): void {
     for (const id of replicas) {
       this.#replicaCounts.add(topic, id, change);
       if (id === replicas[0]) this.#leaderCounts.add(topic, id, change);
@@ -96,7 +99,7 @@ class Counts {
 }
 
 /** The first id with the lowest ranks. Later ranks break ties, and false is lower than true. */
-function lowest(
+function lowestRanked(
   ids: readonly number[],
   ranksOf: (id: number) => readonly (number | boolean)[],
 ): number {

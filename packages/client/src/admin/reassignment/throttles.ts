@@ -31,15 +31,15 @@ export function copyOf(
 /** Throttles the leaders and followers of these copies, in bytes per second (KIP-73). */
 export async function setThrottles(
   admin: Admin,
-  copies: readonly Copy[],
+  transfers: readonly Copy[],
   rate: number,
 ): Promise<void> {
   const topics = Array.from(
-    groupBy(copies, ({ topic }) => topic),
+    groupBy(transfers, ({ topic }) => topic),
     ([name, topicPartitions]) => {
       const list = (side: "sources" | "destinations"): string =>
         topicPartitions
-          .flatMap((copy) => copy[side].map((id) => `${copy.partition}:${id}`))
+          .flatMap((transfer) => transfer[side].map((id) => `${transfer.partition}:${id}`))
           .toSorted()
           .join();
       const set = { [LEADER_REPLICAS]: list("sources"), [FOLLOWER_REPLICAS]: list("destinations") };
@@ -49,7 +49,7 @@ export async function setThrottles(
   await admin.incrementalAlterConfigs(topics);
 
   const involved = new Set(
-    copies.flatMap(({ sources, destinations }) => [...sources, ...destinations]),
+    transfers.flatMap(({ sources, destinations }) => [...sources, ...destinations]),
   );
   await setOnBrokers(admin, involved, {
     [LEADER_RATE]: String(rate),
@@ -94,12 +94,14 @@ export async function clearUnusedThrottles(
   admin: Admin,
   partitions: readonly Pick<TopicPartition, "topic">[],
 ): Promise<void> {
-  const busy = new Set((await admin.listPartitionReassignments()).map(({ topic }) => topic));
+  const reassigningTopics = new Set(
+    (await admin.listPartitionReassignments()).map(({ topic }) => topic),
+  );
   const topics = new Set(partitions.map(({ topic }) => topic));
   const listed = (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
   await clearTopicThrottles(
     admin,
-    listed.filter((name) => topics.has(name) && !busy.has(name)),
+    listed.filter((name) => topics.has(name) && !reassigningTopics.has(name)),
   );
-  if (busy.size === 0) await clearBrokerThrottles(admin, await runningBrokers(admin));
+  if (reassigningTopics.size === 0) await clearBrokerThrottles(admin, await runningBrokers(admin));
 }

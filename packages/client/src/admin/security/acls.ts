@@ -7,7 +7,7 @@ import { describeAclsCall } from "@naru/protocol/messages/describe-acls";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf, throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import { withAdminRetries, type AdminCallOptions } from "../calls/call-options.ts";
 import { anyBroker, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import { aclOperations, type AclOperation } from "./acl-operations.ts";
@@ -57,7 +57,7 @@ export interface AclBindingFilter {
 
 export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
   return {
-    failed: "ACLs were not created",
+    failureText: "ACLs were not created",
     route: anyBroker,
     async send(nodeId, bindings) {
       const response = await requestAt(cluster, nodeId, createAclsCall, {
@@ -85,7 +85,7 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
 /** Returns the call that deletes ACLs. Its result for each filter is the deleted bindings. */
 export function deleteAclsOf(cluster: Cluster): BatchedCall<AclBindingFilter, AclBinding[]> {
   return {
-    failed: "filters did not delete their ACLs",
+    failureText: "filters did not delete their ACLs",
     route: anyBroker,
     async send(nodeId, filters) {
       const response = await requestAt(cluster, nodeId, deleteAclsCall, {
@@ -104,7 +104,7 @@ export function describeAcls(
   filter: AclBindingFilter,
   options: AdminCallOptions,
 ): Promise<AclBinding[]> {
-  return withOptions(cluster, "admin: ACLs were not described", options, async () => {
+  return withAdminRetries(cluster, "admin: ACLs were not described", options, async () => {
     const response = await cluster.requestAny(describeAclsCall, draftOf(filter));
     throwErrorOf("ACLs", response);
     return response.resources.flatMap(({ acls, ...resource }) =>

@@ -70,7 +70,7 @@ export function alterClientQuotasOf(
   options: CreateTopicsOptions,
 ): BatchedCall<ClientQuotaAlteration, void> {
   return {
-    failed: "quotas were not altered",
+    failureText: "quotas were not altered",
     route: anyBroker,
     async send(nodeId, alterations) {
       const response = await requestAt(cluster, nodeId, alterClientQuotasCall, {

@@ -3,7 +3,7 @@ import { describeUserScramCredentialsCall } from "@naru/protocol/messages/descri
 import { TextEncoder } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { callAt, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
+import { callRouted, valuesOrThrow, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
@@ -46,11 +46,11 @@ export async function describeUserScramCredentials(
   users: readonly string[] | undefined,
   options: AdminCallOptions,
 ): Promise<UserScramCredentials[]> {
-  const failed = "users were not described";
-  const results = await callAt(cluster, { failed, route: controller }, options, (nodeId) =>
+  const failureText = "users were not described";
+  const results = await callRouted(cluster, { failureText, route: controller }, options, (nodeId) =>
     requestCredentials(cluster, nodeId, users),
   );
-  return valuesOf(failed, results);
+  return valuesOrThrow(failureText, results);
 }
 
 export async function requestCredentials(
@@ -80,7 +80,7 @@ export function alterUserScramCredentialsOf(
   cluster: Cluster,
 ): BatchedCall<UserScramCredentialAlteration, void> {
   return {
-    failed: "credentials were not altered",
+    failureText: "credentials were not altered",
     route: controller,
     async send(nodeId, alterations) {
       const hashed = alterations.map((alteration) => credentialOf(cluster, alteration));

@@ -21,7 +21,7 @@ export function createPartitionsOf(
   options: CreateTopicsOptions,
 ): BatchedCall<NewPartitions, void> {
   return {
-    failed: "topics did not get new partitions",
+    failureText: "topics did not get new partitions",
     route: controller,
     async send(nodeId, topics) {
       const response = await requestAt(cluster, nodeId, createPartitionsCall, {

@@ -77,7 +77,7 @@ export function createTopicsOf(
   };
 
   return {
-    failed: "topics were not created",
+    failureText: "topics were not created",
     route: controller,
     send(nodeId, topics) {
       const drafts = topics.map(draftOf);

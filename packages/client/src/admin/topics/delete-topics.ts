@@ -33,7 +33,7 @@ export function deleteTopicsOf(
   options: AdminCallOptions,
 ): BatchedCall<TopicRef, void> {
   return {
-    failed: "topics were not deleted",
+    failureText: "topics were not deleted",
     route: controller,
     async send(nodeId, topics) {
       const call = fromVersion(deleteTopicsCall, hasTopicId(topics) ? TOPIC_ID_VERSION : 0);

@@ -46,8 +46,12 @@ export function describeTopicsOf(
   options: DescribeOptions,
 ): BatchedCall<TopicRef, TopicDescription> {
   return {
-    failed: "topics were not described",
-    route: { ...anyBroker, retriableErrors: new Set(["LEADER_NOT_AVAILABLE"]), isFollower: true },
+    failureText: "topics were not described",
+    route: {
+      ...anyBroker,
+      retriableErrors: new Set(["LEADER_NOT_AVAILABLE"]),
+      mayLagController: true,
+    },
     async send(nodeId, topics) {
       // Versions 10 and 11 have a field for the topic id, but brokers ignore it.
       const call = hasTopicId(topics) ? fromVersion(metadataCall, 12) : metadataCall;

@@ -1,5 +1,5 @@
 import type { Cluster } from "../../cluster/cluster.ts";
-import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import { withAdminRetries, type AdminCallOptions } from "../calls/call-options.ts";
 
 /** Options of `listTopics`. */
 export interface ListTopicsOptions extends AdminCallOptions {
@@ -20,7 +20,7 @@ export async function listTopics(
   options: ListTopicsOptions,
 ): Promise<TopicListing[]> {
   const failure = "admin: topics were not listed";
-  const { topics } = await withOptions(cluster, failure, options, () => cluster.refresh(null));
+  const { topics } = await withAdminRetries(cluster, failure, options, () => cluster.refresh(null));
   return [...topics.values()]
     .filter(({ isInternal }) => options.listInternal === true || !isInternal)
     .map(({ name, topicId, isInternal }) => ({ name, topicId, isInternal }))

@@ -4,7 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
-import { nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { withRetriableErrors, leader } from "../calls/routing.ts";
 
@@ -27,7 +27,7 @@ export function abortTransaction(
   options: AdminCallOptions = {},
 ): Promise<void> {
   const call: BatchedCall<AbortTransactionSpec, void> = {
-    failed: "the transaction was not aborted",
+    failureText: "the transaction was not aborted",
     route: withRetriableErrors(leader, "BROKER_NOT_AVAILABLE"),
     async send(nodeId, [topicPartition]) {
       const { topic, partition, ...producer } = topicPartition!;
@@ -43,7 +43,7 @@ export function abortTransaction(
 
       return valuesOrErrors([topicPartition!], {
         describe: nameOfPartition,
-        resultFor: partitionsIn(response.markers.flatMap(({ topics }) => topics)),
+        resultFor: partitionLookup(response.markers.flatMap(({ topics }) => topics)),
         valueOf: () => undefined,
       });
     },

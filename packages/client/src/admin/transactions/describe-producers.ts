@@ -3,7 +3,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { indexesByTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 
@@ -40,7 +40,7 @@ export function describeProducersOf(
     Promise.resolve(items.map(() => brokerId!));
 
   return {
-    failed: "partitions did not return their producers",
+    failureText: "partitions did not return their producers",
     // A named broker without the replica would return NOT_LEADER_OR_FOLLOWER until the timeout.
     route: brokerId === undefined ? leader : { ...leader, find, retriableErrors: new Set() },
     async send(nodeId, partitions) {
@@ -48,7 +48,7 @@ export function describeProducersOf(
         topics: indexesByTopic(partitions),
       });
 
-      const resultFor = partitionsIn(response.topics);
+      const resultFor = partitionLookup(response.topics);
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,
         resultFor,

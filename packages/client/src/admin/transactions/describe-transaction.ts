@@ -26,7 +26,7 @@ export function describeTransactionsOf(
   cluster: Cluster,
 ): BatchedCall<string, TransactionDescription> {
   return {
-    failed: "transactional ids were not described",
+    failureText: "transactional ids were not described",
     route: transactionCoordinator,
     async send(nodeId, transactionalIds) {
       const request = { transactionalIds };

@@ -23,7 +23,7 @@ export interface FencedProducer {
  */
 export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedProducer> {
   return {
-    failed: "producers were not fenced",
+    failureText: "producers were not fenced",
     // The previous transaction of this transactional id may still be completing.
     route: withRetriableErrors(transactionCoordinator, "CONCURRENT_TRANSACTIONS"),
     send: (nodeId, transactionalIds) =>

@@ -36,14 +36,14 @@ export async function findHangingTransactions(
   search: HangingSearch,
 ): Promise<OpenTransaction[]> {
   const partitions = await partitionsOf(cluster, search);
-  const old: OpenTransaction[] = [];
+  const stale: OpenTransaction[] = [];
   for (let at = 0; at < partitions.length; at += PARTITION_COUNT_MAX) {
     const chunk = partitions.slice(at, at + PARTITION_COUNT_MAX);
-    old.push(...(await openAndOld(cluster, chunk, search)));
+    stale.push(...(await findStaleTransactions(cluster, chunk, search)));
   }
-  if (old.length === 0) return [];
+  if (stale.length === 0) return [];
 
-  const producerIds = [...new Set(old.map(({ producer }) => producerIdOf(producer)))];
+  const producerIds = [...new Set(stale.map(({ producer }) => producerIdOf(producer)))];
   const listed = await listTransactions(cluster, { producerIds });
   const tracked = new Map<ProducerId, ReadonlySet<string>>();
   for (const each of listed) {
@@ -51,7 +51,7 @@ export async function findHangingTransactions(
     tracked.set(producerIdOf(each), new Set(transaction?.partitions.map(nameOfPartition)));
   }
 
-  return old.filter(
+  return stale.filter(
     (each) => tracked.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
   );
 }
@@ -72,7 +72,7 @@ async function partitionsOf(
   );
 }
 
-async function openAndOld(
+async function findStaleTransactions(
   cluster: Cluster,
   partitions: readonly TopicPartition[],
   { brokerId, maxTimeoutMs }: HangingSearch,

@@ -1,7 +1,7 @@
 import { errorByCode, ProtocolError } from "@naru/protocol";
 import { listTransactionsCall } from "@naru/protocol/messages/list-transactions";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import { withAdminRetries, type AdminCallOptions } from "../calls/call-options.ts";
 
 /** A transactional id as its coordinator lists it. */
 export interface ListedTransaction {
@@ -38,7 +38,7 @@ export function listTransactions(
     transactionalIdPattern,
   };
 
-  return withOptions(cluster, "list of transactions", options, async () => {
+  return withAdminRetries(cluster, "list of transactions", options, async () => {
     const { brokers } = await cluster.refresh([]);
     const found: ListedTransaction[] = [];
     for (const coordinatorId of brokers.keys()) {

@@ -87,8 +87,10 @@ class SourceWalk {
       (format) => ({ stem: stem!, extension: format, format, isOptional: true }),
     );
     const mainDocuments = this.#walk(main, []);
-    const variants = this.#variants(locations).flatMap((file) => this.#walk(file, mainDocuments));
-    return [...this.#overrides, ...external, ...variants, ...mainDocuments];
+    const profileSources = this.#readProfileFiles(locations).flatMap((file) =>
+      this.#walk(file, mainDocuments),
+    );
+    return [...this.#overrides, ...external, ...profileSources, ...mainDocuments];
   }
 
   /** `outer` has the documents that led to this file, for placeholders. */
@@ -126,10 +128,12 @@ class SourceWalk {
     const files = locations.toReversed().flatMap((location) => this.#read(location, property));
     for (const { documents } of files)
       checkProfileSelection(documents, { isProfileSpecific: false });
-    return [...this.#variants(locations), ...files].flatMap((file) => this.#walk(file, outer));
+    return [...this.#readProfileFiles(locations), ...files].flatMap((file) =>
+      this.#walk(file, outer),
+    );
   }
 
-  #variants(locations: readonly ImportLocation[]): ConfigFile[] {
+  #readProfileFiles(locations: readonly ImportLocation[]): ConfigFile[] {
     const files = (this.#profiles ?? [])
       .flatMap((profile) =>
         locations.map((each) => ({ ...each, stem: `${each.stem}-${profile}`, isOptional: true })),

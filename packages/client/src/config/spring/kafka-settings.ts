@@ -10,11 +10,11 @@ import type { FileSettings } from "../kafka-options-of.ts";
 import { isRegistryKey } from "../registry-settings.ts";
 import { resolveValue } from "./placeholders.ts";
 import { findFirst, relaxedName, type Sources, type SpringProperty } from "./property-source.ts";
-import { handedOn, knownPaths, springKeys, streamsPrefixes } from "./spring-keys.ts";
+import { PASS_THROUGH_KEYS, knownPaths, springKeys, streamsPrefixes } from "./spring-keys.ts";
 import { springSettings } from "./spring-settings.ts";
 import { booleanText, kafkaValue, sizeInBytes } from "./spring-values.ts";
 
-type Part = keyof typeof springKeys;
+type Section = keyof typeof springKeys;
 
 /** The settings that Spring Boot would pass to Kafka's clients. */
 export interface KafkaSettings extends Required<FileSettings> {
@@ -26,7 +26,7 @@ export interface KafkaSettings extends Required<FileSettings> {
 
 /** The result of reading one setting. */
 interface ParsedSetting {
-  readonly part?: Part;
+  readonly part?: Section;
   readonly entry?: ConfigEntry;
   /** Whether the key is under `properties`, which overrides Spring's own keys. */
   readonly isRaw?: boolean;
@@ -52,7 +52,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
   );
   if (hasStreams && !hasId && name !== undefined) settings.set("streams.application-id", name);
 
-  const readings = Array.from(settings, ([path, property]): ParsedSetting => {
+  const parsed = Array.from(settings, ([path, property]): ParsedSetting => {
     try {
       return readSetting(path, property, { sources, settings, mainFile });
     } catch (error) {
@@ -61,35 +61,33 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     }
   });
 
-  const entriesOf = (wanted: Part): ConfigEntry[] => {
-    const partReadings = readings.filter(({ part }) => part === wanted);
+  const entriesOf = (wanted: Section): ConfigEntry[] => {
+    const sectionSettings = parsed.filter(({ part }) => part === wanted);
     const [raw, typedSettings] = [true, false].map((isRaw) =>
-      partReadings.filter((each) => each.isRaw === isRaw),
+      sectionSettings.filter((each) => each.isRaw === isRaw),
     );
     return [...typedSettings!, ...raw!].flatMap(({ entry }) => entry ?? []);
   };
 
   const binder = cloudStreamSettings(sources);
   const isBinderOnly = !settings.has("bootstrap-servers");
-  readings.push(
+  parsed.push(
     ...binder.map((each) =>
       isBinderOnly ? { problem: each } : { note: `${each.source}: ${each.problem}` },
     ),
   );
-  readings.push(misplacedServers(sources, settings));
+  parsed.push(misplacedServers(sources, settings));
 
-  const empty = `${mainFile ?? "The file"} has no spring.kafka settings in effect, so the defaults apply.`;
+  const noSettingsNote = `${mainFile ?? "The file"} has no spring.kafka settings in effect, so the defaults apply.`;
   return {
     common: entriesOf("common"),
     producer: entriesOf("producer"),
     consumer: entriesOf("consumer"),
     streams: entriesOf("streams"),
-    handedOn: Object.fromEntries(
-      readings.flatMap((each) => (each.handedOn ? [each.handedOn] : [])),
-    ),
-    problems: readings.flatMap(({ problem }) => problem ?? []),
-    unboundSources: readings.flatMap(({ unboundSource }) => unboundSource ?? []),
-    notes: settings.size === 0 ? [empty] : readings.flatMap(({ note }) => note ?? []),
+    handedOn: Object.fromEntries(parsed.flatMap((each) => (each.handedOn ? [each.handedOn] : []))),
+    problems: parsed.flatMap(({ problem }) => problem ?? []),
+    unboundSources: parsed.flatMap(({ unboundSource }) => unboundSource ?? []),
+    notes: settings.size === 0 ? [noSettingsNote] : parsed.flatMap(({ note }) => note ?? []),
   };
 }
 
@@ -97,7 +95,7 @@ function readSetting(path: string, property: SpringProperty, context: Context): 
   const { source } = property;
   const [, part = "common", key = ""] =
     /^(?:(producer|consumer|admin|streams)\.)?(.*)$/s.exec(path) ?? [];
-  if (!isPart(part))
+  if (!isSection(part))
     return { note: `${source}: admin clients use the common settings, so it is ignored.` };
   if (key.startsWith("properties.")) {
     const value = usableValue(property, context);
@@ -110,7 +108,7 @@ function readSetting(path: string, property: SpringProperty, context: Context): 
   return value === "" ? {} : { part, isRaw: false, entry: { key: keys[key]!, value, source } };
 }
 
-function readRaw(part: Part, entry: ConfigEntry): ParsedSetting {
+function readRaw(part: Section, entry: ConfigEntry): ParsedSetting {
   const { key, value } = entry;
   if (part === "common" && streamsPrefixes.some((prefix) => key.startsWith(prefix)))
     return { handedOn: [`properties.${key}`, value] };
@@ -137,7 +135,7 @@ function readOther(path: string, property: SpringProperty, context: Context): Pa
   if (path.startsWith("jaas.")) return { note: `${source}: it is ignored without jaas.enabled.` };
   // An empty YAML section, such as `consumer:`. A mistyped separator also leaves no value.
   if (property.value === "" && /^[\w.-]+$/.test(path)) return {};
-  if (!handedOn.test(path)) return readUnknown(path, property, context);
+  if (!PASS_THROUGH_KEYS.test(path)) return readUnknown(path, property, context);
 
   const value = usableValue(property, context).trim();
   if (/^streams\..*cache-max-size/.test(path)) return { handedOn: [path, sizeInBytes(value)] };
@@ -203,6 +201,6 @@ function misplacedServers(sources: Sources, settings: Context["settings"]): Pars
   return { note: `${found.source} is not read. Set spring.kafka.bootstrap-servers to use it.` };
 }
 
-function isPart(part: string): part is Part {
+function isSection(part: string): part is Section {
   return part in springKeys;
 }

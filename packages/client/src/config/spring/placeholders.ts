@@ -31,7 +31,7 @@ export function resolveValue(property: SpringProperty, sources: Sources): string
     }
 
     const found = lookUp(name, sources) ?? (colon < 0 ? undefined : inner.slice(colon + 1));
-    if (found === undefined) throw invalidProperty(property, noValue(name));
+    if (found === undefined) throw invalidProperty(property, missingValueMessage(name));
     return resolve(found);
   };
 
@@ -53,7 +53,7 @@ function lookUp(name: string, sources: Sources): string | undefined {
   return name.startsWith("random.") ? randomValue(name.slice("random.".length)) : undefined;
 }
 
-function noValue(name: string): string {
+function missingValueMessage(name: string): string {
   const advice = name.startsWith("random.")
     ? "Write the range as random.int(max) or random.int[min,max]."
     : `Pass { env: process.env } and set it, or write a default: \${${name}:...}.`;

@@ -52,7 +52,8 @@ export const springKeys = {
 } as const satisfies Readonly<Record<string, SpringKeys>>;
 
 /** Keys that listeners, templates and Kafka Streams read from `KafkaOptions.spring`. */
-export const handedOn = /^(?:listener|template|retry|streams)\.|^producer\.transaction-id-prefix$/;
+export const PASS_THROUGH_KEYS =
+  /^(?:listener|template|retry|streams)\.|^producer\.transaction-id-prefix$/;
 
 /** The canonical spelling of the keys below `spring.kafka` that are matched here. */
 export const knownPaths: readonly string[] = [

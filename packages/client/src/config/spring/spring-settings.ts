@@ -6,9 +6,9 @@ import {
   type Sources,
   type SpringProperty,
 } from "./property-source.ts";
-import { handedOn, knownPaths } from "./spring-keys.ts";
+import { PASS_THROUGH_KEYS, knownPaths } from "./spring-keys.ts";
 
-const PART = /^(?:producer|consumer|admin|streams|listener|template|retry|jaas)$/;
+const SECTION = /^(?:producer|consumer|admin|streams|listener|template|retry|jaas)$/;
 
 /**
  * Returns the settings below `spring.kafka` by canonical path, such as `producer.batch-size`.
@@ -21,15 +21,15 @@ export function springSettings(sources: Sources): Map<string, SpringProperty> {
       const path = pathOf(property.name, source);
       if (path === undefined) continue;
       // A variable does not distinguish `retry.topic.max-delay` from `retry.topic.max.delay`.
-      const name = handedOn.test(path) ? flattenName(path) : path;
-      byName.set(name, [path, canonicalSettings(path, property, source)]);
+      const name = PASS_THROUGH_KEYS.test(path) ? flattenName(path) : path;
+      byName.set(name, [path, canonicalProperty(path, property, source)]);
     }
   }
   return new Map(byName.values());
 }
 
 /** Joins the items of a list, and lets the canonical spelling win within one document. */
-function canonicalSettings(
+function canonicalProperty(
   path: string,
   property: SpringProperty,
   source: PropertySource,
@@ -54,18 +54,18 @@ function pathOf(name: string, { isEnvironment }: PropertySource): string | undef
     : elementsOf(name);
   if (flattenName(spring) !== "spring" || flattenName(kafka) !== "kafka" || elements.length === 0)
     return undefined;
-  const part = PART.test(flattenName(elements[0]!)) ? [flattenName(elements.shift()!)] : [];
+  const section = SECTION.test(flattenName(elements[0]!)) ? [flattenName(elements.shift()!)] : [];
   if (elements.length > 1 && flattenName(elements[0]!) === "properties") {
-    return [...part, "properties", ...elements.slice(1)].join(".");
+    return [...section, "properties", ...elements.slice(1)].join(".");
   }
-  if (isVariable) return knownPath([...part, elements.join("-")].join("."), flattenName);
-  return knownPath([...part, ...elements].join("."), relaxedName);
+  if (isVariable) return knownPath([...section, elements.join("-")].join("."), flattenName);
+  return knownPath([...section, ...elements].join("."), relaxedName);
 }
 
 /** Returns the canonical spelling of a path without its list index, if the path is known. */
-function knownPath(path: string, form: (name: string) => string): string {
-  const whole = form(path.replace(/(?<=servers)[.-]\d+-?$/i, ""));
-  return knownPaths.find((known) => form(known) === whole) ?? path;
+function knownPath(path: string, normalize: (name: string) => string): string {
+  const normalized = normalize(path.replace(/(?<=servers)[.-]\d+-?$/i, ""));
+  return knownPaths.find((known) => normalize(known) === normalized) ?? path;
 }
 
 function flattenName(name: string): string {

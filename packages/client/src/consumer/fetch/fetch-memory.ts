@@ -29,16 +29,16 @@ const PARTITION_FETCH_BYTES_MIN = 1_024;
 const RESERVE_BYTES = 4 * 2 ** 20;
 const SMALL_REQUEST_BYTES = 2 ** 20;
 /** A grown fetch holds the records that the network and the application handle in this time. */
-const GROWN_FETCH_MS = 500;
+const ADAPTIVE_FETCH_MS = 500;
 /** The limit of all partitions' grown fetches together. */
-const GROWN_FETCH_BYTES_MAX = 10 * 2 ** 20;
+const ADAPTIVE_FETCH_BYTES_MAX = 10 * 2 ** 20;
 
 /** The partitions for which there is memory. A caught-up partition rarely returns much. */
 export type Admission = "all" | "caught up" | "none";
 
 export class FetchMemory {
   /** Whether partitions wait for memory, so that `admit` must be repeated. */
-  isAwaited = false;
+  hasWaitingPartitions = false;
   readonly #settings: ConsumerSettings;
   readonly #budgetBytes: number;
   readonly #buffered: PartitionSubset;
@@ -78,12 +78,12 @@ export class FetchMemory {
     // A backlog is fetched if each broker's two requests fit, and the copy of a response.
     const fetchCount = 2 * plan.sources.size + 1;
     const neededBytes = Math.min(fetchCount * this.#fetchBytes, this.#shareOf(1));
-    this.isAwaited = false;
+    this.hasWaitingPartitions = false;
     if (bufferedBytes === 0 || this.#freeBytes >= neededBytes) return "all";
 
     const { lagging, hasCaughtUp } = plan.waiting();
     const isStarved = this.#isAnyStarved(lagging, nowMs) && readableBytes === 0;
-    this.isAwaited = lagging.length > 0;
+    this.hasWaitingPartitions = lagging.length > 0;
 
     const wantedBytes = isStarved ? neededBytes : 1;
     this.#reclaim(blocked, wantedBytes, ({ firstChunk }) => firstChunk!.freeDecompressed());
@@ -114,11 +114,11 @@ export class FetchMemory {
   partitionMaxBytes(partition: AssignedPartition, nowMs: number): number {
     const { maxPartitionFetchBytes, flowControl } = this.#settings;
     if (flowControl !== undefined) return this.#fetchBytes;
-    return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
+    return Math.max(maxPartitionFetchBytes, this.#adaptiveFetchBytes(partition, nowMs));
   }
 
   /** Records whether a partition is caught up. Call it before a response updates its offsets. */
-  responded(partition: AssignedPartition, nowMs: number): void {
+  onResponse(partition: AssignedPartition, nowMs: number): void {
     const isCommittedOnly = this.#settings.isolationLevel === "read_committed";
     const end = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
     const isCaughtUp = end >= 0 && partition.position >= end;
@@ -126,7 +126,7 @@ export class FetchMemory {
   }
 
   /** Records the size of a fetched chunk, which ends the partition's wait. */
-  received(partition: AssignedPartition, { sizeBytes, firstBatchBytes }: FetchedChunk): void {
+  onChunk(partition: AssignedPartition, { sizeBytes, firstBatchBytes }: FetchedChunk): void {
     this.#waitingSinceMs.delete(partition);
     this.#largestBatchBytes = Math.max(this.#largestBatchBytes, firstBatchBytes);
     this.#meanBatchBytes +=
@@ -137,7 +137,7 @@ export class FetchMemory {
   /** Returns how many more bytes a listener may queue for a partition. */
   acceptedBytes(partition: AssignedPartition): number {
     const ownBytes = this.#queues.get(partition) ?? 0;
-    return this.#share(ownBytes) - ownBytes;
+    return this.#shareBytes(ownBytes) - ownBytes;
   }
 
   /** Records the size of a partition's queue. Returns false if the size has not changed. */
@@ -152,12 +152,12 @@ export class FetchMemory {
     // A queue is refilled when it is half empty, so that its batches are not small.
     const isFilling =
       !partition.isQueueFull && this.#settings.flowControl?.batchConcurrency === undefined;
-    partition.isQueueFull = bytes >= this.#share(bytes) / (isFilling ? 1 : 2) && bytes > 0;
+    partition.isQueueFull = bytes >= this.#shareBytes(bytes) / (isFilling ? 1 : 2) && bytes > 0;
     return true;
   }
 
   /** Returns the share of a partition that has queued `ownBytes`. */
-  #share(ownBytes = 0): number {
+  #shareBytes(ownBytes = 0): number {
     const { batchConcurrency = Infinity } = this.#settings.flowControl ?? {};
     const readCount = Math.min(this.#backlogged.size, batchConcurrency);
     return this.#shareOf(Math.max(1, readCount, this.#queues.size), ownBytes);
@@ -173,7 +173,7 @@ export class FetchMemory {
 
   /** The size of a useful fetch. Below the batch size, a response has only one partition. */
   get #fetchBytes(): number {
-    const bytes = Math.max(Math.floor(this.#share()), this.#largestBatchBytes);
+    const bytes = Math.max(Math.floor(this.#shareBytes()), this.#largestBatchBytes);
     return Math.min(bytes, this.#settings.maxPartitionFetchBytes);
   }
 
@@ -181,15 +181,15 @@ export class FetchMemory {
    * Returns a larger fetch size for a backlog, which saves round trips, or 0. The size follows the
    * measured rate, so a slow link does not time out and a slow loop starves no other partition.
    */
-  #grownBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
+  #adaptiveFetchBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
     const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;
     if (growsFetches !== true || !isCatchingUp) return 0;
 
     const bytesPerMs = lastRead!.sizeBytes / (nowMs - lastRead!.sentMs);
     // With two fetches each, the partitions use less than half of the memory.
-    const totalBytes = Math.min(GROWN_FETCH_BYTES_MAX, fetchMaxBytes / 5);
-    const limitBytes = Math.min(this.#share(), totalBytes / this.#backlogged.size);
-    const bytes = Math.min(limitBytes, bytesPerMs * GROWN_FETCH_MS);
+    const totalBytes = Math.min(ADAPTIVE_FETCH_BYTES_MAX, fetchMaxBytes / 5);
+    const limitBytes = Math.min(this.#shareBytes(), totalBytes / this.#backlogged.size);
+    const bytes = Math.min(limitBytes, bytesPerMs * ADAPTIVE_FETCH_MS);
     return bytes - (bytes % maxPartitionFetchBytes);
   }
 
@@ -216,8 +216,9 @@ export class FetchMemory {
     partition.discardBuffered();
     if (this.#excessBytes <= this.#budgetBytes) return;
 
-    const fittingBytes = (this.#backlogged.size + 1) * BATCHES_PER_PARTITION * this.#meanBatchBytes;
-    this.#settings.flowControl?.onRefetching(Math.max(fittingBytes, 2 * this.#budgetBytes));
+    const suggestedBytes =
+      (this.#backlogged.size + 1) * BATCHES_PER_PARTITION * this.#meanBatchBytes;
+    this.#settings.flowControl?.onRefetching(Math.max(suggestedBytes, 2 * this.#budgetBytes));
   }
 
   /** Applies `free`, from the least recently read partition, until `wantedBytes` are free. */

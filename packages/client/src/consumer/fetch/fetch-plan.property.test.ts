@@ -63,7 +63,7 @@ class Model {
       const times = ready
         .filter((each) => !hasLag(each))
         .map((each) => this.fetchedMs.get(each) ?? 0);
-      assert.deepEqual(numbersOf(source?.ready() ?? []), numbersOf(ready));
+      assert.deepEqual(numbersOf(source?.readyPartitions() ?? []), numbersOf(ready));
       assert.equal(source?.hasCaughtUp ?? false, times.length > 0);
       assert.equal(source?.hasLagging ?? false, ready.some(hasLag));
       assert.equal(source?.unpolledSinceMs ?? Infinity, Math.min(...times));

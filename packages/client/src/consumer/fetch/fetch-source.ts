@@ -56,7 +56,7 @@ export class FetchSource {
   }
 
   /** Lists the partitions that may be fetched now. */
-  *ready(selection: Selection = "all"): Generator<AssignedPartition> {
+  *readyPartitions(selection: Selection = "all"): Generator<AssignedPartition> {
     if (selection !== "caught up") yield* this.#lagging;
     if (selection === "lagging") return;
     yield* this.#caughtUp;
@@ -74,8 +74,8 @@ export class FetchSource {
     if (this.#caughtUp.delete(partition) && partition.fetchedMs === this.#earliestFetchedMs)
       this.#earliestFetchedMs = undefined;
 
-    const from = this.longPoll.delete(partition);
-    if (from !== undefined) this.#removed.push(from);
+    const position = this.longPoll.delete(partition);
+    if (position !== undefined) this.#removed.push(position);
   }
 
   /** Starts the session's next request. */
@@ -84,7 +84,7 @@ export class FetchSource {
     const { session, longPoll: requested } = this;
     // A broker fills its response in the order of a full request, so that order must rotate.
     const added = inReadOrder(
-      session.isIncremental ? [...lagging, ...this.#caughtUp] : this.ready(selection),
+      session.isIncremental ? [...lagging, ...this.#caughtUp] : this.readyPartitions(selection),
     );
     // The response omits a partition whose records do not fit. That partition still has lag.
     for (const partition of lagging) requested.toRevisit.add(partition);
@@ -99,7 +99,7 @@ export class FetchSource {
   /** Starts a request outside the session. */
   startImmediate(selection: Selection, positionOf: PositionOf): PlannedFetch {
     const requested = new RequestedPartitions();
-    const added = inReadOrder(this.ready(selection));
+    const added = inReadOrder(this.readyPartitions(selection));
     for (const partition of added) requested.toRevisit.add(partition);
 
     return { requested, added, fields: singleRequest(this.#start(requested, added, positionOf)) };
@@ -116,10 +116,10 @@ export class FetchSource {
   ): FetchedFrom[] {
     requested.isInFlight = true;
     return added.map((partition) => {
-      const from = positionOf(partition);
+      const position = positionOf(partition);
       this.delete(partition);
-      requested.add(partition, from);
-      return from;
+      requested.add(partition, position);
+      return position;
     });
   }
 }

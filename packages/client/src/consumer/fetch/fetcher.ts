@@ -65,7 +65,7 @@ export class Fetcher {
   readonly counts = new FetchCounts();
   readonly #memory: FetchMemory;
   readonly #buffers = new ResponseBuffers();
-  #isWoken = false;
+  #isRunScheduled = false;
   #isClosed = false;
   #timer: Timer | undefined;
 
@@ -80,10 +80,10 @@ export class Fetcher {
 
   /** Schedules fetches for the end of this event-loop iteration. */
   wake(): void {
-    if (this.#isWoken || this.#isClosed) return;
-    this.#isWoken = true;
+    if (this.#isRunScheduled || this.#isClosed) return;
+    this.#isRunScheduled = true;
     this.#clock.atEndOfTurn(() => {
-      this.#isWoken = false;
+      this.#isRunScheduled = false;
       if (!this.#isClosed) this.#run();
     });
   }
@@ -123,14 +123,14 @@ export class Fetcher {
 
     let nextMs = Math.min(
       plan.retryAtMs,
-      this.#memory.isAwaited ? nowMs + SHORT_POLL_INTERVAL_MS : Infinity,
+      this.#memory.hasWaitingPartitions ? nowMs + SHORT_POLL_INTERVAL_MS : Infinity,
     );
     for (const source of plan.sources.values()) {
       if (admitted !== "none") nextMs = Math.min(nextMs, this.#fetchFrom(source, admitted, nowMs));
     }
 
     if (plan.leaderless.size > 0) {
-      this.#errors.leaderless([...plan.leaderless]);
+      this.#errors.onNoLeader([...plan.leaderless]);
       void this.#options.cluster.updates.update().then(() => this.wake());
     }
     this.#wakeAfter(nextMs - nowMs);
@@ -238,9 +238,9 @@ export class Fetcher {
       const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
       const { allocate } = this.#buffers;
       response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs, allocate });
-      this.counts.fetched(this.#clock.monotonicMs() - sentMs);
+      this.counts.recordFetch(this.#clock.monotonicMs() - sentMs);
     } catch (error) {
-      if (!this.#isClosed) this.#errors.requestFailed([...requested], toError(error));
+      if (!this.#isClosed) this.#errors.onRequestFailed([...requested], toError(error));
     }
     watch?.ended(nodeId, this.#clock.monotonicMs() - sentMs);
 
@@ -262,7 +262,7 @@ export class Fetcher {
     if (error === "NONE") this.#handlePartitions(response, sent);
     else if (!isSessionLost(sent.fields, error)) {
       for (const partition of sent.requested)
-        if (!sent.unvalidated.has(partition)) this.#errors.failed(partition, error, "fetch");
+        if (!sent.unvalidated.has(partition)) this.#errors.onErrorCode(partition, error, "fetch");
     }
   }
 
@@ -282,7 +282,7 @@ export class Fetcher {
 
     // An incremental response omits the partitions that are healthy and unchanged.
     for (const partition of sent.added)
-      if (!failed.has(partition)) this.#errors.succeeded(partition);
+      if (!failed.has(partition)) this.#errors.onSuccess(partition);
   }
 
   #handlePartition(partition: AssignedPartition, data: PartitionData, sentMs: number): void {
@@ -290,17 +290,17 @@ export class Fetcher {
     const error = errorByCode(data.errorCode);
     if (error !== "NONE") {
       cluster.metadata.learnLeader(partition, data.currentLeader);
-      if (error === "OFFSET_OUT_OF_RANGE") this.#errors.outOfRange(partition);
-      else this.#errors.failed(partition, error, "fetchPartition");
+      if (error === "OFFSET_OUT_OF_RANGE") this.#errors.handleOutOfRange(partition);
+      else this.#errors.onErrorCode(partition, error, "fetchPartition");
       return;
     }
 
     if (data.divergingEpoch.endOffset >= 0) {
-      this.#errors.truncated(partition, data.divergingEpoch.endOffset);
+      this.#errors.handleTruncation(partition, data.divergingEpoch.endOffset);
       return;
     }
 
-    this.#memory.responded(partition, this.#clock.monotonicMs());
+    this.#memory.onResponse(partition, this.#clock.monotonicMs());
     partition.highWatermark = data.highWatermark;
     partition.lastStableOffset = data.lastStableOffset;
     partition.logStartOffset = data.logStartOffset;
@@ -310,13 +310,13 @@ export class Fetcher {
       partition.preferredReplica = { nodeId: data.preferredReadReplica, untilMs };
       // Without a metadata refresh, the leader would keep redirecting to this unknown broker.
       if (!cluster.metadata.brokers.has(data.preferredReadReplica))
-        this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE", "fetchPartition");
+        this.#errors.onErrorCode(partition, "REPLICA_NOT_AVAILABLE", "fetchPartition");
     }
 
     const sizeBytes = data.records?.length ?? 0;
     if (sizeBytes === 0) return;
 
-    this.counts.received(sizeBytes);
+    this.counts.recordBytes(sizeBytes);
     const chunk = new FetchedChunk(partition, data, {
       fetchOffset: partition.fetchOffset,
       isCommittedOnly: settings.isolationLevel === "read_committed",
@@ -326,7 +326,7 @@ export class Fetcher {
       origin: { sizeBytes, sentMs },
       buffers: this.#buffers,
     });
-    this.#memory.received(partition, chunk);
+    this.#memory.onChunk(partition, chunk);
     partition.add(chunk);
   }
 

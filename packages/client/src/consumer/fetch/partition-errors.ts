@@ -35,7 +35,7 @@ export class PartitionErrors {
   }
 
   /** Handles an error code according to the rules of the response that carried it. */
-  failed(partition: AssignedPartition, code: ErrorName, source: keyof typeof apiNames): void {
+  onErrorCode(partition: AssignedPartition, code: ErrorName, source: keyof typeof apiNames): void {
     const { cluster, onError } = this.#options;
     const action = actionFor(errorRules[source], code);
     const text = `${partition.name}: ${apiNames[source]} failed with ${code}.`;
@@ -48,7 +48,7 @@ export class PartitionErrors {
   }
 
   /** Handles a request that got no response. */
-  requestFailed(partitions: readonly AssignedPartition[], error: Error): void {
+  onRequestFailed(partitions: readonly AssignedPartition[], error: Error): void {
     const { cluster, onError } = this.#options;
     for (const partition of partitions) this.#backOff(partition);
     if (!isRetriable(error)) return onError(error);
@@ -58,7 +58,7 @@ export class PartitionErrors {
   }
 
   /** Reports partitions that cannot be fetched because they have no leader. */
-  leaderless(partitions: readonly AssignedPartition[]): void {
+  onNoLeader(partitions: readonly AssignedPartition[]): void {
     const { metadata } = this.#options.cluster;
     const error = noLeaderError(metadata, partitions[0]!);
     for (const partition of partitions) {
@@ -69,11 +69,11 @@ export class PartitionErrors {
     }
   }
 
-  succeeded({ name }: AssignedPartition): void {
+  onSuccess({ name }: AssignedPartition): void {
     this.#reporter.recovered(name);
   }
 
-  outOfRange(partition: AssignedPartition): void {
+  handleOutOfRange(partition: AssignedPartition): void {
     const { cluster, onOutOfRange } = this.#options;
     const wasFollower = partition.preferredReplica !== undefined;
     this.#backOff(partition);
@@ -100,7 +100,7 @@ export class PartitionErrors {
    * Handles log truncation below the fetch offset (KIP-320), which means that a new leader lacks
    * fetched records. Resumes at the divergence point, unless `auto.offset.reset` is "none".
    */
-  truncated(partition: AssignedPartition, endOffset: number): void {
+  handleTruncation(partition: AssignedPartition, endOffset: number): void {
     const { settings, onError } = this.#options;
     if (endOffset >= partition.fetchOffset) {
       // Only an epoch without records was removed, so every fetched record is still in the log.

@@ -72,10 +72,10 @@ export class PositionValidator {
   #complete(partition: AssignedPartition, end: EpochEndOffset | undefined, epoch: number): void {
     const error = end === undefined ? "UNKNOWN_TOPIC_OR_PARTITION" : errorByCode(end.errorCode);
     if (end === undefined || error !== "NONE")
-      this.#errors.failed(partition, error, "offsetForLeaderEpoch");
-    else if (end.endOffset < 0) this.#errors.outOfRange(partition);
+      this.#errors.onErrorCode(partition, error, "offsetForLeaderEpoch");
+    else if (end.endOffset < 0) this.#errors.handleOutOfRange(partition);
     else if (end.endOffset < partition.fetchOffset)
-      this.#errors.truncated(partition, end.endOffset);
+      this.#errors.handleTruncation(partition, end.endOffset);
     else partition.validatedEpoch = epoch;
   }
 
@@ -85,6 +85,7 @@ export class PositionValidator {
 }
 
 function needsValidation({ versions }: BrokerConnection): boolean {
-  const isInFetch = (chooseVersion(apis.Fetch, versions) ?? 0) >= DIVERGING_EPOCH_VERSION;
-  return !isInFetch && chooseVersion(epochEndCall.api, versions) !== undefined;
+  const fetchDetectsTruncation =
+    (chooseVersion(apis.Fetch, versions) ?? 0) >= DIVERGING_EPOCH_VERSION;
+  return !fetchDetectsTruncation && chooseVersion(epochEndCall.api, versions) !== undefined;
 }

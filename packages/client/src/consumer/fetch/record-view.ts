@@ -178,7 +178,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
         decoded = await this.#decode(part);
       } catch (error) {
         decoded = await retries
-          .after(error, () => this.#decode(part))
+          .retryAfterError(error, () => this.#decode(part))
           .catch((last: unknown) => new SerdeFailure(last));
       }
       if (part === "key") this.#key = decoded;

@@ -4,7 +4,7 @@ import type { AssignedPartition, RequestState } from "../assigned-partition.ts";
 
 interface Entry {
   readonly partition: AssignedPartition;
-  readonly from: FetchedFrom;
+  readonly position: FetchedFrom;
 }
 
 /** The partitions of one fetch request, or of a session's consecutive requests. */
@@ -27,13 +27,16 @@ export class RequestedPartitions implements RequestState {
     for (const { partition } of this.#entries.values()) yield partition;
   }
 
-  add(partition: AssignedPartition, from: FetchedFrom): void {
+  add(partition: AssignedPartition, position: FetchedFrom): void {
     partition.request = this;
-    this.#entries.set(partition.name, { partition, from });
+    this.#entries.set(partition.name, { partition, position });
 
-    const topic = this.#topicsById.get(from.topicId) ?? { name: from.topic, partitionCount: 0 };
+    const topic = this.#topicsById.get(position.topicId) ?? {
+      name: position.topic,
+      partitionCount: 0,
+    };
     topic.partitionCount += 1;
-    this.#topicsById.set(from.topicId, topic);
+    this.#topicsById.set(position.topicId, topic);
   }
 
   /** Removes a partition. Returns its requested position, or undefined if it was not included. */
@@ -43,10 +46,10 @@ export class RequestedPartitions implements RequestState {
     this.#entries.delete(partition.name);
     if (partition.request === this) partition.leaveRequest();
 
-    const topic = this.#topicsById.get(entry.from.topicId)!;
+    const topic = this.#topicsById.get(entry.position.topicId)!;
     topic.partitionCount -= 1;
-    if (topic.partitionCount === 0) this.#topicsById.delete(entry.from.topicId);
-    return entry.from;
+    if (topic.partitionCount === 0) this.#topicsById.delete(entry.position.topicId);
+    return entry.position;
   }
 
   /** Returns a response's partition, unless its topic or offset has changed since the request. */
@@ -58,9 +61,11 @@ export class RequestedPartitions implements RequestState {
     const entry = this.#entries.get(`${name}-${partitionIndex}`);
     if (entry === undefined) return undefined;
 
-    const { partition, from } = entry;
-    const isSameTopic = (partition.topicId ?? ZERO_UUID) === from.topicId;
-    return isSameTopic && partition.fetchOffset === from.draft.fetchOffset ? partition : undefined;
+    const { partition, position } = entry;
+    const isSameTopic = (partition.topicId ?? ZERO_UUID) === position.topicId;
+    return isSameTopic && partition.fetchOffset === position.draft.fetchOffset
+      ? partition
+      : undefined;
   }
 
   /** Marks the request as completed or failed. */

@@ -53,16 +53,22 @@ export class CommitCalls {
     const topicIds = new Map(offsets.map(({ topic }) => [topic, this.#idOf(topic)]));
     const isMember = options.member().generationId >= 0;
     for (;;) {
-      const leftMs = deadlineMs - clock.monotonicMs();
-      const refusal = await this.#commitOnce(offsets, { ...options, timeoutMs: leftMs, topicIds });
-      if (refusal === undefined) return;
+      const remainingMs = deadlineMs - clock.monotonicMs();
+      const commitError = await this.#commitOnce(offsets, {
+        ...options,
+        timeoutMs: remainingMs,
+        topicIds,
+      });
+      if (commitError === undefined) return;
       if (clock.monotonicMs() + settings.retryBackoffMs >= deadlineMs) {
         const text = `offsets were not committed within ${settings.defaultApiTimeoutMs} ms.`;
-        throw new TimeoutError(`${text} Last error: ${refusal.message}`, { cause: refusal });
+        throw new TimeoutError(`${text} Last error: ${commitError.message}`, {
+          cause: commitError,
+        });
       }
       await clock.after(settings.retryBackoffMs, options.signal);
       // A consumer with a manual assignment is not a member, so it cannot lose its partitions.
-      if (isMember && !options.owns()) throw refusal;
+      if (isMember && !options.owns()) throw commitError;
     }
   }
 
@@ -107,7 +113,7 @@ export class CommitCalls {
     if (failed === undefined) return undefined;
 
     const error = errorByCode(failed.errorCode);
-    const refusal = new ProtocolError(
+    const commitError = new ProtocolError(
       error,
       `group ${groupId}: the offset of ${failed.topic}-${failed.partition} was not ` +
         `committed, the coordinator returned ${error}.`,
@@ -117,10 +123,10 @@ export class CommitCalls {
     if (error === "UNKNOWN_TOPIC_ID") {
       // The topic was deleted, or is too new to be in the coordinator's metadata.
       await this.#options.cluster.updates.update([failed.topic]);
-      if (this.#idOf(failed.topic) === topicIds.get(failed.topic)) return refusal;
+      if (this.#idOf(failed.topic) === topicIds.get(failed.topic)) return commitError;
     }
-    if (options.isTransient(error, member) && options.owns()) return refusal;
-    throw refusal;
+    if (options.isTransient(error, member) && options.owns()) return commitError;
+    throw commitError;
   }
 
   /**

@@ -1,5 +1,5 @@
 import { isProtocolError } from "@naru/protocol";
-import { committedIn } from "../../admin/groups/group-offsets.ts";
+import { committedOffsetsOf } from "../../admin/groups/group-offsets.ts";
 import { requestGroupOffsets } from "../../admin/groups/offset-fetch.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
@@ -37,7 +37,7 @@ export async function fetchCommitted(
   const send = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
     const groups = await requestGroupOffsets(cluster, nodeId, request);
     const group = groups.get(groupId);
-    const committed = committedIn(groupId, group);
+    const committed = committedOffsetsOf(groupId, group);
     warnedGroups.get(cluster)?.delete(groupId);
 
     for (const { name: topic, partitions: stored } of group!.topics) {

@@ -14,7 +14,7 @@ interface CoordinatorRequestOptions {
   /**
    * Maximum time for which the coordinator may hold the request while it waits for other members.
    */
-  readonly waitsMs?: number;
+  readonly rebalanceWaitMs?: number;
   /** Called before each attempt, and fails it by throwing. */
   readonly check?: ((connection: BrokerConnection) => Promise<void>) | undefined;
 }
@@ -64,19 +64,22 @@ export class GroupCoordinator {
       readonly errorsOf: (response: Response) => readonly number[];
     },
   ): Promise<Response> {
-    const { waitsMs, timeoutMs = Number.POSITIVE_INFINITY, signal, errorsOf } = options;
+    const { rebalanceWaitMs, timeoutMs = Number.POSITIVE_INFINITY, signal, errorsOf } = options;
     const { rules = errorRules.coordinator } = options;
-    const joinOptions = { lane: `${this.#lane} joining`, timeoutMs: (waitsMs ?? 0) + MARGIN_MS };
-    const callOptions = waitsMs === undefined ? { lane: this.#lane } : joinOptions;
+    const joinOptions = {
+      lane: `${this.#lane} joining`,
+      timeoutMs: (rebalanceWaitMs ?? 0) + MARGIN_MS,
+    };
+    const callOptions = rebalanceWaitMs === undefined ? { lane: this.#lane } : joinOptions;
 
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       // The heartbeats and offset fetches that follow a join use the other connection.
-      if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
+      if (rebalanceWaitMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
       if (options.check !== undefined)
         await options.check(await this.#cluster.connection(nodeId, callOptions.lane));
 
       const sent = this.#cluster.requestNode(nodeId, call, request, callOptions);
-      const response = await (waitsMs === undefined ? sent : this.#warnIfSlow(sent));
+      const response = await (rebalanceWaitMs === undefined ? sent : this.#warnIfSlow(sent));
       const error = errorsOf(response)
         .map(errorByCode)
         .find((each) => each !== "NONE" && actionFor(rules, each) !== "fail");
@@ -106,11 +109,11 @@ export class GroupCoordinator {
   /** Closes the connections. Requests in flight fail. */
   close(): void {
     this.#cluster.closeLane(this.#lane);
-    this.stopWaiting();
+    this.cancelRebalanceRequests();
   }
 
   /** Cancels the requests that wait for other members. */
-  stopWaiting(): void {
+  cancelRebalanceRequests(): void {
     this.#cluster.closeLane(`${this.#lane} joining`);
   }
 
@@ -120,5 +123,5 @@ export class GroupCoordinator {
   }
 }
 
-/** Added to `waitsMs` to get the request timeout. */
+/** Added to `rebalanceWaitMs` to get the request timeout. */
 const MARGIN_MS = 5_000;

@@ -22,7 +22,7 @@ test("a blocked event loop is logged once, and again only if it blocks twice as 
   const timer = new HeartbeatTimer({
     clock: late,
     logger: { ...silentLogger, warn: (text: string) => warnings.push(text) },
-    beat: () => Promise.resolve(void (beats += 1)),
+    sendHeartbeat: () => Promise.resolve(void (beats += 1)),
   });
   timer.start(3_000);
   for (const ms of [0, 5_000, 5_000, 11_000]) {
@@ -41,8 +41,8 @@ test("heartbeats of members that joined at different times become aligned and ar
   const beats: number[][] = [[], []];
   for (const times of beats) {
     await sim.run(clock.after(400));
-    const beat = async (): Promise<void> => void times.push(clock.monotonicMs());
-    new HeartbeatTimer({ clock, logger: silentLogger, beat }).start(3_000);
+    const sendHeartbeat = async (): Promise<void> => void times.push(clock.monotonicMs());
+    new HeartbeatTimer({ clock, logger: silentLogger, sendHeartbeat }).start(3_000);
   }
   await sim.run(clock.after(10_000));
   assert.deepEqual(beats, [

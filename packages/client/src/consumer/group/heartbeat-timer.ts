@@ -6,7 +6,7 @@ export interface HeartbeatTimerOptions {
   /** Whether heartbeats may be sent early to align them with other members. Default: true. */
   readonly isAligned?: boolean | undefined;
   /** Sends one heartbeat. It never rejects. */
-  readonly beat: () => Promise<void>;
+  readonly sendHeartbeat: () => Promise<void>;
 }
 
 /**
@@ -18,7 +18,7 @@ export class HeartbeatTimer {
   readonly #options: HeartbeatTimerOptions;
   #timer: Timer | undefined;
   #isRunning = false;
-  #isBeating = false;
+  #isInFlight = false;
   /** Whether to send the next heartbeat as soon as the one in flight completes. */
   #isNextImmediate = false;
   #intervalMs = 0;
@@ -29,8 +29,8 @@ export class HeartbeatTimer {
   }
 
   /** Whether a heartbeat is in flight. */
-  get isBeating(): boolean {
-    return this.#isBeating;
+  get isInFlight(): boolean {
+    return this.#isInFlight;
   }
 
   /** Schedules the first heartbeat after one interval. If running, only updates the interval. */
@@ -38,7 +38,7 @@ export class HeartbeatTimer {
     this.#intervalMs = intervalMs;
     if (this.#isRunning) return;
     this.#isRunning = true;
-    this.#arm(intervalMs);
+    this.#schedule(intervalMs);
   }
 
   stop(): void {
@@ -48,29 +48,29 @@ export class HeartbeatTimer {
   }
 
   /** Sends a heartbeat now, or right after the one in flight. */
-  beatNow(): void {
+  sendNow(): void {
     if (!this.#isRunning) return;
-    if (this.#isBeating) this.#isNextImmediate = true;
-    else this.#arm(0);
+    if (this.#isInFlight) this.#isNextImmediate = true;
+    else this.#schedule(0);
   }
 
-  #arm(delayMs: number): void {
+  #schedule(delayMs: number): void {
     const { clock } = this.#options;
     const dueMs = clock.monotonicMs() + delayMs;
     this.#timer?.cancel();
     this.#timer = clock.schedule(delayMs, () => {
       this.#checkLateness(clock.monotonicMs() - dueMs);
-      if (this.#isBeating) this.#isNextImmediate = true;
-      else void this.#beat();
+      if (this.#isInFlight) this.#isNextImmediate = true;
+      else void this.#send();
     });
   }
 
-  async #beat(): Promise<void> {
-    this.#isBeating = true;
-    await this.#options.beat();
-    this.#isBeating = false;
+  async #send(): Promise<void> {
+    this.#isInFlight = true;
+    await this.#options.sendHeartbeat();
+    this.#isInFlight = false;
     if (!this.#isRunning) return;
-    this.#arm(this.#isNextImmediate ? 0 : this.#untilNextMs());
+    this.#schedule(this.#isNextImmediate ? 0 : this.#untilNextMs());
     this.#isNextImmediate = false;
   }
 

@@ -13,7 +13,7 @@ export interface InterruptedMember {
 }
 
 /** A long wait delays nothing, because the join that follows needs the coordinator too. */
-const COMMIT_MS = 300_000;
+const COMMIT_TIMEOUT_MS = 300_000;
 
 /**
  * Commits the offsets with the interrupted member's id and generation, so the coordinator rejects
@@ -39,7 +39,7 @@ export async function commitInterrupted(
   const calls = new CommitCalls({
     cluster,
     coordinator,
-    settings: { ...settings, defaultApiTimeoutMs: COMMIT_MS },
+    settings: { ...settings, defaultApiTimeoutMs: COMMIT_TIMEOUT_MS },
   });
   await calls
     .commit(current, { signal, member: () => metadata, isTransient: () => false, owns: () => true })

@@ -25,17 +25,17 @@ export class Lease {
   limits: Limits;
   readonly #clock: Clock;
   readonly #watchers: (() => void)[] = [];
-  #knownMs: number;
-  #stableMs: number;
+  #renewedAtMs: number;
+  #stableAtMs: number;
   #expectsHeartbeat = false;
   /** Whether records were blocked since the last renewal. */
-  #isAwaited = false;
+  #hasBlockedRecords = false;
 
   constructor(clock: Clock, limits: Limits) {
     this.#clock = clock;
     this.limits = limits;
-    this.#knownMs = clock.monotonicMs();
-    this.#stableMs = this.#knownMs;
+    this.#renewedAtMs = clock.monotonicMs();
+    this.#stableAtMs = this.#renewedAtMs;
   }
 
   /** Calls `watcher` after a renewal that blocked records are waiting for. */
@@ -47,11 +47,11 @@ export class Lease {
   renew(atMs: number, { isStable }: { isStable: boolean }): void {
     this.isJoining = false;
     this.#expectsHeartbeat = true;
-    this.#knownMs = Math.max(this.#knownMs, atMs);
-    if (isStable) this.#stableMs = Math.max(this.#stableMs, atMs);
+    this.#renewedAtMs = Math.max(this.#renewedAtMs, atMs);
+    if (isStable) this.#stableAtMs = Math.max(this.#stableAtMs, atMs);
 
-    if (!this.#isAwaited) return;
-    this.#isAwaited = false;
+    if (!this.#hasBlockedRecords) return;
+    this.#hasBlockedRecords = false;
     for (const watcher of this.#watchers) watcher();
   }
 
@@ -68,7 +68,7 @@ export class Lease {
   async awaitOverdueHeartbeat(): Promise<void> {
     const limitMs = this.limits.heartbeatIntervalMs + HEARTBEAT_SLACK_MS;
     const beganMs = this.#clock.monotonicMs();
-    while (this.#expectsHeartbeat && this.#knownMs < beganMs - limitMs) {
+    while (this.#expectsHeartbeat && this.#renewedAtMs < beganMs - limitMs) {
       await this.#clock.after(POLL_MS);
       if (this.#clock.monotonicMs() > beganMs + limitMs) this.#expectsHeartbeat = false;
     }
@@ -76,7 +76,7 @@ export class Lease {
 
   /** Returns whether the session may have expired. */
   hasLapsed(nowMs: number = this.#clock.monotonicMs()): boolean {
-    return nowMs >= this.#knownMs + this.limits.sessionTimeoutMs;
+    return nowMs >= this.#renewedAtMs + this.limits.sessionTimeoutMs;
   }
 
   /**
@@ -87,7 +87,7 @@ export class Lease {
     if (!this.isEnforced) return false;
     if ((nowMs ?? this.#clock.monotonicMs()) < this.endMs) return false;
 
-    this.#isAwaited = true;
+    this.#hasBlockedRecords = true;
     return true;
   }
 
@@ -96,13 +96,13 @@ export class Lease {
     const { sessionTimeoutMs, maxPollIntervalMs, heartbeatIntervalMs } = this.limits;
     // A rebalance timeout near the heartbeat interval would block a healthy member.
     const rebalanceTimeoutMs = Math.max(maxPollIntervalMs, 2 * heartbeatIntervalMs);
-    return Math.min(this.#knownMs + sessionTimeoutMs, this.#stableMs + rebalanceTimeoutMs);
+    return Math.min(this.#renewedAtMs + sessionTimeoutMs, this.#stableAtMs + rebalanceTimeoutMs);
   }
 
   /** How much longer the current rebalance can wait for a handler. */
   get rebalanceLeftMs(): number {
     return (
-      this.#stableMs + this.limits.maxPollIntervalMs * HANDLER_SHARE - this.#clock.monotonicMs()
+      this.#stableAtMs + this.limits.maxPollIntervalMs * HANDLER_SHARE - this.#clock.monotonicMs()
     );
   }
 }

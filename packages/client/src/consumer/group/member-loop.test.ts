@@ -13,12 +13,12 @@ test("a MemberLoop runs no further join or sync step after end()", async () => {
   const loop = new MemberLoop({
     clock,
     next: () => ({ kind: steps.shift()! }),
-    async take({ kind }, signal) {
+    async runStep({ kind }, signal) {
       taken.push(kind);
       if (kind === "join") await joined.promise;
       if (kind === "sync") signal.throwIfAborted();
     },
-    failed: (error) => assert.fail(error),
+    onFatalError: (error) => assert.fail(error),
   });
   loop.start(() => {});
   await clock.settle();

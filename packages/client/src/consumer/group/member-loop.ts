@@ -5,46 +5,46 @@ interface Step {
   readonly kind: string;
 }
 
-export interface MemberLoopOptions<Taken extends Step> {
+export interface MemberLoopOptions<MemberStep extends Step> {
   /** Schedules the timeouts of `end`. */
   readonly clock: Pick<Clock, "schedule">;
   /** Returns the next step. "wait" blocks until `wake`. "leave" and "fail" end the loop. */
-  readonly next: () => Taken;
+  readonly next: () => MemberStep;
   /** Runs a step. The signal aborts when the member starts to leave. */
-  readonly take: (step: Taken, signal: AbortSignal) => Promise<void>;
+  readonly runStep: (step: MemberStep, signal: AbortSignal) => Promise<void>;
   /** Called when a step fails with a fatal error. The state machine decides the next step. */
-  readonly failed: (error: Error) => void;
+  readonly onFatalError: (error: Error) => void;
 }
 
 /** The steps that still run while the member is leaving. */
-const stepsOfLeaving = new Set(["revoke", "lose", "fail"]);
+const stepsWhileLeaving = new Set(["revoke", "lose", "fail"]);
 
 /** Runs the steps of a member's state machine, one at a time. */
-export class MemberLoop<Taken extends Step> {
-  readonly #options: MemberLoopOptions<Taken>;
+export class MemberLoop<MemberStep extends Step> {
+  readonly #options: MemberLoopOptions<MemberStep>;
   #running: Promise<void> = Promise.resolve();
-  #leaving: AbortController | undefined;
+  #leaveController: AbortController | undefined;
   #isWoken = false;
   #resolve: (() => void) | undefined;
 
-  constructor(options: MemberLoopOptions<Taken>) {
+  constructor(options: MemberLoopOptions<MemberStep>) {
     this.#options = options;
   }
 
   get isRunning(): boolean {
-    return this.#leaving !== undefined;
+    return this.#leaveController !== undefined;
   }
 
   /** Starts the loop unless it is running. `prepare` is called before the first step. */
   start(prepare: () => void): void {
-    if (this.#leaving !== undefined) return;
-    const leaving = new AbortController();
-    this.#leaving = leaving;
+    if (this.#leaveController !== undefined) return;
+    const leaveController = new AbortController();
+    this.#leaveController = leaveController;
     // An earlier loop may still be blocked in user code, and calls to the owner must not overlap.
     this.#running = this.#running.then(async () => {
       prepare();
-      await this.#run(leaving.signal);
-      if (this.#leaving === leaving) this.#leaving = undefined;
+      await this.#run(leaveController.signal);
+      if (this.#leaveController === leaveController) this.#leaveController = undefined;
     });
   }
 
@@ -59,9 +59,9 @@ export class MemberLoop<Taken extends Step> {
    * so a member whose callback hangs still leaves and does not block the group.
    */
   async end(sendLeave: () => Promise<void>, timeoutMs: number): Promise<void> {
-    if (this.#leaving === undefined) return;
-    this.#leaving.abort();
-    this.#leaving = undefined;
+    if (this.#leaveController === undefined) return;
+    this.#leaveController.abort();
+    this.#leaveController = undefined;
     this.wake();
     const leaveRequestMs = Math.min(LEAVE_REQUEST_MS, timeoutMs / 2);
     await waitAtMost(this.#options.clock, timeoutMs - leaveRequestMs, this.#running);
@@ -74,21 +74,21 @@ export class MemberLoop<Taken extends Step> {
       const step = this.#options.next();
       // After the member has left, a late response or a restart can produce a join or sync step.
       // With an aborted signal, that step would fail immediately and repeat forever.
-      if (step.kind === "leave" || (signal.aborted && !stepsOfLeaving.has(step.kind))) return;
+      if (step.kind === "leave" || (signal.aborted && !stepsWhileLeaving.has(step.kind))) return;
       if (step.kind === "wait") await this.#waitForWake();
-      else await this.#take(step, signal);
+      else await this.#runStep(step, signal);
       if (step.kind === "fail") return;
     }
   }
 
-  async #take(step: Taken, signal: AbortSignal): Promise<void> {
+  async #runStep(step: MemberStep, signal: AbortSignal): Promise<void> {
     // The failure handler may restart the member.
-    if (step.kind === "fail" && !signal.aborted) this.#leaving = undefined;
+    if (step.kind === "fail" && !signal.aborted) this.#leaveController = undefined;
     try {
-      await this.#options.take(step, signal);
+      await this.#options.runStep(step, signal);
     } catch (error) {
       // A step that was aborted because the member is leaving is not a failure.
-      if (!signal.aborted) this.#options.failed(toError(error));
+      if (!signal.aborted) this.#options.onFatalError(toError(error));
     }
   }
 

@@ -32,17 +32,17 @@ export class StandaloneMember implements GroupMember {
     groupInstanceId: null,
   };
   readonly #owner: PartitionOwner;
-  readonly #watch: TopicWatch;
+  readonly #topicWatch: TopicWatch;
   readonly #loop: MemberLoop<Step>;
   readonly #owned = new OwnedPartitions();
   #isLeaving = false;
   /** Whether the topic metadata was fetched, so that an empty assignment is final. */
-  #isLookedUp = false;
+  #hasMetadata = false;
   #isAssigned = false;
 
   constructor({ cluster, settings, owner }: StandaloneMemberOptions) {
     this.#owner = owner;
-    this.#watch = new TopicWatch({
+    this.#topicWatch = new TopicWatch({
       cluster,
       settings,
       onUpdate: () => {
@@ -55,20 +55,20 @@ export class StandaloneMember implements GroupMember {
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
       next: () => this.#next(),
-      take: (step) => this.#take(step),
-      failed: (error) => owner.membershipFailed(error),
+      runStep: (step) => this.#runStep(step),
+      onFatalError: (error) => owner.membershipFailed(error),
     });
   }
 
   start(): void {
     this.#loop.start(() => {
       this.#isLeaving = false;
-      this.#lookUp(this.#watch.start());
+      this.#deferUntilMetadata(this.#topicWatch.start());
     });
   }
 
   subscribe(subscription: Subscription): boolean {
-    this.#lookUp(this.#watch.subscribe(subscription));
+    this.#deferUntilMetadata(this.#topicWatch.subscribe(subscription));
     return true;
   }
 
@@ -85,17 +85,17 @@ export class StandaloneMember implements GroupMember {
   async leave({ timeoutMs }: LeaveOptions): Promise<void> {
     this.#isLeaving = true;
     await this.#loop.end(() => Promise.resolve(), timeoutMs);
-    this.#watch.stop();
+    this.#topicWatch.stop();
   }
 
   enforceRebalance(): void {}
 
   /** Delays the first assignment until the topic metadata has been fetched. */
-  #lookUp(lookup: Promise<void>): void {
-    this.#isLookedUp = false;
+  #deferUntilMetadata(lookup: Promise<void>): void {
+    this.#hasMetadata = false;
     this.#isAssigned = false;
     void lookup.then(() => {
-      this.#isLookedUp = true;
+      this.#hasMetadata = true;
       this.#loop.wake();
     });
   }
@@ -105,21 +105,21 @@ export class StandaloneMember implements GroupMember {
       const partitions = this.#owned.all;
       return partitions.length > 0 ? { kind: "revoke", partitions } : { kind: "leave" };
     }
-    const current = this.#watch.topics.flatMap(({ name, partitions }) =>
+    const current = this.#topicWatch.topics.flatMap(({ name, partitions }) =>
       partitions.map(({ index }) => ({ topic: name, partition: index })),
     );
     // A lost partition would restart according to auto.offset.reset.
     const revoked = this.#owned
       .without(current)
-      .filter(({ topic }) => !this.#watch.isHidden(topic));
+      .filter(({ topic }) => !this.#topicWatch.mayStillExist(topic));
     if (revoked.length > 0) return { kind: "lose", partitions: revoked };
-    if (!this.#isLookedUp || !this.#watch.isResolved) return { kind: "wait" };
+    if (!this.#hasMetadata || !this.#topicWatch.isResolved) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));
     const hasChanged = added.length > 0 || !this.#isAssigned;
     return hasChanged ? { kind: "assign", partitions: added } : { kind: "wait" };
   }
 
-  async #take(step: Step): Promise<void> {
+  async #runStep(step: Step): Promise<void> {
     if (!("partitions" in step)) return;
     const { kind, partitions } = step;
     if (kind === "assign") {

@@ -33,12 +33,12 @@ export class TopicWatch implements MetadataFollower {
   readonly #errorReporter: ErrorReporter;
   readonly #outages: OutageLog;
   #subscription: Subscription = { kind: "topics", topics: [] };
-  #others: readonly string[] = [];
-  #missing: Timer | undefined;
+  #extraTopics: readonly string[] = [];
+  #refreshTimer: Timer | undefined;
   #isWatching = false;
-  readonly #refused = new Set<string>();
+  readonly #rejectedTopics = new Set<string>();
   /** Number of consecutive lookups that did not find a topic, by topic name. */
-  readonly #missed = new Map<string, number>();
+  readonly #missCounts = new Map<string, number>();
 
   constructor(options: TopicWatchOptions) {
     const { runtime } = options.cluster;
@@ -52,8 +52,8 @@ export class TopicWatch implements MetadataFollower {
     const subscription = this.#subscription;
     if (subscription.kind === "regexp") return "all";
     return subscription.kind === "topics"
-      ? [...subscription.topics, ...this.#others]
-      : this.#others;
+      ? [...subscription.topics, ...this.#extraTopics]
+      : this.#extraTopics;
   }
 
   /** The existing topics that match the subscription. Empty for a broker-side pattern. */
@@ -100,7 +100,7 @@ export class TopicWatch implements MetadataFollower {
   }
 
   /** Returns whether a subscribed topic may still exist, although its last lookup failed. */
-  isHidden(topic: string): boolean {
+  mayStillExist(topic: string): boolean {
     const error = this.#options.cluster.metadata.errorOf(topic);
     return error !== undefined && error !== "UNKNOWN_TOPIC_OR_PARTITION" && this.includes(topic);
   }
@@ -115,13 +115,13 @@ export class TopicWatch implements MetadataFollower {
   /** Sets the subscription. If the watch is running, resolves after a metadata refresh. */
   async subscribe(subscription: Subscription): Promise<void> {
     this.#subscription = subscription;
-    this.#refused.clear();
+    this.#rejectedTopics.clear();
     if (this.#isWatching) await this.#refresh();
   }
 
   /** Sets additional topics to follow, such as those of other members. */
-  follow(topics: readonly string[]): void {
-    this.#others = topics;
+  setExtraTopics(topics: readonly string[]): void {
+    this.#extraTopics = topics;
   }
 
   /** Starts watching, and resolves after the first metadata refresh. */
@@ -133,7 +133,7 @@ export class TopicWatch implements MetadataFollower {
 
   stop(): void {
     this.#isWatching = false;
-    this.#missing?.cancel();
+    this.#refreshTimer?.cancel();
     this.#options.cluster.updates.unfollow(this);
   }
 
@@ -141,7 +141,7 @@ export class TopicWatch implements MetadataFollower {
     if (!this.#isWatching) return;
     this.#options.onUpdate();
     const { runtime, metadata, updates } = this.#options.cluster;
-    this.#missing?.cancel();
+    this.#refreshTimer?.cancel();
     const topicNames = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     const missing = topicNames.filter((name) => !this.#exists(name));
     for (const name of topicNames) if (updates.hasRefreshed(name)) this.#reportError(name);
@@ -149,7 +149,7 @@ export class TopicWatch implements MetadataFollower {
       new Set(missing.filter((name) => metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION")),
     );
     if (missing.length > 0 || !this.isResolved) {
-      this.#missing = runtime.clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
+      this.#refreshTimer = runtime.clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
     }
   }
 
@@ -165,8 +165,8 @@ export class TopicWatch implements MetadataFollower {
     const text = `topic ${topic}: the broker returned ${error}.`;
     if (this.#isUnavailable(topic))
       this.#errorReporter.failed(new ProtocolError(error, text), topic);
-    else if (error !== "UNKNOWN_TOPIC_OR_PARTITION" && !this.#refused.has(topic)) {
-      this.#refused.add(topic);
+    else if (error !== "UNKNOWN_TOPIC_OR_PARTITION" && !this.#rejectedTopics.has(topic)) {
+      this.#rejectedTopics.add(topic);
       this.#options.onError(
         new ProtocolError(error, `${text} The topic is not consumed.`, { topic }),
       );
@@ -175,19 +175,19 @@ export class TopicWatch implements MetadataFollower {
 
   /** Warns once for each missing topic, because its name may be misspelled. */
   #warnOfMissing(missing: ReadonlySet<string>): void {
-    for (const name of this.#missed.keys()) {
+    for (const name of this.#missCounts.keys()) {
       if (missing.has(name)) continue;
       const subject = `consumer: topic ${name}`;
       if (!this.includes(name)) this.#outages.abandon(subject);
       // A new topic can have another error, such as LEADER_NOT_AVAILABLE, before it is usable.
       if (this.#exists(name)) this.#outages.recovered(subject);
-      if (!this.#outages.has(subject)) this.#missed.delete(name);
+      if (!this.#outages.has(subject)) this.#missCounts.delete(name);
     }
 
     for (const name of missing) {
-      const count = (this.#missed.get(name) ?? 0) + 1;
-      this.#missed.set(name, count);
-      if (count !== LOOKUPS_BEFORE_WARNING || this.#refused.has(name)) continue;
+      const count = (this.#missCounts.get(name) ?? 0) + 1;
+      this.#missCounts.set(name, count);
+      if (count !== LOOKUPS_BEFORE_WARNING || this.#rejectedTopics.has(name)) continue;
       const text = `consumer: topic ${name} does not exist. It will be consumed once it is created.`;
       this.#outages.failed(`consumer: topic ${name}`, text);
     }

@@ -17,12 +17,12 @@ export const partitioners = {
   uniformSticky: (random) => new StickyPartitioner(random, { ignoresKeys: true }),
   roundRobin: () => new RoundRobinPartitioner(),
   random: (random) => new RandomPartitioner(random),
-  consistent: () => new HashPartitioner(crc32, { random: undefined, isEmptyNone: true }),
-  consistentRandom: (random) => new HashPartitioner(crc32, { random, isEmptyNone: true }),
-  murmur2: () => new HashPartitioner(keyHash, { random: undefined, isEmptyNone: false }),
-  murmur2Random: (random) => new HashPartitioner(keyHash, { random, isEmptyNone: false }),
-  fnv1a: () => new HashPartitioner(fnv1a, { random: undefined, isEmptyNone: false }),
-  fnv1aRandom: (random) => new HashPartitioner(fnv1a, { random, isEmptyNone: false }),
+  consistent: () => new HashPartitioner(crc32, { random: undefined, isEmptyKeyNull: true }),
+  consistentRandom: (random) => new HashPartitioner(crc32, { random, isEmptyKeyNull: true }),
+  murmur2: () => new HashPartitioner(keyHash, { random: undefined, isEmptyKeyNull: false }),
+  murmur2Random: (random) => new HashPartitioner(keyHash, { random, isEmptyKeyNull: false }),
+  fnv1a: () => new HashPartitioner(fnv1a, { random: undefined, isEmptyKeyNull: false }),
+  fnv1aRandom: (random) => new HashPartitioner(fnv1a, { random, isEmptyKeyNull: false }),
 } as const satisfies Record<string, PartitionerFactory>;
 
 /** The name of a built-in partitioner. */

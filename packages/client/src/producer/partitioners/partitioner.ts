@@ -37,6 +37,6 @@ export interface PartitionerSettings {
 export type PartitionerFactory = (random: Random, settings: PartitionerSettings) => Partitioner;
 
 /** Returns a random partition from the list. */
-export function anyOf(random: Random, partitions: readonly number[]): number {
+export function randomPartition(random: Random, partitions: readonly number[]): number {
   return partitions[random.integer(partitions.length)] ?? 0;
 }

@@ -1,6 +1,6 @@
 import type { Random } from "@naru/runtime";
 import { toError } from "@naru/runtime";
-import { anyOf, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
+import { randomPartition, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
 
 /** Cycles through the available partitions, one record each. Keys are ignored. */
 export class RoundRobinPartitioner implements Partitioner {
@@ -84,9 +84,9 @@ export class HashPartitioner implements Partitioner {
     { key }: Pick<PartitionedRecord, "key">,
     { numPartitions, available }: PartitionerTopic,
   ): number {
-    const { random, isEmptyNone } = this.#options;
-    const isNone = key === null || (isEmptyNone && key.length === 0);
-    if (isNone && random !== undefined) return anyOf(random, available);
+    const { random, isEmptyKeyNull } = this.#options;
+    const hasNoKey = key === null || (isEmptyKeyNull && key.length === 0);
+    if (hasNoKey && random !== undefined) return randomPartition(random, available);
     const bytes = typeof key === "string" ? Buffer.from(key) : (key ?? new Uint8Array(0));
     return this.#hash(bytes) % numPartitions;
   }
@@ -98,5 +98,5 @@ interface HashOptions {
    */
   readonly random: Random | undefined;
   /** Whether an empty key is treated as no key. */
-  readonly isEmptyNone: boolean;
+  readonly isEmptyKeyNull: boolean;
 }

@@ -1,7 +1,7 @@
 import type { Random } from "@naru/runtime";
 import { keyHash } from "../key-hash.ts";
 import type { OutgoingRecord } from "../producer-batch.ts";
-import { anyOf, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
+import { randomPartition, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
 
 /**
  * The default partitioner of Kafka 2.4 to 3.2 (KIP-480). Records without a key stick to one
@@ -21,17 +21,18 @@ export class StickyPartitioner implements Partitioner {
   partition(record: OutgoingRecord, topic: PartitionerTopic): number {
     if (record.key !== null && !this.ignoresKeys) {
       const partition = keyHash(record.key) % topic.numPartitions;
-      if (partition === this.#sticky && topic.beginsBatch(partition, record)) this.#move(topic);
+      if (partition === this.#sticky && topic.beginsBatch(partition, record))
+        this.#switchPartition(topic);
       return partition;
     }
-    const isGone = this.#sticky === undefined || !topic.isAvailable(this.#sticky);
-    if (isGone || topic.beginsBatch(this.#sticky!, record)) this.#move(topic);
+    const isUnavailable = this.#sticky === undefined || !topic.isAvailable(this.#sticky);
+    if (isUnavailable || topic.beginsBatch(this.#sticky!, record)) this.#switchPartition(topic);
     return this.#sticky!;
   }
 
   /** Switches to a different random partition, if there is one. */
-  #move({ available }: PartitionerTopic): void {
+  #switchPartition({ available }: PartitionerTopic): void {
     const others = available.filter((partition) => partition !== this.#sticky);
-    this.#sticky = anyOf(this.#random, others.length > 0 ? others : available);
+    this.#sticky = randomPartition(this.#random, others.length > 0 ? others : available);
   }
 }

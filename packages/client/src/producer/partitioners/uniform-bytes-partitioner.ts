@@ -2,7 +2,7 @@ import type { Random } from "@naru/runtime";
 import { keyHash } from "../key-hash.ts";
 import type { OutgoingRecord } from "../producer-batch.ts";
 import {
-  anyOf,
+  randomPartition,
   type Partitioner,
   type PartitionerSettings,
   type PartitionerTopic,
@@ -30,7 +30,7 @@ export class UniformBytesPartitioner implements Partitioner {
     if (record.key !== null && !this.#settings.partitionerIgnoreKeys) {
       return keyHash(record.key) % topic.numPartitions;
     }
-    if (this.#isDue(record, topic)) {
+    if (this.#shouldSwitch(record, topic)) {
       this.#partition = this.#next(topic);
       this.#producedBytes = 0;
     }
@@ -41,7 +41,7 @@ export class UniformBytesPartitioner implements Partitioner {
     this.#producedBytes += bytes;
   }
 
-  #isDue(record: OutgoingRecord, topic: PartitionerTopic): boolean {
+  #shouldSwitch(record: OutgoingRecord, topic: PartitionerTopic): boolean {
     if (!topic.isAvailable(this.#partition)) return true;
     if (this.#producedBytes >= 2 * this.#stickyBytes) return true;
     return this.#producedBytes >= this.#stickyBytes && topic.beginsBatch(this.#partition, record);
@@ -53,7 +53,7 @@ export class UniformBytesPartitioner implements Partitioner {
     const queued = candidates.map((partition) => topic.queuedCount(partition));
     const isKnown = queued.every((count) => count !== undefined);
     if (!this.#settings.partitionerAdaptivePartitioningEnable || !isKnown) {
-      return anyOf(this.#random, candidates);
+      return randomPartition(this.#random, candidates);
     }
     const maxQueued = Math.max(...queued);
     const weights = queued.map((count) => maxQueued + 1 - count);

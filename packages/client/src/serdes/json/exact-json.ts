@@ -1,5 +1,5 @@
 /** Every integer beyond 2^53 has at least 16 digits. */
-const MANY_DIGITS = 16;
+const LARGE_INTEGER_DIGITS = 16;
 /** Strings are matched too, so that the digits inside them are skipped. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
@@ -44,8 +44,8 @@ export function stringifyExact(value: unknown): string {
 
 /** Checks each window from its end, and so skips most characters, unlike a regular expression. */
 function hasManyDigits(text: string): boolean {
-  for (let start = 0; start + MANY_DIGITS <= text.length;) {
-    let at = start + MANY_DIGITS - 1;
+  for (let start = 0; start + LARGE_INTEGER_DIGITS <= text.length;) {
+    let at = start + LARGE_INTEGER_DIGITS - 1;
     while (at >= start && text.charCodeAt(at) >= 0x30 && text.charCodeAt(at) <= 0x39) at -= 1;
     if (at < start) return true;
     start = at + 1;

@@ -23,9 +23,9 @@ export function corruptionIn(value: unknown, path: string): string | undefined {
 export const LOSSY_SERDE = "serdes.json with { lossy: true }";
 
 /** Returns the error for a result of `corruptionIn`, which names the option that allows it. */
-export function corruptionError(topic: string, corruption: string, option: string): TypeError {
+export function corruptionError(topic: string, dataLoss: string, option: string): TypeError {
   return new TypeError(
-    `topic ${topic}: ${corruption}, which cannot be serialized as JSON. Convert it to plain ` +
+    `topic ${topic}: ${dataLoss}, which cannot be serialized as JSON. Convert it to plain ` +
       `data, or use ${option} to write it as JSON.stringify does.`,
   );
 }

@@ -35,9 +35,13 @@ export interface SchemaSerde<In, Out> extends Serde<Out> {
   readonly "~input"?: In;
 }
 
-const standard: JsonFormat = { parse: JSON.parse, stringify: JSON.stringify, revive: reviveDate };
+const standardFormat: JsonFormat = {
+  parse: JSON.parse,
+  stringify: JSON.stringify,
+  revive: reviveDate,
+};
 
-const exact: JsonFormat = {
+const bigintFormat: JsonFormat = {
   parse: parseExact,
   stringify: stringifyExact,
   // A small bigint is parsed as a number.
@@ -58,7 +62,7 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
   if (stripUnknown && schema === undefined)
     throw new TypeError("serdes.json: stripUnknown requires a schema.");
 
-  const format = largeIntegers === "bigint" ? exact : standard;
+  const format = largeIntegers === "bigint" ? bigintFormat : standardFormat;
   const textOf = (bytes: Buffer, topic: string): string => {
     const text = bytes.toString();
     if (largeIntegers === undefined) warnOfRounding(text, topic);
@@ -69,9 +73,9 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
       ? plainSerdes(format, textOf, { lossy })
       : schemaSerdes(schema, format, textOf, { stripUnknown, lossy });
 
-  const mark = { value: { hasSchema: schema !== undefined, lossy, ...format, forState } };
-  Object.defineProperty(forState, JSON_SERDE, mark);
-  return Object.defineProperty(serde, JSON_SERDE, mark);
+  const markerProperty = { value: { hasSchema: schema !== undefined, lossy, ...format, forState } };
+  Object.defineProperty(forState, JSON_SERDE, markerProperty);
+  return Object.defineProperty(serde, JSON_SERDE, markerProperty);
 }
 
 interface JsonSerdes {
@@ -89,16 +93,16 @@ function plainSerdes(
 ): JsonSerdes {
   const deserialize = (bytes: Buffer, { topic }: SerdeContext): unknown =>
     parse(textOf(bytes, topic));
-  const unchecked = (value: unknown): string => stringify(value);
-  const checked = (value: unknown, { topic, isKey }: SerdeContext): string => {
+  const serializeUnchecked = (value: unknown): string => stringify(value);
+  const serializeChecked = (value: unknown, { topic, isKey }: SerdeContext): string => {
     const text = stringify(value);
-    const corruption = corruptionIn(value, isKey ? "key" : "value");
-    if (corruption !== undefined) throw corruptionError(topic, corruption, LOSSY_SERDE);
+    const dataLoss = corruptionIn(value, isKey ? "key" : "value");
+    if (dataLoss !== undefined) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
     return text;
   };
   return {
-    serde: { serialize: lossy ? unchecked : checked, deserialize },
-    forState: { serialize: unchecked, deserialize },
+    serde: { serialize: lossy ? serializeUnchecked : serializeChecked, deserialize },
+    forState: { serialize: serializeUnchecked, deserialize },
   };
 }
 

@@ -18,7 +18,7 @@ export type Reviver = (json: unknown) => unknown;
 type Parent = Record<string, unknown>;
 
 /** Switches one value between its JSON form and its revived form. */
-type Switch = (isRevived: boolean) => void;
+type SetRevived = (isRevived: boolean) => void;
 
 /** Revives only the exact format that `JSON.stringify` writes, so that no precision is lost. */
 export const reviveDate: Reviver = (json) => {
@@ -39,7 +39,7 @@ export function validateReviving(
 
   let closest = result;
   const root = { parsed };
-  const searches = new Map<string, { readonly fields: Switch[][]; subset: number }>();
+  const searches = new Map<string, { readonly fields: SetRevived[][]; subset: number }>();
   for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
     const paths = result.issues.map((issue) => ["parsed", ...pathOf(issue).map(String)]);
     let hasChanged = false;
@@ -90,16 +90,16 @@ function keepsUrls(input: unknown, output: unknown): boolean {
   );
 }
 
-function reviveSubset(fields: readonly Switch[][], subset: number | "all"): void {
-  for (const [index, switches] of fields.entries()) {
+function reviveSubset(fields: readonly SetRevived[][], subset: number | "all"): void {
+  for (const [index, setters] of fields.entries()) {
     const isRevived = subset === "all" || Math.floor(subset / 2 ** index) % 2 === 1;
-    for (const set of switches) set(isRevived);
+    for (const set of setters) set(isRevived);
   }
 }
 
 /** Returns the revivable values at or below a path. All items of an array count as one field. */
-function fieldsAt(root: Parent, path: readonly string[], revive: Reviver): Switch[][] {
-  const fields = new Map<string, Switch[]>();
+function fieldsAt(root: Parent, path: readonly string[], revive: Reviver): SetRevived[][] {
+  const fields = new Map<string, SetRevived[]>();
   const visit = (parent: Parent, key: string, field: string, depth: number): void => {
     if (!Object.hasOwn(parent, key)) return;
     const json = parent[key];

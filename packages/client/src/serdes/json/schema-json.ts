@@ -6,7 +6,7 @@ import { isPlainData } from "./plain-data.ts";
 import { validateReviving, validateRevivingUrls, type Reviver } from "./revive.ts";
 import {
   describeIssues,
-  encoded,
+  tryZodEncode,
   outputOf,
   validate,
   type SchemaResult,
@@ -57,12 +57,11 @@ export class SchemaJson {
     if (this.#options.lossy || isPlainData(input, "not allowed")) return text;
 
     const part = isKey ? "key" : "value";
-    const corruption = corruptionIn(input, part);
+    const dataLoss = corruptionIn(input, part);
     // Corruption is harmless in a field that the schema strips.
-    if (corruption !== undefined) {
+    if (dataLoss !== undefined) {
       const output = outputOf(validate(this.#schema, input, topic), topic);
-      if (!this.#readsAs(text, output, topic))
-        throw corruptionError(topic, corruption, LOSSY_SERDE);
+      if (!this.#parsesTo(text, output, topic)) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
     }
 
     const { issues } = this.read(text, topic);
@@ -81,7 +80,7 @@ export class SchemaJson {
     let input = value;
     let result = check(input);
     if (result.issues !== undefined) {
-      input = encoded(this.#schema, value) ?? this.#asJson(value, topic) ?? value;
+      input = tryZodEncode(this.#schema, value) ?? this.#asJson(value, topic) ?? value;
       if (input !== value) result = check(input);
     }
     const output = outputOf(result, topic);
@@ -99,14 +98,14 @@ export class SchemaJson {
     const { parse, stringify } = this.#format;
     try {
       const text = stringify(output);
-      return this.#readsAs(text, output, topic) ? parse(text) : undefined;
+      return this.#parsesTo(text, output, topic) ? parse(text) : undefined;
     } catch {
       // The caller reports the validation errors, which are more useful.
       return undefined;
     }
   }
 
-  #readsAs(text: string, output: unknown, topic: string): boolean {
+  #parsesTo(text: string, output: unknown, topic: string): boolean {
     const result = this.read(text, topic);
     return result.issues === undefined && isDeepEqual(result.value, output);
   }

@@ -38,7 +38,7 @@ export function outputOf(result: SchemaResult, topic: string): unknown {
 }
 
 /** Returns the input for an output of a schema with Zod's codecs, or undefined. */
-export function encoded(schema: StandardSchema, output: unknown): unknown {
+export function tryZodEncode(schema: StandardSchema, output: unknown): unknown {
   if (schema["~standard"].vendor !== "zod") return undefined;
   try {
     return (schema as { encode?(output: unknown): unknown }).encode?.(output);

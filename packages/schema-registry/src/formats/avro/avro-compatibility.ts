@@ -14,16 +14,18 @@ import {
 
 /** Applies Avro's schema resolution rules. Like Apache Avro, it does not compare logical types. */
 export class AvroCompatibility {
-  readonly #types = new Comparison<AvroType>((reader, writer) => this.#resolve(reader, writer));
+  readonly #comparison = new Comparison<AvroType>((reader, writer) =>
+    this.#resolve(reader, writer),
+  );
 
   problems(reader: AvroType, writer: AvroType): Problems {
-    return this.#types.compare(reader, writer);
+    return this.#comparison.compare(reader, writer);
   }
 
   #resolve(reader: AvroType, writer: AvroType): Problems {
     if (writer.kind === "union")
       return writer.branches.flatMap((branch) => this.problems(reader, branch));
-    if (reader.kind === "union") return this.#union(reader.branches, writer);
+    if (reader.kind === "union") return this.#compareUnion(reader.branches, writer);
     if (reader.kind !== writer.kind) {
       if (isPromotion({ from: writer, to: reader })) return [];
       return problem(
@@ -37,9 +39,9 @@ export class AvroCompatibility {
     return withPathPrefix(elementKeys[reader.kind], this.problems(reader.element, writer.element));
   }
 
-  #union(branches: readonly AvroType[], writer: AvroType): Problems {
+  #compareUnion(branches: readonly AvroType[], writer: AvroType): Problems {
     const candidates = branches.filter(
-      (branch) => !("name" in branch && "name" in writer) || hasName(branch, writer),
+      (branch) => !("name" in branch && "name" in writer) || namesMatch(branch, writer),
     );
     if (candidates.some((branch) => this.problems(branch, writer).length === 0)) return [];
     const closest = candidates.find(({ kind }) => kind === writer.kind);
@@ -51,7 +53,7 @@ export class AvroCompatibility {
   }
 
   #compareNamed(reader: NamedType, writer: NamedType): Problems {
-    if (!hasName(reader, writer))
+    if (!namesMatch(reader, writer))
       return problem(
         "NAME_MISMATCH",
         `The type is named ${reader.name} in the reader and ${writer.name} in the writer. ` +
@@ -60,9 +62,9 @@ export class AvroCompatibility {
 
     if (reader.kind === "record")
       return [...reader.fields.values()].flatMap((field) =>
-        withPathPrefix(field.name, this.#field(field, writer as AvroRecord)),
+        withPathPrefix(field.name, this.#compareField(field, writer as AvroRecord)),
       );
-    if (reader.kind === "enum") return this.#enum(reader, writer as AvroEnum);
+    if (reader.kind === "enum") return this.#compareEnum(reader, writer as AvroEnum);
 
     const { size } = writer as typeof reader;
     return reader.size === size
@@ -73,7 +75,7 @@ export class AvroCompatibility {
         );
   }
 
-  #enum(reader: AvroEnum, writer: AvroEnum): Problems {
+  #compareEnum(reader: AvroEnum, writer: AvroEnum): Problems {
     const missing = [...writer.symbols].filter((symbol) => !reader.symbols.has(symbol));
     if (missing.length === 0 || reader.default !== undefined) return [];
     return problem(
@@ -82,7 +84,7 @@ export class AvroCompatibility {
     );
   }
 
-  #field(field: AvroField, writer: AvroRecord): Problems {
+  #compareField(field: AvroField, writer: AvroRecord): Problems {
     const [match, other] = [field.name, ...field.aliases].flatMap(
       (name) => writer.fields.get(name) ?? [],
     );
@@ -101,7 +103,7 @@ export class AvroCompatibility {
   }
 }
 
-function hasName(reader: NamedType, writer: NamedType): boolean {
+function namesMatch(reader: NamedType, writer: NamedType): boolean {
   return (
     simpleNameOf(reader.name) === simpleNameOf(writer.name) || reader.aliases.includes(writer.name)
   );

@@ -67,18 +67,18 @@ export class AvroParser {
   readonly root: AvroType;
   readonly rootName: string | undefined;
   readonly #purpose: Purpose;
-  readonly #allowsDialect: boolean;
+  readonly #allowsAvscDialect: boolean;
   /** Types that have a name, or a different namespace, only by avsc's rules. */
-  readonly #dialectNamed = new Map<string, AvroType>();
+  readonly #avscNamedTypes = new Map<string, AvroType>();
 
   constructor(text: string, imported: ReadonlyMap<string, NamedType>, purpose: Purpose) {
     this.imported = imported;
     this.#purpose = purpose;
-    this.#allowsDialect = purpose === "serde" || purpose === "scan";
+    this.#allowsAvscDialect = purpose === "serde" || purpose === "scan";
     const root = this.#type(parseJson(text), { namespace: "", location: "" });
     this.root = root;
     this.rootName =
-      "name" in root ? root.name : [...this.#dialectNamed].find(([, type]) => type === root)?.[0];
+      "name" in root ? root.name : [...this.#avscNamedTypes].find(([, type]) => type === root)?.[0];
     if (purpose === "new") checkDefaults(this.defined.values());
   }
 
@@ -89,9 +89,9 @@ export class AvroParser {
       fail(scope, 'expected a type, such as "string" or "null" in quotes');
     const kind = requiredText(json, "type", scope);
     const type = this.#definition(kind, json, scope);
-    const name = this.#allowsDialect ? optionalText(json, "name") : undefined;
+    const name = this.#allowsAvscDialect ? optionalText(json, "name") : undefined;
     const dialectName = name && qualify(name, { namespace: dialectNamespaceOf(json, scope) });
-    if (dialectName && !this.defined.has(dialectName)) this.#dialectNamed.set(dialectName, type);
+    if (dialectName && !this.defined.has(dialectName)) this.#avscNamedTypes.set(dialectName, type);
     return type;
   }
 
@@ -99,20 +99,20 @@ export class AvroParser {
     if (kind === "record" || kind === "error") return this.#record(json, scope);
     if (kind === "enum") return this.#enum(json, scope);
     if (kind === "fixed") return this.#fixed(json, scope);
-    const properties = without(json, TYPE_KEYS);
+    const properties = omitKeys(json, TYPE_KEYS);
     if (kind !== "array" && kind !== "map") return this.#reference(kind, properties, scope);
     if (!json.has(elementKeys[kind])) fail(scope, `the ${kind} needs "${elementKeys[kind]}"`);
     return { kind, element: this.#type(json.get(elementKeys[kind]), scope), properties };
   }
 
   #reference(name: string, properties: JsonObject, scope: Scope): AvroType {
-    const bare = this.#allowsDialect ? name.replace(/^\./, "") : name;
+    const bare = this.#allowsAvscDialect ? name.replace(/^\./, "") : name;
     const kind = primitives.find((primitive) => primitive === bare);
     if (kind !== undefined) return { kind, properties };
     const find = (fullName: string): NamedType | undefined =>
       this.defined.get(fullName) ?? this.imported.get(fullName);
     const fullName = qualify(name, scope);
-    const found = find(fullName) ?? find(name) ?? this.#dialectNamed.get(fullName);
+    const found = find(fullName) ?? find(name) ?? this.#avscNamedTypes.get(fullName);
     if (this.#purpose === "scan") {
       if (!this.defined.has(fullName)) this.missing.push(fullName);
       return found ?? { kind: "null", properties };
@@ -127,9 +127,9 @@ export class AvroParser {
     const branches = json.map((branch) => this.#type(branch, scope));
     if (branches.some(({ kind }) => kind === "union"))
       fail(scope, "a union cannot contain a union. Merge the two");
-    const dialectNamed = new Set(this.#dialectNamed.values());
+    const avscNamedTypes = new Set(this.#avscNamedTypes.values());
     if (this.#purpose !== "scan")
-      checkUnique(branches.filter((type) => !dialectNamed.has(type)).map(labelOf), scope);
+      checkUnique(branches.filter((type) => !avscNamedTypes.has(type)).map(labelOf), scope);
     return { kind: "union", branches };
   }
 
@@ -179,10 +179,10 @@ export class AvroParser {
       default: defaultOf(json.get("default"), type),
       order: order === "ascending" ? undefined : order,
       aliases:
-        this.#allowsDialect && typeof json.get("aliases") === "string"
+        this.#allowsAvscDialect && typeof json.get("aliases") === "string"
           ? []
           : [...new Set(aliasesOf(json, scope))],
-      properties: without(json, FIELD_KEYS),
+      properties: omitKeys(json, FIELD_KEYS),
     };
   }
 
@@ -208,14 +208,14 @@ export class AvroParser {
   #fixed(json: JsonObject, outer: Scope): NamedType {
     const namedType = this.#parseName(json, outer);
     const size = json.get("size");
-    const syntax = this.#allowsDialect ? /^\d{1,9}(?:\.0+)?$/ : /^\d{1,9}$/;
+    const syntax = this.#allowsAvscDialect ? /^\d{1,9}(?:\.0+)?$/ : /^\d{1,9}$/;
     if (!(size instanceof JsonNumber && syntax.test(size.text)))
       fail({ location: namedType.name }, '"size" must be a number of bytes');
     return this.#define({ ...namedType, kind: "fixed", size: Number(size.text) });
   }
 
   #parseName(json: JsonObject, scope: Scope): Named {
-    if (this.#allowsDialect && !json.has("name"))
+    if (this.#allowsAvscDialect && !json.has("name"))
       json.set("name", `(anonymous ${this.defined.size})`);
     const namespace = optionalText(json, "namespace") ?? scope.namespace;
     const name = qualify(requiredText(json, "name", scope), { namespace });
@@ -229,7 +229,7 @@ export class AvroParser {
       name,
       aliases: [...new Set(aliases)],
       doc: optionalText(json, "doc"),
-      properties: without(json, TYPE_KEYS),
+      properties: omitKeys(json, TYPE_KEYS),
     };
   }
 
@@ -291,7 +291,7 @@ function aliasesOf(json: JsonObject, scope: Scope): string[] {
   return isStringArray(aliases) ? aliases : fail(scope, '"aliases" must be an array of strings');
 }
 
-function without(json: JsonObject, keys: readonly string[]): JsonObject {
+function omitKeys(json: JsonObject, keys: readonly string[]): JsonObject {
   return new Map([...json].filter(([key]) => !keys.includes(key)));
 }
 

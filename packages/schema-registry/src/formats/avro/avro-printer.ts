@@ -14,7 +14,7 @@ type Entries = readonly (readonly [string, Json | undefined])[];
 
 /** Prints one Avro schema as Java's `Schema.toString` does, or in normalized form. */
 export class AvroPrinter {
-  readonly #known: Set<string>;
+  readonly #definedNames: Set<string>;
   readonly #isNormalized: boolean;
   readonly #sortsValues: boolean;
   #depth = 0;
@@ -30,7 +30,7 @@ export class AvroPrinter {
     /** Sorts the keys within defaults and the values of properties. */
     sortsValues?: boolean;
   }) {
-    this.#known = new Set(known);
+    this.#definedNames = new Set(known);
     this.#isNormalized = isNormalized;
     this.#sortsValues = sortsValues;
   }
@@ -63,8 +63,9 @@ export class AvroPrinter {
   }
 
   #namedType(type: NamedType, outer: string): Json {
-    if (this.#known.has(type.name)) return this.#relative(type.name, { namespace: outer });
-    this.#known.add(type.name);
+    if (this.#definedNames.has(type.name))
+      return this.#relativeName(type.name, { namespace: outer });
+    this.#definedNames.add(type.name);
 
     const namespace = namespaceOf(type.name);
     const kind = type.kind === "record" && type.isError ? "error" : type.kind;
@@ -80,7 +81,9 @@ export class AvroPrinter {
         ];
 
     const aliases = type.aliases.map((alias) =>
-      namespace !== "" && !alias.includes(".") ? `.${alias}` : this.#relative(alias, { namespace }),
+      namespace !== "" && !alias.includes(".")
+        ? `.${alias}`
+        : this.#relativeName(alias, { namespace }),
     );
     return objectOf([
       ...head,
@@ -114,7 +117,7 @@ export class AvroPrinter {
     ]);
   }
 
-  #relative(name: string, { namespace }: { namespace: string }): string {
+  #relativeName(name: string, { namespace }: { namespace: string }): string {
     const simple = simpleNameOf(name);
     const isKeyword =
       /^(null|boolean|int|long|float|double|bytes|string|record|enum|array|map|union|fixed)$/.test(

@@ -18,7 +18,8 @@ export function withEvaluatedMembers(
   targets: ReadonlyMap<JsonObject, Json>,
 ): JsonObject {
   const hasProperties = schema.has("unevaluatedProperties") && !schema.has("additionalProperties");
-  const hasItems = schema.has("unevaluatedItems") && !hasRest(schema, "items", "additionalItems");
+  const hasItems =
+    schema.has("unevaluatedItems") && !hasSingleSchema(schema, "items", "additionalItems");
   if (!hasProperties && !hasItems) return schema;
   const copy = new Map(schema);
   const applied = appliedSchemas(schema, targets);
@@ -28,7 +29,11 @@ export function withEvaluatedMembers(
 }
 
 function declareProperties(copy: Map<string, Json>, applied: readonly AppliedSchema[]): void {
-  if (applied.some(({ schema }) => allows(schema, "additionalProperties", "unevaluatedProperties")))
+  if (
+    applied.some(({ schema }) =>
+      evaluatesUndeclared(schema, "additionalProperties", "unevaluatedProperties"),
+    )
+  )
     copy.delete("unevaluatedProperties");
   const rest = copy.get("unevaluatedProperties") ?? true;
   for (const keyword of ["properties", "patternProperties"]) {
@@ -39,7 +44,10 @@ function declareProperties(copy: Map<string, Json>, applied: readonly AppliedSch
 
 function declareItems(copy: Map<string, Json>, applied: readonly AppliedSchema[]): void {
   const keywords = ["items", "additionalItems", "unevaluatedItems", "contains"];
-  if (allows(copy, "contains") || applied.some(({ schema }) => allows(schema, ...keywords)))
+  if (
+    evaluatesUndeclared(copy, "contains") ||
+    applied.some(({ schema }) => evaluatesUndeclared(schema, ...keywords))
+  )
     copy.delete("unevaluatedItems");
   const { tuple, rest } = itemsOf(copy);
   const members = merge(applied, (schema) => itemsOf(schema).tuple.entries(), rest);
@@ -68,35 +76,37 @@ function merge<Key>(
 }
 
 /** Returns whether one of the keywords holds a single schema, as opposed to a tuple. */
-function hasRest(schema: JsonObject, ...keywords: string[]): boolean {
+function hasSingleSchema(schema: JsonObject, ...keywords: string[]): boolean {
   return keywords.some((keyword) => schema.has(keyword) && !Array.isArray(schema.get(keyword)));
 }
 
 /** Returns whether one of the keywords can evaluate members that are not declared one by one. */
-function allows(schema: JsonObject, ...keywords: string[]): boolean {
-  return keywords.some((keyword) => hasRest(schema, keyword) && schema.get(keyword) !== false);
+function evaluatesUndeclared(schema: JsonObject, ...keywords: string[]): boolean {
+  return keywords.some(
+    (keyword) => hasSingleSchema(schema, keyword) && schema.get(keyword) !== false,
+  );
 }
 
 /** Returns the direct and indirect applied subschemas. */
 function appliedSchemas(root: JsonObject, targets: ReadonlyMap<JsonObject, Json>): AppliedSchema[] {
   const valuesOf = (schema: JsonObject, ...keywords: string[]): Json[] =>
     keywords.flatMap((keyword) => schema.get(keyword) ?? []);
-  const always = (schema: JsonObject): Json[] => [
+  const unconditionalChildren = (schema: JsonObject): Json[] => [
     ...valuesOf(schema, "allOf"),
     targets.get(schema) ?? true,
   ];
-  const sometimes = (schema: JsonObject): Json[] => [
-    ...always(schema),
+  const allChildren = (schema: JsonObject): Json[] => [
+    ...unconditionalChildren(schema),
     ...valuesOf(schema, "anyOf", "oneOf", "if", "then", "else"),
     ...membersOf(schema, "dependentSchemas").values(),
   ];
-  const unconditional = reachable([root], always);
-  return [...reachable(unconditional, sometimes)]
+  const unconditional = reachableSchemas([root], unconditionalChildren);
+  return [...reachableSchemas(unconditional, allChildren)]
     .slice(1)
     .map((schema) => ({ schema, isUnconditional: unconditional.has(schema) }));
 }
 
-function reachable(
+function reachableSchemas(
   roots: Iterable<JsonObject>,
   childrenOf: (schema: JsonObject) => Json[],
 ): Set<JsonObject> {

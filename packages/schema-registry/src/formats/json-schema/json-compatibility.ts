@@ -18,16 +18,16 @@ type Combination = {
 };
 type Shape = Combination | { readonly kind: "plain"; readonly schema: JsonObject };
 
-const ANYTHING: Shape = { kind: "plain", schema: new Map() };
-const NOTHING: Shape = { kind: "anyOf", parts: () => [] };
+const ANY_SHAPE: Shape = { kind: "plain", schema: new Map() };
+const NEVER_SHAPE: Shape = { kind: "anyOf", parts: () => [] };
 
 /** Compares JSON Schemas whose `$ref` keywords are resolved in `targets`. */
 export class JsonCompatibility {
   readonly #targets: ReadonlyMap<JsonObject, Json>;
   readonly #isLenient: boolean;
   readonly #shapes = new Map<Json, Shape>([
-    [true, ANYTHING],
-    [false, NOTHING],
+    [true, ANY_SHAPE],
+    [false, NEVER_SHAPE],
   ]);
   readonly #comparison = new Comparison<Shape>((reader, writer) =>
     this.#compareCombined(reader, writer),
@@ -43,7 +43,7 @@ export class JsonCompatibility {
   }
 
   #compare(reader: Shape, writer: Shape): Problems {
-    return reader === ANYTHING || writer === NOTHING
+    return reader === ANY_SHAPE || writer === NEVER_SHAPE
       ? []
       : this.#comparison.compare(reader, writer);
   }
@@ -65,41 +65,44 @@ export class JsonCompatibility {
     if (this.#targets.has(schema)) parts.push(combine("allOf", [this.#targets.get(schema)!]));
     if ([...schema.keys()].some((key) => Object.hasOwn(constraintKeywords, key)))
       parts.unshift({ kind: "plain", schema: withEvaluatedMembers(schema, this.#targets) });
-    return parts.length > 1 ? { kind: "allOf", parts: () => parts } : (parts[0] ?? ANYTHING);
+    return parts.length > 1 ? { kind: "allOf", parts: () => parts } : (parts[0] ?? ANY_SHAPE);
   }
 
   #compareCombined(reader: Shape, writer: Shape): Problems {
     if (reader.kind === "allOf")
       return reader.parts().flatMap((part) => this.#compare(part, writer));
-    if (writer.kind === "allOf") return this.#conjunction(reader, writer);
+    if (writer.kind === "allOf") return this.#compareConjunction(reader, writer);
     if (reader.kind === "plain") {
       if (writer.kind === "plain") return this.#compareSimple(reader.schema, writer.schema);
       return writer.parts().flatMap((part) => this.#compare(reader, part));
     }
-    if (writer.kind !== "plain") return this.#unions(reader, writer);
-    const whole = this.#anyBranch(reader, writer);
+    if (writer.kind !== "plain") return this.#compareUnions(reader, writer);
+    const unsplitProblems = this.#matchAnyBranch(reader, writer);
     const types = typesOf(writer.schema);
-    if (whole.length === 0 || types.length < 2) return whole;
+    if (unsplitProblems.length === 0 || types.length < 2) return unsplitProblems;
     const isCovered = types.every(
       (type) =>
-        this.#anyBranch(reader, { kind: "plain", schema: new Map(writer.schema).set("type", type) })
-          .length === 0,
+        this.#matchAnyBranch(reader, {
+          kind: "plain",
+          schema: new Map(writer.schema).set("type", type),
+        }).length === 0,
     );
-    return isCovered ? [] : whole;
+    return isCovered ? [] : unsplitProblems;
   }
 
   /** The writer satisfies all of its parts, so the reader needs to accept only one. */
-  #conjunction(reader: Shape, writer: Combination): Problems {
+  #compareConjunction(reader: Shape, writer: Combination): Problems {
     const parts = writer.parts();
     const problems =
-      closest(parts, (part) => this.#compare(reader, part)) ?? this.#compare(reader, ANYTHING);
+      closestMatchProblems(parts, (part) => this.#compare(reader, part)) ??
+      this.#compare(reader, ANY_SHAPE);
     if (problems.length === 0 || reader.kind === "plain" || parts.length < 2) return problems;
-    return this.#anyBranch(reader, writer).length === 0 ? [] : problems;
+    return this.#matchAnyBranch(reader, writer).length === 0 ? [] : problems;
   }
 
-  #anyBranch(reader: Combination, writer: Shape): Problems {
+  #matchAnyBranch(reader: Combination, writer: Shape): Problems {
     return (
-      closest(reader.parts(), (part) => this.#compare(part, writer)) ??
+      closestMatchProblems(reader.parts(), (part) => this.#compare(part, writer)) ??
       problem(
         "SCHEMA_NARROWED",
         "The reader allows no value here, but the writer does. Keep the writer's schema.",
@@ -107,18 +110,27 @@ export class JsonCompatibility {
     );
   }
 
-  #unions(reader: Combination, writer: Combination): Problems {
-    const [read, written] = [reader.parts(), writer.parts()];
-    if (read.some((part) => part.kind !== "plain" && this.#compare(part, writer).length === 0))
+  #compareUnions(reader: Combination, writer: Combination): Problems {
+    const [readerParts, writerParts] = [reader.parts(), writer.parts()];
+    if (
+      readerParts.some((part) => part.kind !== "plain" && this.#compare(part, writer).length === 0)
+    )
       return [];
-    if (reader.kind === "oneOf" && writer.kind === "anyOf" && read.length > 1 && written.length > 1)
+    if (
+      reader.kind === "oneOf" &&
+      writer.kind === "anyOf" &&
+      readerParts.length > 1 &&
+      writerParts.length > 1
+    )
       return problem(
         "COMBINED_TYPE_CHANGED",
         "The reader's oneOf rejects values that match several branches. Keep anyOf.",
       );
     // Most branches keep their position, and trying that first avoids a quadratic search.
-    return written.flatMap((part, index) =>
-      this.#compare(read[index] ?? NOTHING, part).length === 0 ? [] : this.#compare(reader, part),
+    return writerParts.flatMap((part, index) =>
+      this.#compare(readerParts[index] ?? NEVER_SHAPE, part).length === 0
+        ? []
+        : this.#compare(reader, part),
     );
   }
 
@@ -142,7 +154,7 @@ export class JsonCompatibility {
 }
 
 /** Returns no problems if one candidate has none, or else those of the most similar candidate. */
-function closest(
+function closestMatchProblems(
   candidates: readonly Shape[],
   problemsOf: (candidate: Shape) => Problems,
 ): Problems | undefined {

@@ -49,7 +49,7 @@ export class SchemaDocuments {
         this.targets.set(schema, target);
       } else {
         this.unresolved.set(schema, ref);
-        this.#report(location, notFound(ref));
+        this.#report(location, refNotFoundMessage(ref));
       }
     }
   }
@@ -79,7 +79,7 @@ export class SchemaDocuments {
     if (!(schema instanceof Map))
       return this.#report(outer, "a schema must be an object or a boolean");
     if (this.locations.has(schema)) return;
-    const location = this.#identify(schema, outer);
+    const location = this.#indexIdentifiers(schema, outer);
     this.locations.set(schema, location);
     for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, location);
   }
@@ -97,7 +97,7 @@ export class SchemaDocuments {
   }
 
   /** Indexes a schema by its identifiers. After draft 4, `id` does not start a resource. */
-  #identify(schema: JsonObject, outer: SchemaLocation): SchemaLocation {
+  #indexIdentifiers(schema: JsonObject, outer: SchemaLocation): SchemaLocation {
     const uri = uriOf(schema, outer) ?? outer.base;
     if (uri !== outer.base) this.#byUri.set(uri, schema);
     const base = uri.split("#")[0]!;
@@ -156,7 +156,7 @@ export class SchemaDocuments {
 }
 
 /** Describes a `$ref` that has no target. */
-export function notFound(ref: string): string {
+export function refNotFoundMessage(ref: string): string {
   return `$ref ${quoted(ref)} was not found. Correct it, or add a schema reference with this name`;
 }
 

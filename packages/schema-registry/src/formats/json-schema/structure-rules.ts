@@ -1,7 +1,7 @@
 import { problem, withPathPrefix, type Problems } from "../comparison.ts";
 import type { Json, JsonObject } from "../exact-json.ts";
 import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
-import { narrowed } from "./value-rules.ts";
+import { narrowingProblem } from "./value-rules.ts";
 
 /** Two schemas under comparison, and the comparison of their subschemas. */
 export interface SchemaPair {
@@ -11,7 +11,7 @@ export interface SchemaPair {
   readonly compare: (reader: Json, writer: Json) => Problems;
 }
 
-const OR_LENIENT = "or set the subject's compatibilityPolicy to LENIENT.";
+const LENIENT_POLICY_HINT = "or set the subject's compatibilityPolicy to LENIENT.";
 
 /** Compares the keywords that constrain objects. */
 export function objectProblems(pair: SchemaPair): Problems {
@@ -21,7 +21,7 @@ export function objectProblems(pair: SchemaPair): Problems {
   );
   return [
     ...[...names].flatMap((name) => withPathPrefix(name, propertyProblems(name, pair))),
-    ...(pair.isLenient && restOf(writer) === true ? [] : undeclaredProblems(pair)),
+    ...(pair.isLenient && additionalSchemaOf(writer) === true ? [] : undeclaredProblems(pair)),
     ...requiredProblems(pair),
     ...dependencyProblems(pair),
     ...subschemaProblems("propertyNames", pair),
@@ -30,19 +30,22 @@ export function objectProblems(pair: SchemaPair): Problems {
 
 /** Compares the keywords that constrain the items of arrays. */
 export function arrayProblems(pair: SchemaPair): Problems {
-  const [read, written] = [itemsOf(pair.reader), itemsOf(pair.writer)];
-  const length = Math.max(read.tuple.length, written.tuple.length);
-  const countsMatches = pair.reader.has("maxContains");
+  const [inReader, inWriter] = [itemsOf(pair.reader), itemsOf(pair.writer)];
+  const length = Math.max(inReader.tuple.length, inWriter.tuple.length);
+  const hasMaxContains = pair.reader.has("maxContains");
   return [
     ...Array.from({ length }, (_, index) =>
       withPathPrefix(
         index,
-        pair.compare(read.tuple[index] ?? read.rest, written.tuple[index] ?? written.rest),
+        pair.compare(
+          inReader.tuple[index] ?? inReader.rest,
+          inWriter.tuple[index] ?? inWriter.rest,
+        ),
       ),
     ).flat(),
-    ...withPathPrefix("items", pair.compare(read.rest, written.rest)),
-    ...(countsMatches && !isEquivalent("contains", pair)
-      ? narrowed("contains", pair.writer)
+    ...withPathPrefix("items", pair.compare(inReader.rest, inWriter.rest)),
+    ...(hasMaxContains && !isEquivalent("contains", pair)
+      ? narrowingProblem("contains", pair.writer)
       : subschemaProblems("contains", pair)),
   ];
 }
@@ -51,39 +54,39 @@ export function arrayProblems(pair: SchemaPair): Problems {
 export function conditionProblems(pair: SchemaPair): Problems {
   const { reader, writer, compare } = pair;
   if (reader.has("not") && compare(writer.get("not") ?? false, reader.get("not")!).length > 0)
-    return narrowed("not", writer);
+    return narrowingProblem("not", writer);
   if (!reader.has("if")) return [];
-  if (!writer.has("if") || !isEquivalent("if", pair)) return narrowed("if", writer);
+  if (!writer.has("if") || !isEquivalent("if", pair)) return narrowingProblem("if", writer);
   return [...subschemaProblems("then", pair), ...subschemaProblems("else", pair)];
 }
 
 function propertyProblems(name: string, pair: SchemaPair): Problems {
-  const [read, written] = [pair.reader, pair.writer].map((schema) =>
+  const [inReader, inWriter] = [pair.reader, pair.writer].map((schema) =>
     membersOf(schema, "properties").get(name),
   );
-  if (read !== undefined && written !== undefined)
-    return [...pair.compare(read, written), ...patternProblems(name, written, pair)];
+  if (inReader !== undefined && inWriter !== undefined)
+    return [...pair.compare(inReader, inWriter), ...patternProblems(name, inWriter, pair)];
 
-  if (read === undefined) {
+  if (inReader === undefined) {
     const problems = undeclaredSchemas(pair.reader, name).flatMap((schema) =>
-      pair.compare(schema, written!),
+      pair.compare(schema, inWriter!),
     );
     if (problems.length === 0 || pair.isLenient) return [];
     return problem(
-      `PROPERTY_REMOVED_FROM_${restOf(pair.reader) === false ? "CLOSED" : "PARTIALLY_OPEN"}_CONTENT_MODEL`,
-      `The reader does not allow the writer's property ${quoted(name)}. Keep the property, ${OR_LENIENT}`,
+      `PROPERTY_REMOVED_FROM_${additionalSchemaOf(pair.reader) === false ? "CLOSED" : "PARTIALLY_OPEN"}_CONTENT_MODEL`,
+      `The reader does not allow the writer's property ${quoted(name)}. Keep the property, ${LENIENT_POLICY_HINT}`,
     );
   }
 
   const allowed = undeclaredSchemas(pair.writer, name);
-  if (allowed.some((schema) => pair.compare(read, schema).length === 0)) return [];
-  if (allowed[0] !== true) return pair.compare(read, allowed[0]!);
+  if (allowed.some((schema) => pair.compare(inReader, schema).length === 0)) return [];
+  if (allowed[0] !== true) return pair.compare(inReader, allowed[0]!);
   if (pair.isLenient) return [];
 
   return problem(
     "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL",
     `The writer allows any value for the undeclared property ${quoted(name)}, but the reader restricts it. ` +
-      `Use "additionalProperties": false from the first version, ${OR_LENIENT}`,
+      `Use "additionalProperties": false from the first version, ${LENIENT_POLICY_HINT}`,
   );
 }
 
@@ -93,33 +96,36 @@ function patternProblems(
   declared: Json,
   { reader, writer, compare }: SchemaPair,
 ): Problems {
-  const written = patternSchemas(writer, name);
+  const inWriter = patternSchemas(writer, name);
   return patternSchemas(reader, name)
-    .filter((read) => written.every((each) => compare(read, each).length > 0))
-    .flatMap((read) => compare(read, declared));
+    .filter((inReader) => inWriter.every((each) => compare(inReader, each).length > 0))
+    .flatMap((inReader) => compare(inReader, declared));
 }
 
 /** Compares the schemas of the properties that neither side declares. */
 function undeclaredProblems({ reader, writer, compare }: SchemaPair): Problems {
-  const [read, written] = [
+  const [inReader, inWriter] = [
     membersOf(reader, "patternProperties"),
     membersOf(writer, "patternProperties"),
   ];
-  if (compare(restOf(reader), restOf(writer)).length > 0)
-    return narrowed("additionalProperties", writer);
-  return [...new Set([...read.keys(), ...written.keys()])].flatMap((pattern) =>
+  if (compare(additionalSchemaOf(reader), additionalSchemaOf(writer)).length > 0)
+    return narrowingProblem("additionalProperties", writer);
+  return [...new Set([...inReader.keys(), ...inWriter.keys()])].flatMap((pattern) =>
     withPathPrefix(
       pattern,
-      compare(read.get(pattern) ?? restOf(reader), written.get(pattern) ?? restOf(writer)),
+      compare(
+        inReader.get(pattern) ?? additionalSchemaOf(reader),
+        inWriter.get(pattern) ?? additionalSchemaOf(writer),
+      ),
     ),
   );
 }
 
 function requiredProblems({ reader, writer }: SchemaPair): Problems {
-  const written = new Set(writer.get("required") as string[] | undefined);
+  const inWriter = new Set(writer.get("required") as string[] | undefined);
   return ((reader.get("required") ?? []) as string[]).flatMap((name) => {
     const property = membersOf(reader, "properties").get(name);
-    if (written.has(name) || (property instanceof Map && property.has("default"))) return [];
+    if (inWriter.has(name) || (property instanceof Map && property.has("default"))) return [];
     return withPathPrefix(
       name,
       problem(
@@ -140,7 +146,7 @@ function dependencyProblems({ reader, writer, compare }: SchemaPair): Problems {
         compare(asSchema(value), asSchema(membersOf(writer, keyword).get(name))).length === 0,
     );
   return keywords.flatMap((keyword) =>
-    [...membersOf(reader, keyword)].every(isImplied) ? [] : narrowed(keyword, writer),
+    [...membersOf(reader, keyword)].every(isImplied) ? [] : narrowingProblem(keyword, writer),
   );
 }
 
@@ -156,7 +162,7 @@ function isEquivalent(keyword: string, pair: SchemaPair): boolean {
 /** Returns the schemas that apply to a property that is not in `properties`. */
 function undeclaredSchemas(schema: JsonObject, name: string): Json[] {
   const matching = patternSchemas(schema, name);
-  return matching.length > 0 ? matching : [restOf(schema)];
+  return matching.length > 0 ? matching : [additionalSchemaOf(schema)];
 }
 
 function patternSchemas(schema: JsonObject, name: string): Json[] {
@@ -176,7 +182,7 @@ function compile(pattern: string): RegExp {
   }
 }
 
-function restOf(schema: JsonObject): Json {
+function additionalSchemaOf(schema: JsonObject): Json {
   const rest = schema.get("additionalProperties") ?? schema.get("unevaluatedProperties") ?? true;
   return rest instanceof Map && rest.size === 0 ? true : rest;
 }

@@ -36,7 +36,7 @@ export function valueProblems(reader: JsonObject, writer: JsonObject): Problems 
   const types = typesOf(writer);
   const differs = (keyword: string): boolean =>
     Boolean(reader.get(keyword)) && reader.get(keyword) !== writer.get(keyword);
-  const stricter = [
+  const stricterKeywords = [
     ...Object.entries(sizeBounds).flatMap(([name, type]) =>
       types.includes(type) ? stricterSizes(name, reader, writer) : [],
     ),
@@ -48,12 +48,12 @@ export function valueProblems(reader: JsonObject, writer: JsonObject): Problems 
   ];
   return [
     ...enumProblems(reader, writer),
-    ...stricter.flatMap((keyword) => narrowed(keyword, writer)),
+    ...stricterKeywords.flatMap((keyword) => narrowingProblem(keyword, writer)),
   ];
 }
 
 /** Returns the problem of a keyword that is stricter in the reader. */
-export function narrowed(keyword: string, writer: JsonObject): Problems {
+export function narrowingProblem(keyword: string, writer: JsonObject): Problems {
   const name = keyword.replaceAll(/[A-Z]/g, "_$&").toUpperCase();
   return problem(
     `${name}_${writer.has(keyword) ? "NARROWED" : "ADDED"}`,
@@ -62,13 +62,14 @@ export function narrowed(keyword: string, writer: JsonObject): Problems {
 }
 
 function enumProblems(reader: JsonObject, writer: JsonObject): Problems {
-  const [read, written] = [reader, writer].map((schema) =>
+  const [readerValues, writerValues] = [reader, writer].map((schema) =>
     valuesOf(schema)?.map((value) => printJson(value, { sortsKeys: true })),
   );
-  if (read === undefined) return [];
-  if (written === undefined) return narrowed(reader.has("const") ? "const" : "enum", writer);
-  const allowed = new Set(read);
-  const missing = written.filter((value) => !allowed.has(value));
+  if (readerValues === undefined) return [];
+  if (writerValues === undefined)
+    return narrowingProblem(reader.has("const") ? "const" : "enum", writer);
+  const allowed = new Set(readerValues);
+  const missing = writerValues.filter((value) => !allowed.has(value));
   if (missing.length === 0) return [];
   return problem(
     "ENUM_ARRAY_NARROWED",
@@ -87,19 +88,19 @@ function stricterSizes(name: string, reader: JsonObject, writer: JsonObject): st
 }
 
 function stricterNumbers(reader: JsonObject, writer: JsonObject): string[] {
-  const stricter = (["Minimum", "Maximum"] as const).flatMap((side) => {
-    const [read, written] = [boundOf(reader, side), boundOf(writer, side)];
+  const stricterKeywords = (["Minimum", "Maximum"] as const).flatMap((side) => {
+    const [readerBound, writerBound] = [boundOf(reader, side), boundOf(writer, side)];
     const isStricter =
-      read.limit === written.limit
-        ? read.isExclusive && !written.isExclusive
-        : read.limit < written.limit;
-    return isStricter ? [read.isExclusive ? `exclusive${side}` : side.toLowerCase()] : [];
+      readerBound.limit === writerBound.limit
+        ? readerBound.isExclusive && !writerBound.isExclusive
+        : readerBound.limit < writerBound.limit;
+    return isStricter ? [readerBound.isExclusive ? `exclusive${side}` : side.toLowerCase()] : [];
   });
   const divisor = numberIn(reader, "multipleOf");
-  if (divisor === undefined) return stricter;
+  if (divisor === undefined) return stricterKeywords;
   // Rounding hides binary floating-point error, as in 0.3 / 0.1.
   const ratio = Number(((numberIn(writer, "multipleOf") ?? NaN) / divisor).toPrecision(15));
-  return Number.isInteger(ratio) ? stricter : [...stricter, "multipleOf"];
+  return Number.isInteger(ratio) ? stricterKeywords : [...stricterKeywords, "multipleOf"];
 }
 
 /** Returns the tighter of the inclusive and exclusive bound. A minimum is negated. */

@@ -3,14 +3,14 @@ const fields = (type: string, names: string, first = 1): string =>
     .split(" ")
     .map((name, index) => `${type} ${name} = ${first + index};`)
     .join(" ");
-const values = (names: string): string => fields("", names, 0);
-const uses = (name: string): string => `import "google/protobuf/${name}.proto";`;
+const enumValues = (names: string): string => fields("", names, 0);
+const importLine = (name: string): string => `import "google/protobuf/${name}.proto";`;
 const meta = (element: string, name: string): string =>
   `extend google.protobuf.${element}Options { Meta ${name}_meta = 1088; }`;
 
 const declarations = new Map(
   Object.entries({
-    "confluent/meta": `${uses("descriptor")}
+    "confluent/meta": `${importLine("descriptor")}
     message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3;
       repeated Rule rules = 4; }
     message Rule { ${fields("string", "name doc expr sql")} }
@@ -21,11 +21,11 @@ const declarations = new Map(
     "confluent/types/decimal": 'import public "confluent/type/decimal.proto";',
     "confluent/type/variant": `message Variant { ${fields("bytes", "metadata value")} }`,
     "google/type/calendar_period": `enum CalendarPeriod {
-    ${values("CALENDAR_PERIOD_UNSPECIFIED DAY WEEK FORTNIGHT MONTH QUARTER HALF YEAR")} }`,
-    "google/type/color": `${uses("wrappers")}
+    ${enumValues("CALENDAR_PERIOD_UNSPECIFIED DAY WEEK FORTNIGHT MONTH QUARTER HALF YEAR")} }`,
+    "google/type/color": `${importLine("wrappers")}
     message Color { ${fields("float", "red green blue")} google.protobuf.FloatValue alpha = 4; }`,
     "google/type/date": `message Date { ${fields("int32", "year month day")} }`,
-    "google/type/datetime": `${uses("duration")}
+    "google/type/datetime": `${importLine("duration")}
     message DateTime { ${fields("int32", "year month day hours minutes seconds nanos")}
       oneof time_offset { google.protobuf.Duration utc_offset = 8; TimeZone time_zone = 9; } }
     message TimeZone { ${fields("string", "id version")} }`,
@@ -34,14 +34,14 @@ const declarations = new Map(
     "google/type/decimal": "message Decimal { string value = 1; }",
     "google/type/expr": `message Expr { ${fields("string", "expression title description location")} }`,
     "google/type/fraction": `message Fraction { ${fields("int64", "numerator denominator")} }`,
-    "google/type/interval": `${uses("timestamp")}
+    "google/type/interval": `${importLine("timestamp")}
     message Interval { ${fields("google.protobuf.Timestamp", "start_time end_time")} }`,
     "google/type/latlng": `message LatLng { ${fields("double", "latitude longitude")} }`,
     "google/type/localized_text": `message LocalizedText { ${fields("string", "text language_code")} }`,
     "google/type/money":
       "message Money { string currency_code = 1; int64 units = 2; int32 nanos = 3; }",
     "google/type/month": `enum Month {
-    ${values("MONTH_UNSPECIFIED JANUARY FEBRUARY MARCH APRIL MAY JUNE")}
+    ${enumValues("MONTH_UNSPECIFIED JANUARY FEBRUARY MARCH APRIL MAY JUNE")}
     ${fields("", "JULY AUGUST SEPTEMBER OCTOBER NOVEMBER DECEMBER", 7)} }`,
     "google/type/phone_number": `message PhoneNumber {
     message ShortCode { ${fields("string", "region_code number")} }

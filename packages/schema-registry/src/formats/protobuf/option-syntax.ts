@@ -6,7 +6,7 @@ import { keywordOf } from "./proto-fields.ts";
 import { escapeBytes, type ProtoTokens } from "./proto-tokens.ts";
 
 /** An option as written, before its name is resolved. */
-export interface WrittenOption {
+export interface UnresolvedOption {
   /** The parts of the name. An extension is in parentheses. */
   readonly path: readonly string[];
   /** The value in Protobuf text format. */
@@ -14,7 +14,7 @@ export interface WrittenOption {
 }
 
 /** Reads `name = value`. */
-export function readOption(tokens: ProtoTokens): WrittenOption {
+export function readOption(tokens: ProtoTokens): UnresolvedOption {
   const path: string[] = [];
   do {
     if (tokens.accept("(")) {

@@ -47,19 +47,22 @@ export function parseWithReferences({
   references = [],
   isStored = false,
 }: SchemaSource): ProtoSymbols {
-  const parse = (used: typeof references): ProtoSymbols => {
+  const parse = (usedReferences: typeof references): ProtoSymbols => {
     const files = new Map<string, pb.FileDescriptorProto>();
     const imports = withBuiltIns((path) => files.get(path));
-    for (const { name, text } of used)
+    for (const { name, text } of usedReferences)
       files.set(name, parseProto(text, { name, imports, isStored: true }));
     return new ProtoSymbols(parseProto(text, { imports, isStored }), imports);
   };
 
-  const firsts = Array.from(groupBy(references, ({ name }) => name).values(), ([first]) => first!);
+  const firstVersions = Array.from(
+    groupBy(references, ({ name }) => name).values(),
+    ([first]) => first!,
+  );
   try {
-    return parse(firsts);
+    return parse(firstVersions);
   } catch (error) {
-    if (firsts.length === references.length) throw error;
+    if (firstVersions.length === references.length) throw error;
     return parse(references);
   }
 }
@@ -69,7 +72,7 @@ export function parseProto(
   text: string,
   { name = "default", imports, isStored = false }: ParseOptions = {},
 ): pb.FileDescriptorProto {
-  const { file, options } = read(text);
+  const { file, options } = parseUnlinked(text);
   file.name = name;
   const symbols = new ProtoSymbols(file, withBuiltIns(imports));
   linkProto(symbols);
@@ -84,7 +87,7 @@ export function parseProto(
   }
 
   if (!isStored) {
-    checkingDescriptor(() => {
+    wrapDescriptorErrors(() => {
       validateProto(symbols);
       registryOf(symbols);
     });
@@ -95,7 +98,7 @@ export function parseProto(
 
 /** Returns the paths that `.proto` text or a base64 descriptor imports. */
 export function protoImportPaths(text: string): string[] {
-  return read(text).file.dependency;
+  return parseUnlinked(text).file.dependency;
 }
 
 /** Returns a file that a schema may import without a reference. */
@@ -111,7 +114,7 @@ export function withBuiltIns(imports?: ProtoImports): ProtoImports {
 }
 
 /** Runs `work` on an untrusted descriptor, and converts any error to an InvalidSchemaError. */
-export function checkingDescriptor<T>(work: () => T): T {
+export function wrapDescriptorErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (cause) {
@@ -128,11 +131,11 @@ export function isDescriptor(text: string): boolean {
   return /^[a-z\d+][a-z\d+/]*={0,2}$/i.test(text.trim());
 }
 
-function read(text: string): Pick<ProtoParser, "file" | "options"> {
+function parseUnlinked(text: string): Pick<ProtoParser, "file" | "options"> {
   if (!isDescriptor(text)) return new ProtoParser(text);
   const bytes = Buffer.from(text, "base64");
   return {
-    file: checkingDescriptor(() => fromBinary(pb.FileDescriptorProtoSchema, bytes)),
+    file: wrapDescriptorErrors(() => fromBinary(pb.FileDescriptorProtoSchema, bytes)),
     options: [],
   };
 }

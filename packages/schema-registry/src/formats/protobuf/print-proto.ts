@@ -76,13 +76,13 @@ class ProtoPrinter {
       return `import ${file.publicDependency.includes(index) ? "public " : weak}${stringLiteral(path)};`;
     });
 
-    return `${sections([
+    return `${joinSections([
       scope === "" ? [syntax] : [syntax, `package ${file.package};`],
       this.#style.isNormalized ? imports.sort() : imports,
-      this.#statements(file, scope),
+      this.#optionStatements(file, scope),
       [
         ...this.#memberSections(
-          [this.#extends(file.extension, scope)],
+          [this.#extendBlocks(file.extension, scope)],
           file.messageType,
           scope,
         ).flat(),
@@ -101,7 +101,7 @@ class ProtoPrinter {
       const last = nestedType.findLastIndex(({ options }) => !options?.mapEntry);
       for (const type of nestedType.slice(0, last + 1)) this.#keptEntries.add(type);
     }
-    const byOneof = groupBy(this.#ordered(message.field), (field) => oneofOf(message, field));
+    const byOneof = groupBy(this.#orderByNumber(message.field), (field) => oneofOf(message, field));
     const regularFields = (byOneof.get(undefined) ?? []).map((field) => ({
       text: this.#labeledField(field, scope),
       fields: [field],
@@ -111,7 +111,7 @@ class ProtoPrinter {
       .map((oneof) => {
         const fields = byOneof.get(oneof.name)!;
         const body = block([
-          this.#statements(oneof, scope),
+          this.#optionStatements(oneof, scope),
           fields.map((field) => this.#field(field, scope)),
         ]);
         return { text: `oneof ${oneof.name} ${body}`, fields };
@@ -119,18 +119,22 @@ class ProtoPrinter {
     if (this.#style.sortsDeclarations)
       oneofs.sort((a, b) => a.fields[0]!.number - b.fields[0]!.number);
 
-    const ranges = this.#style.omitsExtensions ? [] : this.#byStart(message.extensionRange);
+    const ranges = this.#style.omitsExtensions ? [] : this.#orderByStart(message.extensionRange);
     return block([
-      this.#reserved(this.#byStart(message.reservedRange).map(fieldRange), message.reservedName),
-      this.#statements(message, scope),
+      this.#reservedStatements(
+        this.#orderByStart(message.reservedRange).map(fieldRange),
+        message.reservedName,
+      ),
+      this.#optionStatements(message, scope),
       ...this.#memberSections(
-        [regularFields, oneofs, this.#extends(message.extension, scope)],
+        [regularFields, oneofs, this.#extendBlocks(message.extension, scope)],
         nestedType,
         scope,
       ),
       message.enumType.map((type) => this.#enum(type, scope)),
       ranges.map(
-        (range) => `extensions ${fieldRange(range)}${bracketed(this.#optionsOf(range, scope))};`,
+        (range) =>
+          `extensions ${fieldRange(range)}${formatOptionList(this.#optionsOf(range, scope))};`,
       ),
     ]);
   }
@@ -182,7 +186,7 @@ class ProtoPrinter {
   }
 
   #field(field: pb.FieldDescriptorProto, scope: string): string {
-    const number = `= ${field.number}${bracketed(this.#optionsOf(field, scope, pseudoOptions(field)))}`;
+    const number = `= ${field.number}${formatOptionList(this.#optionsOf(field, scope, pseudoOptions(field)))}`;
     const typeOf = ({ type, typeName }: pb.FieldDescriptorProto): string =>
       typeName === "" ? keywordOf(type) : this.#typeName(typeName, scope);
     const generated = this.#generatedType(field);
@@ -209,13 +213,13 @@ class ProtoPrinter {
     );
   }
 
-  #extends(extensions: readonly pb.FieldDescriptorProto[], scope: string): Member[] {
+  #extendBlocks(extensions: readonly pb.FieldDescriptorProto[], scope: string): Member[] {
     if (this.#style.omitsExtensions) return [];
     return Array.from(
       groupBy(extensions, ({ extendee }) => extendee),
       ([extendee, fields]) => {
         const body = block([
-          this.#ordered(fields).map((field) => this.#labeledField(field, scope)),
+          this.#orderByNumber(fields).map((field) => this.#labeledField(field, scope)),
         ]);
         return { text: `extend ${this.#typeName(extendee, scope)} ${body}`, fields };
       },
@@ -224,15 +228,16 @@ class ProtoPrinter {
 
   #enum(type: pb.EnumDescriptorProto, scope: string): string {
     // The first value is the default, so it keeps its position.
-    const values = [...type.value.slice(0, 1), ...this.#ordered(type.value.slice(1))];
+    const values = [...type.value.slice(0, 1), ...this.#orderByNumber(type.value.slice(1))];
     return `enum ${type.name} ${block([
-      this.#reserved(
-        this.#byStart(type.reservedRange).map((range) => rangeText(range, ENUM_NUMBER_MAX)),
+      this.#reservedStatements(
+        this.#orderByStart(type.reservedRange).map((range) => rangeText(range, ENUM_NUMBER_MAX)),
         type.reservedName,
       ),
-      this.#statements(type, scope),
+      this.#optionStatements(type, scope),
       values.map(
-        (value) => `${value.name} = ${value.number}${bracketed(this.#optionsOf(value, scope))};`,
+        (value) =>
+          `${value.name} = ${value.number}${formatOptionList(this.#optionsOf(value, scope))};`,
       ),
     ])}`;
   }
@@ -243,20 +248,20 @@ class ProtoPrinter {
         (method.clientStreaming ? "stream " : "") + this.#typeName(method.inputType, scope);
       const output =
         (method.serverStreaming ? "stream " : "") + this.#typeName(method.outputType, scope);
-      const options = this.#statements(method, scope);
+      const options = this.#optionStatements(method, scope);
       return `rpc ${method.name} (${input}) returns (${output})${options.length === 0 ? ";" : ` ${block([options])}`}`;
     });
-    return `service ${service.name} ${block([this.#statements(service, scope), methods])}`;
+    return `service ${service.name} ${block([this.#optionStatements(service, scope), methods])}`;
   }
 
-  #reserved(ranges: readonly string[], declaredNames: readonly string[]): string[] {
+  #reservedStatements(ranges: readonly string[], declaredNames: readonly string[]): string[] {
     const names = this.#style.sortsDeclarations ? declaredNames.toSorted() : declaredNames;
     return [ranges, this.#file.syntax === "editions" ? names : names.map(stringLiteral)]
       .filter((items) => items.length > 0)
       .map((items) => `reserved ${items.join(", ")};`);
   }
 
-  #statements(element: ProtoElement, scope: string): string[] {
+  #optionStatements(element: ProtoElement, scope: string): string[] {
     return this.#optionsOf(element, scope).map((option) => `option ${option};`);
   }
 
@@ -268,11 +273,11 @@ class ProtoPrinter {
       : options;
   }
 
-  #byStart<Range extends { start: number }>(ranges: readonly Range[]): readonly Range[] {
+  #orderByStart<Range extends { start: number }>(ranges: readonly Range[]): readonly Range[] {
     return this.#style.sortsDeclarations ? ranges.toSorted((a, b) => a.start - b.start) : ranges;
   }
 
-  #ordered<Item extends { number: number }>(items: readonly Item[]): readonly Item[] {
+  #orderByNumber<Item extends { number: number }>(items: readonly Item[]): readonly Item[] {
     return this.#style.isNormalized ? items.toSorted((a, b) => a.number - b.number) : items;
   }
 }
@@ -298,11 +303,11 @@ function rangeText({ start, end }: { start: number; end: number }, max: number):
   return start === end ? String(start) : `${start} to ${end >= max ? "max" : end}`;
 }
 
-function bracketed(options: readonly string[]): string {
+function formatOptionList(options: readonly string[]): string {
   return options.length === 0 ? "" : ` [${options.join(", ")}]`;
 }
 
-function sections(parts: readonly (readonly string[])[]): string {
+function joinSections(parts: readonly (readonly string[])[]): string {
   return parts
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join("\n"))
@@ -310,6 +315,6 @@ function sections(parts: readonly (readonly string[])[]): string {
 }
 
 function block(parts: readonly (readonly string[])[]): string {
-  const body = sections(parts);
+  const body = joinSections(parts);
   return body === "" ? "{}" : `{\n  ${body.replaceAll(/\n(?!\n)/g, "\n  ")}\n}`;
 }

@@ -16,7 +16,7 @@ export const scalarTypes: ReadonlyMap<string, Type> = new Map(
 );
 
 /** Scalar types that share a wire encoding. */
-const interchangeable: readonly (readonly Type[])[] = [
+const wireCompatibleTypes: readonly (readonly Type[])[] = [
   [Type.INT32, Type.INT64, Type.UINT32, Type.UINT64, Type.BOOL, Type.ENUM],
   [Type.SINT32, Type.SINT64],
   [Type.STRING, Type.BYTES],
@@ -26,7 +26,7 @@ const interchangeable: readonly (readonly Type[])[] = [
 
 /** Returns the same type for all fields that share a wire encoding. */
 export function encodingOf({ type }: FieldDescriptorProto): Type {
-  return interchangeable.find((types) => types.includes(type))?.[0] ?? type;
+  return wireCompatibleTypes.find((types) => types.includes(type))?.[0] ?? type;
 }
 
 /** Returns the name of a type in `.proto` text, such as `int32`. */

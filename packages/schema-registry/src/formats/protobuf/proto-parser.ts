@@ -7,7 +7,7 @@
 // Comments and source positions are not kept.
 import { create, type Message } from "@bufbuild/protobuf";
 import * as pb from "@bufbuild/protobuf/wkt";
-import { readDefault, readOption, type WrittenOption } from "./option-syntax.ts";
+import { readDefault, readOption, type UnresolvedOption } from "./option-syntax.ts";
 import {
   ENUM_NUMBER_MAX,
   FIELD_NUMBER_MAX,
@@ -25,7 +25,7 @@ const labels = new Map([
 ]);
 
 /** An option with the element that it belongs to. */
-export interface PendingOption extends WrittenOption {
+export interface PendingOption extends UnresolvedOption {
   readonly element: Message;
   /** The enclosing messages, as in `.Outer.Inner`, without the package. */
   readonly scope: string;
@@ -159,7 +159,7 @@ export class ProtoParser {
     const tokens = this.#tokens;
     tokens.expect("=");
     field.number = Number(tokens.integer(1, FIELD_NUMBER_MAX));
-    this.#bracketed(() => {
+    this.#optionList(() => {
       if (tokens.token !== "default" && tokens.token !== "json_name") return this.#option(field);
       const name = tokens.take();
       tokens.expect("=");
@@ -222,7 +222,7 @@ export class ProtoParser {
       const options = create(pb.ExtensionRangeOptionsSchema);
       for (const range of ranges) range.options = options;
     }
-    this.#bracketed(() => this.#option(ranges[0]!));
+    this.#optionList(() => this.#option(ranges[0]!));
     this.#tokens.expect(";");
     for (const range of ranges) message.extensionRange.push(range);
   }
@@ -266,7 +266,7 @@ export class ProtoParser {
       const value = create(pb.EnumValueDescriptorProtoSchema, { name: tokens.identifier() });
       tokens.expect("=");
       value.number = Number(tokens.integer(-ENUM_NUMBER_MAX - 1, ENUM_NUMBER_MAX));
-      this.#bracketed(() => this.#option(value));
+      this.#optionList(() => this.#option(value));
       tokens.expect(";");
       type.value.push(value);
     });
@@ -302,7 +302,7 @@ export class ProtoParser {
     return method;
   }
 
-  #bracketed(readItem: () => void): void {
+  #optionList(readItem: () => void): void {
     if (!this.#tokens.accept("[")) return;
     do readItem();
     while (this.#tokens.accept(","));

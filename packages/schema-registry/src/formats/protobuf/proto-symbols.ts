@@ -53,7 +53,7 @@ export class ProtoSymbols {
   }
 
   /** Returns the definitions of the file itself. */
-  own(): ProtoSymbol[] {
+  ownSymbols(): ProtoSymbol[] {
     return [...this.#symbols.values()].filter(({ file }) => file === this.file);
   }
 

@@ -7,7 +7,7 @@ const TOKEN = new RegExp(`${WORD.source}|${STRING.source}|/\\*|[^]|$`, "iy");
 const STRING_PART =
   /\\(?:[0-7]{1,3}|[xX]\p{AHex}{1,2}|u\p{AHex}{4}|U00(?:0\p{AHex}|10)\p{AHex}{4}|.)|[^\\]+/gu;
 const ESCAPE_LETTERS = "abfnrtv\\'\"?";
-const ESCAPED = "\x07\b\f\n\r\t\v\\'\"?";
+const ESCAPED_CHARACTERS = "\x07\b\f\n\r\t\v\\'\"?";
 /** The limit of protoc for nested messages. */
 const NESTING_MAX = 32;
 const NAME_LENGTH_MAX = 512;
@@ -129,7 +129,8 @@ export class ProtoTokens {
     if (/^x./i.test(code)) return Buffer.of(hex);
     if (/^u./i.test(code)) return Buffer.from(String.fromCodePoint(hex));
     return Buffer.from(
-      ESCAPED[ESCAPE_LETTERS.indexOf(code)] ?? this.fail(`invalid escape sequence \\${code}.`),
+      ESCAPED_CHARACTERS[ESCAPE_LETTERS.indexOf(code)] ??
+        this.fail(`invalid escape sequence \\${code}.`),
     );
   }
 }
@@ -146,6 +147,6 @@ export function stringLiteral(text: string): string {
 
 function escapeCharacter(character: string): string {
   return /[\n\r\t"'\\]/.test(character)
-    ? `\\${ESCAPE_LETTERS[ESCAPED.indexOf(character)]}`
+    ? `\\${ESCAPE_LETTERS[ESCAPED_CHARACTERS.indexOf(character)]}`
     : `\\${character.charCodeAt(0).toString(8).padStart(3, "0")}`;
 }

@@ -11,14 +11,14 @@ import type { ProtoSymbols } from "./proto-symbols.ts";
 
 type Field = FieldDescriptorProto;
 
-const NEW_NUMBER = "Keep the field unchanged, and add a field with a new number.";
+const NEW_NUMBER_HINT = "Keep the field unchanged, and add a field with a new number.";
 
 /** Compares two Protobuf files. Messages are matched by name, and fields by number. */
 export class ProtobufCompatibility {
   readonly #reader: ProtoSymbols;
   readonly #writer: ProtoSymbols;
   readonly #messages = new Comparison<DescriptorProto>((reader, writer) =>
-    this.#message(reader, writer),
+    this.#compareMessage(reader, writer),
   );
 
   constructor({ reader, writer }: { reader: ProtoSymbols; writer: ProtoSymbols }) {
@@ -27,14 +27,14 @@ export class ProtobufCompatibility {
   }
 
   problems(): Problems {
-    const [read, written] = [this.#reader.file.package, this.#writer.file.package];
-    if (read !== written)
+    const [inReader, inWriter] = [this.#reader.file.package, this.#writer.file.package];
+    if (inReader !== inWriter)
       return problem(
         "PACKAGE_CHANGED",
-        `The package is '${read}' in the reader and '${written}' in the writer. Keep the package name.`,
+        `The package is '${inReader}' in the reader and '${inWriter}' in the writer. Keep the package name.`,
       );
 
-    return this.#writer.own().flatMap((symbol) => {
+    return this.#writer.ownSymbols().flatMap((symbol) => {
       if (symbol.kind !== "message" || symbol.proto.options?.mapEntry) return [];
 
       const reader = this.#reader.get(symbol.fullName);
@@ -50,9 +50,9 @@ export class ProtobufCompatibility {
     });
   }
 
-  #message(reader: DescriptorProto, writer: DescriptorProto): Problems {
-    const [read, written] = [byNumber(reader), byNumber(writer)];
-    const required = (field: Field, kind: string): Problems =>
+  #compareMessage(reader: DescriptorProto, writer: DescriptorProto): Problems {
+    const [inReader, inWriter] = [byNumber(reader), byNumber(writer)];
+    const problemIfRequired = (field: Field, kind: string): Problems =>
       field.label === Label.REQUIRED
         ? problem(
             kind,
@@ -62,42 +62,47 @@ export class ProtobufCompatibility {
 
     return [
       ...writer.field.flatMap((field) => {
-        const match = read.get(field.number);
+        const match = inReader.get(field.number);
         return withPathPrefix(
           field.name,
-          match ? this.#field(match, field) : required(field, "REQUIRED_FIELD_REMOVED"),
+          match
+            ? this.#compareField(match, field)
+            : problemIfRequired(field, "REQUIRED_FIELD_REMOVED"),
         );
       }),
       ...reader.field
-        .filter(({ number }) => !written.has(number))
-        .flatMap((field) => withPathPrefix(field.name, required(field, "REQUIRED_FIELD_ADDED"))),
-      ...removedFromOneofs(reader, writer),
-      ...movedIntoOneofs(reader, writer),
+        .filter(({ number }) => !inWriter.has(number))
+        .flatMap((field) =>
+          withPathPrefix(field.name, problemIfRequired(field, "REQUIRED_FIELD_ADDED")),
+        ),
+      ...oneofRemovalProblems(reader, writer),
+      ...oneofMoveProblems(reader, writer),
     ];
   }
 
-  #field(reader: Field, writer: Field): Problems {
+  #compareField(reader: Field, writer: Field): Problems {
     const kind = kindOf(reader, this.#reader);
-    const changed = (rule: string): Problems =>
+    const changeProblem = (rule: string): Problems =>
       problem(
         rule,
-        `Field ${reader.number} is ${describe(reader)} in the reader and ${describe(writer)} in the writer. ${NEW_NUMBER}`,
+        `Field ${reader.number} is ${describe(reader)} in the reader and ${describe(writer)} in the writer. ${NEW_NUMBER_HINT}`,
       );
 
-    if (kind !== kindOf(writer, this.#writer)) return changed("FIELD_KIND_CHANGED");
+    if (kind !== kindOf(writer, this.#writer)) return changeProblem("FIELD_KIND_CHANGED");
     if (kind === "scalar") {
-      if (encodingOf(reader) !== encodingOf(writer)) return changed("FIELD_SCALAR_KIND_CHANGED");
+      if (encodingOf(reader) !== encodingOf(writer))
+        return changeProblem("FIELD_SCALAR_KIND_CHANGED");
       const isRelabeled =
         reader.label !== writer.label &&
         hasLabel(reader, this.#reader) &&
         hasLabel(writer, this.#writer);
       return isRelabeled && encodingOf(reader) !== Type.STRING
-        ? changed("FIELD_NUMERIC_LABEL_CHANGED")
+        ? changeProblem("FIELD_NUMERIC_LABEL_CHANGED")
         : [];
     }
 
     if (kind !== "map") {
-      if (reader.typeName !== writer.typeName) return changed("FIELD_NAMED_TYPE_CHANGED");
+      if (reader.typeName !== writer.typeName) return changeProblem("FIELD_NAMED_TYPE_CHANGED");
       // The file's own messages are compared by name.
       if (this.#writer.get(writer.typeName)!.file === this.#writer.file) return [];
     }
@@ -111,10 +116,10 @@ export class ProtobufCompatibility {
 /**
  * Moving a field out of a oneof, or removing a whole oneof, is compatible. Removing part is not.
  */
-function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
-  const [read, readerOneofs] = [byNumber(reader), oneofsOf(reader)];
+function oneofRemovalProblems(reader: DescriptorProto, writer: DescriptorProto): Problems {
+  const [inReader, readerOneofs] = [byNumber(reader), oneofsOf(reader)];
   return [...oneofsOf(writer)].flatMap(([name, fields]) => {
-    const removed = fields.filter(({ number }) => !read.has(number));
+    const removed = fields.filter(({ number }) => !inReader.has(number));
     if (removed.length === fields.length && !readerOneofs.has(name)) return [];
     return removed.flatMap((field) =>
       withPathPrefix(
@@ -131,11 +136,11 @@ function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Pr
 /**
  * Fields in one reader oneof must share a writer oneof, or the writer could set several at once.
  */
-function movedIntoOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
-  const written = byNumber(writer);
+function oneofMoveProblems(reader: DescriptorProto, writer: DescriptorProto): Problems {
+  const inWriter = byNumber(writer);
   return [...oneofsOf(reader)].flatMap(([name, fields]) => {
     const origins = fields
-      .flatMap(({ number }) => written.get(number) ?? [])
+      .flatMap(({ number }) => inWriter.get(number) ?? [])
       .map((field) => oneofOf(writer, field) ?? field);
     if (new Set(origins).size < 2) return [];
     const movedCount = origins.filter((origin) => typeof origin !== "string").length;

@@ -2,7 +2,7 @@ import { toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import type { Problems } from "../comparison.ts";
 import type { ParsedSchema, SchemaSource } from "../schema-format.ts";
-import { checkingDescriptor, isDescriptor, parseWithReferences } from "./parse-proto.ts";
+import { wrapDescriptorErrors, isDescriptor, parseWithReferences } from "./parse-proto.ts";
 import { printProto } from "./print-proto.ts";
 import type { ProtoSymbols } from "./proto-symbols.ts";
 import { ProtobufCompatibility } from "./protobuf-compatibility.ts";
@@ -15,7 +15,7 @@ export class ProtobufSchema implements ParsedSchema {
   constructor({ text, references = [], isStored = false }: SchemaSource) {
     // The registry stores text, so a descriptor is printed first and that text is validated.
     const source = isDescriptor(text)
-      ? checkingDescriptor(() => {
+      ? wrapDescriptorErrors(() => {
           const { file, imports } = parseWithReferences({ text, references });
           return printProto(file, { imports, keepsMapEntries: true });
         })
@@ -48,7 +48,7 @@ export class ProtobufSchema implements ParsedSchema {
   }
 
   #print(style: Parameters<typeof printProto>[1]): string {
-    return checkingDescriptor(() =>
+    return wrapDescriptorErrors(() =>
       printProto(this.#symbols.file, { ...style, imports: this.#symbols.imports }),
     );
   }

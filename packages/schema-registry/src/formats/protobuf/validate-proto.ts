@@ -18,7 +18,7 @@ export function validateProto(symbols: ProtoSymbols): void {
   const { file } = symbols;
   checkUnique("The file", "import", file.dependency);
   checkUnique("The file", "name", namesIn(file));
-  for (const symbol of symbols.own()) {
+  for (const symbol of symbols.ownSymbols()) {
     const label = quoted(symbol.fullName.slice(1));
     if (symbol.kind === "enum") validateEnum(symbol.proto, label, file);
     if (symbol.kind !== "message") continue;

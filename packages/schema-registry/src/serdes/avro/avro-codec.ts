@@ -19,9 +19,9 @@ export const avroFormat: SerdeFormat = {
   search: {
     check: parse,
     find(name, { references }) {
-      const defining = (wanted: string) =>
-        references.find(({ text }) => scanAvro(text).defined.has(wanted));
-      return defining(name) ?? defining(simpleNameOf(name));
+      const findDefinition = (typeName: string) =>
+        references.find(({ text }) => scanAvro(text).defined.has(typeName));
+      return findDefinition(name) ?? findDefinition(simpleNameOf(name));
     },
   },
   codec(source, { avroFailOnTrailingData: rejectsTrailingData, logger }) {

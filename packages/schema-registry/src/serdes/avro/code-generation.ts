@@ -14,7 +14,7 @@ export function literal(text: string): string {
 }
 
 /** Caches a compiler of two types, so that a type with many uses is compiled once. */
-export function oncePerPair<Type extends object, Arguments extends unknown[], Result>(
+export function memoizeByPair<Type extends object, Arguments extends unknown[], Result>(
   compile: (first: Type, second: Type) => (...rest: Arguments) => Result,
 ): typeof compile {
   const cache = new WeakMap<Type, WeakMap<Type, ReturnType<typeof compile>>>();

@@ -13,8 +13,8 @@ import {
   type AvroType,
 } from "../../formats/avro/avro-type.ts";
 import type { BinaryDecoder } from "./binary-decoder.ts";
-import { generateFunction, literal, oncePerPair } from "./code-generation.ts";
-import { defaultOf } from "./default-values.ts";
+import { generateFunction, literal, memoizeByPair } from "./code-generation.ts";
+import { defaultValueFactory } from "./default-values.ts";
 import { conversionOf, differInMeaning, logicalTypeOf } from "./logical-types.ts";
 import { hasSeveralRecords, matchingBranches, selectsByName } from "./type-matching.ts";
 
@@ -63,11 +63,11 @@ function branchReader(pair: Pair, { requiresName }: { requiresName: boolean }): 
       failure ??= error;
     }
   }
-  const subject =
+  const problemPrefix =
     reader.kind === "union"
       ? "no branch of the reader's union can"
       : `the reader's ${labelOf(reader)} cannot`;
-  throw failure ?? mismatch(pair, `${subject} read the writer's ${labelOf(writer)}`);
+  throw failure ?? mismatchError(pair, `${problemPrefix} read the writer's ${labelOf(writer)}`);
 }
 
 /**
@@ -77,7 +77,7 @@ function branchReader(pair: Pair, { requiresName }: { requiresName: boolean }): 
 function convertingReader(pair: Pair): Read {
   const { writer, reader } = pair;
   if (differInMeaning(writer, reader))
-    throw mismatch(pair, `cannot read ${logicalTypeOf(writer)} as ${logicalTypeOf(reader)}`);
+    throw mismatchError(pair, `cannot read ${logicalTypeOf(writer)} as ${logicalTypeOf(reader)}`);
   const read = underlyingReader(pair);
   if (conversionOf(reader) === undefined) return read;
   const conversion = conversionOf(writer) ?? conversionOf(reader)!;
@@ -102,7 +102,8 @@ function underlyingReader(pair: Pair): Read {
     }
     case "fixed": {
       const { size } = writer as typeof reader;
-      if (size !== reader.size) throw mismatch(pair, `cannot read ${size} bytes as ${reader.size}`);
+      if (size !== reader.size)
+        throw mismatchError(pair, `cannot read ${size} bytes as ${reader.size}`);
       return (input) => input.fixed(size);
     }
     default:
@@ -123,7 +124,10 @@ function enumReader(pair: Pair<AvroEnum>): Read {
     const symbol = input.choice(symbols);
     if (reader.symbols.has(symbol)) return symbol;
     if (reader.default !== undefined) return reader.default;
-    throw mismatch(pair, `the reader's enum ${reader.name} has no symbol ${symbol} and no default`);
+    throw mismatchError(
+      pair,
+      `the reader's enum ${reader.name} has no symbol ${symbol} and no default`,
+    );
   };
 }
 
@@ -131,7 +135,11 @@ function arrayReader(elements: Pair): Read {
   let read: Read | undefined;
   return (input) => {
     const items = [];
-    for (let left = input.blockCount(); left > 0; left = left - 1 || input.blockCount())
+    for (
+      let remaining = input.blockCount();
+      remaining > 0;
+      remaining = remaining - 1 || input.blockCount()
+    )
       items.push((read ??= datumReader(elements))(input));
     return items;
   };
@@ -141,7 +149,11 @@ function mapReader(elements: Pair): Read {
   let read: Read | undefined;
   return (input) => {
     const entries = [];
-    for (let left = input.blockCount(); left > 0; left = left - 1 || input.blockCount())
+    for (
+      let remaining = input.blockCount();
+      remaining > 0;
+      remaining = remaining - 1 || input.blockCount()
+    )
       entries.push([input.string(), (read ??= datumReader(elements))(input)] as const);
     // Unlike assignment, this keeps the key `__proto__` as data.
     return Object.fromEntries(entries);
@@ -149,24 +161,27 @@ function mapReader(elements: Pair): Read {
 }
 
 /** Reads the fields in the writer's order, and returns them in the reader's order. */
-const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read => {
+const recordReader = memoizeByPair((writer: AvroRecord, reader: AvroRecord): Read => {
   const reads: Read[] = [];
   const call = (read: Read): string => `reads[${reads.push(read) - 1}](input)`;
-  const uses = new Map<AvroField, string[]>();
+  const statementsByField = new Map<AvroField, string[]>();
 
   const members = Array.from(reader.fields.values(), (field, index) => {
     const location = `${reader.name}.${field.name}`;
     const key = field.name === "__proto__" ? '["__proto__"]' : literal(field.name);
-    const source = sourceOf(field, { writer, reader, location });
-    if (source === undefined) return `${key}: ${call(defaultOf(field))}`;
+    const source = writerFieldOf(field, { writer, reader, location });
+    if (source === undefined) return `${key}: ${call(defaultValueFactory(field))}`;
     const read = datumReader({ writer: source.type, reader: field.type, location });
-    uses.set(source, [...(uses.get(source) ?? []), `const field${index} = ${call(read)};`]);
+    statementsByField.set(source, [
+      ...(statementsByField.get(source) ?? []),
+      `const field${index} = ${call(read)};`,
+    ]);
     return `${key}: field${index}`;
   });
 
   const steps = Array.from(writer.fields.values(), (field) => {
     const { type, name: location } = field;
-    const statements = uses.get(field);
+    const statements = statementsByField.get(field);
     if (statements === undefined)
       return `${call(datumReader({ writer: type, reader: type, location }))};`;
     // Through aliases, several of the reader's fields can have the same source.
@@ -180,23 +195,26 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
 });
 
 /** Returns the writer's field, or undefined if the reader's default applies. */
-function sourceOf(field: AvroField, { writer, location }: Pair<AvroRecord>): AvroField | undefined {
-  const namesake = writer.fields.get(field.name);
+function writerFieldOf(
+  field: AvroField,
+  { writer, location }: Pair<AvroRecord>,
+): AvroField | undefined {
+  const sameNameField = writer.fields.get(field.name);
   // Aliases that the writer also has are from an earlier rename, and may now name other fields.
-  if (namesake?.aliases.join() === field.aliases.join()) return namesake;
+  if (sameNameField?.aliases.join() === field.aliases.join()) return sameNameField;
   const [source, other] = new Set(
     [field.name, ...field.aliases].flatMap((name) => writer.fields.get(name) ?? []),
   );
   if (other !== undefined)
-    throw mismatch({ location }, `the writer has both ${source!.name} and ${other.name}`);
+    throw mismatchError({ location }, `the writer has both ${source!.name} and ${other.name}`);
   if (source === undefined && field.default === undefined)
-    throw mismatch(
+    throw mismatchError(
       { location },
       "the writer lacks the field, and the reader has no default for it",
     );
   return source;
 }
 
-function mismatch({ location }: Pick<Pair, "location">, problem: string): TypeError {
+function mismatchError({ location }: Pick<Pair, "location">, problem: string): TypeError {
   return new TypeError(location === "" ? problem : `at ${location}, ${problem}`);
 }

@@ -15,8 +15,8 @@ import {
 import { isRecord } from "../codec.ts";
 import type { BinaryEncoder } from "./binary-encoder.ts";
 import { BranchValue, fits, propertyOf, selectBranch } from "./branch-selection.ts";
-import { generateFunction, literal, oncePerPair } from "./code-generation.ts";
-import { defaultOf } from "./default-values.ts";
+import { generateFunction, literal, memoizeByPair } from "./code-generation.ts";
+import { defaultValueFactory } from "./default-values.ts";
 import { InvalidValue } from "./invalid-value.ts";
 import { conversionOf, differInMeaning, logicalTypeOf, storedValue } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
@@ -30,7 +30,7 @@ interface Pair {
 }
 
 /** Compiles the function that writes one value. Branches and elements are compiled on first use. */
-export const datumWriter: (target: AvroType, localType: AvroType) => Write = oncePerPair(
+export const datumWriter: (target: AvroType, localType: AvroType) => Write = memoizeByPair(
   (target, localType): Write => {
     if (target.kind === "union" && haveSameBranches({ target, localType }))
       return unionWriter({ target, localType });
@@ -70,9 +70,9 @@ function unionWriter({ target, localType }: Pair): Write {
   const branches = branchesOf(target);
   const writes: Write[] = [];
   return (output, input) => {
-    const isNamed = input instanceof BranchValue;
-    const value = isNamed ? input.value : input;
-    const branch = isNamed ? input.branch : selectBranch(branches, value ?? null);
+    const hasExplicitBranch = input instanceof BranchValue;
+    const value = hasExplicitBranch ? input.value : input;
+    const branch = hasExplicitBranch ? input.branch : selectBranch(branches, value ?? null);
     if (branch === undefined) throw new InvalidValue(value, target);
     const index = branches.indexOf(branch);
     output.int(index);
@@ -87,7 +87,7 @@ function mappingWriter({ target, localType }: Pair): Write {
     branchesOf(localType).map((from) => [from, counterpartsOf({ target, localType: from })]),
   );
   return (output, value = null) => {
-    const from = ownBranchOf({ target, localType }, value);
+    const from = localBranchOf({ target, localType }, value);
     if (from === undefined) return datumWriter(target, target)(output, value);
     const matches = counterparts.get(from)!;
     if (matches.length === 0 && from.kind === "record" && requiresName)
@@ -100,7 +100,7 @@ function mappingWriter({ target, localType }: Pair): Write {
 }
 
 /** Returns undefined for a value that the own type does not describe. */
-function ownBranchOf({ target, localType }: Pair, value: unknown): AvroType | undefined {
+function localBranchOf({ target, localType }: Pair, value: unknown): AvroType | undefined {
   const branch = selectBranch(branchesOf(localType), value);
   if (branch === undefined) return undefined;
   if (branch.kind === "array") return Array.isArray(value) ? branch : undefined;
@@ -121,8 +121,8 @@ function targetBranchOf(
 ): AvroType | undefined {
   if (target.kind !== "union") return target;
   if (matches.length === 1 && scalarOf(matches[0]!) === undefined) return matches[0];
-  const fitting = matches.filter((branch) => fits(branch, value));
-  if (fitting.length > 0) return selectBranch(fitting, value) ?? fitting[0];
+  const fittingBranches = matches.filter((branch) => fits(branch, value));
+  if (fittingBranches.length > 0) return selectBranch(fittingBranches, value) ?? fittingBranches[0];
   if (matches[0]?.kind === "record") return matches[0];
   const other = selectBranch(target.branches, value);
   return other !== undefined && fits(other, value) ? other : (matches[0] ?? other);
@@ -204,16 +204,16 @@ function mapWriter({ target, localType }: Pair): Write {
 function recordWriter(target: AvroRecord, localType: AvroRecord): Write {
   const writes: Write[] = [];
   const call = (write: Write): string => `writes[${writes.push(write) - 1}](output, item);`;
-  const ifSupplied = (field: AvroField, { name, type }: AvroField): string => {
+  const writeIfDefinedCode = (field: AvroField, { name, type }: AvroField): string => {
     const property =
       name in Object.prototype ? "propertyOf(value, name)" : `value[${literal(name)}]`;
     return `if ((name = ${literal(name)}, item = ${property}) !== undefined) ${call(datumWriter(field.type, type))} else`;
   };
 
   const steps = Array.from(target.fields.values(), (field) => {
-    const source = ownFieldOf(field, localType) ?? field;
+    const source = localFieldOf(field, localType) ?? field;
     const sources = source.name === field.name ? [source] : [field, source];
-    return `${sources.map((each) => ifSupplied(field, each)).join(" ")} ${call(missingFieldWriter(field, source))}`;
+    return `${sources.map((each) => writeIfDefinedCode(field, each)).join(" ")} ${call(missingFieldWriter(field, source))}`;
   });
 
   return generateFunction(
@@ -226,7 +226,7 @@ function recordWriter(target: AvroRecord, localType: AvroRecord): Write {
   );
 }
 
-function ownFieldOf({ name, aliases }: AvroField, { fields }: AvroRecord): AvroField | undefined {
+function localFieldOf({ name, aliases }: AvroField, { fields }: AvroRecord): AvroField | undefined {
   const [found] = [name, ...aliases].flatMap((each) => fields.get(each) ?? []);
   return found ?? [...fields.values()].find((field) => field.aliases.includes(name));
 }
@@ -236,6 +236,6 @@ function missingFieldWriter(field: AvroField, localField: AvroField): Write {
   const source = [field, localField].find((each) => each.default !== undefined);
   const write = datumWriter(field.type, (source ?? field).type);
   if (source === undefined) return write;
-  const create = defaultOf(source);
+  const create = defaultValueFactory(source);
   return (output) => write(output, create());
 }

@@ -9,7 +9,7 @@ import { hasSeveralRecords } from "./type-matching.ts";
  * Returns a function that creates a field's default value. It throws if the default is invalid, so
  * a schema with such a default is usable for all data that has the field.
  */
-export function defaultOf(field: AvroField): () => unknown {
+export function defaultValueFactory(field: AvroField): () => unknown {
   let constant: unknown;
   return () => {
     if (constant !== undefined) return constant;

@@ -15,7 +15,7 @@ import { conversionOf, logicalTypeOf } from "./logical-types.ts";
 type Encoding = "plain" | "avro";
 type Union = Extract<AvroType, { kind: "union" }>;
 
-const EXACTLY = { isExact: true };
+const EXACT_FIT = { isExact: true };
 
 /** Converts parsed JSON to a value. An invalid part is unchanged, and fails when written. */
 export function fromJson(type: AvroType, json: unknown, check?: FieldCheck): unknown {
@@ -35,7 +35,7 @@ function hasWrapper(type: AvroType, json: unknown): boolean {
 
   const looksWrapped =
     unwrap(type, json) !== undefined || type.branches.some((branch) => hasWrapper(branch, json));
-  return looksWrapped && !fits(type, convert(type, json, "plain"), EXACTLY);
+  return looksWrapped && !fits(type, convert(type, json, "plain"), EXACT_FIT);
 }
 
 function unwrap({ branches }: Union, json: unknown): BranchValue | undefined {
@@ -112,12 +112,12 @@ function reportUnknownFields(
 ): void {
   if (value instanceof BranchValue)
     return reportUnknownFields(value.branch, value.value, path, check);
-  const written = type.kind === "union" ? selectBranch(type.branches, value) : type;
-  if (written === undefined || !hasMembers(written, value)) return;
+  const selectedType = type.kind === "union" ? selectBranch(type.branches, value) : type;
+  if (selectedType === undefined || !hasMembers(selectedType, value)) return;
 
   for (const key of Object.keys(value)) {
-    const inner = memberType(written, key);
-    const step = written.kind === "record" ? key : "*";
+    const inner = memberType(selectedType, key);
+    const step = selectedType.kind === "record" ? key : "*";
     if (inner === undefined) {
       if (key !== "$type") check.onUnknownField(fieldName([...path, key]));
     } else if (typeof value[key] === "object")

@@ -45,7 +45,7 @@ const conversions: Readonly<Record<string, (schema: AnnotatedSchema) => Conversi
 const TIME_UNIT = /^(?:time|timestamp|local-timestamp)-(millis|micros|nanos)$/;
 /** Captures the date, and the digits that follow the milliseconds. */
 const ISO_TIMESTAMP = /^([\d+-]+)T[\d:]+(?:\.\d{1,3}(\d{0,6}))?(?:Z|[+-][\d:]+)$/;
-const byType = new WeakMap<AvroType, Conversion | undefined>();
+const conversionCache = new WeakMap<AvroType, Conversion | undefined>();
 
 /** Returns the `logicalType` attribute, or an empty string. */
 export function logicalTypeOf(type: AvroType): string {
@@ -56,12 +56,15 @@ export function logicalTypeOf(type: AvroType): string {
 /** Returns undefined for an unknown or invalid logical type, which Avro requires ignoring. */
 export function conversionOf(type: AvroType): Conversion | undefined {
   if (type.kind === "union" || type.properties.size === 0) return undefined;
-  if (!byType.has(type)) {
+  if (!conversionCache.has(type)) {
     const attributes = JSON.parse(printJson(type.properties)) as object;
     const size = type.kind === "fixed" ? type.size : undefined;
-    byType.set(type, conversions[`${type.kind} ${logicalTypeOf(type)}`]?.({ ...attributes, size }));
+    conversionCache.set(
+      type,
+      conversions[`${type.kind} ${logicalTypeOf(type)}`]?.({ ...attributes, size }),
+    );
   }
-  return byType.get(type);
+  return conversionCache.get(type);
 }
 
 /** Converts a value to the underlying type of its logical type, if there is one. */
@@ -80,7 +83,7 @@ export function differInMeaning(...types: [AvroType, AvroType]): boolean {
 }
 
 function decimal({
-  precision: declared = 0,
+  precision: declaredPrecision = 0,
   scale = 0,
   size,
 }: AnnotatedSchema): Conversion | undefined {
@@ -88,7 +91,7 @@ function decimal({
     return undefined;
 
   // Connectors omit the precision of an unbounded column, or set it to 0.
-  const precision = declared > 0 ? declared : DECIMAL_DIGITS_MAX;
+  const precision = declaredPrecision > 0 ? declaredPrecision : DECIMAL_DIGITS_MAX;
   const shape = { precision, scale, size };
 
   return {

@@ -24,8 +24,8 @@ export function matchingBranches(
   { target, requiresName }: { target: AvroType; requiresName: boolean },
 ): AvroType[] {
   const sameKind = branchesOf(target).filter(({ kind }) => kind === type.kind);
-  const same = sameKind.filter((branch) => labelOf(branch) === labelOf(type));
-  if (same.length > 0) return same;
+  const exactMatches = sameKind.filter((branch) => labelOf(branch) === labelOf(type));
+  if (exactMatches.length > 0) return exactMatches;
   if (!("name" in type)) return branchesOf(target).filter((to) => isPromotion({ from: type, to }));
   if (type.kind === "record" && !requiresName) return sameKind;
   const aliased = sameKind.filter((branch) => namesOf(branch).includes(type.name));

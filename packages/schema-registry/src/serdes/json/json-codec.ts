@@ -27,8 +27,10 @@ export const jsonFormat: SerdeFormat = {
   search: {
     check: (source) => new JsonSchema(source),
     find(name, { from, references }) {
-      const wanted = urisOf(from).map((base) => documentUri(name, { from: base }));
-      return references.find((reference) => urisOf(reference).some((uri) => wanted.includes(uri)));
+      const targetUris = urisOf(from).map((base) => documentUri(name, { from: base }));
+      return references.find((reference) =>
+        urisOf(reference).some((uri) => targetUris.includes(uri)),
+      );
     },
   },
   codec(source, { jsonFailInvalidSchema: validates }) {
@@ -40,9 +42,11 @@ export const jsonFormat: SerdeFormat = {
       },
       decoder(schema) {
         if (validates !== true) return decoder(undefined);
-        const writer = (): Validate => validatorOf(new SchemaDocuments(schema));
+        const writerValidator = (): Validate => validatorOf(new SchemaDocuments(schema));
         return decoder(
-          localDocuments === undefined ? writer() : readerValidator(localDocuments, writer),
+          localDocuments === undefined
+            ? writerValidator()
+            : readerValidator(localDocuments, writerValidator),
         );
       },
     };
@@ -65,12 +69,12 @@ function validatorOf(documents: SchemaDocuments, options?: BundleOptions): Valid
 }
 
 /** A new required property with a default is a compatible change, so older data may lack it. */
-function readerValidator(reader: SchemaDocuments, writer: () => Validate): Validate {
+function readerValidator(reader: SchemaDocuments, writerValidator: () => Validate): Validate {
   const validate = validatorOf(reader);
   let fallbacks: Validate[] | undefined;
   return (value) => {
     if (validate(value) === undefined) return undefined;
-    fallbacks ??= [validatorOf(reader, { defaulted: "optional" }), writer()];
+    fallbacks ??= [validatorOf(reader, { defaulted: "optional" }), writerValidator()];
     return fallbacks.map((each) => each(value)).find((problem) => problem !== undefined);
   };
 }
@@ -107,9 +111,9 @@ function encoder(documents: SchemaDocuments, validate: Validate | undefined): En
 function decoder(validate: Validate | undefined): Decode {
   return (bytes, header) => {
     const text = jsonPayload(bytes, header);
-    const rounded: unknown = JSON.parse(text);
-    check(validate?.(rounded));
-    return restoreLargeIntegers(rounded, text);
+    const parsedValue: unknown = JSON.parse(text);
+    check(validate?.(parsedValue));
+    return restoreLargeIntegers(parsedValue, text);
   };
 }
 

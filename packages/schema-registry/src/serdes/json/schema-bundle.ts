@@ -6,11 +6,14 @@
  */
 import { printJson, type Json, type JsonObject } from "../../formats/exact-json.ts";
 import { constraintKeywords, keywords } from "../../formats/json-schema/keywords.ts";
-import { notFound, type SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
+import {
+  refNotFoundMessage,
+  type SchemaDocuments,
+} from "../../formats/json-schema/schema-documents.ts";
 
 /** Each dynamic scope copies the definitions, and the number of scopes can be exponential. */
 const SCOPES_MAX = 1_000;
-const VALIDATING = new Set([
+const VALIDATION_KEYWORDS = new Set([
   ...Object.keys(constraintKeywords),
   "allOf",
   "anyOf",
@@ -18,7 +21,7 @@ const VALIDATING = new Set([
   "then",
   "else",
 ]);
-const SINCE_2019 = /^(?:unevaluated|dependent[RS]|m..Contains)/;
+const DRAFT_2019_KEYWORD = /^(?:unevaluated|dependent[RS]|m..Contains)/;
 
 type PlainObject = Record<string, unknown>;
 
@@ -55,7 +58,7 @@ export class SchemaBundle {
           new Map(this.#anchorsByResource.get(resource)).set(anchor, schema),
         );
     }
-    const root = this.#refer(documents.root, { anchors: new Map(), indexes: new Map() });
+    const root = this.#createRef(documents.root, { anchors: new Map(), indexes: new Map() });
     const $defs: PlainObject = {};
     // Translating appends definitions, and this loop then reaches them too.
     for (const [index, [schema, scope]] of this.#definitions.entries())
@@ -64,7 +67,7 @@ export class SchemaBundle {
     this.targets = this.#definitions.map(([target]) => target);
   }
 
-  #refer(target: Json, scope: Scope): PlainObject {
+  #createRef(target: Json, scope: Scope): PlainObject {
     if (!scope.indexes.has(target))
       scope.indexes.set(target, this.#definitions.push([target, scope]) - 1);
     return { $ref: `#/$defs/${scope.indexes.get(target)}` };
@@ -74,13 +77,14 @@ export class SchemaBundle {
     if (!(schema instanceof Map)) return toPlainValue(schema);
 
     const { draft, resource } = this.#documents.locations.get(schema)!;
-    const scope = this.#enter(resource, outer);
+    const scope = this.#enterScope(resource, outer);
     const result = annotationsOf(schema);
     for (const [keyword, value] of schema)
-      if (applies(keyword, draft)) result[keyword] = this.#keyword(keyword, value, scope);
+      if (keywordApplies(keyword, draft))
+        result[keyword] = this.#translateKeyword(keyword, value, scope);
 
     const target = this.#targetOf(schema, scope, draft);
-    if (target !== undefined) addConstraint(result, this.#refer(target, scope));
+    if (target !== undefined) addConstraint(result, this.#createRef(target, scope));
     // `nullable` is an OpenAPI keyword.
     if (schema.get("nullable") === true && "type" in result)
       result["type"] = [result["type"], "null"].flat();
@@ -94,7 +98,7 @@ export class SchemaBundle {
     return upgrade(result);
   }
 
-  #keyword(keyword: string, value: Json, scope: Scope): unknown {
+  #translateKeyword(keyword: string, value: Json, scope: Scope): unknown {
     const { accepts, children } = keywords.get(keyword)!;
     if (children === undefined || !accepts(value)) return toPlainValue(value);
     if (Array.isArray(value)) return value.map((item) => this.#translate(item, scope));
@@ -107,7 +111,7 @@ export class SchemaBundle {
   #targetOf(schema: JsonObject, { anchors }: Scope, draft: number): Json | undefined {
     if (draft < 2019 && !schema.has("$ref")) return undefined;
     const missing = this.#documents.unresolved.get(schema);
-    if (missing !== undefined) throw new TypeError(notFound(missing));
+    if (missing !== undefined) throw new TypeError(refNotFoundMessage(missing));
     const target = this.#documents.targets.get(schema);
     if (schema.has("$ref") || !(target instanceof Map)) return target;
     const ref = schema.get("$dynamicRef");
@@ -115,7 +119,7 @@ export class SchemaBundle {
     return anchorOf(target) === anchor ? (anchors.get(anchor) ?? target) : target;
   }
 
-  #enter(resource: Json, outer: Scope): Scope {
+  #enterScope(resource: Json, outer: Scope): Scope {
     const resourceAnchors = this.#anchorsByResource.get(resource);
     if (
       resourceAnchors === undefined ||
@@ -136,9 +140,9 @@ function annotationsOf(schema: JsonObject): PlainObject {
   };
 }
 
-function applies(keyword: string, draft: number): boolean {
+function keywordApplies(keyword: string, draft: number): boolean {
   if (keyword === "prefixItems") return draft >= 2020;
-  return VALIDATING.has(keyword) && (draft >= 2019 || !SINCE_2019.test(keyword));
+  return VALIDATION_KEYWORDS.has(keyword) && (draft >= 2019 || !DRAFT_2019_KEYWORD.test(keyword));
 }
 
 /** Rewrites the forms that draft 2020-12 or Ajv does not accept. */

@@ -9,7 +9,7 @@ interface Validator {
 }
 
 /** Converts a validator, such as a Zod object, to JSON Schema. Returns other input unchanged. */
-export function withoutValidator(input: SchemaInput, type: SchemaType): SchemaInput {
+export function validatorToJsonSchema(input: SchemaInput, type: SchemaType): SchemaInput {
   if (typeof input === "string" || !isValidator(input)) return input;
   const converter = (input as Validator)["~standard"]?.jsonSchema;
   if (type === "JSON" && converter !== undefined) return converter.output({ target: "draft-07" });

@@ -27,8 +27,8 @@ export function fieldMappings(localType: DescMessage, selected: DescMessage): Fi
     selected.fields.map((field) => [pathOf(field), { source: field, target: field }]),
   );
   for (const source of localType.fields) {
-    const [numbered, sameName] = [byNumber.get(source.number), byName.get(source.localName)];
-    const candidates = numbered || sameName ? [numbered, sameName] : [source];
+    const [sameNumber, sameName] = [byNumber.get(source.number), byName.get(source.localName)];
+    const candidates = sameNumber || sameName ? [sameNumber, sameName] : [source];
     const target = candidates.find((field) => field && isCompatible(source, field));
     if (target !== undefined) mappings.set(pathOf(source), { source, target });
   }

@@ -39,7 +39,7 @@ type ReadField = (input: Input, message: Fields) => false | void;
 /** Reads one value. A message that occurs twice is merged into the previous one. */
 type ReadValue = (input: Input, previous?: unknown) => unknown;
 
-const compiled = new WeakMap<DescMessage, MessageReader>();
+const readerCache = new WeakMap<DescMessage, MessageReader>();
 
 /** Reads the messages of one type. */
 export class MessageReader {
@@ -49,8 +49,8 @@ export class MessageReader {
   readonly #sizeBytes: number;
 
   static of(type: DescMessage): MessageReader {
-    if (!compiled.has(type)) compiled.set(type, new MessageReader(type));
-    return compiled.get(type)!;
+    if (!readerCache.has(type)) readerCache.set(type, new MessageReader(type));
+    return readerCache.get(type)!;
   }
 
   private constructor(type: DescMessage) {

@@ -29,7 +29,7 @@ const REUSED_BYTES_MAX = 1024 * 1024;
 
 type Write = (writer: BinaryWriter, value: unknown) => void;
 
-const compiled = new WeakMap<DescMessage, WeakMap<DescMessage, MessageWriter>>();
+const writerCache = new WeakMap<DescMessage, WeakMap<DescMessage, MessageWriter>>();
 let idleWriter: BinaryWriter | undefined;
 
 /** Writes values in the shape of one message type as the same type, or as another version of it. */
@@ -44,10 +44,10 @@ export class MessageWriter {
   readonly #constraints: readonly (readonly number[])[];
 
   static of(localType: DescMessage, selected: DescMessage): MessageWriter {
-    const byOwn = compiled.get(selected) ?? new WeakMap<DescMessage, MessageWriter>();
-    if (!byOwn.has(localType))
-      compiled.set(selected, byOwn.set(localType, new MessageWriter(localType, selected)));
-    return byOwn.get(localType)!;
+    const byLocalType = writerCache.get(selected) ?? new WeakMap<DescMessage, MessageWriter>();
+    if (!byLocalType.has(localType))
+      writerCache.set(selected, byLocalType.set(localType, new MessageWriter(localType, selected)));
+    return byLocalType.get(localType)!;
   }
 
   private constructor(localType: DescMessage, selected: DescMessage) {

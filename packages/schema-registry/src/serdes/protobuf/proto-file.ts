@@ -11,7 +11,7 @@ export interface IndexedMessage {
   readonly indexes: readonly number[];
 }
 
-const parsed = new WeakMap<SchemaSource, ProtoFile>();
+const fileCache = new WeakMap<SchemaSource, ProtoFile>();
 
 /** The message types of one schema. */
 export class ProtoFile {
@@ -21,15 +21,15 @@ export class ProtoFile {
   readonly #messages = new Map<string, IndexedMessage>();
 
   static of(source: SchemaSource): ProtoFile {
-    if (!parsed.has(source)) parsed.set(source, new ProtoFile(source));
-    return parsed.get(source)!;
+    if (!fileCache.has(source)) fileCache.set(source, new ProtoFile(source));
+    return fileCache.get(source)!;
   }
 
   private constructor({ text, references }: SchemaSource) {
     const symbols = parseWithReferences({ text, references, isStored: true });
     const { file } = symbols;
     this.registry = registryOf(symbols);
-    for (const type of this.registry) if (type.kind === "message") separateProperties(type);
+    for (const type of this.registry) if (type.kind === "message") disambiguateProperties(type);
 
     // The parser lists implicit map entry types last, so they shift no index.
     const visit = (
@@ -53,7 +53,7 @@ export class ProtoFile {
   }
 
   /** Returns the message with this name, or without a name the first. */
-  named(name: string | undefined): IndexedMessage {
+  messageByName(name: string | undefined): IndexedMessage {
     const all = [...this.#messages.values()];
     const found = all.find(
       ({ type }) =>
@@ -66,7 +66,7 @@ export class ProtoFile {
     );
   }
 
-  at(indexes: readonly number[]): DescMessage {
+  messageAt(indexes: readonly number[]): DescMessage {
     const found = this.#messages.get(indexes.length === 1 ? String(indexes[0]) : indexes.join());
     if (found === undefined) throw new RangeError(`no message has the indexes [${indexes.join()}]`);
     return found.type;
@@ -74,7 +74,7 @@ export class ProtoFile {
 }
 
 /** `user_id` and `userId` would share one property, so such fields keep their declared names. */
-function separateProperties({ members, oneofs }: DescMessage): void {
+function disambiguateProperties({ members, oneofs }: DescMessage): void {
   for (const scope of [members, ...oneofs.map(({ fields }) => fields)]) {
     const groups = [...groupBy(scope, ({ localName }) => localName).values()];
     for (const member of groups.filter(({ length }) => length > 1).flat()) {

@@ -82,7 +82,9 @@ test("a generated message schema supplies its text, its name and its imports", (
     text: schema,
     references: [{ name: "money.proto", text: money }],
   });
-  const { message, ...options } = generatedSchema({ schema: file.named("Second.Inner").type })!;
+  const { message, ...options } = generatedSchema({
+    schema: file.messageByName("Second.Inner").type,
+  })!;
   assert.deepEqual(
     options.references.map(({ name }) => name),
     ["money.proto"],

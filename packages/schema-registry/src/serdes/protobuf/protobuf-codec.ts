@@ -20,14 +20,14 @@ export function protobufFormat(message: string | undefined): SerdeFormat {
     type: "PROTOBUF",
     namesIn: protoImportPaths,
     codec(source, { protobufMaxDecodedBytes }) {
-      const localType = source && ProtoFile.of(source).named(message).type;
+      const localType = source && ProtoFile.of(source).messageByName(message).type;
       const name = localType?.typeName ?? message;
 
       return {
         encoder: (schema) => encoder(ProtoFile.of(schema), name, localType),
         decoder(writer) {
           const file = ProtoFile.of(writer);
-          const expected = name === undefined ? undefined : file.named(name).type;
+          const expected = name === undefined ? undefined : file.messageByName(name).type;
           return decoder(file, (type, bytes, start) => {
             if (type !== (expected ?? type))
               throw new TypeError(`the message type is ${type.typeName}, expected ${name}`);
@@ -56,8 +56,8 @@ function encoder(
   name: string | undefined,
   localType: DescMessage | undefined,
 ): Encoder {
-  const { type, indexes } = file.named(name);
-  const [mapped, direct] = [
+  const { type, indexes } = file.messageByName(name);
+  const [mappingWriter, directWriter] = [
     MessageWriter.of(localType ?? type, type),
     MessageWriter.of(type, type),
   ];
@@ -72,11 +72,11 @@ function encoder(
       }),
     encode(value, prefix) {
       try {
-        return mapped.encode(value, prefix);
+        return mappingWriter.encode(value, prefix);
       } catch (error) {
         try {
           // The value may have the shape of the selected schema instead of the serde's own.
-          return direct.encode(value, prefix);
+          return directWriter.encode(value, prefix);
         } catch {
           throw error;
         }
@@ -91,6 +91,6 @@ function decoder<Value>(
 ): Decode<Value> {
   return (bytes, header) => {
     const { indexes, end } = readMessageIndexes(header ?? bytes);
-    return read(file.at(indexes), bytes, header === undefined ? end : 0);
+    return read(file.messageAt(indexes), bytes, header === undefined ? end : 0);
   };
 }

@@ -66,7 +66,10 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
 
   group.leaderId = value.leader;
   const sinceMs = value.currentStateTimestamp ?? -1;
-  group.enter(group.members.size === 0 ? "Empty" : "Stable", sinceMs < 0 ? undefined : sinceMs);
+  group.transitionTo(
+    group.members.size === 0 ? "Empty" : "Stable",
+    sinceMs < 0 ? undefined : sinceMs,
+  );
 }
 
 /**

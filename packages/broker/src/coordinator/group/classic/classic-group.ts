@@ -3,13 +3,13 @@ import type { ClassicMember, ClassicProtocol } from "./classic-member.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
 /** The states of a classic group, each with its valid previous states. */
-export const classicStatesEnteredFrom = {
+export const classicPreviousStates = {
   Empty: ["Empty", "PreparingRebalance", "Stable"],
   PreparingRebalance: ["Empty", "CompletingRebalance", "Stable"],
   CompletingRebalance: ["PreparingRebalance"],
   Stable: ["Empty", "CompletingRebalance", "Stable"],
 } as const satisfies Record<string, readonly string[]>;
-export type ClassicGroupState = keyof typeof classicStatesEnteredFrom;
+export type ClassicGroupState = keyof typeof classicPreviousStates;
 
 /**
  * A group that uses the classic rebalance protocol.
@@ -63,8 +63,8 @@ export class ClassicGroup {
     return this.#state;
   }
 
-  enter(state: ClassicGroupState, sinceMs: number | undefined): void {
-    const allowed: readonly string[] = classicStatesEnteredFrom[state];
+  transitionTo(state: ClassicGroupState, sinceMs: number | undefined): void {
+    const allowed: readonly string[] = classicPreviousStates[state];
     const { groupId } = this;
     assert(allowed.includes(this.#state), `${groupId} cannot go from ${this.#state} to ${state}`);
     this.#state = state;
@@ -76,7 +76,7 @@ export class ClassicGroup {
   }
 
   /** Asserts the invariants above. */
-  check(): void {
+  assertInvariants(): void {
     const { groupId, generationId, leaderId, members, staticMembers } = this;
     assert(
       generationId >= this.#checkedGenerationId,

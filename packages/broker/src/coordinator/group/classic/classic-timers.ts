@@ -9,12 +9,12 @@ import {
   prepareRebalance,
   extendOrCompleteInitialDelay,
 } from "./rebalance.ts";
-import { armSession } from "./sessions.ts";
+import { renewSession } from "./sessions.ts";
 
 /** Restarts a group's timers after the coordinator loads it. Each member gets a full session. */
 export function resumeClassicGroup(context: GroupContext, group: ClassicGroup): void {
   const { state, step } = context;
-  for (const member of group.members.values()) armSession(step, group, member);
+  for (const member of group.members.values()) renewSession(step, group, member);
   if (group.members.size > state.config.groupSizeMax) {
     prepareRebalance(context, group, "it is larger than group.max.size");
   } else if (group.isDowngraded && group.state === "Stable") {
@@ -23,7 +23,7 @@ export function resumeClassicGroup(context: GroupContext, group: ClassicGroup): 
   }
 }
 
-export function classicTimerExpired(
+export function onClassicTimer(
   context: GroupContext,
   group: ClassicGroup,
   timer: GroupTimer,
@@ -31,13 +31,13 @@ export function classicTimerExpired(
   const { step } = context;
   switch (timer.kind) {
     case "session":
-      return sessionExpired(context, group, timer.memberId);
+      return onSessionTimeout(context, group, timer.memberId);
     case "join":
       return completeJoin(step, group);
     case "initial-join":
       return extendOrCompleteInitialDelay(context, group, timer);
     case "sync":
-      if (timer.generationId === group.generationId) syncExpired(context, group);
+      if (timer.generationId === group.generationId) onSyncTimeout(context, group);
       return;
     default:
       // The timer was armed when the group was a consumer group.
@@ -45,14 +45,14 @@ export function classicTimerExpired(
   }
 }
 
-function sessionExpired(context: GroupContext, group: ClassicGroup, memberId: string): void {
+function onSessionTimeout(context: GroupContext, group: ClassicGroup, memberId: string): void {
   const { step } = context;
   const member = group.members.get(memberId);
   // A member with a pending request cannot send heartbeats, so it does not expire. A new member
   // does, because it has already had the longer NEW_MEMBER_JOIN_TIMEOUT_MS.
   if (member !== undefined && isWaiting(member) && !member.isNew) return;
   if (member === undefined && !group.pendingMembers.has(memberId)) return;
-  step.note(`group ${group.groupId}: the session of ${memberId} has expired.`);
+  step.logInfo(`group ${group.groupId}: the session of ${memberId} has expired.`);
   removeMember(step, group, memberId);
   if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);
   else if (member !== undefined && group.state !== "Empty") {
@@ -65,7 +65,7 @@ function isWaiting({ awaitingJoin, awaitingSync }: ClassicMember): boolean {
 }
 
 /** Removes members that joined but did not send SyncGroup in time, and starts a rebalance. */
-function syncExpired(context: GroupContext, group: ClassicGroup): void {
+function onSyncTimeout(context: GroupContext, group: ClassicGroup): void {
   const { step } = context;
   if (group.state !== "CompletingRebalance" && group.state !== "Stable") return;
   const missing = [...group.pendingSyncs];

@@ -3,7 +3,7 @@ import type { GroupContext } from "../group-step.ts";
 import type { ClassicGroup } from "./classic-group.ts";
 import { hasProtocols, type ClassicMember } from "./classic-member.ts";
 import {
-  MEMBER_ID_FIRST_SINCE_VERSION,
+  MEMBER_ID_REQUIRED_SINCE_VERSION,
   newMember,
   updateMember,
   type JoinCall,
@@ -18,7 +18,7 @@ import {
   replyToJoin,
 } from "./rebalance.ts";
 import { replaceStaticMember } from "./replace-static-member.ts";
-import { armSession } from "./sessions.ts";
+import { renewSession } from "./sessions.ts";
 
 /**
  * The session timeout of a new member, which cannot send heartbeats until its first JoinGroup
@@ -41,7 +41,7 @@ export function joinClassicGroup(context: GroupContext, group: ClassicGroup, cal
     return step.reply(to, failedJoin(memberId, "INCONSISTENT_GROUP_PROTOCOL"));
   }
   if (memberId === "") joinAsNew(context, group, call);
-  else joinAgain(context, group, call);
+  else joinAsExisting(context, group, call);
 }
 
 function hasCapacityFor(
@@ -72,15 +72,15 @@ function joinAsNew(context: GroupContext, group: ClassicGroup, call: JoinCall): 
     if (replacedId === undefined) return addMember(context, group, call, memberId);
     return replaceStaticMember(context, group, call, { replacedId, memberId });
   }
-  if (call.apiVersion < MEMBER_ID_FIRST_SINCE_VERSION) {
+  if (call.apiVersion < MEMBER_ID_REQUIRED_SINCE_VERSION) {
     return addMember(context, group, call, memberId);
   }
   group.pendingMembers.add(memberId);
-  armSession(step, group, { memberId, sessionTimeoutMs });
+  renewSession(step, group, { memberId, sessionTimeoutMs });
   step.reply(call.to, failedJoin(memberId, "MEMBER_ID_REQUIRED"));
 }
 
-function joinAgain(context: GroupContext, group: ClassicGroup, call: JoinCall): void {
+function joinAsExisting(context: GroupContext, group: ClassicGroup, call: JoinCall): void {
   const { step } = context;
   const { request, to } = call;
   const { memberId } = request;
@@ -92,18 +92,19 @@ function joinAgain(context: GroupContext, group: ClassicGroup, call: JoinCall): 
   if (error !== undefined) return step.reply(to, failedJoin(memberId, error));
 
   const member = group.members.get(memberId)!;
-  const isSame = hasProtocols(member, request.protocols);
+  const hasSameProtocols = hasProtocols(member, request.protocols);
   switch (group.state) {
     case "PreparingRebalance":
       return rejoin(context, group, { call, member, reason: `${memberId} joins` });
     case "CompletingRebalance":
       // The member may have missed the previous response, so send it again.
-      if (isSame) return step.reply(to, joinResponse(group, member));
+      if (hasSameProtocols) return step.reply(to, joinResponse(group, member));
       return rejoin(context, group, { call, member, reason: `${memberId} has changed` });
     case "Stable":
       // A leader's rejoin always triggers a rebalance, because the leader may have seen a metadata
       // change such as new partitions.
-      if (group.leaderId !== memberId && isSame) return step.reply(to, joinResponse(group, member));
+      if (group.leaderId !== memberId && hasSameProtocols)
+        return step.reply(to, joinResponse(group, member));
       return rejoin(context, group, { call, member, reason: `${memberId} joins again` });
     case "Empty":
       return step.reply(to, failedJoin(memberId, "UNKNOWN_MEMBER_ID"));
@@ -120,7 +121,7 @@ function addMember(
   if (group.isInitialRebalance) group.newMemberAdded = true;
   if (group.members.size === 0) group.protocolType = call.request.protocolType;
   group.add(member);
-  armSession(context.step, group, member, NEW_MEMBER_JOIN_TIMEOUT_MS);
+  renewSession(context.step, group, member, NEW_MEMBER_JOIN_TIMEOUT_MS);
   rebalanceOrComplete(context, group, `${memberId} joins`);
 }
 

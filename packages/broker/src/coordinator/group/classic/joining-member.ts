@@ -5,7 +5,7 @@ import type { TopicFilter } from "../consumer/pattern-search.ts";
 import type { ClassicMember } from "./classic-member.ts";
 
 /** The first JoinGroup version in which a new member must rejoin with its assigned id (KIP-394). */
-export const MEMBER_ID_FIRST_SINCE_VERSION = 4;
+export const MEMBER_ID_REQUIRED_SINCE_VERSION = 4;
 
 /** A JoinGroup request and the client that sent it. */
 export interface JoinCall {
@@ -20,7 +20,7 @@ export interface JoinCall {
 
 /** Updates a member from its latest JoinGroup request. */
 export function updateMember(member: ClassicMember, { request, to }: JoinCall): void {
-  member.protocols = copiedProtocols(request.protocols);
+  member.protocols = copyProtocols(request.protocols);
   member.sessionTimeoutMs = request.sessionTimeoutMs;
   member.rebalanceTimeoutMs = rebalanceTimeoutOf(request);
   member.awaitingJoin = to;
@@ -38,7 +38,7 @@ export function newMember(
     clientHost,
     sessionTimeoutMs: request.sessionTimeoutMs,
     rebalanceTimeoutMs: rebalanceTimeoutOf(request),
-    protocols: copiedProtocols(request.protocols),
+    protocols: copyProtocols(request.protocols),
     assignment: EMPTY_BYTES,
     isNew: true,
     awaitingJoin: undefined,
@@ -55,7 +55,7 @@ export function rebalanceTimeoutOf({
 }
 
 /** Copies the protocols, because their metadata bytes point into the request buffer. */
-export function copiedProtocols(
+export function copyProtocols(
   protocols: JoinGroupRequest["protocols"],
 ): ClassicMember["protocols"] {
   return protocols.map(({ name, metadata }) => ({ name, metadata: Uint8Array.from(metadata) }));

@@ -12,7 +12,7 @@ test("the logged reason of a rebalance counts only the members that have left", 
   const leavers = ["a", "unknown"].map((groupInstanceId) => ({ memberId: "", groupInstanceId }));
   rig.submit<LeaveGroupResponseDraft>(
     (context, to) => leaveClassicGroup(context, rig.classicGroup("g")!, leavers, to),
-    { failed: (error) => assert.fail(error), done() {} },
+    { errorResponse: (error) => assert.fail(error), done() {} },
   );
   assert.match(rig.infos.at(-1)!, /1 members have left/);
 });

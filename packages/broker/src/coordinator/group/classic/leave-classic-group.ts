@@ -8,7 +8,7 @@ import { completeIfAllJoined, failedJoin, prepareRebalance, replyToJoin } from "
 import { endSession } from "./sessions.ts";
 
 /** A member listed in a LeaveGroup request. */
-export interface Leaver {
+export interface LeavingMember {
   /** Empty when an admin client removes a static member by its instance id alone. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -18,7 +18,7 @@ export interface Leaver {
 export function leaveClassicGroup(
   context: GroupContext,
   group: ClassicGroup,
-  leavers: readonly Leaver[],
+  leavers: readonly LeavingMember[],
   to: ReplyTo<LeaveGroupResponseDraft>,
 ): void {
   const { step } = context;
@@ -41,7 +41,7 @@ export function rebalanceAfterLeave(
 }
 
 export function leaveResponse(
-  leavers: readonly Leaver[],
+  leavers: readonly LeavingMember[],
   errors: readonly ErrorName[],
 ): LeaveGroupResponseDraft {
   const members = leavers.map(({ memberId, groupInstanceId }, index) => ({
@@ -52,7 +52,7 @@ export function leaveResponse(
   return { errorCode: codeOf("NONE"), members };
 }
 
-function leaveOne(step: GroupStep, group: ClassicGroup, leaver: Leaver): ErrorName {
+function leaveOne(step: GroupStep, group: ClassicGroup, leaver: LeavingMember): ErrorName {
   const { memberId, groupInstanceId } = leaver;
   if (memberId === "") {
     const current = group.staticMembers.get(groupInstanceId ?? "");

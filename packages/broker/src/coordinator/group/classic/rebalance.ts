@@ -6,7 +6,7 @@ import { chooseProtocol } from "./choose-protocol.ts";
 import { groupRecord } from "./classic-group-record.ts";
 import type { ClassicGroup } from "./classic-group.ts";
 import { metadataOf, type ClassicMember } from "./classic-member.ts";
-import { armSession, endSession } from "./sessions.ts";
+import { renewSession, endSession } from "./sessions.ts";
 
 /**
  * Starts a rebalance, or completes the join phase of the current one if all members have joined.
@@ -31,8 +31,10 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
 
   if (state === "CompletingRebalance") failSyncs(step, group, "REBALANCE_IN_PROGRESS");
   cancelSyncTimer(step, group);
-  group.enter("PreparingRebalance", step.nowMs);
-  step.note(`group ${groupId} is rebalancing after generation ${group.generationId}: ${reason}.`);
+  group.transitionTo("PreparingRebalance", step.nowMs);
+  step.logInfo(
+    `group ${groupId} is rebalancing after generation ${group.generationId}: ${reason}.`,
+  );
 
   if (state === "Empty") {
     group.isInitialRebalance = true;
@@ -40,11 +42,11 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
     const delayMs = config.initialRebalanceDelayMs;
     const remainingMs = Math.max(group.rebalanceTimeoutMs - delayMs, 0);
     const event = { kind: "initial-join", groupId, delayMs, remainingMs } as const;
-    step.arm(timerKeys.join(groupId), delayMs, event);
+    step.armTimer(timerKeys.join(groupId), delayMs, event);
   } else if (group.allHaveJoined) {
     completeJoin(step, group);
   } else {
-    armJoin(step, group);
+    armJoinTimeout(step, group);
   }
 }
 
@@ -62,7 +64,7 @@ export function extendOrCompleteInitialDelay(
   if (!group.newMemberAdded || remainingMs === 0) return completeJoin(step, group);
   group.newMemberAdded = false;
   const nextMs = Math.min(config.initialRebalanceDelayMs, remainingMs);
-  step.arm(timerKeys.join(group.groupId), nextMs, {
+  step.armTimer(timerKeys.join(group.groupId), nextMs, {
     kind: "initial-join",
     groupId: group.groupId,
     delayMs: nextMs,
@@ -83,12 +85,12 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   const { groupId } = group;
   if (group.state !== "PreparingRebalance") return;
 
-  step.cancel(timerKeys.join(groupId));
+  step.cancelTimer(timerKeys.join(groupId));
   for (const member of group.members.values()) {
     if (member.awaitingJoin !== undefined || member.groupInstanceId !== null) continue;
     group.remove(member.memberId);
     endSession(step, group, member.memberId);
-    step.note(
+    step.logInfo(
       `group ${groupId}: removing ${member.memberId}, which did not rejoin within the rebalance timeout.`,
     );
   }
@@ -96,7 +98,7 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   if (group.members.size > 0 && !electJoinedLeader(group)) {
     // Only static members remain and none has rejoined. Wait until one does or their sessions
     // expire.
-    armJoin(step, group);
+    armJoinTimeout(step, group);
     return;
   }
 
@@ -104,25 +106,25 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   if (group.members.size === 0) {
     group.protocolName = null;
     step.write(groupRecord(group, step.nowMs));
-    step.note(`group ${groupId} is empty with generation ${group.generationId}.`);
+    step.logInfo(`group ${groupId} is empty with generation ${group.generationId}.`);
     return;
   }
 
   group.protocolName = chooseProtocol(group);
-  group.enter("CompletingRebalance", step.nowMs);
-  group.check();
+  group.transitionTo("CompletingRebalance", step.nowMs);
+  group.assertInvariants();
 
   group.pendingSyncs.clear();
   for (const member of group.members.values()) {
     replyToJoin(step, member, joinResponse(group, member));
-    armSession(step, group, member);
+    renewSession(step, group, member);
     member.isNew = false;
     group.pendingSyncs.add(member.memberId);
   }
 
   const { generationId } = group;
   const event = { kind: "sync", groupId, generationId } as const;
-  step.arm(timerKeys.sync(groupId), group.rebalanceTimeoutMs, event);
+  step.armTimer(timerKeys.sync(groupId), group.rebalanceTimeoutMs, event);
 }
 
 /**
@@ -185,16 +187,16 @@ export function failSyncs(step: GroupStep, group: ClassicGroup, error: ErrorName
     if (member.awaitingSync === undefined) continue;
     step.reply(member.awaitingSync, { errorCode: codeOf(error), assignment: EMPTY_BYTES });
     member.awaitingSync = undefined;
-    armSession(step, group, member);
+    renewSession(step, group, member);
   }
 }
 
 export function cancelSyncTimer(step: GroupStep, group: ClassicGroup): void {
   group.pendingSyncs.clear();
-  step.cancel(timerKeys.sync(group.groupId));
+  step.cancelTimer(timerKeys.sync(group.groupId));
 }
 
-function armJoin(step: GroupStep, group: ClassicGroup): void {
+function armJoinTimeout(step: GroupStep, group: ClassicGroup): void {
   const { groupId } = group;
-  step.arm(timerKeys.join(groupId), group.rebalanceTimeoutMs, { kind: "join", groupId });
+  step.armTimer(timerKeys.join(groupId), group.rebalanceTimeoutMs, { kind: "join", groupId });
 }

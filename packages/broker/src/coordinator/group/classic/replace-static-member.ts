@@ -13,7 +13,7 @@ import {
   prepareRebalance,
   replyToJoin,
 } from "./rebalance.ts";
-import { armSession, endSession } from "./sessions.ts";
+import { renewSession, endSession } from "./sessions.ts";
 
 /** The first JoinGroup version with the `skipAssignment` response field (KIP-814). */
 const SKIP_ASSIGNMENT_SINCE_VERSION = 9;
@@ -38,12 +38,12 @@ export function replaceStaticMember(
   endSession(step, group, replacedId);
   swapMember(group, replacedId, member);
   member.awaitingJoin = call.to;
-  armSession(step, group, member);
+  renewSession(step, group, member);
 
   switch (group.state) {
     case "Stable":
       if (chooseProtocol(group) === group.protocolName) {
-        takeOver(context, group, { member, call, leaderBefore });
+        replaceWithoutRebalance(context, group, { member, call, leaderBefore });
       } else {
         const reason = `static member ${memberId} changed the protocol`;
         prepareRebalance(context, group, reason);
@@ -78,7 +78,7 @@ function swapMember(group: ClassicGroup, replacedId: string, member: ClassicMemb
   if (group.leaderId === replacedId) group.leaderId = memberId;
 }
 
-function takeOver(
+function replaceWithoutRebalance(
   context: GroupContext,
   group: ClassicGroup,
   replacement: {

@@ -4,15 +4,19 @@ import type { ClassicGroup } from "./classic-group.ts";
 import type { ClassicMember } from "./classic-member.ts";
 
 /** Renews the session of a member. */
-export function armSession(
+export function renewSession(
   step: GroupStep,
   { groupId }: ClassicGroup,
   { memberId, sessionTimeoutMs }: Pick<ClassicMember, "memberId" | "sessionTimeoutMs">,
   timeoutMs: number = sessionTimeoutMs,
 ): void {
-  step.arm(timerKeys.session(groupId, memberId), timeoutMs, { kind: "session", groupId, memberId });
+  step.armTimer(timerKeys.session(groupId, memberId), timeoutMs, {
+    kind: "session",
+    groupId,
+    memberId,
+  });
 }
 
 export function endSession(step: GroupStep, { groupId }: ClassicGroup, memberId: string): void {
-  step.cancel(timerKeys.session(groupId, memberId));
+  step.cancelTimer(timerKeys.session(groupId, memberId));
 }

@@ -7,7 +7,7 @@ import type { ClassicGroup } from "./classic-group.ts";
 import type { ClassicMember } from "./classic-member.ts";
 import { memberError } from "./member-error.ts";
 import { cancelSyncTimer, failSyncs, prepareRebalance } from "./rebalance.ts";
-import { armSession } from "./sessions.ts";
+import { renewSession } from "./sessions.ts";
 
 export interface SyncCall {
   readonly request: SyncGroupRequest;
@@ -74,7 +74,7 @@ function assign(context: GroupContext, group: ClassicGroup, request: SyncGroupRe
   }
 
   step.write(record);
-  step.note(
+  step.logInfo(
     `group ${group.groupId} is stable with generation ${group.generationId} ` +
       `and ${group.members.size} members.`,
   );
@@ -82,7 +82,7 @@ function assign(context: GroupContext, group: ClassicGroup, request: SyncGroupRe
     if (member.awaitingSync === undefined) continue;
     step.reply(member.awaitingSync, syncResponse(group, member));
     member.awaitingSync = undefined;
-    armSession(step, group, member);
+    renewSession(step, group, member);
   }
 }
 

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import type { GroupToAssign, PartitionsByTopic } from "./assignor.ts";
-import { servedAssignors } from "./assignors.ts";
+import { supportedAssignors } from "./assignors.ts";
 
-const assignors = [...servedAssignors.values()];
-const [uniform, range] = ["uniform", "range"].map((name) => servedAssignors.get(name)!);
+const assignors = [...supportedAssignors.values()];
+const [uniform, range] = ["uniform", "range"].map((name) => supportedAssignors.get(name)!);
 
 interface Members {
   /** For each member, whether it subscribes to each topic. */

@@ -3,6 +3,6 @@ import { rangeAssignor } from "./assignors/range.ts";
 import { uniformAssignor } from "./assignors/uniform.ts";
 
 /** The supported values of `group.consumer.assignors`, by name. */
-export const servedAssignors: ReadonlyMap<string, Assignor> = new Map(
+export const supportedAssignors: ReadonlyMap<string, Assignor> = new Map(
   [uniformAssignor, rangeAssignor].map((assignor) => [assignor.name, assignor]),
 );

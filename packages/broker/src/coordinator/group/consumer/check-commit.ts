@@ -82,10 +82,10 @@ function isStale(
     partitions.some(({ partitionIndex, committedMetadata }) => {
       // Oversized metadata fails only its own partition, so skip that partition here.
       if ((committedMetadata ?? "").length > offsetMetadataBytesMax) return false;
-      const since =
+      const assignedAtEpoch =
         assignmentEpoch(member.assigned, topicId, partitionIndex) ??
         assignmentEpoch(member.pendingRevocation, topicId, partitionIndex);
-      return since === undefined || epoch < since;
+      return assignedAtEpoch === undefined || epoch < assignedAtEpoch;
     }),
   );
 }

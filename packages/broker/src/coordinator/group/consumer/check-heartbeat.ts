@@ -11,7 +11,7 @@ export function checkHeartbeat(
   { apiVersion, assignors }: { apiVersion: number; assignors: readonly string[] },
 ): ApiError | undefined {
   const { serverAssignor } = request;
-  const problem = emptyText(request, apiVersion) ?? epochProblem(request);
+  const problem = emptyFieldProblem(request, apiVersion) ?? epochProblem(request);
   if (problem !== undefined) return { error: "INVALID_REQUEST", message: problem };
   if (serverAssignor === null || assignors.includes(serverAssignor)) return undefined;
   return {
@@ -22,7 +22,10 @@ export function checkHeartbeat(
   };
 }
 
-function emptyText(request: ConsumerGroupHeartbeatRequest, apiVersion: number): string | undefined {
+function emptyFieldProblem(
+  request: ConsumerGroupHeartbeatRequest,
+  apiVersion: number,
+): string | undefined {
   const { groupId, memberId, memberEpoch, instanceId, rackId } = request;
   const hasMemberId =
     apiVersion >= MEMBER_ID_SINCE_VERSION || memberEpoch > 0 || memberEpoch === LEAVE_EPOCH;

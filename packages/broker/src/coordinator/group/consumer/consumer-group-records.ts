@@ -39,7 +39,7 @@ export function groupEpochRecord(
 }
 
 /** Record type 7: the target assignment of a member. */
-export function targetRecord(
+export function targetAssignmentRecord(
   groupId: string,
   memberId: string,
   target: PartitionsByTopic,
@@ -71,7 +71,7 @@ export function targetEpochRecord(
 }
 
 /** Record type 8: the current assignment of a member, and the partitions that it must revoke. */
-export function currentRecord(groupId: string, member: ConsumerMember): GroupRecord {
+export function currentAssignmentRecord(groupId: string, member: ConsumerMember): GroupRecord {
   return {
     type: "ConsumerGroupCurrentMemberAssignment",
     key: { groupId, memberId: member.memberId },
@@ -114,8 +114,8 @@ export function partitionMetadataTombstone(groupId: string): GroupRecord {
 /** Deletes a member: its current assignment, its target assignment, and then the member itself. */
 export function memberTombstones(groupId: string, memberId: string): GroupRecord[] {
   return [
-    currentTombstone(groupId, memberId),
-    targetTombstone(groupId, memberId),
+    currentAssignmentTombstone(groupId, memberId),
+    targetAssignmentTombstone(groupId, memberId),
     metadataTombstone(groupId, memberId),
   ];
 }
@@ -126,8 +126,8 @@ export function consumerGroupTombstones(group: ConsumerGroup): GroupRecord[] {
   const memberIds = [...members.keys()];
   const key = { groupId };
   return [
-    ...memberIds.map((memberId) => currentTombstone(groupId, memberId)),
-    ...memberIds.map((memberId) => targetTombstone(groupId, memberId)),
+    ...memberIds.map((memberId) => currentAssignmentTombstone(groupId, memberId)),
+    ...memberIds.map((memberId) => targetAssignmentTombstone(groupId, memberId)),
     { type: "ConsumerGroupTargetAssignmentMetadata", key, version: null, value: null },
     ...memberIds.map((memberId) => metadataTombstone(groupId, memberId)),
     ...Array.from(resolvedPatterns.keys(), (pattern) => patternTombstone(groupId, pattern)),
@@ -136,12 +136,12 @@ export function consumerGroupTombstones(group: ConsumerGroup): GroupRecord[] {
   ];
 }
 
-function currentTombstone(groupId: string, memberId: string): GroupRecord {
+function currentAssignmentTombstone(groupId: string, memberId: string): GroupRecord {
   const key = { groupId, memberId };
   return { type: "ConsumerGroupCurrentMemberAssignment", key, version: null, value: null };
 }
 
-function targetTombstone(groupId: string, memberId: string): GroupRecord {
+function targetAssignmentTombstone(groupId: string, memberId: string): GroupRecord {
   const key = { groupId, memberId };
   return { type: "ConsumerGroupTargetAssignmentMember", key, version: null, value: null };
 }

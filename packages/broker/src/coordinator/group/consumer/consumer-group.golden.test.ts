@@ -11,7 +11,7 @@ import { describeGroup } from "../requests/describe-groups.ts";
 import { listGroups } from "../requests/list-groups.ts";
 import { ConsumerClient, GROUP, type MemberSettings } from "./consumer.fixture.ts";
 import { describeConsumerGroup } from "./describe-consumer-group.ts";
-import { topicsChanged } from "./group-epoch.ts";
+import { markMetadataStale } from "./group-epoch.ts";
 
 // Golden tests of the consumer group `g`. Each block has commands, a "----" line and the expected
 // output: responses, the group's state, and the records written (by type number). Members adopt
@@ -77,7 +77,10 @@ class GoldenScript {
     delete: () =>
       this.rig.submit<{ error: string }>(
         (context, to) => context.step.reply(to, { error: deleteGroup(context, GROUP) }),
-        { failed: (error) => ({ error }), done: ({ error }) => this.output.push(`-> ${error}`) },
+        {
+          errorResponse: (error) => ({ error }),
+          done: ({ error }) => this.output.push(`-> ${error}`),
+        },
       ),
     describe: () => this.#describe(),
     set: (_args, options) => {
@@ -101,7 +104,7 @@ class GoldenScript {
 
   #topic(name: string, change: () => void): void {
     change();
-    topicsChanged(this.rig.state, new Set([name]));
+    markMetadataStale(this.rig.state, new Set([name]));
   }
 
   #beat(name: string, options: Options): void {
@@ -137,7 +140,7 @@ class GoldenScript {
     const topics = [{ name: topic, partitions: [{ partitionIndex, ...untagged }], ...untagged }];
     const request = { groupId: GROUP, topics, ...untagged };
     this.rig.submit((context, to) => deleteOffsets(context, request, to), {
-      failed: failedOffsetDelete,
+      errorResponse: failedOffsetDelete,
       done: (response) => {
         const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
         this.output.push(`-> ${errorByCode(code)}`);

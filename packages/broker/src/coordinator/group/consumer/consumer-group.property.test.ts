@@ -7,7 +7,7 @@ import { GroupRig, errorOf } from "../group.fixture.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
 import { ConsumerClient, GROUP, type Reported, type MemberSettings } from "./consumer.fixture.ts";
-import { topicsChanged } from "./group-epoch.ts";
+import { markMetadataStale } from "./group-epoch.ts";
 
 const names = ["a", "b", "c", "d"] as const;
 const topics = ["orders", "paid", "ordeal"] as const;
@@ -151,7 +151,7 @@ class World {
     if (count === 0) this.rig.topics.delete(topic);
     else if (partitions === 0) this.rig.topics.create(topic, count);
     else if (partitions < count) this.rig.topics.grow(topic, count);
-    topicsChanged(this.rig.state, new Set([topic]));
+    markMetadataStale(this.rig.state, new Set([topic]));
   }
 
   #member(kind: MemberAction, name: Name, wish: MemberSettings): void {

@@ -43,7 +43,7 @@ export class ConsumerGroup {
   /** Subscriber counts by regular expression, whether or not it has been resolved. */
   readonly patterns = new Counts();
   readonly assignors = new Counts();
-  readonly held = new PartitionEpochs();
+  readonly partitionEpochs = new PartitionEpochs();
   groupEpoch = FIRST_EPOCH;
   /** When the group epoch last changed. For an empty group, this is when its last member left. */
   epochTimestampMs = 0;
@@ -82,7 +82,7 @@ export class ConsumerGroup {
   }
 
   /** Asserts the epoch invariants of the group and, if given, of one member. */
-  check(memberId: string | undefined): void {
+  assertInvariants(memberId: string | undefined): void {
     const { groupId, groupEpoch, assignmentEpoch } = this;
     const checked = this.#checked;
     const memberEpoch = this.members.get(memberId ?? "")?.memberEpoch ?? 0;
@@ -115,10 +115,10 @@ export class ConsumerGroup {
   /** Whether all members subscribe to the same topics. */
   get isHomogeneous(): boolean {
     const size = this.members.size;
-    const isOfAll = (counts: Counts): boolean =>
+    const isSharedByAll = (counts: Counts): boolean =>
       [...counts.values()].every((count) => count === size);
-    if (this.patterns.size === 0) return isOfAll(this.#topicNames);
-    return this.#topicNames.size === 0 && isOfAll(this.patterns);
+    if (this.patterns.size === 0) return isSharedByAll(this.#topicNames);
+    return this.#topicNames.size === 0 && isSharedByAll(this.patterns);
   }
 
   staticMember(instanceId: string): ConsumerMember | undefined {
@@ -134,8 +134,9 @@ export class ConsumerGroup {
   /** The topics that a member subscribes to, by name or by pattern. */
   topicsOf(member: ConsumerMember): ReadonlySet<string> {
     const pattern = patternOf(member);
-    const found = pattern === undefined ? [] : (this.resolvedPatterns.get(pattern)?.topics ?? []);
-    return new Set([...member.subscribedTopicNames, ...found]);
+    const matchedTopics =
+      pattern === undefined ? [] : (this.resolvedPatterns.get(pattern)?.topics ?? []);
+    return new Set([...member.subscribedTopicNames, ...matchedTopics]);
   }
 
   /** The latest resolution. Any entry will do, because all patterns are resolved together. */
@@ -145,42 +146,46 @@ export class ConsumerGroup {
 
   isMemberSubscribedTo(member: ConsumerMember, topic: string): boolean {
     const pattern = patternOf(member);
-    const found = pattern === undefined ? undefined : this.resolvedPatterns.get(pattern)?.topics;
-    return isAmong(member.subscribedTopicNames, topic) || isAmong(found ?? [], topic);
+    const matchedTopics =
+      pattern === undefined ? undefined : this.resolvedPatterns.get(pattern)?.topics;
+    return (
+      sortedIncludes(member.subscribedTopicNames, topic) ||
+      sortedIncludes(matchedTopics ?? [], topic)
+    );
   }
 
   /** Adds a member, or replaces the one with the same id. */
   put(member: ConsumerMember): void {
-    this.#forget(member.memberId);
+    this.#unindexMember(member.memberId);
     const { memberId, instanceId, serverAssignor } = member;
     this.members.set(memberId, member);
     for (const topic of member.subscribedTopicNames) this.#topicNames.add(topic);
     const pattern = patternOf(member);
     if (pattern !== undefined) this.patterns.add(pattern);
     if (serverAssignor !== null) this.assignors.add(serverAssignor);
-    this.held.add(member.assigned, member.memberEpoch);
-    this.held.add(member.pendingRevocation, member.memberEpoch);
+    this.partitionEpochs.add(member.assigned, member.memberEpoch);
+    this.partitionEpochs.add(member.pendingRevocation, member.memberEpoch);
     if (instanceId !== null) this.staticMembers.set(instanceId, memberId);
     this.#subscribedTopics = undefined;
   }
 
   remove(memberId: string): void {
-    this.#forget(memberId);
+    this.#unindexMember(memberId);
     this.members.delete(memberId);
   }
 
-  resolve(pattern: string, resolved: ResolvedPattern): void {
+  setResolvedPattern(pattern: string, resolved: ResolvedPattern): void {
     this.resolvedPatterns.set(pattern, resolved);
     this.#subscribedTopics = undefined;
   }
 
-  unresolve(pattern: string): void {
+  removeResolvedPattern(pattern: string): void {
     this.resolvedPatterns.delete(pattern);
     this.#subscribedTopics = undefined;
   }
 
   /** Removes a member from the counts and indexes. */
-  #forget(memberId: string): void {
+  #unindexMember(memberId: string): void {
     const member = this.members.get(memberId);
     if (member === undefined) return;
     const { instanceId } = member;
@@ -192,13 +197,13 @@ export class ConsumerGroup {
     const pattern = patternOf(member);
     if (pattern !== undefined) this.patterns.remove(pattern);
     if (member.serverAssignor !== null) this.assignors.remove(member.serverAssignor);
-    this.held.remove(member.assigned, member.memberEpoch);
-    this.held.remove(member.pendingRevocation, member.memberEpoch);
+    this.partitionEpochs.remove(member.assigned, member.memberEpoch);
+    this.partitionEpochs.remove(member.pendingRevocation, member.memberEpoch);
     this.#subscribedTopics = undefined;
   }
 }
 
-function isAmong(sorted: readonly string[], name: string): boolean {
+function sortedIncludes(sorted: readonly string[], name: string): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -6,17 +6,17 @@ import type {
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext } from "../group-step.ts";
 import type { PartitionsByTopic } from "./assignor.ts";
-import { currentRecord } from "./consumer-group-records.ts";
+import { currentAssignmentRecord } from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { JOIN_EPOCH, isReconciled, type ConsumerMember } from "./consumer-member.ts";
-import { armConsumerSession, armRevocation } from "./consumer-sessions.ts";
+import { renewConsumerSession, armRevocationTimeout } from "./consumer-sessions.ts";
 import { findMember } from "./find-member.ts";
 import { refreshGroupEpoch } from "./group-epoch.ts";
 import { partitionsToResponse, samePartitions } from "./owned-partitions.ts";
 import type { TopicFilter } from "./pattern-search.ts";
 import { reconcile } from "./reconcile.ts";
 import { replaceStaticMember, type FoundMember } from "./replace-static-member.ts";
-import { resolvePatternsSoon } from "./resolve-patterns.ts";
+import { schedulePatternResolution } from "./resolve-patterns.ts";
 import {
   patternError,
   recordSizeError,
@@ -51,11 +51,11 @@ export function checkMember(
   call: ConsumerHeartbeatCall,
 ): CheckedHeartbeat | ApiError {
   const { request } = call;
-  const full = groupSizeError(state, group, request.memberId);
-  if (full !== undefined) return full;
+  const capacityError = groupSizeError(state, group, request.memberId);
+  if (capacityError !== undefined) return capacityError;
   const memberId = request.memberId === "" ? state.newShortUuid() : request.memberId;
   const { instanceId, memberEpoch } = request;
-  const reported = reportedBy(request);
+  const reported = reportedPartitions(request);
   const found = findMember(group, { memberId, instanceId, memberEpoch, reported });
   if ("error" in found) return found;
   const updated = withSubscription(found.member, call);
@@ -78,11 +78,11 @@ export function consumerHeartbeat(
   const { memberId } = updated;
 
   replaceStaticMember(context.step, group, found);
-  const last = group.lastResolved;
+  const lastResolved = group.lastResolved;
   const change = writeSubscription(context.step, group, { before: found.member, updated });
-  resolvePatternsSoon(context, group, {
+  schedulePatternResolution(context, group, {
     isNew: change.isNewPattern,
-    last,
+    lastResolved,
     mayDescribe: call.mayDescribe,
   });
   const { isResolved: hasChanged } = change;
@@ -94,12 +94,12 @@ export function consumerHeartbeat(
   updateTarget(context, group);
 
   const hasSubscriptionChanged = change.hasChanged;
-  const member = stepTowardsTarget(context, group, { memberId, reported, hasSubscriptionChanged });
-  armConsumerSession(context, group.groupId, member);
+  const member = reconcileMember(context, group, { memberId, reported, hasSubscriptionChanged });
+  renewConsumerSession(context, group.groupId, member);
 
   const sendsAssignment =
     request.memberEpoch === JOIN_EPOCH ||
-    isFull(request) ||
+    isFullRequest(request) ||
     !samePartitions(found.member.assigned, member.assigned);
   return heartbeatResponse(context.state, group, { member, sendsAssignment });
 }
@@ -118,7 +118,7 @@ export function groupSizeError(
 }
 
 /** Moves a member one step towards its target assignment, and writes the change. */
-export function stepTowardsTarget(
+export function reconcileMember(
   { state, step }: GroupContext,
   group: ConsumerGroup,
   heartbeat: {
@@ -142,16 +142,16 @@ export function stepTowardsTarget(
     },
     hasSubscriptionChanged,
     reported,
-    isHeld: (topicId, partition) => group.held.isHeld(topicId, partition),
+    isHeld: (topicId, partition) => group.partitionEpochs.isHeld(topicId, partition),
   });
-  if (isSameProgress(member, next)) return member;
+  if (isSameAssignmentState(member, next)) return member;
 
-  step.write(currentRecord(group.groupId, next));
-  armRevocation(step, group.groupId, next);
+  step.write(currentAssignmentRecord(group.groupId, next));
+  armRevocationTimeout(step, group.groupId, next);
   return next;
 }
 
-function isSameProgress(a: ConsumerMember, b: ConsumerMember): boolean {
+function isSameAssignmentState(a: ConsumerMember, b: ConsumerMember): boolean {
   return (
     a === b ||
     (a.memberEpoch === b.memberEpoch &&
@@ -163,7 +163,7 @@ function isSameProgress(a: ConsumerMember, b: ConsumerMember): boolean {
 }
 
 /** Returns whether the request sets all fields. Its response must then include the assignment. */
-function isFull(request: ConsumerGroupHeartbeatRequest): boolean {
+function isFullRequest(request: ConsumerGroupHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex } = request;
   return (
     rebalanceTimeoutMs !== -1 &&
@@ -172,7 +172,7 @@ function isFull(request: ConsumerGroupHeartbeatRequest): boolean {
   );
 }
 
-function reportedBy(request: ConsumerGroupHeartbeatRequest): PartitionsByTopic | null {
+function reportedPartitions(request: ConsumerGroupHeartbeatRequest): PartitionsByTopic | null {
   if (request.topicPartitions === null) return null;
   return new Map(
     request.topicPartitions.map(({ topicId, partitions }) => [topicId, new Set(partitions)]),

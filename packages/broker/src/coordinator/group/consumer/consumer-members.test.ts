@@ -46,7 +46,7 @@ describe("members of a consumer group", () => {
     const responses: LeaveGroupResponseDraft[] = [];
     rig.submit<LeaveGroupResponseDraft>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
-      { failed: () => ({ errorCode: -1 }), done: (response) => responses.push(response) },
+      { errorResponse: () => ({ errorCode: -1 }), done: (response) => responses.push(response) },
     );
     assert.equal(responses[0]?.errorCode, 0);
     const errors = responses[0]?.members?.map(({ errorCode }) => errorOf({ errorCode }));

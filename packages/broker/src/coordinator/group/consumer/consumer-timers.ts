@@ -2,7 +2,7 @@ import type { GroupContext } from "../group-step.ts";
 import type { GroupTimer } from "../group-timer.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
-import { armConsumerSession, armRevocation } from "./consumer-sessions.ts";
+import { renewConsumerSession, armRevocationTimeout } from "./consumer-sessions.ts";
 import { removeConsumerMembers } from "./leave-consumer-group.ts";
 import { resolvePatterns } from "./resolve-patterns.ts";
 
@@ -11,12 +11,12 @@ export function resumeConsumerGroup(context: GroupContext, group: ConsumerGroup)
   const { step } = context;
   const { groupId } = group;
   for (const member of group.members.values()) {
-    armConsumerSession(context, groupId, member);
-    armRevocation(step, groupId, member);
+    renewConsumerSession(context, groupId, member);
+    armRevocationTimeout(step, groupId, member);
   }
 }
 
-export function consumerTimerExpired(
+export function onConsumerTimer(
   context: GroupContext,
   group: ConsumerGroup,
   timer: GroupTimer,
@@ -55,6 +55,6 @@ function removeTimedOutMember(
   reason: string,
 ): void {
   const { step } = context;
-  step.note(`group ${group.groupId}: ${member.memberId} ${reason} and is removed.`);
+  step.logInfo(`group ${group.groupId}: ${member.memberId} ${reason} and is removed.`);
   removeConsumerMembers(context, group, [member]);
 }

@@ -113,7 +113,7 @@ export class ConsumerClient {
     this.#rig.submit<Response>(
       (context, to) => consumerGroupHeartbeat(context, { request, ...who }, to),
       {
-        failed: (error) => failedHeartbeat({ error, message: "" }),
+        errorResponse: (error) => failedHeartbeat({ error, message: "" }),
         done: (response) => {
           this.#onResponse(response);
           done(response);
@@ -147,7 +147,7 @@ export class ConsumerClient {
     const call = { request, apiVersion: 9 };
     this.#rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
-      { failed: (error) => failedCommit(request, error), done },
+      { errorResponse: (error) => failedCommit(request, error), done },
     );
   }
 

@@ -18,7 +18,7 @@ const CONSUMER_MEMBER = 1;
 export function describeConsumerGroup(state: GroupShardState, groupId: string): DescribedGroup {
   const group = findConsumerGroup(state, groupId);
   if ("error" in group) {
-    return { ...undescribedConsumerGroup(groupId, group.error), errorMessage: group.message };
+    return { ...consumerGroupErrorResult(groupId, group.error), errorMessage: group.message };
   }
   return {
     errorCode: codeOf("NONE"),
@@ -28,12 +28,12 @@ export function describeConsumerGroup(state: GroupShardState, groupId: string): 
     assignmentEpoch: group.assignmentEpoch,
     assignorName: chosenAssignor(state, group),
     members: Array.from(group.members.values(), (member) =>
-      describedMember(state.topics, group, member),
+      describeMember(state.topics, group, member),
     ),
   };
 }
 
-export function undescribedConsumerGroup(groupId: string, error: ErrorName): DescribedGroup {
+export function consumerGroupErrorResult(groupId: string, error: ErrorName): DescribedGroup {
   return {
     errorCode: codeOf(error),
     groupId,
@@ -45,7 +45,7 @@ export function undescribedConsumerGroup(groupId: string, error: ErrorName): Des
   };
 }
 
-function describedMember(
+function describeMember(
   topics: TopicsView,
   group: ConsumerGroup,
   member: ConsumerMember,

@@ -125,17 +125,17 @@ function epochError(
   }
 
   if (memberEpoch === JOIN_EPOCH || memberEpoch === member.memberEpoch) return undefined;
-  const isLost =
+  const missedLastResponse =
     memberEpoch < member.memberEpoch &&
     memberEpoch === member.previousMemberEpoch &&
     isSubset(reported, member.assigned);
-  if (isLost) return undefined;
+  if (missedLastResponse) return undefined;
 
-  const size = memberEpoch > member.memberEpoch ? "greater" : "smaller";
+  const comparison = memberEpoch > member.memberEpoch ? "greater" : "smaller";
   return {
     error: "FENCED_MEMBER_EPOCH",
     message:
-      `The consumer group member has a ${size} member epoch (${memberEpoch}) than the one known ` +
+      `The consumer group member has a ${comparison} member epoch (${memberEpoch}) than the one known ` +
       `by the group coordinator (${member.memberEpoch}). ` +
       "The member must abandon all its partitions and rejoin.",
   };

@@ -29,14 +29,14 @@ export function refreshGroupEpoch(
     const epoch = group.groupEpoch + 1;
     step.write(groupEpochRecord(groupId, epoch, hash));
     const cause = hasChanged ? reason : "a subscribed topic changed";
-    step.note(`group ${groupId} is rebalancing with epoch ${epoch}: ${cause}.`);
+    step.logInfo(`group ${groupId} is rebalancing with epoch ${epoch}: ${cause}.`);
   }
   if (group.hasPartitionMetadata) step.write(partitionMetadataTombstone(groupId));
   group.isMetadataStale = false;
 }
 
 /** Marks a group's metadata as stale if a subscribed topic was created, deleted or expanded. */
-export function topicsChanged({ groups }: GroupShardState, topics: ReadonlySet<string>): void {
+export function markMetadataStale({ groups }: GroupShardState, topics: ReadonlySet<string>): void {
   for (const group of groups.values()) {
     if (group.type === "classic" || group.isMetadataStale) continue;
     for (const topic of topics) {

@@ -3,10 +3,14 @@ import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponseDraft,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
-import type { Leaver } from "../classic/leave-classic-group.ts";
+import type { LeavingMember } from "../classic/leave-classic-group.ts";
 import { canDowngrade, convertToClassicGroup } from "../conversion/downgrade.ts";
 import type { GroupContext, GroupStep } from "../group-step.ts";
-import { currentRecord, memberTombstones, patternTombstone } from "./consumer-group-records.ts";
+import {
+  currentAssignmentRecord,
+  memberTombstones,
+  patternTombstone,
+} from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { STATIC_LEAVE_EPOCH, patternOf, type ConsumerMember } from "./consumer-member.ts";
 import { endConsumerSession } from "./consumer-sessions.ts";
@@ -51,7 +55,7 @@ function leaveTemporarily(step: GroupStep, group: ConsumerGroup, member: Consume
     assigned: withEpoch(member.assigned, 0),
     pendingRevocation: noPartitions,
   };
-  step.write(currentRecord(group.groupId, departed));
+  step.write(currentAssignmentRecord(group.groupId, departed));
 }
 
 /**
@@ -61,7 +65,7 @@ function leaveTemporarily(step: GroupStep, group: ConsumerGroup, member: Consume
 export function leaveConsumerGroup(
   context: GroupContext,
   group: ConsumerGroup,
-  leavers: readonly Leaver[],
+  leavers: readonly LeavingMember[],
 ): ErrorName[] {
   const found = leavers.map((leaver) => findLeaver(group, leaver));
   const members = found.flatMap((member) => ("error" in member ? [] : [member]));
@@ -71,7 +75,7 @@ export function leaveConsumerGroup(
 
 function findLeaver(
   group: ConsumerGroup,
-  { memberId, groupInstanceId }: Leaver,
+  { memberId, groupInstanceId }: LeavingMember,
 ): ConsumerMember | ApiError {
   if (groupInstanceId === null) return memberById(group, memberId);
   if (memberId !== "") return memberByInstance(group, groupInstanceId, memberId);
@@ -91,10 +95,10 @@ export function removeConsumerMembers(
   const { state, step } = context;
   const { groupId } = group;
   if (members.length === 0) return;
-  if (canDowngrade(state, group, { without: members, joiningCount: 0 })) {
+  if (canDowngrade(state, group, { leavingMembers: members, joiningCount: 0 })) {
     const generationId = group.groupEpoch;
     const reason = "its last member of the consumer protocol has left";
-    convertToClassicGroup(context, group, { without: members, generationId, reason });
+    convertToClassicGroup(context, group, { leavingMembers: members, generationId, reason });
     return;
   }
 

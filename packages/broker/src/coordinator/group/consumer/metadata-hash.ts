@@ -17,38 +17,38 @@ const TOPIC_HASH_VERSION = 0;
  * All numbers are little-endian. A string is UTF-16LE, followed by its length (i32) in code units.
  */
 export function metadataHash(topics: Iterable<SubscribedTopic>): bigint {
-  const inOrder = [...topics].toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
-  if (inOrder.length === 0) return 0n;
-  const hashes = new DataView(new ArrayBuffer(inOrder.length * 8));
-  for (const [at, topic] of inOrder.entries()) hashes.setBigInt64(at * 8, topicHash(topic), true);
+  const sorted = [...topics].toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  if (sorted.length === 0) return 0n;
+  const hashes = new DataView(new ArrayBuffer(sorted.length * 8));
+  for (const [at, topic] of sorted.entries()) hashes.setBigInt64(at * 8, topicHash(topic), true);
   return BigInt.asIntN(64, xxh3(hashes));
 }
 
 /** Caches topic hashes by object identity. A topic that changes becomes a new object. */
-const knownHashes = new WeakMap<SubscribedTopic, bigint>();
+const hashCache = new WeakMap<SubscribedTopic, bigint>();
 
 function topicHash(topic: SubscribedTopic): bigint {
-  let hash = knownHashes.get(topic);
+  let hash = hashCache.get(topic);
   if (hash === undefined) {
-    hash = newTopicHash(topic);
-    knownHashes.set(topic, hash);
+    hash = computeTopicHash(topic);
+    hashCache.set(topic, hash);
   }
   return hash;
 }
 
-function newTopicHash(topic: SubscribedTopic): bigint {
+function computeTopicHash(topic: SubscribedTopic): bigint {
   const { id, name, partitionCount } = topic;
   const partitions = Array.from({ length: partitionCount }, (_, partition) => [
     int32(partition),
     ...topic
       .racksOf(partition)
       .toSorted()
-      .flatMap((rack) => [int32(rack.length), text(rack)]),
+      .flatMap((rack) => [int32(rack.length), encodeString(rack)]),
   ]);
   const bytes = Buffer.concat([
     Uint8Array.of(TOPIC_HASH_VERSION),
-    halvesReversed(uuidToBytes(id)),
-    text(name),
+    encodeUuid(uuidToBytes(id)),
+    encodeString(name),
     int32(partitionCount),
     ...partitions.flat(),
   ]);
@@ -56,12 +56,12 @@ function newTopicHash(topic: SubscribedTopic): bigint {
 }
 
 /** Encodes the two 64-bit halves of a UUID as little-endian numbers. */
-function halvesReversed(id: Uint8Array): Uint8Array {
+function encodeUuid(id: Uint8Array): Uint8Array {
   const [high, low] = [id.subarray(0, 8), id.subarray(8)];
   return Buffer.concat([high.toReversed(), low.toReversed()]);
 }
 
-function text(value: string): Uint8Array {
+function encodeString(value: string): Uint8Array {
   return Buffer.concat([Buffer.from(value, "utf16le"), int32(value.length)]);
 }
 

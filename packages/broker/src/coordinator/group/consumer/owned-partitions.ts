@@ -50,7 +50,7 @@ export function withoutEpochs(owned: OwnedPartitions): PartitionsByTopic {
 }
 
 /** Converts partitions to owned partitions that all have the given assignment epoch. */
-export function ownedSince(partitions: PartitionsByTopic, epoch: number): OwnedPartitions {
+export function toOwnedPartitions(partitions: PartitionsByTopic, epoch: number): OwnedPartitions {
   return new Map(
     Array.from(partitions, ([topicId, indexes]) => [
       topicId,
@@ -73,13 +73,13 @@ export function partitionsFromRecord(
   stored: readonly StoredPartitions[],
   memberEpoch: number,
 ): OwnedPartitions {
-  const unknownEpoch = Math.max(memberEpoch, 0);
+  const fallbackEpoch = Math.max(memberEpoch, 0);
   return new Map(
     stored.map(({ topicId, partitions, assignmentEpochs }) => {
       const epochs = assignmentEpochs?.length === partitions.length ? assignmentEpochs : undefined;
       const entries = partitions.map((partition, index): [number, number] => [
         partition,
-        epochs?.[index] ?? unknownEpoch,
+        epochs?.[index] ?? fallbackEpoch,
       ]);
       return [topicId, new Map(entries)];
     }),

@@ -29,14 +29,14 @@ export class PatternSearch {
   readonly #names: Iterator<string>;
   /** The patterns that remain to be compiled, in reverse order. */
   readonly #uncompiled: string[];
-  readonly #found: {
+  readonly #matches: {
     readonly pattern: string;
     /** Undefined for a stored pattern that this version cannot compile. */
     readonly compiled: NamePattern | undefined;
     readonly topics: string[];
   }[] = [];
   /** The cost of matching one topic name against all compiled patterns. */
-  #characters = 0;
+  #costPerTopic = 0;
 
   constructor(
     patterns: Iterable<string>,
@@ -55,17 +55,17 @@ export class PatternSearch {
    * Runs one iteration's budget of compiling and matching. Returns true when the search is done.
    */
   runIteration(): boolean {
-    let left = CHARACTERS_PER_ITERATION;
-    while (left > 0) {
+    let budget = CHARACTERS_PER_ITERATION;
+    while (budget > 0) {
       const pattern = this.#uncompiled.pop();
       if (pattern !== undefined) {
-        left -= this.#compile(pattern);
+        budget -= this.#compile(pattern);
         continue;
       }
-      left -= Math.max(this.#characters, CHARACTERS_MIN);
+      budget -= Math.max(this.#costPerTopic, CHARACTERS_MIN);
       const { done, value: name } = this.#names.next();
       if (done === true) return true;
-      for (const { compiled, topics } of this.#found) {
+      for (const { compiled, topics } of this.#matches) {
         if (compiled?.matches(name) === true && this.#filter(name)) topics.push(name);
       }
     }
@@ -75,15 +75,15 @@ export class PatternSearch {
   #compile(pattern: string): number {
     const compiled = compilePattern(pattern);
     const isValid = !("problem" in compiled);
-    this.#found.push({ pattern, compiled: isValid ? compiled : undefined, topics: [] });
+    this.#matches.push({ pattern, compiled: isValid ? compiled : undefined, topics: [] });
     const characters = Math.max(pattern.length, CHARACTERS_MIN);
-    this.#characters += characters;
+    this.#costPerTopic += characters;
     return characters;
   }
 
   get results(): ReadonlyMap<string, ResolvedPattern> {
     return new Map(
-      this.#found.map(({ pattern, topics }) => [
+      this.#matches.map(({ pattern, topics }) => [
         pattern,
         { topics: topics.toSorted(), version: this.#version, timestampMs: this.#startMs },
       ]),

@@ -27,37 +27,37 @@ export interface ReconcileInputs {
 export function reconcile(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
   switch (member.state) {
     case "STABLE":
-      if (member.memberEpoch !== inputs.targetEpoch) return towardsTarget(member, inputs);
+      if (member.memberEpoch !== inputs.targetEpoch) return computeNextAssignment(member, inputs);
       return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNREVOKED_PARTITIONS":
       if (!mayOwnAny(member.pendingRevocation, inputs.reported))
-        return towardsTarget(member, inputs);
+        return computeNextAssignment(member, inputs);
       return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNRELEASED_PARTITIONS":
-      return towardsTarget(member, inputs);
+      return computeNextAssignment(member, inputs);
     case "UNKNOWN":
       // A member in an unknown state passes validation only if it owns no partitions.
-      return towardsTarget({ ...member, memberEpoch: inputs.targetEpoch }, inputs);
+      return computeNextAssignment({ ...member, memberEpoch: inputs.targetEpoch }, inputs);
   }
 }
 
-function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
+function computeNextAssignment(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
   const { assigned, revoked } = split(member.assigned, (topicId, partition) =>
-    isWanted(inputs, topicId, partition),
+    isInTarget(inputs, topicId, partition),
   );
   if (revoked.size > 0 && mayOwnAny(revoked, inputs.reported)) {
     return {
-      ...atEpoch(member, member.memberEpoch),
+      ...withMemberEpoch(member, member.memberEpoch),
       state: "UNREVOKED_PARTITIONS",
       assigned,
       pendingRevocation: revoked,
     };
   }
 
-  const { all, isSomeHeld } = withFreePartitions(member, assigned, inputs);
+  const { all, hasUnreleased } = withFreePartitions(member, assigned, inputs);
   return {
-    ...atEpoch(member, inputs.targetEpoch),
-    state: isSomeHeld ? "UNRELEASED_PARTITIONS" : "STABLE",
+    ...withMemberEpoch(member, inputs.targetEpoch),
+    state: hasUnreleased ? "UNRELEASED_PARTITIONS" : "STABLE",
     assigned: all,
     pendingRevocation: noPartitions,
   };
@@ -68,7 +68,7 @@ function revokeUnsubscribed(member: ConsumerMember, inputs: ReconcileInputs): Co
   const { assigned, revoked } = split(member.assigned, (topicId) => inputs.isSubscribed(topicId));
   if (revoked.size === 0) return member;
   const pendingRevocation = mergePartitions(member.pendingRevocation, revoked);
-  const next = { ...atEpoch(member, member.memberEpoch), assigned };
+  const next = { ...withMemberEpoch(member, member.memberEpoch), assigned };
   return mayOwnAny(pendingRevocation, inputs.reported)
     ? { ...next, state: "UNREVOKED_PARTITIONS", pendingRevocation }
     : next;
@@ -82,10 +82,10 @@ function withFreePartitions(
   member: ConsumerMember,
   kept: OwnedPartitions,
   inputs: ReconcileInputs,
-): { all: OwnedPartitions; isSomeHeld: boolean } {
+): { all: OwnedPartitions; hasUnreleased: boolean } {
   const { target, targetEpoch } = inputs;
   const all = new Map(kept);
-  let isSomeHeld = false;
+  let hasUnreleased = false;
   for (const [topicId, partitions] of target) {
     if (!inputs.isSubscribed(topicId)) continue;
 
@@ -93,16 +93,16 @@ function withFreePartitions(
     for (const partition of partitions) {
       if (kept.get(topicId)?.has(partition) === true) continue;
       const isOwned = member.pendingRevocation.get(topicId)?.has(partition) === true;
-      if (inputs.isHeld(topicId, partition) && !isOwned) isSomeHeld = true;
+      if (inputs.isHeld(topicId, partition) && !isOwned) hasUnreleased = true;
       else free.set(partition, targetEpoch);
     }
     if (free.size > 0) all.set(topicId, new Map([...(kept.get(topicId) ?? []), ...free]));
   }
 
-  return { all, isSomeHeld };
+  return { all, hasUnreleased };
 }
 
-function isWanted(inputs: ReconcileInputs, topicId: string, index: number): boolean {
+function isInTarget(inputs: ReconcileInputs, topicId: string, index: number): boolean {
   return inputs.target.get(topicId)?.has(index) === true && inputs.isSubscribed(topicId);
 }
 
@@ -114,9 +114,9 @@ function split(
   const revoked = new Map<string, Map<number, number>>();
   for (const [topicId, partitions] of owned) {
     for (const [partition, epoch] of partitions) {
-      const side = isKept(topicId, partition) ? assigned : revoked;
-      let epochs = side.get(topicId);
-      if (epochs === undefined) side.set(topicId, (epochs = new Map()));
+      const destination = isKept(topicId, partition) ? assigned : revoked;
+      let epochs = destination.get(topicId);
+      if (epochs === undefined) destination.set(topicId, (epochs = new Map()));
       epochs.set(partition, epoch);
     }
   }
@@ -146,6 +146,6 @@ function mayOwnAny(owned: OwnedPartitions, reported: PartitionsByTopic | null): 
 }
 
 /** Sets the member epoch and keeps the previous one, in case the response is lost. */
-function atEpoch(member: ConsumerMember, memberEpoch: number): ConsumerMember {
+function withMemberEpoch(member: ConsumerMember, memberEpoch: number): ConsumerMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }

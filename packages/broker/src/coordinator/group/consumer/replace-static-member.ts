@@ -1,10 +1,10 @@
 import type { ApiError } from "@naru/protocol";
 import type { GroupStep } from "../group-step.ts";
 import {
-  currentRecord,
+  currentAssignmentRecord,
   memberRecord,
   memberTombstones,
-  targetRecord,
+  targetAssignmentRecord,
 } from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { STATIC_LEAVE_EPOCH, newConsumerMember, type ConsumerMember } from "./consumer-member.ts";
@@ -27,21 +27,21 @@ export function joinAsStaticMember(
   instanceId: string,
   memberId: string,
 ): FoundMember | ApiError {
-  const present = group.staticMember(instanceId);
-  if (present === undefined) {
+  const existing = group.staticMember(instanceId);
+  if (existing === undefined) {
     const member = group.members.get(memberId) ?? newConsumerMember(memberId);
     return { member, replaces: undefined };
   }
 
-  if (present.memberEpoch !== STATIC_LEAVE_EPOCH && present.classic === null) {
+  if (existing.memberEpoch !== STATIC_LEAVE_EPOCH && existing.classic === null) {
     return {
       error: "UNRELEASED_INSTANCE_ID",
       message:
         `Static member ${memberId} with instance id ${instanceId} cannot join the group ` +
-        `because the instance id is owned by ${present.memberId} member.`,
+        `because the instance id is owned by ${existing.memberId} member.`,
     };
   }
-  return replacementOf(present, memberId);
+  return replacementOf(existing, memberId);
 }
 
 /**
@@ -53,10 +53,10 @@ export function joinAsClassicStaticMember(
   instanceId: string,
   memberId: string,
 ): FoundMember {
-  const present = group.staticMember(instanceId);
-  return present === undefined
+  const existing = group.staticMember(instanceId);
+  return existing === undefined
     ? { member: newConsumerMember(memberId), replaces: undefined }
-    : replacementOf(present, memberId);
+    : replacementOf(existing, memberId);
 }
 
 function replacementOf(replaced: ConsumerMember, memberId: string): FoundMember {
@@ -80,7 +80,9 @@ export function replaceStaticMember(
   for (const record of memberTombstones(groupId, replaced.memberId)) step.write(record);
   endConsumerSession(step, group, replaced.memberId);
   step.write(memberRecord(groupId, member));
-  step.write(targetRecord(groupId, member.memberId, target));
-  step.write(currentRecord(groupId, member));
-  step.note(`group ${groupId}: static member ${member.instanceId} rejoined as ${member.memberId}.`);
+  step.write(targetAssignmentRecord(groupId, member.memberId, target));
+  step.write(currentAssignmentRecord(groupId, member));
+  step.logInfo(
+    `group ${groupId}: static member ${member.instanceId} rejoined as ${member.memberId}.`,
+  );
 }

@@ -37,7 +37,7 @@ export function replayConsumerGroup(
     case "ConsumerGroupTargetAssignmentMember":
       return replayTarget(group, record.key.memberId, record.value);
     case "ConsumerGroupCurrentMemberAssignment":
-      return replayCurrent(group, record.key.memberId, record.value);
+      return replayCurrentAssignment(group, record.key.memberId, record.value);
     case "ConsumerGroupRegularExpression":
       return replayPattern(group, record.key.regularExpression, record.value);
   }
@@ -94,12 +94,12 @@ function replayPattern(
   pattern: string,
   value: ConsumerGroupRegularExpressionValueDraft | null,
 ): void {
-  if (value === null) return group.unresolve(pattern);
+  if (value === null) return group.removeResolvedPattern(pattern);
   const { topics, version, timestamp } = value;
-  group.resolve(pattern, { topics: topics.toSorted(), version, timestampMs: timestamp });
+  group.setResolvedPattern(pattern, { topics: topics.toSorted(), version, timestampMs: timestamp });
 }
 
-function replayCurrent(
+function replayCurrentAssignment(
   group: ConsumerGroup,
   memberId: string,
   value: ConsumerGroupCurrentMemberAssignmentValueDraft | null,
@@ -120,8 +120,8 @@ function replayCurrent(
   const member = group.members.get(memberId);
   // The tombstone of the member's metadata record follows this one.
   if (member !== undefined) {
-    const nothing = { assigned: noPartitions, pendingRevocation: noPartitions };
-    group.put({ ...member, ...nothing, memberEpoch: -1, previousMemberEpoch: -1 });
+    const emptyAssignment = { assigned: noPartitions, pendingRevocation: noPartitions };
+    group.put({ ...member, ...emptyAssignment, memberEpoch: -1, previousMemberEpoch: -1 });
   }
 }
 

@@ -13,34 +13,34 @@ const RESOLVE_INTERVAL_MS = 10_000;
 
 /**
  * Schedules the resolution of a group's patterns, without delaying the heartbeat. Resolution is due
- * when a pattern is new, when topics have been created, and periodically. `last` is the resolution
- * from before the heartbeat, so that the rate limit also applies to a member that changes the
- * group's only pattern with every heartbeat.
+ * when a pattern is new, when topics have been created, and periodically. `lastResolved` is the
+ * resolution from before the heartbeat, so that the rate limit also applies to a member that
+ * changes the group's only pattern with every heartbeat.
  */
-export function resolvePatternsSoon(
+export function schedulePatternResolution(
   context: GroupContext,
   group: ConsumerGroup,
   heartbeat: {
     isNew: boolean;
-    last: ResolvedPattern | undefined;
+    lastResolved: ResolvedPattern | undefined;
     mayDescribe: TopicFilter | undefined;
   },
 ): void {
-  const { isNew, last } = heartbeat;
+  const { isNew, lastResolved } = heartbeat;
   const { config, topics } = context.state;
   const { step } = context;
   const { groupId, patterns, resolvedPatterns } = group;
 
   if (patterns.size === 0 || group.isResolving) return;
   // The clock may have gone backwards.
-  const sinceMs = Math.abs(step.nowMs - (last?.timestampMs ?? -Infinity));
-  if (sinceMs <= RESOLVE_INTERVAL_MS) return;
+  const elapsedMs = Math.abs(step.nowMs - (lastResolved?.timestampMs ?? -Infinity));
+  if (elapsedMs <= RESOLVE_INTERVAL_MS) return;
 
   const isDue =
     isNew ||
     patterns.size !== resolvedPatterns.size ||
-    (last?.version ?? 0) < topics.newestTopicVersion ||
-    sinceMs > config.consumerRegexRefreshIntervalMs;
+    (lastResolved?.version ?? 0) < topics.newestTopicVersion ||
+    elapsedMs > config.consumerRegexRefreshIntervalMs;
   if (!isDue) return;
 
   group.isResolving = true;
@@ -78,5 +78,5 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
 }
 
 function armSearch(step: GroupStep, groupId: string): void {
-  step.arm(timerKeys.resolvePatterns(groupId), 0, { kind: "resolve-patterns", groupId });
+  step.armTimer(timerKeys.resolvePatterns(groupId), 0, { kind: "resolve-patterns", groupId });
 }

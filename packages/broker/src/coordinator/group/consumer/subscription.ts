@@ -87,14 +87,15 @@ export function writeSubscription(
   const { groupId, patterns, resolvedPatterns } = group;
   const pattern = patternOf(updated);
   const isShared = pattern !== undefined && patterns.of(pattern) > 0;
-  const namesChanged = !sameTexts(before.subscribedTopicNames, updated.subscribedTopicNames);
+  const namesChanged = !areStringsEqual(before.subscribedTopicNames, updated.subscribedTopicNames);
   if (!isSameMember(before, updated)) step.write(memberRecord(groupId, updated));
 
-  const last = patternOf(before);
-  if (last === pattern) {
+  const oldPattern = patternOf(before);
+  if (oldPattern === pattern) {
     return { hasChanged: namesChanged, isResolved: namesChanged, isNewPattern: false };
   }
-  if (last !== undefined && patterns.of(last) === 0) step.write(patternTombstone(groupId, last));
+  if (oldPattern !== undefined && patterns.of(oldPattern) === 0)
+    step.write(patternTombstone(groupId, oldPattern));
 
   const isKnown = pattern === undefined || (isShared && resolvedPatterns.has(pattern));
   return {
@@ -114,10 +115,10 @@ function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
     a.clientId === b.clientId &&
     a.clientHost === b.clientHost &&
     a.classic === b.classic &&
-    sameTexts(a.subscribedTopicNames, b.subscribedTopicNames)
+    areStringsEqual(a.subscribedTopicNames, b.subscribedTopicNames)
   );
 }
 
-function sameTexts(a: readonly string[], b: readonly string[]): boolean {
+function areStringsEqual(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((text, index) => text === b[index]);
 }

@@ -2,13 +2,13 @@ import { assert } from "@naru/runtime";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext } from "../group-step.ts";
 import type { GroupToAssign, MemberToAssign, PartitionsByTopic } from "./assignor.ts";
-import { servedAssignors } from "./assignors.ts";
-import { targetEpochRecord, targetRecord } from "./consumer-group-records.ts";
+import { supportedAssignors } from "./assignors.ts";
+import { targetEpochRecord, targetAssignmentRecord } from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
 import { existingTopics } from "./group-epoch.ts";
 
-const nothing: PartitionsByTopic = new Map();
+const EMPTY_ASSIGNMENT: PartitionsByTopic = new Map();
 
 /**
  * Computes a new target assignment if the group epoch is ahead of the assignment epoch. Does
@@ -16,17 +16,18 @@ const nothing: PartitionsByTopic = new Map();
  */
 export function updateTarget({ state, step }: GroupContext, group: ConsumerGroup): void {
   const { groupId, groupEpoch } = group;
-  if (group.assignmentEpoch >= groupEpoch || isTooSoon(state, group, step.nowMs)) return;
+  if (group.assignmentEpoch >= groupEpoch || isWithinAssignmentInterval(state, group, step.nowMs))
+    return;
   const name = chosenAssignor(state, group);
-  const assignor = servedAssignors.get(name);
+  const assignor = supportedAssignors.get(name);
   assert(assignor !== undefined, `group ${groupId} has an assignor that is served: ${name}`);
   const assigned = assignor.assign(groupToAssign(state, group));
   // Only changed targets are written. A member without partitions has an empty target.
   for (const memberId of group.members.keys()) {
-    const target = assigned.get(memberId) ?? nothing;
+    const target = assigned.get(memberId) ?? EMPTY_ASSIGNMENT;
     const before = group.targets.get(memberId);
     if (before === undefined || !isSameAssignment(before, target)) {
-      step.write(targetRecord(groupId, memberId, target));
+      step.write(targetAssignmentRecord(groupId, memberId, target));
     }
   }
   step.write(targetEpochRecord(groupId, groupEpoch, step.nowMs));
@@ -44,7 +45,7 @@ export function chosenAssignor(
     : consumerAssignors[0];
 }
 
-function isTooSoon(
+function isWithinAssignmentInterval(
   state: GroupShardState,
   { groupId, assignmentTimestampMs }: ConsumerGroup,
   nowMs: number,
@@ -64,12 +65,13 @@ function groupToAssign(state: GroupShardState, group: ConsumerGroup): GroupToAss
     new Set([...group.topicsOf(member)].flatMap((name) => byName.get(name) ?? []));
   const [anyMember] = group.members.values();
   // Members with the same subscription share one set.
-  const common = isHomogeneous && anyMember !== undefined ? topicIdsOf(anyMember) : undefined;
+  const sharedTopicIds =
+    isHomogeneous && anyMember !== undefined ? topicIdsOf(anyMember) : undefined;
 
   const asMember = (member: ConsumerMember): MemberToAssign => ({
     instanceId: member.instanceId,
     rackId: member.rackId,
-    topicIds: common ?? topicIdsOf(member),
+    topicIds: sharedTopicIds ?? topicIdsOf(member),
     target: group.targetOf(member.memberId),
   });
 

@@ -72,9 +72,7 @@ function hashTo16(input: DataView): bigint {
   const length = input.byteLength;
   const low = word(input, 0) ^ word(SECRET, 24) ^ word(SECRET, 32);
   const high = word(input, length - 8) ^ word(SECRET, 40) ^ word(SECRET, 48);
-  return avalanche(
-    toUint64(BigInt(length) + bytesSwapped(low) + high + multiplyAndFold(low, high)),
-  );
+  return avalanche(toUint64(BigInt(length) + swapBytes(low) + high + multiplyAndFold(low, high)));
 }
 
 /** Hashes 17 to 128 bytes, as pairs of 16-byte chunks taken from both ends. */
@@ -185,7 +183,7 @@ function rotateLeft(value: bigint, bits: bigint): bigint {
   return toUint64(value << bits) | (value >> (64n - bits));
 }
 
-function bytesSwapped(value: bigint): bigint {
+function swapBytes(value: bigint): bigint {
   const bytes = new DataView(new ArrayBuffer(8));
   bytes.setBigUint64(0, value);
   return bytes.getBigUint64(0, true);

@@ -36,7 +36,7 @@ export class ClassicClient {
     if (this.#generationId < 0) return this.#join();
     const request = { ...this.#who(), ...untagged };
     this.#rig.submit<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
-      failed: () => ({ errorCode: 0 }),
+      errorResponse: () => ({ errorCode: 0 }),
       done: (response) => this.#onResponse(errorOf(response)),
     });
   }
@@ -45,7 +45,7 @@ export class ClassicClient {
     const leavers = [{ memberId: this.#memberId, groupInstanceId: null }];
     const call = { groupId: this.#groupId, leavers };
     this.#rig.submit<{ errorCode: number }>((context, to) => leaveGroup(context, { ...call, to }), {
-      failed: () => ({ errorCode: 0 }),
+      errorResponse: () => ({ errorCode: 0 }),
       done: () => {},
     });
     this.#forget();
@@ -74,7 +74,7 @@ export class ClassicClient {
     };
     const call = { request, apiVersion: 9, clientId: "classic", clientHost: "/127.0.0.1" };
     this.#rig.submit<JoinGroupResponseDraft>((context, to) => joinGroup(context, { ...call, to }), {
-      failed: () => failedJoin("", "NOT_COORDINATOR"),
+      errorResponse: () => failedJoin("", "NOT_COORDINATOR"),
       done: (response) => this.#joined(response),
     });
   }
@@ -105,7 +105,7 @@ export class ClassicClient {
     this.#rig.submit<ReturnType<typeof failedSync>>(
       (context, to) => syncGroup(context, { request, to }),
       {
-        failed: failedSync,
+        errorResponse: failedSync,
         done: (response) => {
           this.#isWaiting = false;
           if (response.errorCode !== 0) return this.#onResponse(errorOf(response));

@@ -2,7 +2,7 @@ import type { ErrorName } from "@naru/protocol";
 import type { HeartbeatRequest } from "@naru/protocol/messages/heartbeat";
 import type { ConsumerGroup } from "../consumer/consumer-group.ts";
 import type { ConsumerMember } from "../consumer/consumer-member.ts";
-import { armConsumerSession, armRejoin } from "../consumer/consumer-sessions.ts";
+import { renewConsumerSession, armRejoinTimeout } from "../consumer/consumer-sessions.ts";
 import type { GroupContext } from "../group-step.ts";
 import { classicMemberOf } from "./classic-member.ts";
 
@@ -18,9 +18,9 @@ export function heartbeatInConsumerGroup(
   const { step } = context;
   const member = classicMemberOf(group, request);
   if ("error" in member) return member.error;
-  armConsumerSession(context, group.groupId, member);
+  renewConsumerSession(context, group.groupId, member);
   if (!mustRejoin(group, member)) return "NONE";
-  armRejoin(step, group, member);
+  armRejoinTimeout(step, group, member);
   return "REBALANCE_IN_PROGRESS";
 }
 
@@ -39,7 +39,7 @@ function isTargetHeld(group: ConsumerGroup, { memberId, assigned }: ConsumerMemb
   for (const [topicId, partitions] of group.targetOf(memberId)) {
     for (const partition of partitions) {
       const isOwned = assigned.get(topicId)?.has(partition) === true;
-      if (!isOwned && group.held.isHeld(topicId, partition)) return true;
+      if (!isOwned && group.partitionEpochs.isHeld(topicId, partition)) return true;
     }
   }
   return false;

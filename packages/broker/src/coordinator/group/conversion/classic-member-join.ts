@@ -3,20 +3,24 @@ import type { ConsumerProtocolSubscription } from "@naru/protocol/messages/consu
 import type { JoinGroupResponseDraft } from "@naru/protocol/messages/join-group";
 import { hasProtocols, type ClassicProtocol } from "../classic/classic-member.ts";
 import {
-  MEMBER_ID_FIRST_SINCE_VERSION,
-  copiedProtocols,
+  MEMBER_ID_REQUIRED_SINCE_VERSION,
+  copyProtocols,
   rebalanceTimeoutOf,
   type JoinCall,
 } from "../classic/joining-member.ts";
 import { failedJoin } from "../classic/rebalance.ts";
 import type { ConsumerGroup } from "../consumer/consumer-group.ts";
-import { groupSizeError, stepTowardsTarget } from "../consumer/consumer-heartbeat.ts";
+import { groupSizeError, reconcileMember } from "../consumer/consumer-heartbeat.ts";
 import type { ConsumerMember } from "../consumer/consumer-member.ts";
-import { armConsumerSession, armSync, cancelRejoin } from "../consumer/consumer-sessions.ts";
+import {
+  renewConsumerSession,
+  armSyncTimeout,
+  cancelRejoinTimeout,
+} from "../consumer/consumer-sessions.ts";
 import { findClassicMember } from "../consumer/find-member.ts";
 import { refreshGroupEpoch } from "../consumer/group-epoch.ts";
 import { replaceStaticMember, type FoundMember } from "../consumer/replace-static-member.ts";
-import { resolvePatternsSoon } from "../consumer/resolve-patterns.ts";
+import { schedulePatternResolution } from "../consumer/resolve-patterns.ts";
 import { recordSizeError, writeSubscription } from "../consumer/subscription.ts";
 import { updateTarget } from "../consumer/update-target.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
@@ -48,10 +52,10 @@ function join(
   const isUnknown = request.memberId === "";
   const memberId = isUnknown ? state.newShortUuid() : request.memberId;
 
-  const refused = joinError(state, group, call, memberId);
-  if (refused !== undefined) return refused;
+  const rejection = joinError(state, group, call, memberId);
+  if (rejection !== undefined) return rejection;
   const isDynamic = request.groupInstanceId === null;
-  if (isUnknown && isDynamic && apiVersion >= MEMBER_ID_FIRST_SINCE_VERSION) {
+  if (isUnknown && isDynamic && apiVersion >= MEMBER_ID_REQUIRED_SINCE_VERSION) {
     return failedJoin(memberId, "MEMBER_ID_REQUIRED");
   }
 
@@ -69,8 +73,8 @@ function join(
   }
 
   const updated = withJoinRequest(found.member, call, subscription);
-  const tooLarge = recordSizeError(step, group, { before: found.member, updated });
-  if (tooLarge !== undefined) return tooLarge;
+  const sizeError = recordSizeError(step, group, { before: found.member, updated });
+  if (sizeError !== undefined) return sizeError;
 
   // All checks have passed. No records are written before this point.
   const member = applyJoin(context, group, { call, found, updated, subscription });
@@ -100,10 +104,10 @@ function joinError(
     };
   }
 
-  const full = groupSizeError(state, group, memberId);
-  if (full !== undefined) return full;
+  const capacityError = groupSizeError(state, group, memberId);
+  if (capacityError !== undefined) return capacityError;
 
-  if (supportsSome(group, request.protocolType, request.protocols)) return undefined;
+  if (hasCommonProtocol(group, request.protocolType, request.protocols)) return undefined;
   return {
     error: "INCONSISTENT_GROUP_PROTOCOL",
     message: `Member ${memberId}'s protocols are not supported.`,
@@ -111,7 +115,7 @@ function joinError(
 }
 
 /** Returns whether one of these protocols is supported by all classic members of the group. */
-function supportsSome(
+function hasCommonProtocol(
   { members }: ConsumerGroup,
   protocolType: string,
   protocols: readonly ClassicProtocol[],
@@ -146,7 +150,7 @@ function withJoinRequest(
     clientHost,
     classic: isSame
       ? member.classic
-      : { sessionTimeoutMs, supportedProtocols: copiedProtocols(request.protocols) },
+      : { sessionTimeoutMs, supportedProtocols: copyProtocols(request.protocols) },
   };
 }
 
@@ -171,14 +175,15 @@ function applyJoin(
   // A classic member may replace the last static member of the consumer protocol.
   const last = instanceId === null ? undefined : group.staticMember(instanceId);
   const isDowngrade =
-    last?.classic === null && canDowngrade(state, group, { without: [last], joiningCount: 1 });
+    last?.classic === null &&
+    canDowngrade(state, group, { leavingMembers: [last], joiningCount: 1 });
 
   replaceStaticMember(step, group, found);
   const lastResolved = group.lastResolved;
   const change = writeSubscription(step, group, { before: found.member, updated });
-  resolvePatternsSoon(context, group, {
+  schedulePatternResolution(context, group, {
     isNew: change.isNewPattern,
-    last: lastResolved,
+    lastResolved,
     mayDescribe: call.mayDescribe,
   });
   const { hasChanged } = change;
@@ -192,17 +197,17 @@ function applyJoin(
 
   if (isDowngrade) {
     const isStale = group.assignmentEpoch < group.groupEpoch;
-    const member = isStale ? found.member : stepTowardsTarget(context, group, next);
+    const member = isStale ? found.member : reconcileMember(context, group, next);
     const reason = isStale ? "its assignment is older than its members" : undefined;
-    convertToClassicGroup(context, group, { without: [], generationId, reason });
+    convertToClassicGroup(context, group, { leavingMembers: [], generationId, reason });
     return member;
   }
 
   updateTarget(context, group);
-  const member = stepTowardsTarget(context, group, next);
+  const member = reconcileMember(context, group, next);
 
-  cancelRejoin(step, group, memberId);
-  armConsumerSession(context, groupId, member);
-  armSync(step, group, member);
+  cancelRejoinTimeout(step, group, memberId);
+  renewConsumerSession(context, groupId, member);
+  armSyncTimeout(step, group, member);
   return member;
 }

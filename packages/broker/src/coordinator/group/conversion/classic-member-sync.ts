@@ -2,7 +2,11 @@ import { EMPTY_BYTES, type ApiError } from "@naru/protocol";
 import type { SyncGroupRequest, SyncGroupResponseDraft } from "@naru/protocol/messages/sync-group";
 import type { ConsumerGroup } from "../consumer/consumer-group.ts";
 import type { ConsumerMember } from "../consumer/consumer-member.ts";
-import { armConsumerSession, armRejoin, cancelSync } from "../consumer/consumer-sessions.ts";
+import {
+  renewConsumerSession,
+  armRejoinTimeout,
+  cancelSyncTimeout,
+} from "../consumer/consumer-sessions.ts";
 import { withoutEpochs } from "../consumer/owned-partitions.ts";
 import type { GroupContext } from "../group-step.ts";
 import { classicMemberOf, protocolOf } from "./classic-member.ts";
@@ -24,13 +28,13 @@ export function syncInConsumerGroup(
     return { error: "INCONSISTENT_GROUP_PROTOCOL", message };
   }
   if (group.assignmentEpoch > member.memberEpoch && member.state !== "UNREVOKED_PARTITIONS") {
-    armRejoin(step, group, member);
+    armRejoinTimeout(step, group, member);
     const message = `Member ${memberId} must rejoin because there is a newer assignment.`;
     return { error: "REBALANCE_IN_PROGRESS", message };
   }
 
-  cancelSync(step, group, memberId);
-  armConsumerSession(context, group.groupId, member);
+  cancelSyncTimeout(step, group, memberId);
+  renewConsumerSession(context, group.groupId, member);
 
   const { protocolType, protocolName } = request;
   const { topics } = state;

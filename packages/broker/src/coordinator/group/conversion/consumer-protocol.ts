@@ -24,14 +24,17 @@ export function readSubscription(bytes: Uint8Array): ConsumerProtocolSubscriptio
 }
 
 /** The assignment of a member of a classic group. */
-export interface ReadAssignment {
+export interface DecodedAssignment {
   readonly partitions: PartitionsByTopic;
   /** True if the assignor attached user data. */
   readonly hasUserData: boolean;
 }
 
 /** Decodes an assignment, omitting unknown partitions. Returns undefined if it is malformed. */
-export function readAssignment(bytes: Uint8Array, topics: TopicsView): ReadAssignment | undefined {
+export function readAssignment(
+  bytes: Uint8Array,
+  topics: TopicsView,
+): DecodedAssignment | undefined {
   if (bytes.length === 0) return { partitions: new Map(), hasUserData: false };
   const assignment = read(bytes, decodeConsumerProtocolAssignment);
   if (assignment === undefined) return undefined;

@@ -92,7 +92,7 @@ class GoldenScript {
     this.rig.submit<ReturnType<typeof failedJoin>>(
       (context, to) => joinGroup(context, { ...call, to }),
       {
-        failed: (error) => failedJoin("", error),
+        errorResponse: (error) => failedJoin("", error),
         done: (response) => {
           const error = errorOf(response);
           if (error === "NONE" || error === "MEMBER_ID_REQUIRED") {
@@ -127,7 +127,7 @@ class GoldenScript {
     this.rig.submit<ReturnType<typeof failedSync>>(
       (context, to) => syncGroup(context, { request, to }),
       {
-        failed: failedSync,
+        errorResponse: failedSync,
         done: (response) => {
           const text = response.errorCode === 0 ? `has ${assignmentText(response.assignment)}` : "";
           this.#onResponse(name, text === "" ? errorOf(response) : text);
@@ -160,7 +160,7 @@ class GoldenScript {
     this.rig.submit<ConsumerGroupHeartbeatResponseDraft>(
       (context, to) => consumerGroupHeartbeat(context, { request, clientId: name, ...host }, to),
       {
-        failed: (error) => failedHeartbeat({ error, message: "" }),
+        errorResponse: (error) => failedHeartbeat({ error, message: "" }),
         done: (response) => {
           this.#epochs.set(name, response.memberEpoch);
           if (response.errorCode !== 0) {
@@ -183,7 +183,7 @@ class GoldenScript {
 
   #coded(name: string, run: Parameters<typeof this.rig.submit<{ errorCode: number }>>[0]): void {
     this.rig.submit<{ errorCode: number }>(run, {
-      failed: (error) => ({ errorCode: codeOf(error) }),
+      errorResponse: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => this.#onResponse(name, errorOf(response)),
     });
   }

@@ -5,7 +5,7 @@ import { groupRecord } from "../classic/classic-group-record.ts";
 import { ClassicGroup } from "../classic/classic-group.ts";
 import { metadataOf, type ClassicMember } from "../classic/classic-member.ts";
 import { prepareRebalance } from "../classic/rebalance.ts";
-import { armSession } from "../classic/sessions.ts";
+import { renewSession } from "../classic/sessions.ts";
 import { consumerGroupTombstones } from "../consumer/consumer-group-records.ts";
 import type { ConsumerGroup } from "../consumer/consumer-group.ts";
 import type { ConsumerMember } from "../consumer/consumer-member.ts";
@@ -15,24 +15,24 @@ import type { GroupContext } from "../group-step.ts";
 import { writeAssignment } from "./consumer-protocol.ts";
 
 /**
- * Returns whether the group can be downgraded to a classic group once the members in `without` have
- * left and `joiningCount` classic members have joined.
+ * Returns whether the group can be downgraded to a classic group once the members in
+ * `leavingMembers` have left and `joiningCount` classic members have joined.
  */
 export function canDowngrade(
   { config }: GroupShardState,
   { members }: ConsumerGroup,
   {
-    without,
+    leavingMembers,
     joiningCount,
-  }: { readonly without: readonly ConsumerMember[]; readonly joiningCount: number },
+  }: { readonly leavingMembers: readonly ConsumerMember[]; readonly joiningCount: number },
 ): boolean {
-  const removed = new Set(without.map(({ memberId }) => memberId));
-  const left = [...members.values()].filter(({ memberId }) => !removed.has(memberId));
-  const count = left.length + joiningCount;
+  const removed = new Set(leavingMembers.map(({ memberId }) => memberId));
+  const remaining = [...members.values()].filter(({ memberId }) => !removed.has(memberId));
+  const count = remaining.length + joiningCount;
   const { consumerMigrationPolicy: policy } = config;
   return (
     count > 0 &&
-    left.every(({ classic }) => classic !== null) &&
+    remaining.every(({ classic }) => classic !== null) &&
     (policy === "DOWNGRADE" || policy === "BIDIRECTIONAL") &&
     count <= config.groupSizeMax
   );
@@ -47,15 +47,15 @@ export function convertToClassicGroup(
   context: GroupContext,
   group: ConsumerGroup,
   conversion: {
-    readonly without: readonly ConsumerMember[];
+    readonly leavingMembers: readonly ConsumerMember[];
     readonly generationId: number;
     readonly reason: string | undefined;
   },
 ): void {
   const { state, step } = context;
-  const { without, generationId, reason } = conversion;
+  const { leavingMembers, generationId, reason } = conversion;
   const { groupId } = group;
-  const removed = new Set(without.map(({ memberId }) => memberId));
+  const removed = new Set(leavingMembers.map(({ memberId }) => memberId));
   const converted = classicGroupFrom(state, group, removed, generationId);
 
   for (const memberId of group.members.keys()) endConsumerSession(step, group, memberId);
@@ -67,15 +67,15 @@ export function convertToClassicGroup(
   );
   step.write(groupRecord(converted, step.nowMs, new Map(assignments)));
 
-  const classic = state.classicGroupOf(groupId);
+  const classic = state.getOrCreateClassicGroup(groupId);
   for (const member of classic.members.values()) {
     // The record stores only one protocol per member. Keep the others in memory for later
     // rebalances.
     member.protocols = converted.members.get(member.memberId)!.protocols;
-    armSession(step, classic, member);
+    renewSession(step, classic, member);
   }
 
-  step.note(`group ${groupId} was converted to a classic group.`);
+  step.logInfo(`group ${groupId} was converted to a classic group.`);
   if (reason !== undefined) prepareRebalance(context, classic, reason);
 }
 
@@ -89,7 +89,7 @@ function classicGroupFrom(
   converted.generationId = generationId;
   converted.protocolType = "consumer";
   for (const member of group.members.values()) {
-    if (!removed.has(member.memberId)) converted.add(classicMember(member));
+    if (!removed.has(member.memberId)) converted.add(toClassicMember(member));
   }
 
   converted.protocolName = chooseProtocol(converted);
@@ -102,7 +102,7 @@ function classicGroupFrom(
   return converted;
 }
 
-function classicMember(member: ConsumerMember): ClassicMember {
+function toClassicMember(member: ConsumerMember): ClassicMember {
   const { classic } = member;
   assert(classic !== null, `${member.memberId} speaks the classic protocol`);
   return {

@@ -28,7 +28,7 @@ function join(rig: GroupRig, memberId: string, protocols: Protocols): string {
   rig.submit<JoinGroupResponseDraft>(
     (context, to) => joinGroup(context, { request, apiVersion: 9, ...who, to }),
     {
-      failed: (failure) => failedJoin(memberId, failure),
+      errorResponse: (failure) => failedJoin(memberId, failure),
       done: (response) => {
         error = errorOf({ errorCode: response.errorCode ?? 0 });
       },

@@ -6,18 +6,18 @@ import { metadataOf, type ClassicMember } from "../classic/classic-member.ts";
 import { cancelSyncTimer, failedJoin, failSyncs, replyToJoin } from "../classic/rebalance.ts";
 import { endSession } from "../classic/sessions.ts";
 import {
-  currentRecord,
+  currentAssignmentRecord,
   groupEpochRecord,
   memberRecord,
   targetEpochRecord,
-  targetRecord,
+  targetAssignmentRecord,
 } from "../consumer/consumer-group-records.ts";
 import { ConsumerGroup } from "../consumer/consumer-group.ts";
 import { newConsumerMember, type ConsumerMember } from "../consumer/consumer-member.ts";
-import { armConsumerSession } from "../consumer/consumer-sessions.ts";
+import { renewConsumerSession } from "../consumer/consumer-sessions.ts";
 import { existingTopics } from "../consumer/group-epoch.ts";
 import { metadataHash } from "../consumer/metadata-hash.ts";
-import { ownedSince, withoutEpochs } from "../consumer/owned-partitions.ts";
+import { toOwnedPartitions, withoutEpochs } from "../consumer/owned-partitions.ts";
 import { isConsumerGroupRecord, replayConsumerGroup } from "../consumer/replay-consumer-group.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext, GroupRecord } from "../group-step.ts";
@@ -32,9 +32,9 @@ export interface Upgrade {
 }
 
 /** Plans the upgrade of a classic group, or returns the error that prevents it. */
-export function upgradeOf(state: GroupShardState, classic: ClassicGroup): Upgrade | ApiError {
+export function planUpgrade(state: GroupShardState, classic: ClassicGroup): Upgrade | ApiError {
   const { groupId } = classic;
-  const members = problemOf(state, classic) ?? consumerMembers(state, classic);
+  const members = problemOf(state, classic) ?? toConsumerMembers(state, classic);
   if (typeof members === "string") {
     const message = `Cannot upgrade classic group ${groupId} to consumer group because ${members}`;
     return { error: "GROUP_ID_NOT_FOUND", message };
@@ -70,15 +70,15 @@ export function convertToConsumerGroup(
   failSyncs(step, classic, "REBALANCE_IN_PROGRESS");
   for (const memberId of classic.pendingMembers) endSession(step, classic, memberId);
   cancelSyncTimer(step, classic);
-  step.cancel(timerKeys.join(groupId));
+  step.cancelTimer(timerKeys.join(groupId));
 
   step.write(groupTombstone(groupId));
   for (const record of upgrade.records) step.write(record);
 
   for (const member of upgrade.group.members.values()) {
-    armConsumerSession(context, groupId, member);
+    renewConsumerSession(context, groupId, member);
   }
-  step.note(`group ${groupId} was converted to a consumer group.`);
+  step.logInfo(`group ${groupId} was converted to a consumer group.`);
 }
 
 /** Returns Kafka's reason why the group cannot be upgraded, or undefined if it can. */
@@ -112,12 +112,15 @@ function isAnyAssignedTwice(members: readonly ConsumerMember[]): boolean {
   return false;
 }
 
-function consumerMembers(state: GroupShardState, classic: ClassicGroup): ConsumerMember[] | string {
+function toConsumerMembers(
+  state: GroupShardState,
+  classic: ClassicGroup,
+): ConsumerMember[] | string {
   // A group has no protocol before its first generation.
   const protocol = classic.protocolName ?? chooseProtocol(classic);
   const members: ConsumerMember[] = [];
   for (const member of classic.members.values()) {
-    const converted = consumerMember(
+    const converted = toConsumerMember(
       state,
       member,
       metadataOf(member, protocol),
@@ -129,7 +132,7 @@ function consumerMembers(state: GroupShardState, classic: ClassicGroup): Consume
   return members;
 }
 
-function consumerMember(
+function toConsumerMember(
   { topics }: GroupShardState,
   member: ClassicMember,
   bytes: Uint8Array,
@@ -158,7 +161,7 @@ function consumerMember(
     rebalanceTimeoutMs: member.rebalanceTimeoutMs,
     subscribedTopicNames: [...new Set(subscription.topics)].toSorted(),
     classic: { sessionTimeoutMs: member.sessionTimeoutMs, supportedProtocols: member.protocols },
-    assigned: ownedSince(assignment.partitions, epoch),
+    assigned: toOwnedPartitions(assignment.partitions, epoch),
   };
 }
 
@@ -173,10 +176,10 @@ function upgradeRecords(
     ...members.map((member) => memberRecord(groupId, member)),
     groupEpochRecord(groupId, generationId, hash),
     ...members.map(({ memberId, assigned }) =>
-      targetRecord(groupId, memberId, withoutEpochs(assigned)),
+      targetAssignmentRecord(groupId, memberId, withoutEpochs(assigned)),
     ),
     // With timestamp 0 the assignment interval does not delay the next assignment.
     targetEpochRecord(groupId, generationId, 0),
-    ...members.map((member) => currentRecord(groupId, member)),
+    ...members.map((member) => currentAssignmentRecord(groupId, member)),
   ];
 }

@@ -8,7 +8,7 @@ import type {
 import type { ReplyTo } from "../../runtime/step.ts";
 import type { ClassicGroup } from "../classic/classic-group.ts";
 import { memberError } from "../classic/member-error.ts";
-import { armSession } from "../classic/sessions.ts";
+import { renewSession } from "../classic/sessions.ts";
 import { consumerCommitError } from "../consumer/check-commit.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext, GroupRecord, GroupStep } from "../group-step.ts";
@@ -37,7 +37,7 @@ export function commitOffsets(context: GroupContext, call: OffsetCommitCall): vo
     return;
   }
 
-  keepAlive(context, request);
+  renewClassicSession(context, request);
   const { offsetMetadataBytesMax } = state.config;
 
   step.reply(to, {
@@ -57,12 +57,15 @@ export function commitOffsets(context: GroupContext, call: OffsetCommitCall): vo
 }
 
 /** Renews the member's session in a classic group. In a consumer group, only heartbeats do that. */
-function keepAlive(context: GroupContext, { groupId, memberId }: OffsetCommitRequest): void {
+function renewClassicSession(
+  context: GroupContext,
+  { groupId, memberId }: OffsetCommitRequest,
+): void {
   const { groups } = context.state;
   const { step } = context;
   const group = groups.get(groupId);
   const member = group?.type === "classic" ? group.members.get(memberId) : undefined;
-  if (group?.type === "classic" && member !== undefined) armSession(step, group, member);
+  if (group?.type === "classic" && member !== undefined) renewSession(step, group, member);
 }
 
 /** Returns a response with the same error for every partition of the request. */
@@ -90,8 +93,8 @@ function commitError(state: GroupShardState, call: OffsetCommitCall): ErrorName 
   // The request comes from the admin client, or from a consumer that assigns its own partitions.
   if (generationIdOrMemberEpoch < 0 && isEmpty) return undefined;
   if (group === undefined) {
-    const isNamed = call.apiVersion >= GROUP_ID_NOT_FOUND_SINCE_VERSION;
-    return isNamed ? "GROUP_ID_NOT_FOUND" : "ILLEGAL_GENERATION";
+    const hasNotFoundError = call.apiVersion >= GROUP_ID_NOT_FOUND_SINCE_VERSION;
+    return hasNotFoundError ? "GROUP_ID_NOT_FOUND" : "ILLEGAL_GENERATION";
   }
   return group.type === "classic"
     ? classicCommitError(group, call.request)
@@ -111,7 +114,7 @@ function classicCommitError(
   return group.state === "CompletingRebalance" ? "REBALANCE_IN_PROGRESS" : undefined;
 }
 
-interface CommitToSize {
+interface CommitContents {
   readonly groupId: string;
   readonly topics: readonly {
     readonly name: string;
@@ -121,14 +124,14 @@ interface CommitToSize {
 
 /** Returns an error if the commit does not fit in one batch, which it must do to be atomic. */
 export function sizeError(
-  { groupId, topics }: CommitToSize,
+  { groupId, topics }: CommitContents,
   { batchBytesMax }: Pick<GroupStep, "batchBytesMax">,
 ): ErrorName | undefined {
   let bytes = BATCH_HEADER_BYTES;
   for (const { name, partitions } of topics) {
-    const common = RECORD_BYTES + Buffer.byteLength(groupId) + Buffer.byteLength(name);
+    const bytesPerRecord = RECORD_BYTES + Buffer.byteLength(groupId) + Buffer.byteLength(name);
     for (const { committedMetadata } of partitions) {
-      bytes += common + Buffer.byteLength(committedMetadata ?? "");
+      bytes += bytesPerRecord + Buffer.byteLength(committedMetadata ?? "");
     }
   }
   return bytes > batchBytesMax ? "INVALID_COMMIT_OFFSET_SIZE" : undefined;

@@ -84,13 +84,14 @@ function transactionalCommitError(
 ): ErrorName | undefined {
   const { groupId, generationId } = request;
   const group = state.groups.get(groupId);
-  const specific = (error: ErrorName): ErrorName =>
+  const errorForVersion = (error: ErrorName): ErrorName =>
     apiVersion >= SPECIFIC_ERRORS_SINCE_VERSION ? error : "ILLEGAL_GENERATION";
-  if (group === undefined) return generationId < 0 ? undefined : specific("GROUP_ID_NOT_FOUND");
+  if (group === undefined)
+    return generationId < 0 ? undefined : errorForVersion("GROUP_ID_NOT_FOUND");
   if (group.type === "share") return "GROUP_ID_NOT_FOUND";
   if (group.type === "consumer") {
     const error = consumerTransactionalCommitError(state, group, request);
-    return error === "STALE_MEMBER_EPOCH" ? specific(error) : error;
+    return error === "STALE_MEMBER_EPOCH" ? errorForVersion(error) : error;
   }
   return classicCommitError(group, request);
 }

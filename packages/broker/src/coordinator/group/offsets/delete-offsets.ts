@@ -24,15 +24,15 @@ export function deleteOffsets(
   }
 
   const topics = request.topics.map(({ name, partitions }) => {
-    const isRead = group.isSubscribedTo(name);
-    const errorCode = codeOf(isRead ? "GROUP_SUBSCRIBED_TO_TOPIC" : "NONE");
+    const isSubscribed = group.isSubscribedTo(name);
+    const errorCode = codeOf(isSubscribed ? "GROUP_SUBSCRIBED_TO_TOPIC" : "NONE");
     return {
       name,
       partitions: partitions.map(({ partitionIndex }) => {
         const exists =
           state.offsets.find(groupId, name, partitionIndex) !== undefined ||
           state.offsets.isPending(groupId, name, partitionIndex);
-        if (!isRead && exists) step.write(offsetTombstone(groupId, name, partitionIndex));
+        if (!isSubscribed && exists) step.write(offsetTombstone(groupId, name, partitionIndex));
         return { partitionIndex, errorCode };
       }),
     };
@@ -57,7 +57,7 @@ export function deleteOffsetsOfTopics(
   { state, step }: GroupContext,
   topics: ReadonlySet<string>,
 ): void {
-  step.isDivisible = true;
+  step.canSplitBatch = true;
   for (const groupId of state.offsets.groupsOf(topics)) {
     for (const { topic, partition } of state.offsets.keysOf(groupId)) {
       if (topics.has(topic)) step.write(offsetTombstone(groupId, topic, partition));

@@ -29,7 +29,7 @@ function commit(rig: GroupRig, partitionIndex: number, groupId = "g"): void {
   };
   const call = { request, apiVersion: 9 };
   rig.submit<OffsetCommitResponseDraft>((context, to) => commitOffsets(context, { ...call, to }), {
-    failed: (error) => failedCommit(request, error),
+    errorResponse: (error) => failedCommit(request, error),
     done: () => {},
   });
 }
@@ -49,7 +49,7 @@ test("offsets are deleted with their topic even if their tombstones exceed one b
       deleteOffsetsOfTopics(context, new Set(["orders"]));
       context.step.reply(to, "done");
     },
-    { failed: (error) => error, done: (response) => assert.equal(response, "done") },
+    { errorResponse: (error) => error, done: (response) => assert.equal(response, "done") },
   );
   assert.equal(rig.state.offsets.keysOf("g").length, 0);
   rig.checkReplay();

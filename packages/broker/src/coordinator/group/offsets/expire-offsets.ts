@@ -12,7 +12,9 @@ const RECORDS_PER_STEP = 20;
 /** Schedules the next pass of `expireOffsets`. */
 export function armExpiry({ state, step }: GroupContext): void {
   const { offsetsRetentionCheckIntervalMs } = state.config;
-  step.arm(timerKeys.expireOffsets, offsetsRetentionCheckIntervalMs, { kind: "expire-offsets" });
+  step.armTimer(timerKeys.expireOffsets, offsetsRetentionCheckIntervalMs, {
+    kind: "expire-offsets",
+  });
 }
 
 /**
@@ -28,13 +30,13 @@ export function expireOffsets(
   remaining: IterableIterator<Group> = context.state.groups.values(),
 ): void {
   const { step } = context;
-  step.isDivisible = true;
+  step.canSplitBatch = true;
   let groupCount = 0;
   for (const group of remaining) {
     if (group.type !== "share") expireGroup(context, group);
     groupCount += 1;
     if (groupCount === GROUPS_PER_STEP || step.records.length >= RECORDS_PER_STEP) {
-      return step.arm(timerKeys.expireOffsets, 1, { kind: "expire-offsets", remaining });
+      return step.armTimer(timerKeys.expireOffsets, 1, { kind: "expire-offsets", remaining });
     }
   }
   armExpiry(context);
@@ -43,7 +45,7 @@ export function expireOffsets(
 function expireGroup({ state, step }: GroupContext, group: Group): void {
   const { groupId } = group;
   const { offsets, config } = state;
-  const due: { topic: string; partition: number }[] = [];
+  const expiredOffsets: { topic: string; partition: number }[] = [];
   for (const [topic, partitions] of offsets.topicsOf(groupId)) {
     if (group.isSubscribedTo(topic)) continue;
     for (const [partition, committed] of partitions) {
@@ -51,12 +53,15 @@ function expireGroup({ state, step }: GroupContext, group: Group): void {
         nowMs: step.nowMs,
         retentionMs: config.offsetsRetentionMs,
       });
-      if (isDue && !offsets.isPending(groupId, topic, partition)) due.push({ topic, partition });
+      if (isDue && !offsets.isPending(groupId, topic, partition))
+        expiredOffsets.push({ topic, partition });
     }
   }
 
-  for (const { topic, partition } of due) step.write(offsetTombstone(groupId, topic, partition));
-  if (due.length > 0) step.note(`group ${groupId}: ${due.length} offsets have expired.`);
+  for (const { topic, partition } of expiredOffsets)
+    step.write(offsetTombstone(groupId, topic, partition));
+  if (expiredOffsets.length > 0)
+    step.logInfo(`group ${groupId}: ${expiredOffsets.length} offsets have expired.`);
 
   const hasNoOffsets = offsets.topicsOf(groupId).size === 0 && !offsets.hasPending(groupId);
   if (hasNoOffsets && group.state === "Empty" && !hasPendingMembers(group))
@@ -73,14 +78,17 @@ function isExpired(
   committed: CommittedOffset,
   { nowMs, retentionMs }: { nowMs: number; retentionMs: number },
 ): boolean {
-  const sinceMs = retentionBegin(group, committed);
+  const sinceMs = retentionStartMs(group, committed);
   if (sinceMs === undefined) return false;
   if (committed.expireTimestampMs >= 0) return nowMs >= committed.expireTimestampMs;
   return nowMs - sinceMs >= retentionMs;
 }
 
 /** Returns the start of an offset's retention period, or undefined if it cannot expire now. */
-function retentionBegin(group: Group, { commitTimestampMs }: CommittedOffset): number | undefined {
+function retentionStartMs(
+  group: Group,
+  { commitTimestampMs }: CommittedOffset,
+): number | undefined {
   // This follows Kafka's documentation. Its code uses only the commit time for a KIP-848 group, so
   // a short downtime of the consumers loses the offsets of idle partitions.
   if (group.type === "consumer" && group.state === "Empty")
@@ -88,6 +96,6 @@ function retentionBegin(group: Group, { commitTimestampMs }: CommittedOffset): n
 
   if (group.type !== "classic" || group.protocolType === null) return commitTimestampMs;
   if (group.state === "Empty") return group.stateSinceMs ?? commitTimestampMs;
-  const knowsTopics = group.usesConsumerProtocol && group.subscribedTopics !== undefined;
-  return knowsTopics && group.state === "Stable" ? commitTimestampMs : undefined;
+  const hasKnownSubscription = group.usesConsumerProtocol && group.subscribedTopics !== undefined;
+  return hasKnownSubscription && group.state === "Stable" ? commitTimestampMs : undefined;
 }

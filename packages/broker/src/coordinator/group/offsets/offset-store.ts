@@ -70,14 +70,14 @@ export class OffsetStore {
    * Commits or drops the offsets of a transaction. Returns the groups whose offsets have changed.
    */
   endTransaction(producerId: number, outcome: "COMMIT" | "ABORT"): string[] {
-    const ended = this.#pending.take(producerId);
+    const pendingOffsets = this.#pending.take(producerId);
     if (outcome === "ABORT") return [];
-    for (const { key, offset } of ended) {
-      const now = this.find(key.group, key.topic, key.partition);
+    for (const { key, offset } of pendingOffsets) {
+      const current = this.find(key.group, key.topic, key.partition);
       // A later commit from outside the transaction takes precedence.
-      if (now === undefined || now.order < offset.order) this.#put(key, offset);
+      if (current === undefined || current.order < offset.order) this.#put(key, offset);
     }
-    return ended.map(({ key }) => key.group);
+    return pendingOffsets.map(({ key }) => key.group);
   }
 
   #offsetOf(value: OffsetValue): CommittedOffset {

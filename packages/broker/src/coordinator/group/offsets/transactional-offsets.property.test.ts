@@ -66,7 +66,7 @@ class World {
             step.write(offsetTombstone(GROUP, TOPIC, act.partition));
             step.reply(to, undefined);
           },
-          { failed: () => assert.fail("the shard must be active"), done() {} },
+          { errorResponse: () => assert.fail("the shard must be active"), done() {} },
         );
         this.#model.committed.delete(act.partition);
         for (const offsets of this.#model.held.values()) offsets.delete(act.partition);
@@ -97,7 +97,7 @@ class World {
     this.rig.shard.run({
       transaction: { producerId, producerEpoch: 0, verificationGuard: 0 },
       run: (context, to) => commitTransactionalOffsets(context, { request, apiVersion: 5, to }),
-      failed: (error) => failedTxnOffsetCommit(request, error),
+      errorResponse: (error) => failedTxnOffsetCommit(request, error),
       done: ({ topics }) => assert.equal(topics[0]?.partitions[0]?.errorCode, 0),
     });
     const held = this.#model.held.get(producerId) ?? new Map<number, number>();
@@ -112,7 +112,7 @@ class World {
         step.write({ type: "OffsetCommit", key, version: 4, value });
         step.reply(to, undefined);
       },
-      { failed: () => assert.fail("the shard must be active"), done() {} },
+      { errorResponse: () => assert.fail("the shard must be active"), done() {} },
     );
     this.#model.committed.set(index, this.#offset);
   }

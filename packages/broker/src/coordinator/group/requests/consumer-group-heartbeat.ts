@@ -10,7 +10,7 @@ import {
 } from "../consumer/consumer-heartbeat.ts";
 import { JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from "../consumer/consumer-member.ts";
 import { leaveHeartbeat } from "../consumer/leave-consumer-group.ts";
-import { convertToConsumerGroup, upgradeOf, type Upgrade } from "../conversion/upgrade.ts";
+import { convertToConsumerGroup, planUpgrade, type Upgrade } from "../conversion/upgrade.ts";
 import type { GroupContext } from "../group-step.ts";
 
 type Response = ConsumerGroupHeartbeatResponseDraft;
@@ -23,7 +23,9 @@ export function consumerGroupHeartbeat(
 ): void {
   const { memberEpoch } = call.request;
   const isLeaving = memberEpoch === LEAVE_EPOCH || memberEpoch === STATIC_LEAVE_EPOCH;
-  const response = isLeaving ? leaveHeartbeat(context, call.request) : joinOrStay(context, call);
+  const response = isLeaving
+    ? leaveHeartbeat(context, call.request)
+    : handleActiveHeartbeat(context, call);
   context.step.reply(to, "error" in response ? failedHeartbeat(response) : response);
 }
 
@@ -38,10 +40,13 @@ export function failedHeartbeat({ error, message }: ApiError): Response {
 }
 
 /** Handles a non-leave heartbeat. A join can create the group or upgrade a classic group. */
-function joinOrStay(context: GroupContext, call: ConsumerHeartbeatCall): Response | ApiError {
+function handleActiveHeartbeat(
+  context: GroupContext,
+  call: ConsumerHeartbeatCall,
+): Response | ApiError {
   const { groupId, memberEpoch } = call.request;
   const existing = context.state.groups.get(groupId);
-  if (existing?.type === "consumer") return heartbeatIn(context, existing, call);
+  if (existing?.type === "consumer") return applyHeartbeat(context, existing, call);
   if (memberEpoch !== JOIN_EPOCH || existing?.type === "share") {
     const message =
       existing === undefined
@@ -50,14 +55,14 @@ function joinOrStay(context: GroupContext, call: ConsumerHeartbeatCall): Respons
     return { error: "GROUP_ID_NOT_FOUND", message };
   }
   if (existing === undefined || existing.state === "Empty") {
-    return heartbeatIn(context, new ConsumerGroup(groupId), call);
+    return applyHeartbeat(context, new ConsumerGroup(groupId), call);
   }
-  const upgrade = upgradeOf(context.state, existing);
-  return "error" in upgrade ? upgrade : heartbeatIn(context, upgrade.group, call, upgrade);
+  const upgrade = planUpgrade(context.state, existing);
+  return "error" in upgrade ? upgrade : applyHeartbeat(context, upgrade.group, call, upgrade);
 }
 
 /** Validates the heartbeat first, so that a rejected one neither creates nor converts a group. */
-function heartbeatIn(
+function applyHeartbeat(
   context: GroupContext,
   group: ConsumerGroup,
   call: ConsumerHeartbeatCall,
@@ -72,5 +77,5 @@ function heartbeatIn(
     if (upgrade === undefined) step.write(groupTombstone(groupId));
     else convertToConsumerGroup(context, existing, upgrade);
   }
-  return consumerHeartbeat(context, state.consumerGroupOf(groupId), checked);
+  return consumerHeartbeat(context, state.getOrCreateConsumerGroup(groupId), checked);
 }

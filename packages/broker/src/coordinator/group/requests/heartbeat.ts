@@ -3,7 +3,7 @@ import type { HeartbeatRequest, HeartbeatResponseDraft } from "@naru/protocol/me
 import type { ReplyTo } from "../../runtime/step.ts";
 import type { ClassicGroup } from "../classic/classic-group.ts";
 import { memberError } from "../classic/member-error.ts";
-import { armSession } from "../classic/sessions.ts";
+import { renewSession } from "../classic/sessions.ts";
 import { heartbeatInConsumerGroup } from "../conversion/classic-member-heartbeat.ts";
 import type { GroupContext, GroupStep } from "../group-step.ts";
 
@@ -32,6 +32,6 @@ function heartbeatInClassicGroup(
   if (error !== undefined) return error;
   if (request.generationId !== group.generationId) return "ILLEGAL_GENERATION";
   if (group.state === "Empty") return "UNKNOWN_MEMBER_ID";
-  armSession(step, group, group.members.get(request.memberId)!);
+  renewSession(step, group, group.members.get(request.memberId)!);
   return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : "NONE";
 }

@@ -38,5 +38,5 @@ function newClassicGroup(
   const existing = state.groups.get(groupId);
   if (existing !== undefined) removeEmptyGroup(step, existing);
   step.write(groupRecord(new ClassicGroup(groupId), step.nowMs));
-  return state.classicGroupOf(groupId);
+  return state.getOrCreateClassicGroup(groupId);
 }

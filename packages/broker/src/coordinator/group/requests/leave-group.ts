@@ -1,12 +1,16 @@
 import type { LeaveGroupResponseDraft } from "@naru/protocol/messages/leave-group";
 import type { ReplyTo } from "../../runtime/step.ts";
-import { leaveClassicGroup, leaveResponse, type Leaver } from "../classic/leave-classic-group.ts";
+import {
+  leaveClassicGroup,
+  leaveResponse,
+  type LeavingMember,
+} from "../classic/leave-classic-group.ts";
 import { leaveConsumerGroup } from "../consumer/leave-consumer-group.ts";
 import type { GroupContext } from "../group-step.ts";
 
 export interface LeaveCall {
   readonly groupId: string;
-  readonly leavers: readonly Leaver[];
+  readonly leavers: readonly LeavingMember[];
   readonly to: ReplyTo<LeaveGroupResponseDraft>;
 }
 

@@ -51,7 +51,7 @@ function backOff(context: GroupContext, group: ShareGroup, failure: PartitionRes
   });
   group.failureCount += 1;
   group.isBackingOff = true;
-  context.step.arm(timerKeys.initialize(groupId), delayMs, { kind: "initialize", groupId });
+  context.step.armTimer(timerKeys.initialize(groupId), delayMs, { kind: "initialize", groupId });
   // The retry gets a higher state epoch, which fences this attempt if it is still in flight.
   const { topicName, partition, error } = failure;
   bumpGroupEpoch(

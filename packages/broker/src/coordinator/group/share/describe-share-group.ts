@@ -7,7 +7,7 @@ import { findShareGroup } from "./find-share-group.ts";
 /** ShareGroupDescribe: describes one share group. Deleted topics are omitted. */
 export function describeShareGroup(state: GroupShardState, groupId: string): DescribedGroup {
   const group = findShareGroup(state, groupId);
-  if ("error" in group) return undescribedShareGroup(groupId, group.error, group.message);
+  if ("error" in group) return shareGroupErrorResult(groupId, group.error, group.message);
 
   const { topics } = state;
   return {
@@ -28,7 +28,7 @@ export function describeShareGroup(state: GroupShardState, groupId: string): Des
 }
 
 /** Returns the entry for a group that cannot be described. */
-export function undescribedShareGroup(
+export function shareGroupErrorResult(
   groupId: string,
   error: ErrorName,
   errorMessage: string | null = null,

@@ -32,7 +32,7 @@ export function replayShareGroup(state: GroupShardState, record: ShareGroupRecor
   const { groupId } = record.key;
   if (record.value === null && state.groups.get(groupId)?.type !== "share") return;
 
-  const group = state.shareGroupOf(groupId);
+  const group = state.getOrCreateShareGroup(groupId);
   switch (record.type) {
     case "ShareGroupMetadata":
       if (record.value === null) return void state.groups.delete(groupId);

@@ -5,10 +5,10 @@ import { isSameAssignment } from "../consumer/update-target.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext } from "../group-step.ts";
 import {
-  currentRecord,
+  currentAssignmentRecord,
   groupEpochRecord,
   targetEpochRecord,
-  targetRecord,
+  targetAssignmentRecord,
 } from "./share-group-records.ts";
 import type { ShareGroup, ShareMember } from "./share-group.ts";
 import { assignShared } from "./simple-assignor.ts";
@@ -20,7 +20,7 @@ export function bumpGroupEpoch(
   reason: string,
 ): void {
   step.write(groupEpochRecord(group.groupId, group.groupEpoch + 1, hashOf(state, group)));
-  step.note(`share group ${group.groupId} has epoch ${group.groupEpoch}: ${reason}.`);
+  step.logInfo(`share group ${group.groupId} has epoch ${group.groupEpoch}: ${reason}.`);
 }
 
 /** Starts the next group epoch if the subscribed topics or their initialized partitions changed. */
@@ -56,7 +56,7 @@ export function reconcile(
     previousMemberEpoch: member.memberEpoch,
     assigned: group.targetOf(memberId),
   };
-  context.step.write(currentRecord(group.groupId, updated));
+  context.step.write(currentAssignmentRecord(group.groupId, updated));
   return updated;
 }
 
@@ -67,11 +67,11 @@ function updateTarget({ state, step }: GroupContext, group: ShareGroup): void {
   });
   const targets = assignShared(new Map(subscriptions), assignablePartitions(state, group));
   // The epoch is written last, so a partly written assignment is computed again.
-  step.isDivisible = true;
+  step.canSplitBatch = true;
   for (const [memberId, target] of targets) {
     const before = group.targets.get(memberId);
     if (before === undefined || !isSameAssignment(before, target)) {
-      step.write(targetRecord(group.groupId, memberId, target));
+      step.write(targetAssignmentRecord(group.groupId, memberId, target));
     }
   }
   step.write(targetEpochRecord(group.groupId, group.groupEpoch, step.nowMs));

@@ -45,7 +45,7 @@ export function targetEpochRecord(groupId: string, epoch: number, nowMs: number)
 }
 
 /** Returns the record with a member's target assignment (type 13). */
-export function targetRecord(
+export function targetAssignmentRecord(
   groupId: string,
   memberId: string,
   target: PartitionsByTopic,
@@ -60,7 +60,7 @@ export function targetRecord(
 }
 
 /** Returns the record with a member's epoch and current assignment (type 14). */
-export function currentRecord(groupId: string, member: ShareMember): GroupRecord {
+export function currentAssignmentRecord(groupId: string, member: ShareMember): GroupRecord {
   const { memberId, memberEpoch, previousMemberEpoch } = member;
   const assignedPartitions = partitionLists(member.assigned);
   const value = { memberEpoch, previousMemberEpoch, state: STABLE, assignedPartitions };

@@ -37,7 +37,7 @@ class Rig extends GroupRig {
     this.submit<Response>(
       (context, to) => shareGroupHeartbeat(context, { request, clientId: "", clientHost: "" }, to),
       {
-        failed: (error) => failedHeartbeat({ error, message: null }),
+        errorResponse: (error) => failedHeartbeat({ error, message: null }),
         done: (response) => this.responses.set(memberId, response),
       },
     );
@@ -62,7 +62,7 @@ class Rig extends GroupRig {
       message: null,
     }));
     this.submit((context) => completeOperation(context, operation, results), {
-      failed: () => {},
+      errorResponse: () => {},
       done: () => {},
     });
     return `${operation.kind} ${results.map(({ partition }) => partition).join()}`;
@@ -70,7 +70,7 @@ class Rig extends GroupRig {
 
   deleteGroup(): string | undefined {
     this.submit<OperationOutcome>((context, to) => deleteShareGroup(context, groupId, to), {
-      failed: (error) => ({ error, message: null }),
+      errorResponse: (error) => ({ error, message: null }),
       done: (outcome) => {
         this.deletion = [outcome]
           .flat()
@@ -255,10 +255,10 @@ test("a deleted topic is hidden immediately, and then removed from the group's s
   rig.topics.delete("jobs");
   assert.deepEqual(initializedPartitions(rig.state, groupId), []);
 
-  rig.submit((context) => removeDeletedTopics(context, rig.state.shareGroupOf(groupId)), {
-    failed: () => {},
+  rig.submit((context) => removeDeletedTopics(context, rig.state.getOrCreateShareGroup(groupId)), {
+    errorResponse: () => {},
     done: () => {},
   });
   rig.restart();
-  assert.equal(rig.state.shareGroupOf(groupId).stateTopics.size, 0);
+  assert.equal(rig.state.getOrCreateShareGroup(groupId).stateTopics.size, 0);
 });

@@ -49,7 +49,7 @@ export class ShareGroup {
   /** The share coordinator operation in flight. */
   operation: StateOperation | undefined;
   /** Whether a previous coordinator may still have an initialization in flight. */
-  isInherited = false;
+  mayHaveStaleInit = false;
   /** Consecutive failures to initialize partitions. */
   failureCount = 0;
   isBackingOff = false;

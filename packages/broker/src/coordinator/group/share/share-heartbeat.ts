@@ -47,7 +47,7 @@ export function shareGroupHeartbeat(
   const error = checkShareMember(state, call.request) ?? updateMember(context, call);
   if (error !== undefined) return step.reply(to, failedHeartbeat(error));
 
-  const group = state.shareGroupOf(groupId);
+  const group = state.getOrCreateShareGroup(groupId);
   if (memberEpoch === LEAVE_EPOCH) {
     removeShareMember(context, group, memberId, "left");
     return step.reply(to, {
@@ -59,13 +59,13 @@ export function shareGroupHeartbeat(
     });
   }
 
-  armSession(context, groupId, memberId);
+  renewSession(context, groupId, memberId);
   if (group.isMetadataStale) refreshGroup(context, group);
 
   const { waitingJoins, operation } = group;
   if (memberEpoch === JOIN_EPOCH && operation !== undefined && !waitingJoins.has(memberId)) {
     if (waitingJoins.size === 0)
-      step.arm(timerKeys.join(groupId), JOIN_WAIT_MS_MAX, { kind: "join", groupId });
+      step.armTimer(timerKeys.join(groupId), JOIN_WAIT_MS_MAX, { kind: "join", groupId });
     waitingJoins.set(memberId, to);
   } else {
     // A client sends all fields after an error, and then expects the full assignment.
@@ -84,7 +84,7 @@ export function refreshGroup(context: GroupContext, group: ShareGroup): void {
 
 /** Responds to the waiting joins with the partitions that have been initialized so far. */
 export function completeJoins(context: GroupContext, group: ShareGroup): void {
-  context.step.cancel(timerKeys.join(group.groupId));
+  context.step.cancelTimer(timerKeys.join(group.groupId));
   for (const [memberId, to] of group.waitingJoins) {
     context.step.reply(to, respond(context, group, memberId, JOIN_EPOCH));
   }
@@ -93,16 +93,12 @@ export function completeJoins(context: GroupContext, group: ShareGroup): void {
 
 /** Starts the sessions of a group that was loaded from the log. */
 export function resumeShareGroup(context: GroupContext, group: ShareGroup): void {
-  group.isInherited = true;
-  for (const memberId of group.members.keys()) armSession(context, group.groupId, memberId);
+  group.mayHaveStaleInit = true;
+  for (const memberId of group.members.keys()) renewSession(context, group.groupId, memberId);
 }
 
 /** Handles an expired session, join wait or initialization backoff. */
-export function shareTimerExpired(
-  context: GroupContext,
-  group: ShareGroup,
-  timer: GroupTimer,
-): void {
+export function onShareTimer(context: GroupContext, group: ShareGroup, timer: GroupTimer): void {
   if (timer.kind === "session") {
     removeShareMember(context, group, timer.memberId, "timed out");
   } else if (timer.kind === "join") {
@@ -135,8 +131,8 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
     };
   }
 
-  step.isDivisible = true;
-  const group = state.shareGroupOf(groupId);
+  step.canSplitBatch = true;
+  const group = state.getOrCreateShareGroup(groupId);
   addCreatedTopics(context, group);
   addExistingTopics(context, group, after.subscribedTopicNames);
   step.write(record);
@@ -202,17 +198,17 @@ export function removeShareMember(
   initializeNewPartitions(context, group);
   for (const record of memberTombstones(groupId, memberId)) step.write(record);
   bumpGroupEpoch(context, group, `member ${memberId} ${reason}`);
-  step.cancel(timerKeys.session(groupId, memberId));
+  step.cancelTimer(timerKeys.session(groupId, memberId));
 
   const join = waitingJoins.get(memberId);
   if (join === undefined) return;
   step.reply(join, failedHeartbeat(unknownMember({ groupId, memberId })));
   waitingJoins.delete(memberId);
-  if (waitingJoins.size === 0) step.cancel(timerKeys.join(groupId));
+  if (waitingJoins.size === 0) step.cancelTimer(timerKeys.join(groupId));
 }
 
-function armSession({ state, step }: GroupContext, groupId: string, memberId: string): void {
+function renewSession({ state, step }: GroupContext, groupId: string, memberId: string): void {
   const { sessionTimeoutMs } = state.shareGroupConfig(groupId);
   const event = { kind: "session", groupId, memberId } as const;
-  step.arm(timerKeys.session(groupId, memberId), sessionTimeoutMs, event);
+  step.armTimer(timerKeys.session(groupId, memberId), sessionTimeoutMs, event);
 }

@@ -23,7 +23,7 @@ export function alterShareOffsets(
   const { state, step } = context;
   const group = state.groups.has(groupId)
     ? findIdleGroup(state, groupId)
-    : state.shareGroupOf(groupId);
+    : state.getOrCreateShareGroup(groupId);
   if ("error" in group) return step.reply(to, group);
   // The new state epoch fences partition leaders that still hold the old state.
   bumpGroupEpoch(context, group, "its offsets were altered");

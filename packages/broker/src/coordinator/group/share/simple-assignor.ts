@@ -37,8 +37,8 @@ export function assignShared(
   const bySubscribers = groupBy(assignable, ([topicId]) =>
     members.map(({ topicIds }) => Number(topicIds.has(topicId))).join(""),
   );
-  for (const [isSubscribed, topics] of bySubscribers) {
-    const subscribers = members.filter((_, at) => isSubscribed[at] === "1");
+  for (const [subscriberMask, topics] of bySubscribers) {
+    const subscribers = members.filter((_, at) => subscriberMask[at] === "1");
     const partitions = topics.flatMap(([topicId, indexes]) =>
       Array.from(indexes, (index): Partition => ({ topicId, index, members: new Set() })),
     );
@@ -49,15 +49,15 @@ export function assignShared(
 }
 
 function distribute(partitions: readonly Partition[], members: readonly Member[]): void {
-  const sharing = Math.ceil(members.length / partitions.length);
-  const quota = Math.floor((sharing * partitions.length) / members.length);
+  const membersPerPartition = Math.ceil(members.length / partitions.length);
+  const quota = Math.floor((membersPerPartition * partitions.length) / members.length);
   // This many members get one partition more than the quota.
-  let extraCount = (sharing * partitions.length) % members.length;
+  let extraCount = (membersPerPartition * partitions.length) % members.length;
 
   for (const member of members) {
     const kept = partitions
       .filter(({ topicId, index }) => member.target.get(topicId)?.has(index))
-      .filter((partition) => partition.members.size < sharing)
+      .filter((partition) => partition.members.size < membersPerPartition)
       .slice(0, extraCount > 0 ? quota + 1 : quota);
     if (kept.length > quota) extraCount -= 1;
     member.load = 0;
@@ -65,7 +65,7 @@ function distribute(partitions: readonly Partition[], members: readonly Member[]
   }
 
   for (const partition of partitions) {
-    while (partition.members.size < sharing) {
+    while (partition.members.size < membersPerPartition) {
       const leastLoaded = members
         .filter((member) => !partition.members.has(member))
         .reduce((a, b) => ((b.load - a.load || b.totalLoad - a.totalLoad) < 0 ? b : a));

@@ -21,7 +21,7 @@ import { bumpGroupEpoch } from "./share-assignment.ts";
 import { stateTopicsRecord } from "./share-group-records.ts";
 import type { ShareGroup, StateTopic } from "./share-group.ts";
 
-const withoutState = { initializing: new Set<number>(), initialized: new Set<number>() };
+const emptyPartitionSets = { initializing: new Set<number>(), initialized: new Set<number>() };
 
 /** Returns all partitions of a topic, without a start offset. */
 export function partitionsOf({ id, name, partitionCount }: SubscribedTopic): OperationPartition[] {
@@ -61,18 +61,21 @@ export function initializeNewPartitions(context: GroupContext, group: ShareGroup
   if (group.operation !== undefined || group.isBackingOff) return;
   const { state } = context;
   // Resolve "latest" now. Doing so at the first fetch would skip the records produced until then.
-  const reset =
+  const resetOffset =
     state.shareGroupConfig(group.groupId).autoOffsetReset === "latest" ? "latest" : UNSET;
   const partitions = existingTopics(state, group.subscribedTopics)
     .flatMap((topic) => partitionsOf(topic))
     .flatMap((each): OperationPartition[] => {
       const { initializing, initialized, isDeleting } = group.stateTopics.get(each.topicId)!;
       if (initialized.has(each.partition)) return [];
-      return [{ ...each, startOffset: isDeleting || initializing.has(each.partition) ? reset : 0 }];
+      return [
+        { ...each, startOffset: isDeleting || initializing.has(each.partition) ? resetOffset : 0 },
+      ];
     });
   if (partitions.length === 0) return;
-  if (group.isInherited) bumpGroupEpoch(context, group, "a new coordinator initializes partitions");
-  group.isInherited = false;
+  if (group.mayHaveStaleInit)
+    bumpGroupEpoch(context, group, "a new coordinator initializes partitions");
+  group.mayHaveStaleInit = false;
   startOperation(context, group, { kind: "initialize", partitions });
 }
 
@@ -86,7 +89,7 @@ export function startOperation(
   const topics = new Map(group.stateTopics);
   for (const { topicId, topicName } of operation.partitions) {
     if (operation.kind !== "initialize") {
-      topics.set(topicId, { topicName, ...withoutState, isDeleting: true });
+      topics.set(topicId, { topicName, ...emptyPartitionSets, isDeleting: true });
     } else if (topics.get(topicId)?.isDeleting !== false) {
       topics.set(
         topicId,
@@ -111,13 +114,16 @@ export function recordResults(
     const topic = topics.get(topicId);
     if (topic === undefined) continue;
 
-    const done = topicPartitions
+    const succeeded = topicPartitions
       .filter(({ error }) => error === "NONE")
       .map(({ partition }) => partition);
     if (!topic.isDeleting) {
-      const initialized = new Set([...topic.initialized, ...done]);
+      const initialized = new Set([...topic.initialized, ...succeeded]);
       topics.set(topicId, stateTopic(topic.topicName, [...topic.initializing], initialized));
-    } else if (done.length === topicPartitions.length && !group.isSubscribedTo(topic.topicName)) {
+    } else if (
+      succeeded.length === topicPartitions.length &&
+      !group.isSubscribedTo(topic.topicName)
+    ) {
       // Keep a topic that a new member subscribes to. Otherwise it would be treated as newly
       // created.
       topics.delete(topicId);

@@ -9,6 +9,6 @@ export function needsRacks(
   partitions: readonly ReadonlySet<string>[],
 ): boolean {
   const all = new Set(partitions.flatMap((racks) => [...racks]));
-  const isNear = members.some(({ rackId }) => rackId !== null && all.has(rackId));
-  return isNear && partitions.some((racks) => racks.size !== all.size);
+  const sharesRack = members.some(({ rackId }) => rackId !== null && all.has(rackId));
+  return sharesRack && partitions.some((racks) => racks.size !== all.size);
 }

@@ -22,66 +22,69 @@ export const rangeAssignor: PartitionAssignor = {
   name: "range",
   assign({ members, topics }: GroupToAssign): GroupAssignment {
     const subscribed = subscriptionsOf(members);
-    const divisions = Array.from(topics, ([topic, racks]) => {
-      const readers = members.filter((member) => subscribed.get(member)!.has(topic));
-      return new TopicDivision(topic, racks, readers.toSorted(compareMembers));
+    const assignments = Array.from(topics, ([topic, racks]) => {
+      const subscribers = members.filter((member) => subscribed.get(member)!.has(topic));
+      return new TopicAssignment(topic, racks, subscribers.toSorted(compareMembers));
     });
-    if (divisions.some(({ needsRacks: isNeeded }) => isNeeded)) assignNearby(divisions);
-    for (const division of divisions) division.fill(() => true);
+    if (assignments.some(({ needsRacks: isNeeded }) => isNeeded)) assignByRack(assignments);
+    for (const assignment of assignments) assignment.fill(() => true);
     return new Map(
       members.map(({ memberId }) => [
         memberId,
-        divisions.flatMap((division) => division.partitionsOf(memberId)),
+        assignments.flatMap((assignment) => assignment.partitionsOf(memberId)),
       ]),
     );
   },
 };
 
 /** Assigns same-rack partitions. Co-partitioned topics get the same member for each partition. */
-function assignNearby(divisions: readonly TopicDivision[]): void {
-  const copartitioned = groupBy(divisions, ({ copartitionKey }) => copartitionKey);
+function assignByRack(assignments: readonly TopicAssignment[]): void {
+  const copartitioned = groupBy(assignments, ({ copartitionKey }) => copartitionKey);
   for (const group of copartitioned.values()) {
     const [first] = group;
     if (first === undefined) continue;
-    if (group.length > 1) assignTogether(group, first);
-    else if (first.needsRacks) first.fill((member, partition) => first.isNear(member, partition));
+    if (group.length > 1) assignCopartitioned(group, first);
+    else if (first.needsRacks)
+      first.fill((member, partition) => first.matchesRack(member, partition));
   }
 }
 
-function assignTogether(group: readonly TopicDivision[], first: TopicDivision): void {
+function assignCopartitioned(group: readonly TopicAssignment[], first: TopicAssignment): void {
   for (let partition = 0; partition < first.partitionCount; partition += 1) {
-    const member = first.readers.find((reader) =>
-      group.every((each) => each.isNear(reader, partition) && each.remainingQuota(reader) > 0),
+    const member = first.subscribers.find((subscriber) =>
+      group.every(
+        (each) => each.matchesRack(subscriber, partition) && each.remainingQuota(subscriber) > 0,
+      ),
     );
     if (member === undefined) continue;
-    for (const division of group) division.assign(member, [partition]);
+    for (const assignment of group) assignment.assign(member, [partition]);
   }
 }
 
 /** The assignment in progress of one topic's partitions to its subscribers. */
-class TopicDivision {
+class TopicAssignment {
   readonly topic: string;
-  readonly readers: readonly SubscribedMember[];
+  readonly subscribers: readonly SubscribedMember[];
   readonly needsRacks: boolean;
   readonly #racks: readonly ReadonlySet<string>[];
-  readonly #free: Set<number>;
+  readonly #unassigned: Set<number>;
   readonly #assigned = new Map<string, number[]>();
   readonly #minQuota: number;
   /** Number of members that may still get one more partition than the minimum. */
-  #larger: number;
+  #extraSlots: number;
 
   constructor(
     topic: string,
     racks: readonly ReadonlySet<string>[],
-    readers: readonly SubscribedMember[],
+    subscribers: readonly SubscribedMember[],
   ) {
     this.topic = topic;
-    this.readers = readers;
+    this.subscribers = subscribers;
     this.#racks = racks;
-    this.#free = new Set(racks.keys());
-    this.#minQuota = readers.length === 0 ? 0 : Math.floor(racks.length / readers.length);
-    this.#larger = readers.length === 0 ? 0 : racks.length % readers.length;
-    this.needsRacks = needsRacks(readers, racks);
+    this.#unassigned = new Set(racks.keys());
+    this.#minQuota = subscribers.length === 0 ? 0 : Math.floor(racks.length / subscribers.length);
+    this.#extraSlots = subscribers.length === 0 ? 0 : racks.length % subscribers.length;
+    this.needsRacks = needsRacks(subscribers, racks);
   }
 
   get partitionCount(): number {
@@ -90,33 +93,33 @@ class TopicDivision {
 
   /** A key that is equal for co-partitioned topics: same subscribers, racks and partition count. */
   get copartitionKey(): string {
-    const readers = this.readers.map(({ memberId, rackId }) => [memberId, rackId]);
-    return JSON.stringify([this.partitionCount, readers]);
+    const subscribers = this.subscribers.map(({ memberId, rackId }) => [memberId, rackId]);
+    return JSON.stringify([this.partitionCount, subscribers]);
   }
 
-  isNear({ rackId }: SubscribedMember, partition: number): boolean {
+  matchesRack({ rackId }: SubscribedMember, partition: number): boolean {
     return rackId === null || rackId === "" || this.#racks[partition]!.has(rackId);
   }
 
   /** How many more partitions the member may get. */
   remainingQuota({ memberId }: SubscribedMember): number {
     const count = this.#assigned.get(memberId)?.length ?? 0;
-    return Math.max(0, this.#minQuota + (this.#larger > 0 ? 1 : 0) - count);
+    return Math.max(0, this.#minQuota + (this.#extraSlots > 0 ? 1 : 0) - count);
   }
 
   assign({ memberId }: SubscribedMember, partitions: readonly number[]): void {
     const assigned = [...(this.#assigned.get(memberId) ?? []), ...partitions];
     this.#assigned.set(memberId, assigned);
-    if (assigned.length > this.#minQuota) this.#larger -= 1;
-    for (const partition of partitions) this.#free.delete(partition);
+    if (assigned.length > this.#minQuota) this.#extraSlots -= 1;
+    for (const partition of partitions) this.#unassigned.delete(partition);
   }
 
   /** Assigns unassigned partitions to each subscriber in order, up to its quota. */
   fill(isAllowed: (member: SubscribedMember, partition: number) => boolean): void {
-    for (const reader of this.readers) {
-      const allowed = [...this.#free].filter((partition) => isAllowed(reader, partition));
-      const taken = allowed.slice(0, this.remainingQuota(reader));
-      if (taken.length > 0) this.assign(reader, taken);
+    for (const subscriber of this.subscribers) {
+      const allowed = [...this.#unassigned].filter((partition) => isAllowed(subscriber, partition));
+      const taken = allowed.slice(0, this.remainingQuota(subscriber));
+      if (taken.length > 0) this.assign(subscriber, taken);
     }
   }
 

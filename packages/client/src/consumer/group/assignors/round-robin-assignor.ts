@@ -15,14 +15,15 @@ export const roundRobinAssignor: PartitionAssignor = {
   name: "roundrobin",
   assign({ members, topics }: GroupToAssign): GroupAssignment {
     const assigned = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
-    const circle = members.toSorted(compareMembers);
+    const sortedMembers = members.toSorted(compareMembers);
     const subscribed = subscriptionsOf(members);
-    let turn = 0;
+    let index = 0;
     for (const [topic, racks] of [...topics].toSorted(([a], [b]) => compareText(a, b))) {
       for (const partition of racks.keys()) {
-        while (!subscribed.get(circle[turn]!)!.has(topic)) turn = (turn + 1) % circle.length;
-        assigned.get(circle[turn]!.memberId)!.push({ topic, partition });
-        turn = (turn + 1) % circle.length;
+        while (!subscribed.get(sortedMembers[index]!)!.has(topic))
+          index = (index + 1) % sortedMembers.length;
+        assigned.get(sortedMembers[index]!.memberId)!.push({ topic, partition });
+        index = (index + 1) % sortedMembers.length;
       }
     }
     return assigned;

@@ -20,7 +20,7 @@ import type {
 import { HeartbeatTimer } from "../heartbeat-timer.ts";
 import { MemberLoop } from "../member-loop.ts";
 import { TopicWatch } from "../topic-watch.ts";
-import { ClassicRules, type ClassicStep } from "./classic-rules.ts";
+import { ClassicStateMachine, type ClassicStep } from "./classic-state-machine.ts";
 import { GroupLeader } from "./group-leader.ts";
 import { leaveGroup } from "./leave-group.ts";
 import { readAssignment, subscriptionBytes } from "./membership-codec.ts";
@@ -36,15 +36,15 @@ export interface ClassicMemberOptions {
 export class ClassicMember implements GroupMember {
   mayRemainInGroup = false;
   readonly #options: ClassicMemberOptions;
-  readonly #rules: ClassicRules;
+  readonly #state: ClassicStateMachine;
   readonly #coordinator: GroupCoordinator;
   readonly #commits: CommitCalls;
   readonly #heartbeats: HeartbeatTimer;
-  readonly #watch: TopicWatch;
+  readonly #topicWatch: TopicWatch;
   readonly #leader: GroupLeader;
   readonly #backoff: RejoinBackoff;
   readonly #loop: MemberLoop<ClassicStep>;
-  #joined: JoinGroupResponse | undefined;
+  #joinResponse: JoinGroupResponse | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #pendingSync: AbortController | undefined;
   #leaveCount = 0;
@@ -57,7 +57,7 @@ export class ClassicMember implements GroupMember {
     const { clock } = cluster.runtime;
     this.#options = options;
 
-    this.#rules = new ClassicRules({
+    this.#state = new ClassicStateMachine({
       groupId: settings.groupId,
       isCooperative: assignors.every(({ isCooperative }) => isCooperative === true),
       // A static member resumes its session by its instance id.
@@ -70,42 +70,42 @@ export class ClassicMember implements GroupMember {
       clock,
       logger: loggerOf({ cluster, settings }),
       isAligned: settings.alignsHeartbeats,
-      beat: () => this.#beat(),
+      sendHeartbeat: () => this.#sendHeartbeat(),
     });
-    this.#watch = new TopicWatch({
+    this.#topicWatch = new TopicWatch({
       cluster,
       settings,
       onUpdate: () => this.#metadataChanged(),
       onError: (error) => owner.membershipFailed(error),
     });
-    this.#leader = new GroupLeader({ cluster, assignors, watch: this.#watch });
+    this.#leader = new GroupLeader({ cluster, assignors, watch: this.#topicWatch });
     this.#backoff = new RejoinBackoff(cluster, settings);
 
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
-      next: () => this.#rules.next(),
-      take: (step, signal) => this.#take(step, signal),
-      failed: (error) => this.#rules.failed(error),
+      next: () => this.#state.next(),
+      runStep: (step, signal) => this.#runStep(step, signal),
+      onFatalError: (error) => this.#state.onFatalError(error),
     });
   }
 
   get metadata(): GroupMetadata {
     const { groupId, groupInstanceId } = this.#options.settings;
-    const { memberId, generationId } = this.#rules;
+    const { memberId, generationId } = this.#state;
     return { groupId, memberId, generationId, groupInstanceId };
   }
 
   start(): void {
     this.#loop.start(() => {
-      const isLookedUp = this.#watch.start();
-      if (this.#watch.isByName) this.#ready();
-      else void isLookedUp.then(() => this.#ready());
+      const topicLookup = this.#topicWatch.start();
+      if (this.#topicWatch.isByName) this.#onTopicsKnown();
+      else void topicLookup.then(() => this.#onTopicsKnown());
     });
   }
 
   subscribe(subscription: Subscription): boolean {
-    void this.#watch.subscribe(subscription);
-    const hasChanged = this.#rules.subscribe(this.#watch.names);
+    void this.#topicWatch.subscribe(subscription);
+    const hasChanged = this.#state.subscribe(this.#topicWatch.names);
     this.#loop.wake();
     return hasChanged;
   }
@@ -118,35 +118,35 @@ export class ClassicMember implements GroupMember {
       ...options,
       member: () => this.metadata,
       isTransient: (error, { generationId, memberId }) => {
-        this.#rules.commitRefused(error, generationId);
+        this.#state.onCommitError(error, generationId);
         this.#loop.wake();
         // The commit raced with the JoinGroup response that carries the member's next generation.
-        const isStillMember = this.#rules.generationId >= 0 && this.#rules.memberId === memberId;
+        const isStillMember = this.#state.generationId >= 0 && this.#state.memberId === memberId;
         return (
           error === "REBALANCE_IN_PROGRESS" || (error === "ILLEGAL_GENERATION" && isStillMember)
         );
       },
-      owns: () => this.#rules.owns(offsets),
+      owns: () => this.#state.owns(offsets),
     });
   }
 
   async leave({ timeoutMs, ...options }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.mayRemainInGroup = true;
-    this.#rules.leave();
-    if (this.#pendingSync === undefined) this.#coordinator.stopWaiting();
+    this.#state.leave();
+    if (this.#pendingSync === undefined) this.#coordinator.cancelRebalanceRequests();
     await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
     this.#pendingSync?.abort();
-    this.#watch.stop();
+    this.#topicWatch.stop();
     this.#coordinator.close();
   }
 
   enforceRebalance(reason = "the application requested a rebalance"): void {
-    this.#rules.rejoin(reason);
+    this.#state.rejoin(reason);
     this.#loop.wake();
   }
 
-  async #take(step: ClassicStep, signal: AbortSignal): Promise<void> {
+  async #runStep(step: ClassicStep, signal: AbortSignal): Promise<void> {
     const { owner } = this.#options;
 
     switch (step.kind) {
@@ -155,19 +155,19 @@ export class ClassicMember implements GroupMember {
         await (this.#backoff.isDue ? this.#backoff.wait(signal) : this.#join(signal));
         break;
       case "sync":
-        await this.#syncUnlessLeaving(this.#joined!, signal);
+        await this.#syncUnlessLeaving(this.#joinResponse!, signal);
         break;
       case "revoke":
         await owner.partitionsRevoked(step.partitions);
-        this.#rules.done(step);
+        this.#state.onStepDone(step);
         break;
       case "lose":
         await owner.partitionsLost(step.partitions);
-        this.#rules.done(step);
+        this.#state.onStepDone(step);
         break;
       case "assign":
         await owner.partitionsAssigned(step.partitions);
-        this.#rules.done(step);
+        this.#state.onStepDone(step);
         break;
       case "fail":
         void this.#sendLeave({ reason: `the member failed: ${step.error.message}` });
@@ -182,12 +182,12 @@ export class ClassicMember implements GroupMember {
   async #join(signal: AbortSignal): Promise<void> {
     const { settings } = this.#options;
     const { groupId, sessionTimeoutMs, groupInstanceId, maxPollIntervalMs } = settings;
-    const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
+    const { memberId, joinReason, lastAssignment, owned, topics } = this.#state;
     const leaveCount = this.#leaveCount;
 
     if (owned.length === 0) this.#heartbeats.stop();
     if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
-    this.#rules.joining();
+    this.#state.onJoinSent();
     this.#options.owner.lease?.joining();
     this.#options.owner.joining?.();
 
@@ -215,20 +215,20 @@ export class ClassicMember implements GroupMember {
         protocols,
         reason: joinReason.slice(0, REASON_LENGTH_MAX),
       },
-      { waitsMs: maxPollIntervalMs, signal },
+      { rebalanceWaitMs: maxPollIntervalMs, signal },
     );
     // The member left while the request was in flight. Heartbeats would keep it in the group.
     if (leaveCount !== this.#leaveCount) return;
 
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
-      this.#rules.joinRefused(error, response.memberId);
-      this.#backoff.rejected(error);
+      this.#state.onJoinError(error, response.memberId);
+      this.#backoff.onRejected(error);
       return;
     }
 
-    this.#joined = response;
-    this.#rules.joined(response);
+    this.#joinResponse = response;
+    this.#state.onJoined(response);
     this.#options.owner.joined?.(response);
     this.#heartbeats.start(settings.heartbeatIntervalMs);
   }
@@ -237,11 +237,11 @@ export class ClassicMember implements GroupMember {
    * A leader that owns partitions completes its SyncGroup even while leaving. The coordinator
    * rejects all commits until it has the assignment, including this member's final commit.
    */
-  async #syncUnlessLeaving(joined: JoinGroupResponse, leaving: AbortSignal): Promise<void> {
-    const mustSync = joined.leader === joined.memberId && this.#rules.owned.length > 0;
+  async #syncUnlessLeaving(joined: JoinGroupResponse, leaveSignal: AbortSignal): Promise<void> {
+    const mustSync = joined.leader === joined.memberId && this.#state.owned.length > 0;
     this.#pendingSync = mustSync ? new AbortController() : undefined;
     try {
-      await this.#sync(joined, this.#pendingSync?.signal ?? leaving);
+      await this.#sync(joined, this.#pendingSync?.signal ?? leaveSignal);
     } finally {
       this.#pendingSync = undefined;
     }
@@ -249,7 +249,7 @@ export class ClassicMember implements GroupMember {
 
   async #sync(joined: JoinGroupResponse, signal: AbortSignal): Promise<void> {
     const { groupId, groupInstanceId, maxPollIntervalMs } = this.#options.settings;
-    const { memberId, generationId } = this.#rules;
+    const { memberId, generationId } = this.#state;
     const isLeader = joined.leader === memberId;
     if (!isLeader) this.#leader.resign();
 
@@ -265,29 +265,29 @@ export class ClassicMember implements GroupMember {
         protocolName: joined.protocolName,
         assignments: isLeader ? await this.#leader.assign(joined) : [],
       },
-      { waitsMs: maxPollIntervalMs, signal },
+      { rebalanceWaitMs: maxPollIntervalMs, signal },
     );
 
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
-      this.#rules.syncRefused(error);
-      this.#backoff.rejected(error);
+      this.#state.onSyncError(error);
+      this.#backoff.onRejected(error);
       return;
     }
 
-    this.#backoff.synced();
+    this.#backoff.onSynced();
     this.#renewLease(sentMs, "NONE");
 
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
     const assignor = assignors.find(({ name }) => name === joined.protocolName);
     if (assignor !== undefined && "onAssignment" in assignor) assignor.onAssignment(assignment);
-    this.#rules.synced(assignment.partitions);
+    this.#state.onSynced(assignment.partitions);
   }
 
-  async #beat(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     const { groupId, groupInstanceId, sessionTimeoutMs: timeoutMs } = this.#options.settings;
-    const { memberId, generationId, needsHeartbeats } = this.#rules;
+    const { memberId, generationId, needsHeartbeats } = this.#state;
     if (!needsHeartbeats) return;
 
     const request = { groupId, generationId, memberId, groupInstanceId };
@@ -300,8 +300,8 @@ export class ClassicMember implements GroupMember {
       });
 
       const error = errorByCode(response.errorCode);
-      if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
-      this.#backoff.heartbeatAnswered(error);
+      if (error !== "NONE") this.#state.onHeartbeatError(error, generationId);
+      this.#backoff.onHeartbeatResponse(error);
       this.#renewLease(sentMs, error);
       owner.heartbeatAnswered?.(error);
     } catch (error) {
@@ -318,18 +318,18 @@ export class ClassicMember implements GroupMember {
 
     lease.renew(sentMs, { isStable: error === "NONE" });
     // The request was retried for too long to prove that the membership is current.
-    if (error === "NONE" && lease.blocksRecords()) this.#heartbeats.beatNow();
+    if (error === "NONE" && lease.blocksRecords()) this.#heartbeats.sendNow();
   }
 
-  #ready(): void {
-    this.#rules.subscribe(this.#watch.names);
-    this.#rules.start();
+  #onTopicsKnown(): void {
+    this.#state.subscribe(this.#topicWatch.names);
+    this.#state.start();
     this.#loop.wake();
   }
 
   #metadataChanged(): void {
-    this.#rules.subscribe(this.#watch.names);
-    if (this.#leader.isOutdated) this.#rules.rejoin("the partitions of the group's topics changed");
+    this.#state.subscribe(this.#topicWatch.names);
+    if (this.#leader.isOutdated) this.#state.rejoin("the partitions of the group's topics changed");
     this.#loop.wake();
   }
 
@@ -337,11 +337,11 @@ export class ClassicMember implements GroupMember {
   async #sendLeave(options: Omit<LeaveOptions, "timeoutMs">): Promise<void> {
     const { reason, isPermanent = false, staysInGroup = false } = options;
     const { settings } = this.#options;
-    const { memberId } = this.#rules;
+    const { memberId } = this.#state;
     this.#leaveCount += 1;
     this.#backoff.reset();
     this.#heartbeats.stop();
-    this.#rules.ended();
+    this.#state.reset();
 
     const isStatic = settings.groupInstanceId !== null;
     if (memberId === "" || staysInGroup || (isStatic && !isPermanent)) return;

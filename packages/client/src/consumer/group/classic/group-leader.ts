@@ -36,20 +36,20 @@ export class GroupLeader {
   /** Clears the leader state, because another member is now the leader. */
   resign(): void {
     this.#lastAssigned = undefined;
-    this.#options.watch.follow([]);
+    this.#options.watch.setExtraTopics([]);
   }
 
   /** Returns the assignments for SyncGroup. Errors of a custom assignor are propagated. */
   async assign({
-    members: joined,
+    members: joinedMembers,
     protocolName,
     skipAssignment,
   }: JoinGroupResponse): Promise<{ memberId: string; assignment: Uint8Array }[]> {
     const assignor = this.#options.assignors.find(({ name }) => name === protocolName)!;
     const isOpaque = "assignBytes" in assignor;
-    const members = isOpaque ? [] : joined.map(readSubscription);
+    const members = isOpaque ? [] : joinedMembers.map(readSubscription);
     const names = isOpaque
-      ? (assignor.topicsOf?.(joined) ?? this.#options.watch.names)
+      ? (assignor.topicsOf?.(joinedMembers) ?? this.#options.watch.names)
       : [...new Set(members.flatMap(({ topics }) => topics))];
 
     await this.#refreshMetadata(names);
@@ -57,7 +57,7 @@ export class GroupLeader {
     this.#lastAssigned = { names, snapshot: this.#snapshot() };
     // A static leader has rejoined, and the coordinator still has the assignment (KIP-814).
     if (skipAssignment) return [];
-    if (isOpaque) return assignor.assignBytes(joined);
+    if (isOpaque) return assignor.assignBytes(joinedMembers);
 
     const assignment = assignor.assign({ members, topics: this.#racks(names) });
     if (assignor.isCooperative === true) checkCooperation(assignor.name, members, assignment);
@@ -72,7 +72,7 @@ export class GroupLeader {
 
   async #refreshMetadata(names: readonly string[]): Promise<void> {
     const { cluster, watch } = this.#options;
-    watch.follow(names);
+    watch.setExtraTopics(names);
     try {
       await cluster.refresh(names);
     } catch (error) {

@@ -32,7 +32,9 @@ export async function leaveGroup(
   const { groupId, groupInstanceId } = group;
   const request = { groupId, members: [{ ...member, groupInstanceId }] };
   try {
-    const { errorCode } = await coordinator.request(leaveCall, request, { timeoutMs: LEAVE_MS });
+    const { errorCode } = await coordinator.request(leaveCall, request, {
+      timeoutMs: LEAVE_TIMEOUT_MS,
+    });
     return errorCode !== codeOf("GROUP_AUTHORIZATION_FAILED");
   } catch {
     // The coordinator removes the member when its session expires.
@@ -41,4 +43,4 @@ export async function leaveGroup(
 }
 
 /** How long LeaveGroup is retried. */
-const LEAVE_MS = 5_000;
+const LEAVE_TIMEOUT_MS = 5_000;

@@ -61,8 +61,8 @@ export function readAssignment(bytes: Uint8Array): {
   if (bytes.length === 0) return { partitions: [], userData: null };
   const reader = new Reader(bytes);
   const version = reader.int16("version");
-  const read = decodeConsumerProtocolAssignment(reader, Math.min(version, VERSION));
-  return { partitions: flattenPartitions(read.assignedPartitions), userData: read.userData };
+  const decoded = decodeConsumerProtocolAssignment(reader, Math.min(version, VERSION));
+  return { partitions: flattenPartitions(decoded.assignedPartitions), userData: decoded.userData };
 }
 
 interface TopicPartitions {
@@ -84,11 +84,11 @@ function flattenPartitions(topics: readonly TopicPartitions[]): TopicPartition[]
 }
 
 function withVersion(encode: (writer: Writer) => void): Uint8Array {
-  const writer = new Writer(SIZE_BYTES);
+  const writer = new Writer(INITIAL_BUFFER_BYTES);
   writer.int16(VERSION);
   encode(writer);
   return writer.toBytes();
 }
 
 /** The initial buffer size, enough for a few topics. The buffer grows as needed. */
-const SIZE_BYTES = 512;
+const INITIAL_BUFFER_BYTES = 512;

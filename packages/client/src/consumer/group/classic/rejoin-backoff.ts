@@ -38,7 +38,7 @@ export class RejoinBackoff {
   }
 
   /** Records a JoinGroup or SyncGroup error. */
-  rejected(error: ErrorName): void {
+  onRejected(error: ErrorName): void {
     this.#rejectionCount += 1;
     if (this.#rejectionCount <= ROUTINE_REJECTION_COUNT) return;
 
@@ -46,7 +46,7 @@ export class RejoinBackoff {
     this.#errorReporter.failed(coordinatorError(this.#groupId, error), "join");
   }
 
-  synced(): void {
+  onSynced(): void {
     this.reset();
     this.#errorReporter.recovered("join");
   }
@@ -57,7 +57,7 @@ export class RejoinBackoff {
   }
 
   /** Reports a member that is removed after every join. */
-  heartbeatAnswered(error: ErrorName): void {
+  onHeartbeatResponse(error: ErrorName): void {
     const isRemoved = error === "UNKNOWN_MEMBER_ID" || error === "ILLEGAL_GENERATION";
     if (isRemoved) this.#errorReporter.failed(coordinatorError(this.#groupId, error), "heartbeat");
     else this.#errorReporter.recovered("heartbeat");

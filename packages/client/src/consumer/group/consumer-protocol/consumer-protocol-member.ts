@@ -21,11 +21,11 @@ import { MemberLoop } from "../member-loop.ts";
 import { watchSlowJoin } from "../slow-join.ts";
 import { TopicWatch } from "../topic-watch.ts";
 import {
-  ConsumerProtocolRules,
+  ConsumerStateMachine,
   LEAVE_EPOCH,
   STATIC_LEAVE_EPOCH,
   type ConsumerProtocolStep,
-} from "./consumer-protocol-rules.ts";
+} from "./consumer-state-machine.ts";
 import { SessionTimeout } from "./session-timeout.ts";
 
 export interface ConsumerProtocolMemberOptions {
@@ -39,18 +39,18 @@ export class ConsumerProtocolMember implements GroupMember {
   mayRemainInGroup = false;
   readonly #options: ConsumerProtocolMemberOptions;
   readonly #memberId: string;
-  readonly #rules: ConsumerProtocolRules;
+  readonly #state: ConsumerStateMachine;
   readonly #coordinator: GroupCoordinator;
   readonly #commits: CommitCalls;
   readonly #heartbeats: HeartbeatTimer;
-  readonly #watch: TopicWatch;
+  readonly #topicWatch: TopicWatch;
   readonly #loop: MemberLoop<ConsumerProtocolStep>;
   readonly #errorReporter: ErrorReporter;
   readonly #sessionTimeout: SessionTimeout | undefined;
   /** Whether the instance id may belong to the interrupted member that this one continues. */
   #mayHoldInstanceId: boolean;
   #pattern: string | null = null;
-  #slowJoin: Timer | undefined;
+  #slowJoinTimer: Timer | undefined;
 
   constructor(options: ConsumerProtocolMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -64,7 +64,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#memberId = settings.previousMemberId ?? randomUuid(cluster.runtime.random);
     this.#mayHoldInstanceId = settings.previousMemberId !== undefined;
 
-    this.#rules = new ConsumerProtocolRules({
+    this.#state = new ConsumerStateMachine({
       groupId: settings.groupId,
       memberId: this.#memberId,
       instanceId: settings.groupInstanceId,
@@ -82,9 +82,9 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#heartbeats = new HeartbeatTimer({
       clock,
       logger: loggerOf({ cluster, settings }),
-      beat: () => this.#beat(),
+      sendHeartbeat: () => this.#sendHeartbeat(),
     });
-    this.#watch = new TopicWatch({
+    this.#topicWatch = new TopicWatch({
       cluster,
       settings,
       onUpdate: () => this.#onChanged(),
@@ -93,15 +93,15 @@ export class ConsumerProtocolMember implements GroupMember {
 
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
-      next: () => this.#rules.next(),
-      take: (step) => this.#take(step),
-      failed: (error) => this.#rules.failed(error),
+      next: () => this.#state.next(),
+      runStep: (step) => this.#runStep(step),
+      onFatalError: (error) => this.#state.onFatalError(error),
     });
   }
 
   get metadata(): GroupMetadata {
     const { groupId, groupInstanceId } = this.#options.settings;
-    const { memberEpoch } = this.#rules;
+    const { memberEpoch } = this.#state;
     const membership =
       memberEpoch > 0
         ? { memberId: this.#memberId, generationId: memberEpoch }
@@ -111,20 +111,20 @@ export class ConsumerProtocolMember implements GroupMember {
 
   start(): void {
     this.#loop.start(() => {
-      const isLookedUp = this.#watch.start();
+      const topicLookup = this.#topicWatch.start();
       const begin = (): void => {
-        this.#rules.start();
+        this.#state.start();
         this.#heartbeats.start(FIRST_INTERVAL_MS);
         this.#onChanged();
       };
-      if (this.#watch.isByName) begin();
-      else void isLookedUp.then(begin);
+      if (this.#topicWatch.isByName) begin();
+      else void topicLookup.then(begin);
     });
   }
 
   subscribe(subscription: Subscription): boolean {
     this.#pattern = subscription.kind === "pattern" ? subscription.pattern : null;
-    void this.#watch.subscribe(subscription);
+    void this.#topicWatch.subscribe(subscription);
     return this.#onChanged();
   }
 
@@ -137,26 +137,26 @@ export class ConsumerProtocolMember implements GroupMember {
       member: () => this.metadata,
       isTransient: (error) => {
         // A heartbeat returns the new epoch, or shows that the membership has ended.
-        if (MEMBERSHIP_ERRORS.has(error)) this.#heartbeats.beatNow();
+        if (MEMBERSHIP_ERRORS.has(error)) this.#heartbeats.sendNow();
         return error === "STALE_MEMBER_EPOCH";
       },
-      owns: () => this.#rules.owns(offsets),
+      owns: () => this.#state.owns(offsets),
     });
   }
 
   async leave({ timeoutMs, ...options }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.mayRemainInGroup = true;
-    this.#rules.leave();
+    this.#state.leave();
     await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
-    this.#watch.stop();
+    this.#topicWatch.stop();
     this.#coordinator.close();
   }
 
   /** Does nothing: with this protocol, only the coordinator starts a rebalance. */
   enforceRebalance(): void {}
 
-  async #take(step: ConsumerProtocolStep): Promise<void> {
+  async #runStep(step: ConsumerProtocolStep): Promise<void> {
     const { owner } = this.#options;
     if (step.kind === "fail") {
       void this.#sendLeave({});
@@ -165,13 +165,13 @@ export class ConsumerProtocolMember implements GroupMember {
     }
     if (!("partitions" in step)) return;
     const { kind, partitions } = step;
-    if (kind === "assign" && partitions.length > 0) this.#slowJoin?.cancel();
+    if (kind === "assign" && partitions.length > 0) this.#slowJoinTimer?.cancel();
     const topicPartitions = partitions.map(({ topic, partition }) => ({ topic, partition }));
     if (kind === "revoke") await owner.partitionsRevoked(topicPartitions);
     else if (kind === "lose") await owner.partitionsLost(topicPartitions);
     else await owner.partitionsAssigned(topicPartitions);
-    this.#rules.done(step);
-    this.#watch.follow(this.#rules.owned.map(({ topic }) => topic));
+    this.#state.onStepDone(step);
+    this.#topicWatch.setExtraTopics(this.#state.owned.map(({ topic }) => topic));
     this.#onChanged();
   }
 
@@ -179,17 +179,17 @@ export class ConsumerProtocolMember implements GroupMember {
    * Sends pending changes to the coordinator immediately. Returns whether the subscription changed.
    */
   #onChanged(): boolean {
-    const names = this.#watch.names.toSorted(compareText);
-    const hasChanged = this.#rules.subscribe({ names, pattern: this.#pattern });
-    if (this.#rules.hasPendingChanges) this.#heartbeats.beatNow();
+    const names = this.#topicWatch.names.toSorted(compareText);
+    const hasChanged = this.#state.subscribe({ names, pattern: this.#pattern });
+    if (this.#state.hasPendingChanges) this.#heartbeats.sendNow();
     this.#loop.wake();
     return hasChanged;
   }
 
-  async #beat(): Promise<void> {
-    if (!this.#rules.needsHeartbeats) return;
+  async #sendHeartbeat(): Promise<void> {
+    if (!this.#state.needsHeartbeats) return;
 
-    const { request, snapshot } = this.#rules.heartbeat();
+    const { request, snapshot } = this.#state.heartbeat();
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
@@ -197,7 +197,7 @@ export class ConsumerProtocolMember implements GroupMember {
         timeoutMs: HEARTBEAT_TIMEOUT_MS,
       });
       // The member left while the request was in flight.
-      if (!this.#rules.needsHeartbeats) return;
+      if (!this.#state.needsHeartbeats) return;
 
       const error = errorByCode(response.errorCode);
       owner.heartbeatAnswered?.(error);
@@ -205,19 +205,19 @@ export class ConsumerProtocolMember implements GroupMember {
         this.#renewLease(sentMs, response.heartbeatIntervalMs);
         this.#errorReporter.recovered();
         if (request.memberEpoch === 0) this.#watchSlowJoin();
-        this.#rules.onResponse(response, snapshot, cluster.runtime.clock.monotonicMs());
+        this.#state.onResponse(response, snapshot, cluster.runtime.clock.monotonicMs());
 
-        const { isAwaitingAssignment } = this.#rules;
+        const { isAwaitingAssignment } = this.#state;
         const intervalMs = response.heartbeatIntervalMs;
         this.#heartbeats.start(
           isAwaitingAssignment ? Math.min(FIRST_INTERVAL_MS, intervalMs) : intervalMs,
         );
-        if (this.#rules.hasUnresolvedTopics) void this.#resolveTopicNames();
+        if (this.#state.hasUnresolvedTopics) void this.#resolveTopicNames();
         else this.#errorReporter.recovered("topic names");
       } else await this.#onRejected(error, request.memberEpoch);
     } catch (error) {
-      if (isRetriable(error) || !this.#rules.needsHeartbeats) this.#rules.unanswered();
-      else this.#rules.failed(toError(error));
+      if (isRetriable(error) || !this.#state.needsHeartbeats) this.#state.onNoResponse();
+      else this.#state.onFatalError(toError(error));
       owner.heartbeatFailed?.(toError(error));
     }
 
@@ -226,19 +226,20 @@ export class ConsumerProtocolMember implements GroupMember {
 
   #renewLease(sentMs: number, heartbeatIntervalMs: number): void {
     const { lease } = this.#options.owner;
-    this.#sessionTimeout?.update(heartbeatIntervalMs, { isJoin: this.#rules.memberEpoch === 0 });
+    this.#sessionTimeout?.update(heartbeatIntervalMs, { isJoin: this.#state.memberEpoch === 0 });
 
     lease?.renew(sentMs, { isStable: true });
     // The request took too long to prove that the membership is current.
-    if (lease?.blocksRecords()) this.#heartbeats.beatNow();
+    if (lease?.blocksRecords()) this.#heartbeats.sendNow();
   }
 
   #watchSlowJoin(): void {
     const { cluster, settings } = this.#options;
-    const hasTopics = (): boolean => this.#watch.names.some((name) => cluster.metadata.topic(name));
+    const hasTopics = (): boolean =>
+      this.#topicWatch.names.some((name) => cluster.metadata.topic(name));
 
-    this.#slowJoin?.cancel();
-    this.#slowJoin = watchSlowJoin(
+    this.#slowJoinTimer?.cancel();
+    this.#slowJoinTimer = watchSlowJoin(
       cluster,
       { groupId: settings.groupId, protocol: "consumer" },
       hasTopics,
@@ -249,13 +250,13 @@ export class ConsumerProtocolMember implements GroupMember {
     const { cluster, settings } = this.#options;
     const { clock } = cluster.runtime;
     if (error !== "UNRELEASED_INSTANCE_ID") {
-      this.#rules.refused(error, memberEpoch);
-      if (!this.#rules.hasFailed) this.#errorReporter.failed(new ProtocolError(error));
+      this.#state.onHeartbeatError(error, memberEpoch);
+      if (!this.#state.hasFailed) this.#errorReporter.failed(new ProtocolError(error));
       await clock.after(settings.retryBackoffMs);
       return;
     }
 
-    this.#rules.unanswered();
+    this.#state.onNoResponse();
     if (this.#mayHoldInstanceId) {
       await this.#requestLeave(STATIC_LEAVE_EPOCH);
       this.#mayHoldInstanceId = false;
@@ -271,9 +272,9 @@ export class ConsumerProtocolMember implements GroupMember {
 
   /** Fetches the names of the assigned topic ids. The next heartbeat retries on failure. */
   async #resolveTopicNames(): Promise<void> {
-    const names = this.#pattern === null ? this.#watch.names : null;
+    const names = this.#pattern === null ? this.#topicWatch.names : null;
     await this.#options.cluster.refresh(names).catch(() => undefined);
-    if (this.#rules.hasUnresolvedTopics) {
+    if (this.#state.hasUnresolvedTopics) {
       const text = "an assigned topic is missing from the metadata (UNKNOWN_TOPIC_ID).";
       this.#errorReporter.failed(new ProtocolError("UNKNOWN_TOPIC_ID", text), "topic names");
     }
@@ -281,17 +282,17 @@ export class ConsumerProtocolMember implements GroupMember {
   }
 
   async #sendLeave({ isPermanent, staysInGroup }: Partial<LeaveOptions>): Promise<void> {
-    const { memberEpoch: epoch, needsHeartbeats } = this.#rules;
+    const { memberEpoch: epoch, needsHeartbeats } = this.#state;
     // The coordinator may have added the member already, with the response still in flight.
-    const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isBeating);
+    const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isInFlight);
     this.#heartbeats.stop();
-    this.#slowJoin?.cancel();
-    this.#rules.ended();
+    this.#slowJoinTimer?.cancel();
+    this.#state.reset();
     if (!isMember || staysInGroup) return;
 
-    const staysOn = this.#options.settings.groupInstanceId !== null && !isPermanent;
+    const keepsAssignment = this.#options.settings.groupInstanceId !== null && !isPermanent;
     try {
-      await this.#requestLeave(staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH);
+      await this.#requestLeave(keepsAssignment ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH);
       this.mayRemainInGroup = false;
     } catch {
       // The coordinator removes the member when its session expires.

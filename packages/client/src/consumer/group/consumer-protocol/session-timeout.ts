@@ -34,9 +34,9 @@ export class SessionTimeout {
   #apply(heartbeatIntervalMs: number): void {
     const { lease, settings } = this.#options;
     // The actual timeout always exceeds the heartbeat interval.
-    const isPossible = this.#timeoutMs > heartbeatIntervalMs;
+    const exceedsHeartbeat = this.#timeoutMs > heartbeatIntervalMs;
     lease.limits = {
-      sessionTimeoutMs: isPossible ? this.#timeoutMs : 2 * heartbeatIntervalMs,
+      sessionTimeoutMs: exceedsHeartbeat ? this.#timeoutMs : 2 * heartbeatIntervalMs,
       heartbeatIntervalMs,
       maxPollIntervalMs: settings.maxPollIntervalMs,
     };

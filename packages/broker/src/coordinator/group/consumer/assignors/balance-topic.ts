@@ -22,8 +22,8 @@ export function balanceTopic({ subscribers, owners }: TopicAssignment, loads: In
     const from = nextDonor(memberLoads, movable);
     if (from === undefined) break;
     const partition = movable.get(from)!.pop()!;
-    const to = memberLoads.nextLeast();
-    // `nextLeast` may have discovered that the loads are already balanced.
+    const to = memberLoads.nextLeastLoaded();
+    // `nextLeastLoaded` may have discovered that the loads are already balanced.
     if (memberLoads.isBalanced) break;
     owners[partition] = to;
     loads[from]! -= 1;
@@ -39,9 +39,9 @@ function nextDonor(
   movable: ReadonlyMap<number, readonly number[]>,
 ): number | undefined {
   for (;;) {
-    const member = memberLoads.nextMost();
+    const member = memberLoads.nextMostLoaded();
     if (member === undefined || (movable.get(member)?.length ?? 0) > 0) return member;
-    memberLoads.excludeLastMost();
+    memberLoads.excludeMostLoaded();
   }
 }
 

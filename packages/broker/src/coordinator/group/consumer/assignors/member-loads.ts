@@ -41,7 +41,7 @@ export class MemberLoads {
   }
 
   /** Returns the next member to receive a partition. */
-  nextLeast(): number {
+  nextLeastLoaded(): number {
     if (this.#leastNext >= this.#leastEnd) {
       this.#leastLoad += 1;
       while (this.#loadAt(this.#leastEnd) === this.#leastLoad) this.#leastEnd += 1;
@@ -52,7 +52,7 @@ export class MemberLoads {
   }
 
   /** Returns the next member to lose a partition, or undefined if none is left. */
-  nextMost(): number | undefined {
+  nextMostLoaded(): number | undefined {
     if (this.#mostNext < this.#mostStart) {
       const isEmptyRange = this.#mostEnd <= this.#mostStart && this.#mostStart > 0;
       this.#mostLoad = isEmptyRange ? this.#loadAt(this.#mostStart - 1)! : this.#mostLoad - 1;
@@ -64,8 +64,10 @@ export class MemberLoads {
     return this.#sorted[this.#mostNext + 1]!;
   }
 
-  /** Excludes the member that `nextMost` last returned, because it has no movable partition. */
-  excludeLastMost(): void {
+  /**
+   * Excludes the member that `nextMostLoaded` last returned, because it has no movable partition.
+   */
+  excludeMostLoaded(): void {
     const index = this.#mostNext + 1;
     const last = this.#mostEnd - 1;
     const member = this.#sorted[index]!;

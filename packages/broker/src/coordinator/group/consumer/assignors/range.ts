@@ -18,9 +18,9 @@ interface RangeCursor {
 }
 
 function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTopic> {
-  const inOrder = [...members].toSorted(compareMembers);
+  const sortedMembers = [...members].toSorted(compareMembers);
   const subscribers = new Map<string, number>();
-  for (const [, { topicIds }] of inOrder) {
+  for (const [, { topicIds }] of sortedMembers) {
     for (const id of topicIds) subscribers.set(id, (subscribers.get(id) ?? 0) + 1);
   }
 
@@ -36,7 +36,7 @@ function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTop
   }
 
   return new Map(
-    inOrder.map(([memberId, { topicIds }]) => {
+    sortedMembers.map(([memberId, { topicIds }]) => {
       const ranges = new Map<string, ReadonlySet<number>>();
       for (const id of topicIds) {
         const range = nextRange(cursors.get(id)!);

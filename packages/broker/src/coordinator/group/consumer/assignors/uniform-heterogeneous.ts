@@ -19,8 +19,8 @@ export function assignHeterogeneous(group: GroupToAssign): ReadonlyMap<string, P
   const loads = new Int32Array(memberIds.length);
   const topics = topicAssignments(group);
   if (topics.length === 0) return new Map();
-  const known = new Map(topics.map((topic) => [topic.id, topic]));
-  keepTargets(group, known, loads);
+  const topicsById = new Map(topics.map((topic) => [topic.id, topic]));
+  keepTargets(group, topicsById, loads);
   assignUnassigned(topics, loads);
   balance(
     topics.filter(({ subscribers }) => subscribers.length > 1),
@@ -78,7 +78,7 @@ function assignUnassigned(topics: readonly TopicAssignment[], loads: Int32Array)
     const memberLoads = new MemberLoads(subscribers, loads);
     for (const [partition, owner] of owners.entries()) {
       if (owner !== UNASSIGNED) continue;
-      const member = memberLoads.nextLeast();
+      const member = memberLoads.nextLeastLoaded();
       owners[partition] = member;
       loads[member]! += 1;
     }

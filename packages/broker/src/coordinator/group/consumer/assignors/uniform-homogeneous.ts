@@ -7,7 +7,7 @@ interface UnassignedPartition {
   readonly partition: number;
 }
 
-interface Share {
+interface PartialAssignment {
   readonly memberId: string;
   /** The part of the current target assignment that the member keeps. */
   readonly kept: PartitionsByTopic;
@@ -27,26 +27,26 @@ export function assignHomogeneous(group: GroupToAssign): ReadonlyMap<string, Par
   const unassigned = unassignedPartitions(group, topicIds);
   let partitionCount = 0;
   for (const id of topicIds) partitionCount += topics.get(id)!.partitionCount;
-  const shares = keep(group, { topicIds, partitionCount, unassigned });
-  return assignRemaining(shares, unassigned);
+  const partials = keepCurrentPartitions(group, { topicIds, partitionCount, unassigned });
+  return assignRemaining(partials, unassigned);
 }
 
 function unassignedPartitions(
   { members, topics }: GroupToAssign,
   topicIds: ReadonlySet<string>,
 ): UnassignedPartition[] {
-  const ownedBy = new Map<string, Set<number>>();
+  const ownedByTopic = new Map<string, Set<number>>();
   for (const { target } of members.values()) {
     for (const [topicId, partitions] of target) {
-      let owned = ownedBy.get(topicId);
-      if (owned === undefined) ownedBy.set(topicId, (owned = new Set()));
+      let owned = ownedByTopic.get(topicId);
+      if (owned === undefined) ownedByTopic.set(topicId, (owned = new Set()));
       for (const partition of partitions) owned.add(partition);
     }
   }
 
   const unassigned: UnassignedPartition[] = [];
   for (const topicId of topicIds) {
-    const owned = ownedBy.get(topicId);
+    const owned = ownedByTopic.get(topicId);
     for (let partition = 0; partition < topics.get(topicId)!.partitionCount; partition += 1) {
       if (owned?.has(partition) !== true) unassigned.push({ topicId, partition });
     }
@@ -55,20 +55,20 @@ function unassignedPartitions(
   return unassigned;
 }
 
-function keep(
+function keepCurrentPartitions(
   { members }: GroupToAssign,
   options: {
     topicIds: ReadonlySet<string>;
     partitionCount: number;
     unassigned: UnassignedPartition[];
   },
-): Share[] {
+): PartialAssignment[] {
   const { topicIds, partitionCount, unassigned } = options;
   const minQuota = Math.floor(partitionCount / members.size);
   let extras = partitionCount % members.size;
   let membersLeft = members.size;
 
-  const shares: Share[] = [];
+  const partials: PartialAssignment[] = [];
   for (const [memberId, { target }] of members) {
     let mayHaveExtra = extras > 0;
     const quota = minQuota + (mayHaveExtra ? 1 : 0);
@@ -84,10 +84,10 @@ function keep(
 
     if (mayHaveExtra) extras -= 1;
     membersLeft -= 1;
-    shares.push({ memberId, kept, missing });
+    partials.push({ memberId, kept, missing });
   }
 
-  return shares;
+  return partials;
 }
 
 /** Returns up to `quota` partitions of a member's target, and adds the rest to `unassigned`. */
@@ -123,15 +123,15 @@ function keepUpToQuota(
 }
 
 function assignRemaining(
-  shares: readonly Share[],
+  partials: readonly PartialAssignment[],
   unassigned: readonly UnassignedPartition[],
 ): ReadonlyMap<string, PartitionsByTopic> {
   const assignment = new Map<string, PartitionsByTopic>();
   let next = 0;
-  for (const { memberId, kept, missing } of shares) {
+  for (const { memberId, kept, missing } of partials) {
     const added = unassigned.slice(next, next + missing);
     next += added.length;
-    assignment.set(memberId, added.length === 0 ? kept : withMore(kept, added));
+    assignment.set(memberId, added.length === 0 ? kept : withAddedPartitions(kept, added));
   }
   assert(
     next === unassigned.length,
@@ -140,7 +140,7 @@ function assignRemaining(
   return assignment;
 }
 
-function withMore(
+function withAddedPartitions(
   kept: PartitionsByTopic,
   added: readonly UnassignedPartition[],
 ): PartitionsByTopic {

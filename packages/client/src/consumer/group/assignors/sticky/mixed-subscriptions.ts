@@ -1,7 +1,7 @@
 import { compareText } from "../partition-assignor.ts";
-import type { Shares } from "./equal-subscriptions.ts";
+import type { PartitionsByMember } from "./equal-subscriptions.ts";
 import { Movements } from "./movements.ts";
-import type { DividedPartition, PartitionTable } from "./partition-table.ts";
+import type { AssignablePartition, PartitionTable } from "./partition-table.ts";
 import { RackAwareness } from "./rack-awareness.ts";
 import type { StickyGroup, StickyMember } from "./sticky-member.ts";
 
@@ -10,20 +10,23 @@ import type { StickyGroup, StickyMember } from "./sticky-member.ts";
  * their owned partitions, and unowned ones go to the least loaded subscriber. Partitions then move
  * from more loaded to less loaded members until no move improves the balance.
  */
-export function divideMixed(group: StickyGroup, table: PartitionTable): Shares {
-  return new MixedDivision(group, table).divide();
+export function assignMixedSubscriptions(
+  group: StickyGroup,
+  table: PartitionTable,
+): PartitionsByMember {
+  return new MixedAssignmentBuilder(group, table).build();
 }
 
-class MixedDivision {
+class MixedAssignmentBuilder {
   readonly #table: PartitionTable;
   readonly #racks: RackAwareness;
   readonly #members: readonly StickyMember[];
-  readonly #readers = new Map<string, StickyMember[]>();
+  readonly #subscribers = new Map<string, StickyMember[]>();
   /** All partitions, starting with the topics that have the fewest subscribers. */
-  readonly #partitions: readonly DividedPartition[];
+  readonly #partitions: readonly AssignablePartition[];
   readonly #movements = new Movements();
-  readonly #before: ReadonlyMap<DividedPartition, StickyMember>;
-  #owners = new Map<DividedPartition, StickyMember>();
+  readonly #previousOwners: ReadonlyMap<AssignablePartition, StickyMember>;
+  #owners = new Map<AssignablePartition, StickyMember>();
   #counts: Map<StickyMember, number>;
 
   constructor({ members }: StickyGroup, table: PartitionTable) {
@@ -31,31 +34,34 @@ class MixedDivision {
     this.#members = members;
     this.#counts = new Map(members.map((member) => [member, 0]));
     for (const { topic } of table.all) {
-      if (this.#readers.has(topic)) continue;
-      this.#readers.set(
+      if (this.#subscribers.has(topic)) continue;
+      this.#subscribers.set(
         topic,
         members.filter(({ topics }) => topics.has(topic)),
       );
     }
-    const topics = [...this.#readers].toSorted(
-      ([a, readersOfA], [b, readersOfB]) =>
-        readersOfA.length - readersOfB.length || compareText(a, b),
+    const topics = [...this.#subscribers].toSorted(
+      ([a, membersOfA], [b, membersOfB]) =>
+        membersOfA.length - membersOfB.length || compareText(a, b),
     );
     this.#partitions = topics.flatMap(([topic]) => table.of(topic));
     this.#racks = new RackAwareness(members, this.#partitions);
-    this.#before = ownersBefore(members, table);
+    this.#previousOwners = previousOwnersOf(members, table);
   }
 
-  divide(): Shares {
+  build(): PartitionsByMember {
     const hasRevoked = this.#keepOwnedPartitions();
     const isNew = this.#owners.size === 0;
-    const open = this.#partitions.filter((partition) => !this.#owners.has(partition));
-    if (this.#racks.isUsed) this.#assignUnowned(open, (...pair) => !this.#racks.isFar(...pair));
-    this.#assignUnowned(open, () => true);
-    this.#rebalance(isNew, hasRevoked ? [] : open);
-    const shares: Shares = new Map(this.#members.map(({ memberId }) => [memberId, new Set()]));
-    for (const [partition, { memberId }] of this.#owners) shares.get(memberId)!.add(partition);
-    return shares;
+    const unassigned = this.#partitions.filter((partition) => !this.#owners.has(partition));
+    if (this.#racks.isUsed)
+      this.#assignUnowned(unassigned, (...pair) => !this.#racks.isRackMismatch(...pair));
+    this.#assignUnowned(unassigned, () => true);
+    this.#rebalance(isNew, hasRevoked ? [] : unassigned);
+    const assignment: PartitionsByMember = new Map(
+      this.#members.map(({ memberId }) => [memberId, new Set()]),
+    );
+    for (const [partition, { memberId }] of this.#owners) assignment.get(memberId)!.add(partition);
+    return assignment;
   }
 
   /** Lets members keep their owned partitions. Returns whether any had to be revoked. */
@@ -63,7 +69,8 @@ class MixedDivision {
     let hasRevoked = false;
     for (const member of this.#members) {
       for (const partition of member.owned) {
-        const mayKeep = member.topics.has(partition.topic) && !this.#racks.isFar(member, partition);
+        const mayKeep =
+          member.topics.has(partition.topic) && !this.#racks.isRackMismatch(member, partition);
         if (mayKeep) this.#assign(partition, member);
         else hasRevoked = true;
       }
@@ -71,7 +78,7 @@ class MixedDivision {
     return hasRevoked;
   }
 
-  #assign(partition: DividedPartition, member: StickyMember): void {
+  #assign(partition: AssignablePartition, member: StickyMember): void {
     const before = this.#owners.get(partition);
     if (before !== undefined) this.#counts.set(before, this.#countOf(before) - 1);
     this.#owners.set(partition, member);
@@ -84,28 +91,29 @@ class MixedDivision {
 
   /** Assigns each unassigned partition to the subscriber with the fewest partitions. */
   #assignUnowned(
-    partitions: readonly DividedPartition[],
-    isAllowed: (member: StickyMember, partition: DividedPartition) => boolean,
+    partitions: readonly AssignablePartition[],
+    isAllowed: (member: StickyMember, partition: AssignablePartition) => boolean,
   ): void {
     for (const partition of partitions) {
       if (this.#owners.has(partition)) continue;
       const member = this.#leastLoaded(
-        this.#readersOf(partition).filter((reader) => isAllowed(reader, partition)),
+        this.#subscribersOf(partition).filter((subscriber) => isAllowed(subscriber, partition)),
       );
       if (member !== undefined) this.#assign(partition, member);
     }
   }
 
-  #readersOf({ topic }: DividedPartition): readonly StickyMember[] {
-    return this.#readers.get(topic)!;
+  #subscribersOf({ topic }: AssignablePartition): readonly StickyMember[] {
+    return this.#subscribers.get(topic)!;
   }
 
   #leastLoaded(members: readonly StickyMember[]): StickyMember | undefined {
     let leastLoaded: StickyMember | undefined;
     for (const member of members) {
-      const lead =
+      const countDiff =
         leastLoaded === undefined ? -1 : this.#countOf(member) - this.#countOf(leastLoaded);
-      if (lead < 0 || (lead === 0 && member.memberId < leastLoaded!.memberId)) leastLoaded = member;
+      if (countDiff < 0 || (countDiff === 0 && member.memberId < leastLoaded!.memberId))
+        leastLoaded = member;
     }
     return leastLoaded;
   }
@@ -113,14 +121,14 @@ class MixedDivision {
   /**
    * Rebalances, moving previously unowned partitions first. Reverts if the balance is no better.
    */
-  #rebalance(isNew: boolean, open: readonly DividedPartition[]): void {
-    const isShared = (partition: DividedPartition): boolean =>
-      this.#readersOf(partition).length > 1;
+  #rebalance(isNew: boolean, unassigned: readonly AssignablePartition[]): void {
+    const isShared = (partition: AssignablePartition): boolean =>
+      this.#subscribersOf(partition).length > 1;
     const movable = this.#members.filter((member) => this.#mayChange(member));
     const before = { owners: new Map(this.#owners), counts: new Map(this.#counts) };
-    this.#move(open.filter(isShared), movable);
+    this.#move(unassigned.filter(isShared), movable);
     const hasMoved = this.#move(this.#partitions.filter(isShared), movable);
-    const isBetter = unevenness(movable, this.#counts) < unevenness(movable, before.counts);
+    const isBetter = imbalanceScore(movable, this.#counts) < imbalanceScore(movable, before.counts);
     if (isNew || !hasMoved || isBetter) return;
     this.#owners = before.owners;
     this.#counts = before.counts;
@@ -128,7 +136,7 @@ class MixedDivision {
 
   #mayChange(member: StickyMember): boolean {
     if (this.#countOf(member) < this.#countMaxOf(member)) return true;
-    return [...member.topics].some((topic) => this.#readers.get(topic)!.length > 1);
+    return [...member.topics].some((topic) => this.#subscribers.get(topic)!.length > 1);
   }
 
   /** Returns the total partition count of the member's topics. */
@@ -137,12 +145,12 @@ class MixedDivision {
   }
 
   /** Moves partitions until a full pass changes nothing. Returns whether any partition moved. */
-  #move(partitions: readonly DividedPartition[], movable: readonly StickyMember[]): boolean {
+  #move(partitions: readonly AssignablePartition[], movable: readonly StickyMember[]): boolean {
     let hasMoved = false;
     for (let isMoving = true; isMoving;) {
       isMoving = false;
       for (const partition of partitions) {
-        if (this.#isEven(movable)) break;
+        if (this.#isBalanced(movable)) break;
         const target = this.#betterOwner(partition);
         if (target === undefined) continue;
         this.#moveTo(partition, target);
@@ -154,24 +162,24 @@ class MixedDivision {
   }
 
   /** Returns the previous owner or the least loaded subscriber, if a move improves the balance. */
-  #betterOwner(partition: DividedPartition): StickyMember | undefined {
+  #betterOwner(partition: AssignablePartition): StickyMember | undefined {
     const count = this.#countOf(this.#owners.get(partition)!);
     const hasCapacity = (member: StickyMember): boolean => count > this.#countOf(member) + 1;
-    const before = this.#before.get(partition);
+    const before = this.#previousOwners.get(partition);
     if (before !== undefined && hasCapacity(before)) return before;
-    const readers = this.#readersOf(partition);
-    return readers.some(hasCapacity) ? this.#leastLoaded(readers) : undefined;
+    const subscribers = this.#subscribersOf(partition);
+    return subscribers.some(hasCapacity) ? this.#leastLoaded(subscribers) : undefined;
   }
 
-  #moveTo(partition: DividedPartition, target: StickyMember): void {
+  #moveTo(partition: AssignablePartition, target: StickyMember): void {
     const movement = { from: this.#owners.get(partition)!.memberId, to: target.memberId };
-    const best = this.#movements.bestFor(partition, movement);
+    const best = this.#movements.partitionToMove(partition, movement);
     this.#movements.add(best, { ...movement, from: this.#owners.get(best)!.memberId });
     this.#assign(best, target);
   }
 
   /** Returns whether no member can take a partition from one with at least two more partitions. */
-  #isEven(movable: readonly StickyMember[]): boolean {
+  #isBalanced(movable: readonly StickyMember[]): boolean {
     const counts = movable.map((member) => this.#countOf(member));
     if (Math.min(...counts) >= Math.max(...counts) - 1) return true;
     return movable.every((member) => {
@@ -188,12 +196,12 @@ class MixedDivision {
 }
 
 /** Returns the owners from older generations, which are members that missed a rebalance. */
-function ownersBefore(
+function previousOwnersOf(
   members: readonly StickyMember[],
   table: PartitionTable,
-): Map<DividedPartition, StickyMember> {
+): Map<AssignablePartition, StickyMember> {
   const newest = Math.max(...members.map(({ claim }) => claim.generationId));
-  const owners = new Map<DividedPartition, StickyMember>();
+  const owners = new Map<AssignablePartition, StickyMember>();
   for (const member of members) {
     const { generationId, partitions } = member.claim;
     if (generationId >= newest) continue;
@@ -209,7 +217,7 @@ function ownersBefore(
 }
 
 /** Returns the sum of the partition count differences over all pairs of members. */
-function unevenness(
+function imbalanceScore(
   members: readonly StickyMember[],
   counts: ReadonlyMap<StickyMember, number>,
 ): number {

@@ -1,5 +1,5 @@
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
-import type { DividedPartition } from "./partition-table.ts";
+import type { AssignablePartition } from "./partition-table.ts";
 
 interface Movement {
   readonly from: string;
@@ -12,16 +12,16 @@ interface Movement {
  * needlessly.
  */
 export class Movements {
-  readonly #moved = new Map<DividedPartition, Movement>();
+  readonly #moved = new Map<AssignablePartition, Movement>();
 
-  add(partition: DividedPartition, { from, to }: Movement): void {
+  add(partition: AssignablePartition, { from, to }: Movement): void {
     const origin = this.#moved.get(partition)?.from ?? from;
     this.#moved.delete(partition);
     if (origin !== to) this.#moved.set(partition, { from: origin, to });
   }
 
   /** Returns the partition to move instead of `partition`, or `partition` itself. */
-  bestFor(partition: DividedPartition, { from, to }: Movement): DividedPartition {
+  partitionToMove(partition: AssignablePartition, { from, to }: Movement): AssignablePartition {
     const origin = this.#moved.get(partition)?.from ?? from;
     const opposite = [...this.#moved]
       .filter(
@@ -34,6 +34,6 @@ export class Movements {
 }
 
 /** Java's `TopicPartition.hashCode`, so that ties are broken in Java's HashMap order. */
-function hashOf({ topic, partition }: DividedPartition): number {
+function hashOf({ topic, partition }: AssignablePartition): number {
   return (Math.imul(31, 31 + partition) + javaStringHash(topic)) | 0;
 }

@@ -1,5 +1,5 @@
 import { needsRacks } from "../racks.ts";
-import type { DividedPartition } from "./partition-table.ts";
+import type { AssignablePartition } from "./partition-table.ts";
 import type { StickyMember } from "./sticky-member.ts";
 
 /** Matches the racks of members to the racks of partition replicas (KIP-881). */
@@ -8,7 +8,7 @@ export class RackAwareness {
   readonly isUsed: boolean;
   readonly #memberCounts = new Map<string, number>();
 
-  constructor(members: readonly StickyMember[], partitions: readonly DividedPartition[]) {
+  constructor(members: readonly StickyMember[], partitions: readonly AssignablePartition[]) {
     for (const { rackId } of members) {
       if (rackId === null) continue;
       this.#memberCounts.set(rackId, (this.#memberCounts.get(rackId) ?? 0) + 1);
@@ -20,18 +20,18 @@ export class RackAwareness {
   }
 
   /** Returns whether the member has a rack in which the partition has no replica. */
-  isFar({ rackId }: StickyMember, { racks }: DividedPartition): boolean {
+  isRackMismatch({ rackId }: StickyMember, { racks }: AssignablePartition): boolean {
     return this.isUsed && rackId !== null && !racks.has(rackId);
   }
 
-  isNear({ rackId }: StickyMember, { racks }: DividedPartition): boolean {
+  isRackMatch({ rackId }: StickyMember, { racks }: AssignablePartition): boolean {
     return this.isUsed && rackId !== null && racks.has(rackId);
   }
 
   /** Sorts partitions by the number of members in their racks, fewest first. */
-  sort(partitions: readonly DividedPartition[]): readonly DividedPartition[] {
+  sort(partitions: readonly AssignablePartition[]): readonly AssignablePartition[] {
     if (this.#memberCounts.size === 0) return partitions;
-    const countOf = ({ racks }: DividedPartition): number =>
+    const countOf = ({ racks }: AssignablePartition): number =>
       [...racks].reduce((sum, rack) => sum + (this.#memberCounts.get(rack) ?? 0), 0);
     return partitions.toSorted((a, b) => countOf(a) - countOf(b));
   }

@@ -1,8 +1,8 @@
 import { Reader, Writer } from "@naru/protocol";
 import type { GroupToAssign, PartitionAssignor, SubscribedMember } from "../partition-assignor.ts";
-import { divideEqually, type Shares } from "./equal-subscriptions.ts";
-import { divideMixed } from "./mixed-subscriptions.ts";
-import { PartitionTable, type DividedPartition } from "./partition-table.ts";
+import { assignEqualSubscriptions, type PartitionsByMember } from "./equal-subscriptions.ts";
+import { assignMixedSubscriptions } from "./mixed-subscriptions.ts";
+import { PartitionTable, type AssignablePartition } from "./partition-table.ts";
 import { decodeStickyUserData, encodeStickyUserData } from "./sticky-user-data.ts";
 import { stickyGroupOf, type Claim, type StickyGroup } from "./sticky-member.ts";
 
@@ -10,7 +10,8 @@ import { stickyGroupOf, type Claim, type StickyGroup } from "./sticky-member.ts"
 export const stickyAssignor: PartitionAssignor = {
   name: "sticky",
   userData: encodeStickyUserData,
-  assign: (group) => divide(group, ({ userData }) => decodeStickyUserData(userData)).assignment,
+  assign: (group) =>
+    assignSticky(group, ({ userData }) => decodeStickyUserData(userData)).assignment,
 };
 
 /**
@@ -27,7 +28,7 @@ export const cooperativeStickyAssignor: PartitionAssignor = {
     return writer.toBytes();
   },
   assign: (group) => {
-    const { assignment, moving } = divide(group, cooperativeClaim);
+    const { assignment, moving } = assignSticky(group, cooperativeClaim);
     return new Map(
       Array.from(assignment, ([memberId, partitions]) => [
         memberId,
@@ -47,29 +48,29 @@ function cooperativeClaim({ ownedPartitions, generationId, userData }: Subscribe
 }
 
 /** Partitions that their current owners must revoke first. */
-type MovingPartitions = Pick<ReadonlySet<DividedPartition>, "has">;
+type MovingPartitions = Pick<ReadonlySet<AssignablePartition>, "has">;
 
-interface Division {
-  readonly assignment: Map<string, DividedPartition[]>;
+interface StickyResult {
+  readonly assignment: Map<string, AssignablePartition[]>;
   readonly moving: MovingPartitions;
 }
 
-function divide(
+function assignSticky(
   { members, topics }: GroupToAssign,
   claimOf: (member: SubscribedMember) => Claim,
-): Division {
+): StickyResult {
   const table = new PartitionTable(topics);
   const group = stickyGroupOf(members, table, claimOf);
   if (haveEqualSubscriptions(members)) {
-    const { shares, moving } = divideEqually(group, table);
-    return { assignment: listsOf(shares), moving };
+    const { byMember, moving } = assignEqualSubscriptions(group, table);
+    return { assignment: listsOf(byMember), moving };
   }
-  const shares = divideMixed(group, table);
-  return { assignment: listsOf(shares), moving: movingPartitions(group, table, shares) };
+  const byMember = assignMixedSubscriptions(group, table);
+  return { assignment: listsOf(byMember), moving: movingPartitions(group, table, byMember) };
 }
 
-function listsOf(shares: Shares): Map<string, DividedPartition[]> {
-  return new Map(Array.from(shares, ([memberId, share]) => [memberId, [...share]]));
+function listsOf(byMember: PartitionsByMember): Map<string, AssignablePartition[]> {
+  return new Map(Array.from(byMember, ([memberId, assigned]) => [memberId, [...assigned]]));
 }
 
 function haveEqualSubscriptions(members: readonly SubscribedMember[]): boolean {
@@ -84,16 +85,16 @@ function haveEqualSubscriptions(members: readonly SubscribedMember[]): boolean {
 function movingPartitions(
   { members }: StickyGroup,
   table: PartitionTable,
-  shares: Shares,
+  byMember: PartitionsByMember,
 ): MovingPartitions {
-  const moving = new Set<DividedPartition>();
+  const moving = new Set<AssignablePartition>();
   for (const { claim } of members) {
     for (const partition of table.findAll(claim.partitions)) moving.add(partition);
   }
   for (const { memberId, claim } of members) {
-    const share = shares.get(memberId)!;
+    const assigned = byMember.get(memberId)!;
     for (const partition of table.findAll(claim.partitions)) {
-      if (share.has(partition)) moving.delete(partition);
+      if (assigned.has(partition)) moving.delete(partition);
     }
   }
   return moving;

@@ -1,7 +1,7 @@
 import { stringKeyOrder } from "@naru/protocol";
 import type { TopicPartition } from "../../../topic-partition.ts";
 import type { SubscribedMember } from "../partition-assignor.ts";
-import type { DividedPartition, PartitionTable } from "./partition-table.ts";
+import type { AssignablePartition, PartitionTable } from "./partition-table.ts";
 
 /** The previous assignment that a member reports. */
 export interface Claim {
@@ -20,7 +20,7 @@ export interface StickyMember {
   /**
    * The claimed partitions for which no other member has a claim of the same or a newer generation.
    */
-  readonly owned: Set<DividedPartition>;
+  readonly owned: Set<AssignablePartition>;
 }
 
 /** The members and their resolved claims. */
@@ -28,7 +28,7 @@ export interface StickyGroup {
   /** In Java's HashMap order, which decides which members keep an extra partition. */
   readonly members: readonly StickyMember[];
   /** Partitions claimed by two members of the same generation. Neither claim is trusted. */
-  readonly disputed: ReadonlySet<DividedPartition>;
+  readonly disputed: ReadonlySet<AssignablePartition>;
 }
 
 export function stickyGroupOf(
@@ -47,24 +47,24 @@ export function stickyGroupOf(
       owned: new Set(),
     };
   });
-  return { members, disputed: settleClaims(members, table) };
+  return { members, disputed: resolveClaims(members, table) };
 }
 
 /** Resolves claims in favour of the newer generation. Returns the partitions with tied claims. */
-function settleClaims(
+function resolveClaims(
   members: readonly StickyMember[],
   table: PartitionTable,
-): Set<DividedPartition> {
-  const owners = new Map<DividedPartition, StickyMember>();
-  const disputed = new Set<DividedPartition>();
+): Set<AssignablePartition> {
+  const owners = new Map<AssignablePartition, StickyMember>();
+  const disputed = new Set<AssignablePartition>();
   for (const member of members) {
     for (const partition of table.findAll(member.claim.partitions)) {
       const other = owners.get(partition);
-      const lead = member.claim.generationId - (other?.claim.generationId ?? -2);
-      if (lead < 0) continue;
+      const generationDiff = member.claim.generationId - (other?.claim.generationId ?? -2);
+      if (generationDiff < 0) continue;
       other?.owned.delete(partition);
       owners.set(partition, member);
-      if (lead === 0) disputed.add(partition);
+      if (generationDiff === 0) disputed.add(partition);
       else member.owned.add(partition);
     }
   }

@@ -14,10 +14,10 @@ export function encodeStickyUserData({ partitions, generationId }: Claim): Uint8
   const topics = groupBy(partitions, ({ topic }) => topic);
   const writer = new Writer();
   writer.count(topics.size, false);
-  for (const [topic, found] of topics) {
+  for (const [topic, topicPartitions] of topics) {
     writer.string(topic, false);
-    writer.count(found.length, false);
-    for (const { partition } of found) writer.int32(partition);
+    writer.count(topicPartitions.length, false);
+    for (const { partition } of topicPartitions) writer.int32(partition);
   }
   writer.int32(generationId);
   return writer.toBytes();
@@ -25,7 +25,7 @@ export function encodeStickyUserData({ partitions, generationId }: Claim): Uint8
 
 /** Decodes the user data of the `sticky` assignor. Invalid bytes claim no partitions. */
 export function decodeStickyUserData(bytes: Uint8Array | null): Claim {
-  if (bytes === null || bytes.length === 0) return NOTHING;
+  if (bytes === null || bytes.length === 0) return EMPTY_CLAIM;
   const reader = new Reader(bytes);
   const partitions: TopicPartition[] = [];
   try {
@@ -37,8 +37,8 @@ export function decodeStickyUserData(bytes: Uint8Array | null): Claim {
     }
     return { partitions, generationId: reader.remaining > 0 ? reader.int32("generation") : -1 };
   } catch {
-    return NOTHING;
+    return EMPTY_CLAIM;
   }
 }
 
-const NOTHING: Claim = { partitions: [], generationId: -1 };
+const EMPTY_CLAIM: Claim = { partitions: [], generationId: -1 };

@@ -1,4 +1,0 @@
-/** Returns the error message for a topic that does not exist. */
-export function noTopic(name: string): string {
-  return `Topic '${name}' does not exist. Run 'naru topic list' to list topics.`;
-}
