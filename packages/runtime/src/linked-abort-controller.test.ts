@@ -5,7 +5,7 @@ import { LinkedAbortController } from "./linked-abort-controller.ts";
 test("a source aborts the controllers that are still linked, and those that are linked later", () => {
   const source = new AbortController();
   const link = () =>
-    new LinkedAbortController(undefined, new AbortController().signal, source.signal);
+    new LinkedAbortController(undefined, null, new AbortController().signal, source.signal);
   const [linked, unlinked, aborted] = [link(), link(), link()];
 
   unlinked.unlink();

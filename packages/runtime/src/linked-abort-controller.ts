@@ -8,9 +8,9 @@ const controllersBySource = new WeakMap<AbortSignal, Set<LinkedAbortController>>
 export class LinkedAbortController extends AbortController {
   readonly #sources: readonly AbortSignal[];
 
-  constructor(...sources: readonly (AbortSignal | undefined)[]) {
+  constructor(...sources: readonly (AbortSignal | null | undefined)[]) {
     super();
-    this.#sources = sources.filter((source) => source !== undefined);
+    this.#sources = sources.filter((source) => source !== undefined && source !== null);
 
     for (const source of this.#sources) {
       if (source.aborted) this.abort(source.reason);
