@@ -104,7 +104,7 @@ test("a crashed member leaves if the broker returns while it stops", async () =>
   assert.deepEqual([seen.crashCount, group?.members.length], [1, 0]);
 });
 
-test("heartbeat() throws once a rebalance may have completed without the member", async () => {
+test("heartbeat() does not return once a rebalance may have completed without the member", async () => {
   const { sim, wait, seen } = await start(
     { sessionTimeout: 180_000, rebalanceTimeout: 20_000 },
     "eachBatch",
@@ -112,6 +112,32 @@ test("heartbeat() throws once a rebalance may have completed without the member"
   sim.links.partition(["app"], [BROKER]);
   await wait(60);
   assert.ok(seen.offsets.length <= 26, `${seen.offsets.length} records`);
+});
+
+const longSession = { sessionTimeout: 180_000, rebalanceTimeout: 20_000 };
+
+test("heartbeat() waits through an outage that the session outlasts", async () => {
+  const { sim, broker, startBroker, wait, seen } = await start(longSession, "eachBatch");
+  await sim.run(broker.close());
+  await wait(40);
+  await startBroker();
+  await wait(20);
+
+  assert.ok(seen.offsets.length > 30);
+  assert.deepEqual(seen.offsets, [...seen.offsets.keys()]);
+});
+
+test("a waiting heartbeat() throws if the member was removed", async () => {
+  const { sim, wait, admin, seen } = await start(longSession, "eachBatch");
+  sim.links.partition(["app"], [BROKER]);
+  await wait(30);
+  await sim.run(admin.removeMembersFromConsumerGroup("g"));
+  await sim.run(admin.alterConsumerGroupOffsets("g", [{ topic: "t", partition: 0, offset: 98 }]));
+  const count = seen.offsets.length;
+
+  sim.links.heal();
+  await wait(40);
+  assert.deepEqual(seen.offsets.slice(count), [98, 99]);
 });
 
 test("progress in a topic that was recreated during the outage is discarded", async () => {

@@ -47,6 +47,7 @@ export const currentCall = asyncContext<object>("kafkajs.handler");
  * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
  */
 const CALLING_HANDLER_WAIT_MS = 1_000;
+const RENEWAL_POLL_MS = 100;
 
 /** For each consumer, the longest `heartbeatGapMs` of a slow call that has returned. */
 const longestGapsMs = new WeakMap<ClusterLink, number>();
@@ -290,12 +291,27 @@ export class BatchCall {
 
     const { slice, lease } = this.#context;
     if (slice.isSpent(nowMs) || lease.blocksRecords(nowMs)) await this.#yieldIfDue();
-    const mustEnd = this.held.assigned.isRevoked || lease.blocksRecords();
+    while (this.#awaitsRenewal()) await this.#parts.link.clock.after(RENEWAL_POLL_MS);
+
+    const { isRevoked, isGone } = this.held.assigned;
+    const mustEnd = isRevoked || isGone || lease.blocksRecords();
     if (!mustEnd || this.#hasEnded) return;
 
     this.#hasReportedRebalance = true;
     throw protocolError("REBALANCE_IN_PROGRESS");
   };
+
+  /**
+   * Whether only the coordinator can show if a rebalance has completed without this member.
+   * Continuing could overlap with a successor, and throwing could repeat a job needlessly.
+   */
+  #awaitsRenewal(): boolean {
+    const { lease, isRunning } = this.#parts;
+    const { isRevoked, isGone } = this.held.assigned;
+    if (isRevoked || isGone || this.#hasEnded || !isRunning()) return false;
+
+    return lease.blocksRecords() && !lease.hasLapsed();
+  }
 
   readonly #pause = (): (() => void) => {
     const { topic, partition } = this.held.assigned;
