@@ -165,3 +165,39 @@ test("isConnected is false once heartbeats have had no response for the session 
   await wait(15);
   assert.equal(listener.state().isConnected, false);
 });
+
+test("a member with only the Read ACL on its group sends no DescribeConfigs request", async () => {
+  const sim = simulatedRuntime({ seed: 1, isFast: true });
+  const apis = new Set<string>();
+  const secured = {
+    ...config,
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "allow.everyone.if.no.acl.found": true,
+  };
+
+  await sim.run(async () => {
+    await startBrokerOn(sim.node(BROKER), secured, (request) => {
+      apis.add(request.api);
+      return request.handle();
+    });
+    const kafka = clientOn(sim.node("app"));
+    await kafka.admin().createTopic({ name: "t" });
+    await kafka.admin().createAcls([
+      {
+        resourceType: "group",
+        resourceName: "g",
+        patternType: "literal",
+        principal: "User:*",
+        operation: "read",
+        permissionType: "allow",
+        host: "*",
+      },
+    ]);
+
+    const options = { groupId: "g", consumer: { groupProtocol: "consumer" } } as const;
+    await new KafkaListeners(kafka).listen("t", options, () => {}).start();
+    await sim.clock.after(10_000);
+  });
+
+  assert.deepEqual([apis.has("Fetch"), apis.has("DescribeConfigs")], [true, false]);
+});

@@ -1,4 +1,6 @@
+import { consumerGroupDescribeCall } from "@naru/protocol/messages/consumer-group-describe";
 import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
+import { authorizedOperationsOf } from "../../../admin/security/acl-operations.ts";
 import { isRetriable } from "../../../retry.ts";
 import type { ConsumerSettings } from "../../consumer-settings.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
@@ -18,6 +20,7 @@ export class SessionTimeout {
   readonly #options: SessionTimeoutOptions;
   #timeoutMs: number;
   #isReadDue = true;
+  #mayRead: boolean | undefined;
 
   constructor(options: SessionTimeoutOptions) {
     const { assumedSessionTimeoutMs, sessionTimeoutMs } = options.settings;
@@ -49,6 +52,9 @@ export class SessionTimeout {
     this.#isReadDue = false;
 
     try {
+      this.#mayRead ??= await this.#checkAccess();
+      if (!this.#mayRead) return;
+
       const { results } = await coordinator.requestOnce(describeConfigsCall, request);
       // Without the DescribeConfigs ACL, the result has no entries and the assumption stays.
       const timeoutMs = Number(results[0]?.configs.find(({ name }) => name === KEY)?.value);
@@ -57,5 +63,16 @@ export class SessionTimeout {
     } catch (error) {
       this.#isReadDue = isRetriable(error);
     }
+  }
+
+  /** A broker logs a denied DescribeConfigs request, but not this check. */
+  async #checkAccess(): Promise<boolean> {
+    const { settings, coordinator } = this.#options;
+    const request = { groupIds: [settings.groupId], includeAuthorizedOperations: true };
+    const { groups } = await coordinator.requestOnce(consumerGroupDescribeCall, request);
+
+    // Older brokers report full access to a group as read, describe and delete.
+    const operations = groups[0] && authorizedOperationsOf(groups[0].authorizedOperations);
+    return operations?.some((each) => each === "describeConfigs" || each === "delete") ?? true;
   }
 }
