@@ -181,7 +181,7 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Call `waitForGroup` before sending.",
   ],
   NARU_START_NOT_COMMITTED: [
-    "A consumer with manual commits and `latest` gave up a partition with unprocessed records before its first commit.",
+    "With manual commits and `latest`, a rebalance skipped records before the first commit.",
     "Use `earliest`, or commit `startingPositions()` in `onPartitionsAssigned`.",
   ],
   NARU_STATIC_QUORUM: [

@@ -59,7 +59,7 @@ export const warningCodes = {
   NARU_SHARE_LIMIT_UNKNOWN: {},
   NARU_SHARE_START_UNCONFIRMED: {},
   NARU_SKIPPED_RECORDS: { oncePer: "test broker and group" },
-  NARU_START_NOT_COMMITTED: {},
+  NARU_START_NOT_COMMITTED: { oncePer: "client and group" },
   NARU_STATIC_QUORUM: {},
   NARU_STREAMS_JSON_LOSS: {},
   NARU_STREAMS_KEY_MISMATCH: {},

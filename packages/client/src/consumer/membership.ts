@@ -133,6 +133,7 @@ export class Membership implements PartitionOwner {
     this.reader.addedPartitions.retain((topic) => this.#topicNames.includes(topic));
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
     this.reader.recreatedTopics.retain((topic) => this.#topicNames.includes(topic));
+    this.startingOffsets.retain(this.#topicNames);
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
   }
 
@@ -159,6 +160,7 @@ export class Membership implements PartitionOwner {
   }
 
   async unsubscribe(): Promise<void> {
+    this.startingOffsets.retain([]);
     await this.#member.leave({ timeoutMs: LEAVE_TIMEOUT_MS, reason: "the consumer unsubscribed" });
     const partitions = [...this.reader.assignment.partitions];
     // Partitions assigned by the group were already committed when they were revoked.
@@ -320,7 +322,8 @@ export class Membership implements PartitionOwner {
   #relinquish(partitions: readonly TopicPartition[]): void {
     const { assignment } = this.reader;
     const assigned = partitions.flatMap((each) => assignment.find(each) ?? []);
-    this.startingOffsets.warnIfSkipped(assigned, { isClosing: this.#leavePromise !== undefined });
+    // An application that closes, such as a live tail, may not need the other records.
+    if (this.#leavePromise === undefined) this.startingOffsets.warnIfSkipped(assigned);
     assignment.remove(partitions);
   }
 

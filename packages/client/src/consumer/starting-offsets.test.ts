@@ -38,23 +38,22 @@ for (const autoOffsetReset of ["latest", "by_duration:PT1S"]) {
   });
 }
 
-test("records are delivered although the starting commit is rejected", () =>
-  withSimulatedBroker(
-    1,
-    async (_, kafka) => {
-      const consumer = kafka.consumer(member);
-      await consumer.poll();
-      await kafka.producer().send(records);
-      assert.equal((await consumer.poll()).length, 3);
-    },
-    {
-      config,
-      imitation: (request) =>
-        request.api === "OffsetCommit"
-          ? request.fail("GROUP_AUTHORIZATION_FAILED")
-          : request.handle(),
-    },
-  ));
+for (const error of ["GROUP_AUTHORIZATION_FAILED", "COORDINATOR_NOT_AVAILABLE"] as const)
+  test(`records are delivered although the starting commit fails with ${error}`, () =>
+    withSimulatedBroker(
+      1,
+      async (_, kafka) => {
+        const consumer = kafka.consumer(member);
+        await consumer.poll();
+        await kafka.producer().send(records);
+        assert.equal((await consumer.poll({ timeoutMs: 2_500 })).length, 3);
+      },
+      {
+        config,
+        imitation: (request) =>
+          request.api === "OffsetCommit" ? request.fail(error) : request.handle(),
+      },
+    ));
 
 for (const how of ["subscribe", "assign"]) {
   test(`after ${how}, an application can still choose the start of a new group`, () =>
@@ -82,9 +81,13 @@ for (const how of ["subscribe", "assign"]) {
     ));
 }
 
-const programs: [string, RegExp, (consumer: Consumer) => unknown, boolean?][] = [
+type Step = (consumer: Consumer) => unknown;
+const programs: [string, RegExp, Step, Step?][] = [
   ["has unprocessed records", /^consumer: group g skips offsets 2 to 2 of t-0,[^\n]*$/, () => {}],
-  ["has received every record", /^$/, () => {}, true],
+  ["has received every record", /^$/, () => {}, (consumer) => consumer.poll({ timeoutMs: 0 })],
+  ["closes", /^$/, () => {}, (consumer) => consumer.close()],
+  ["unsubscribes", /^$/, () => {}, (consumer) => consumer.unsubscribe()],
+  ["changes its topics", /^$/, () => {}, (consumer) => consumer.subscribe(["other"])],
   ["chose its own start", /^$/, (consumer) => consumer.seek({ ...partition, offset: 0 })],
   ["may commit in transactions", /^$/, (consumer) => consumer.groupMetadata()],
   [
@@ -93,7 +96,7 @@ const programs: [string, RegExp, (consumer: Consumer) => unknown, boolean?][] = 
     async (consumer) => consumer.commit(await consumer.startingPositions([partition])),
   ],
 ];
-for (const [name, warning, onAssigned, isProcessed] of programs) {
+for (const [name, warning, onAssigned, afterPoll] of programs) {
   test(`the warnings of a manually committing consumer that ${name}`, () =>
     withSimulatedBroker(
       1,
@@ -109,7 +112,12 @@ for (const [name, warning, onAssigned, isProcessed] of programs) {
         await consumer.poll();
         await kafka.producer().send(records);
         assert.equal((await consumer.poll()).length, 2);
-        if (isProcessed) await consumer.poll({ timeoutMs: 0 });
+        await afterPoll?.(consumer);
+        if (consumer.assignment().length > 0) {
+          consumer.pause(partition);
+          consumer.enforceRebalance();
+          await consumer.poll({ timeoutMs: 1_000 });
+        }
         await consumer.close();
 
         assert.match(warnings.join("\n"), warning);

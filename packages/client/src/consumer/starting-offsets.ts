@@ -1,9 +1,12 @@
-import { advise } from "@naru/runtime";
+import { advise, deferred } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { AssignmentReader } from "./assignment-reader.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
+
+/** How long records are held back. The commit continues after that. */
+const COMMIT_WAIT_MS = 2_000;
 
 interface StartingOffsetsOptions {
   readonly cluster: Cluster;
@@ -52,9 +55,12 @@ export class StartingOffsets {
   }
 
   async #commitAndRelease(partitions: readonly AssignedPartition[]): Promise<void> {
-    const { commits, reader } = this.#options;
+    const { cluster, commits, reader } = this.#options;
+    const late = deferred<void>();
+    const timer = cluster.runtime.clock.schedule(COMMIT_WAIT_MS, () => late.resolve());
     // The next auto-commit retries these offsets, and reports a lasting failure.
-    await commits.commitProcessed(partitions).catch(() => {});
+    await Promise.race([commits.commitProcessed(partitions).catch(() => {}), late.promise]);
+    timer.cancel();
 
     for (const partition of partitions) {
       partition.awaitsStartCommit = false;
@@ -63,22 +69,23 @@ export class StartingOffsets {
     reader.changed();
   }
 
-  /** With manual commits, warns about partitions that are given up with unprocessed records. */
-  warnIfSkipped(
-    partitions: readonly AssignedPartition[],
-    { isClosing }: { readonly isClosing: boolean },
-  ): void {
+  /** Disables the warning for all other topics, whose records the application may not need. */
+  retain(topics: readonly string[]): void {
+    for (const partition of this.#options.reader.assignment.partitions)
+      partition.isStartUncommitted &&= topics.includes(partition.topic);
+  }
+
+  /** With manual commits, warns about partitions that the group takes with unprocessed records. */
+  warnIfSkipped(partitions: readonly AssignedPartition[]): void {
     const { cluster, settings } = this.#options;
     if (this.hasExternalCommits || settings.autoOffsetReset !== "latest") return;
 
     const isCommittedOnly = settings.isolationLevel === "read_committed";
     const ranges = partitions.flatMap((partition) => {
-      const { name, done, lastDelivered, isStartUncommitted, isRecreated } = partition;
-      // An application that closes never requests the record after its last one.
-      const offset = isClosing ? Math.max(done, lastDelivered + 1) : done;
+      const { name, done, isStartUncommitted, isRecreated } = partition;
       const endOffset = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
-      const isSkipped = isStartUncommitted && !isRecreated && offset < endOffset;
-      return isSkipped ? `offsets ${offset} to ${endOffset - 1} of ${name}` : [];
+      const isSkipped = isStartUncommitted && !isRecreated && done < endOffset;
+      return isSkipped ? `offsets ${done} to ${endOffset - 1} of ${name}` : [];
     });
     if (ranges.length === 0) return;
 
@@ -89,6 +96,7 @@ export class StartingOffsets {
         "seeks to them. The partition was given up before its first commit, so it starts at the " +
         "latest offset again. To prevent this, set autoOffsetReset to earliest, or commit " +
         "consumer.startingPositions() in onPartitionsAssigned.",
+      { subject: String(settings.groupId) },
     );
   }
 }
