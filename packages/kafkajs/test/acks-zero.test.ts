@@ -1,7 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slow } from "@naru/harness/test-size";
-import { logLevel } from "@naru/kafkajs";
+import {
+  AclOperationTypes,
+  AclPermissionTypes,
+  AclResourceTypes,
+  ConfigResourceTypes,
+  logLevel,
+  ResourcePatternTypes,
+} from "@naru/kafkajs";
 import { withTestCluster, type TestCluster } from "./test-cluster.ts";
 
 const topic = "small";
@@ -123,3 +130,111 @@ test("single acks=0 messages share a request only while none overtakes another",
     await world.clock.after(1_000);
     assert.equal((await world.cluster.values("orders")).join(""), "abcd");
   }));
+
+const burst = Array.from({ length: 600 }, (_, index) => String(index));
+
+test("a burst of acks=0 sends shares batches within the current max.message.bytes", () =>
+  inWorld(async (world) => {
+    const { producer, send } = await start(world, 100_000);
+    let requestCount = 0;
+    producer.on(producer.events.REQUEST, ({ payload }) => {
+      if (payload.apiName === "Produce") requestCount += 1;
+    });
+    await send(burst);
+    assert.equal(requestCount, 1);
+
+    await world.clock.after(1_000);
+    await configure(world, "max.message.bytes", "2000");
+    await world.clock.after(29_000);
+    await send(burst);
+    await producer.disconnect();
+    assert.deepEqual(await world.cluster.values(topic), [...burst, ...burst]);
+  }));
+
+test(
+  "a burst of acks=0 sends lingers for at most 250 ms if the broker does not respond",
+  slow,
+  () =>
+    inWorld(async (world) => {
+      const { send } = await start(world, 2_000);
+      await send(["a"]);
+      world.cluster.brokers[0]!.pause();
+
+      assert.ok((await world.timeOf(() => send(burst))) < 260);
+      assert.ok((await world.timeOf(() => send(burst))) < 10);
+      await world.cluster.heal();
+    }),
+);
+
+for (const [name, limit, invalid] of [
+  ["max.message.bytes", "2000", { value: "x".repeat(3_000) }],
+  ["cleanup.policy", "compact", { key: null }],
+  ["message.timestamp.after.max.ms", "60000", { timestamp: "9000000000000" }],
+  ["message.timestamp.before.max.ms", "60000", { timestamp: "1" }],
+] as const) {
+  test(`an acks=0 record that violates ${name} loses no earlier send of a burst`, slow, () =>
+    inWorld(async (world) => {
+      const { producer } = await start(world, 100_000);
+      await configure(world, name, limit);
+      await world.clock.after(100_000);
+
+      const messages = [
+        ...burst.map((value) => ({ key: value, value })),
+        { key: "k", value: "", ...invalid },
+      ];
+      // The limits are known only to the second burst when it is sent.
+      for (let count = 0; count < 2; count += 1) {
+        await Promise.all(
+          messages.map((each) => producer.send({ topic, acks: 0, messages: [each] })),
+        );
+        await world.clock.after(1_000);
+      }
+
+      assert.deepEqual(await world.cluster.values(topic), [...burst, ...burst]);
+    }),
+  );
+}
+
+test(
+  "without the DescribeConfigs ACL, acks=0 sends share no batch and are denied nothing",
+  slow,
+  () =>
+    inWorld(
+      async (world) => {
+        const { producer, send } = await start(world, 100_000);
+        const acl = {
+          resourceType: AclResourceTypes.TOPIC,
+          resourceName: topic,
+          resourcePatternType: ResourcePatternTypes.LITERAL,
+          principal: "User:*",
+          host: "*",
+          operation: AclOperationTypes.WRITE,
+          permissionType: AclPermissionTypes.ALLOW,
+        };
+        await world.kafka.admin().createAcls({ acl: [acl] });
+        const apis: string[] = [];
+        producer.on(producer.events.REQUEST, ({ payload }) => void apis.push(payload.apiName));
+        await send(burst);
+
+        assert.equal(apis.filter((api) => api === "Produce").length, burst.length);
+        assert.ok(!apis.includes("DescribeConfigs"));
+      },
+      {
+        config: {
+          "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+          "allow.everyone.if.no.acl.found": true,
+        },
+      },
+    ),
+);
+
+async function configure(world: World, name: string, value: string): Promise<void> {
+  const admin = world.kafka.admin();
+  const resource = {
+    type: ConfigResourceTypes.TOPIC,
+    name: topic,
+    configEntries: [{ name, value }],
+  };
+  await admin.alterConfigs({ validateOnly: false, resources: [resource] });
+  await admin.disconnect();
+}

@@ -278,7 +278,7 @@ test("the buffer of a batch without a response is not reused, because a socket m
   const queue = accumulator.queue("t", 0);
   const writeSettings = { acks: 0, timeoutMs: 0, compression: "none" } as const;
   const send = () => {
-    accumulator.batchFor(queue, writeSettings, brokers.sim.clock);
+    accumulator.batchFor(queue, [], writeSettings, brokers.sim.clock);
     return accumulator.take(queue)!;
   };
   const first = send();

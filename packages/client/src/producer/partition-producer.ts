@@ -11,6 +11,7 @@ import { ProducerCounts } from "./producer-metrics.ts";
 import { producerSettings, type ProducerSettings } from "./producer-options.ts";
 import { RecordAccumulator } from "./record-accumulator.ts";
 import { Sender } from "./sender.ts";
+import { WriteMerger } from "./write-merger.ts";
 
 /** Overrides of the default producer settings. They are not validated. */
 export interface PartitionProducerOptions extends Partial<ProducerSettings> {
@@ -41,8 +42,8 @@ let producerCount = 0;
 
 /**
  * A producer for callers that choose partitions themselves. The records of one write stay in one
- * batch, so they are appended atomically. Writes with the same `WriteSettings` share requests, and
- * batches unless `acks` is 0: a shared batch above `max.message.bytes` would be lost silently.
+ * batch, so they are appended atomically. Writes with the same `WriteSettings` share requests and
+ * batches. With acks=0, the `WriteMerger` decides which writes share a batch.
  * There is no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
  */
 export class PartitionProducer implements MetadataFollower {
@@ -51,6 +52,7 @@ export class PartitionProducer implements MetadataFollower {
   readonly #cluster: Cluster;
   readonly #identity: IdentitySource;
   readonly #accumulator: RecordAccumulator;
+  readonly #merger: WriteMerger;
   readonly #sender: Sender;
   readonly #counts = new ProducerCounts();
   readonly #lane: string;
@@ -98,6 +100,7 @@ export class PartitionProducer implements MetadataFollower {
       compressionType: settings.compressionType,
       batch: {},
     });
+    this.#merger = new WriteMerger(cluster, this.#accumulator, () => this.#sender.wake());
     this.#sender = new Sender({
       cluster,
       settings,
@@ -105,6 +108,7 @@ export class PartitionProducer implements MetadataFollower {
       counts: this.#counts,
       leaders: new LeaderAvailability(0),
       identity: this.#identity,
+      merger: this.#merger,
       lane: this.#lane,
       onBufferAvailable: () => {},
       onFirstSend: () => {},
@@ -165,7 +169,10 @@ export class PartitionProducer implements MetadataFollower {
     const queue = (queues[partition] ??= this.#accumulator.queue(topic, partition));
     this.#topicIds.set(queue, this.#cluster.metadata.topic(topic)?.topicId);
 
-    const batch = this.#accumulator.batchFor(queue, writeSettings, this.#cluster.runtime.clock);
+    const { clock } = this.#cluster.runtime;
+    const batch =
+      this.#merger.batchFor(queue, records, writeSettings) ??
+      this.#accumulator.batchFor(queue, records, writeSettings, clock);
     batch.appendAll(records, new WriteCall(queue, callbacks));
     this.#sender.wake();
   }

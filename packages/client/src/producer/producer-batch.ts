@@ -131,6 +131,10 @@ export class ProducerBatch implements SequencedBatch, Linked<ProducerBatch> {
    * Whether a request with this batch got no response. A socket may still be reading its buffer.
    */
   hadNoResponse = false;
+  /** Describe the records that `appendAll` has added. */
+  hasNullKey = false;
+  minTimestamp: number = Infinity;
+  maxTimestamp: number = -Infinity;
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
   #builder: RecordBatchBuilder;
@@ -214,9 +218,14 @@ export class ProducerBatch implements SequencedBatch, Linked<ProducerBatch> {
   /** Appends all records of one write, without a size limit. */
   appendAll(records: readonly RecordToWrite[], call: SendCall): void {
     for (let index = 0; index < records.length; index += 1) {
-      this.#builder.append(records[index]!);
+      const record = records[index]!;
+      this.#builder.append(record);
       this.#calls.push(call);
       this.#indexes.push(index);
+
+      this.hasNullKey ||= record.key === null;
+      this.minTimestamp = Math.min(this.minTimestamp, record.timestamp);
+      this.maxTimestamp = Math.max(this.maxTimestamp, record.timestamp);
     }
   }
 

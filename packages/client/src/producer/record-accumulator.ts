@@ -1,4 +1,9 @@
-import { RecordBatchBuilder, type BatchOptions, type CompressionType } from "@naru/protocol";
+import {
+  RecordBatchBuilder,
+  type BatchOptions,
+  type CompressionType,
+  type RecordToWrite,
+} from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 import { BatchGrowth, GROWN_RECORD_COUNT_MAX } from "./batch-growth.ts";
 import { BatchMemory } from "./batch-memory.ts";
@@ -11,6 +16,7 @@ import {
   type PartitionQueue,
   type WriteSettings,
 } from "./producer-batch.ts";
+import { batchBytes } from "./record-bytes.ts";
 
 export interface AccumulatorOptions {
   /** Estimated compressed size at which a batch is ready to be sent. */
@@ -169,12 +175,39 @@ export class RecordAccumulator {
     for (const builder of builders) this.#memory.recycle(builder);
   }
 
+  /** Merges runs of consecutive writes, up to `bytesMax` before compression. */
+  mergeWrites(
+    { batches }: PartitionQueue,
+    bytesMax: number,
+    mayMerge: (first: ProducerBatch, next: ProducerBatch) => boolean,
+  ): void {
+    const writes = batches.splice(batches.findLastIndex(({ hasGrown }) => hasGrown) + 1);
+
+    for (let index = 0; index < writes.length;) {
+      const first = writes[index]!;
+      const others: ProducerBatch[] = [];
+      let sizeBytes = first.sizeBytes;
+      for (index += 1; index < writes.length; index += 1) {
+        const next = writes[index]!;
+        if (sizeBytes + next.builder.rebasedBytesMax > bytesMax || !mayMerge(first, next)) break;
+        sizeBytes += next.builder.rebasedBytesMax;
+        others.push(next);
+        this.#incomplete.delete(next);
+      }
+
+      if (others.length > 0)
+        first.merge(others, new RecordBatchBuilder(sizeBytes).begin(first.writeSettings));
+      batches.push(first);
+    }
+  }
+
   /**
    * Returns the batch for a write: the last batch if it has the same settings and is not full, or a
    * new one. Reserves no memory.
    */
   batchFor(
     queue: PartitionQueue,
+    records: readonly RecordToWrite[],
     writeSettings: WriteSettings,
     clock: Pick<Clock, "monotonicMs">,
   ): ProducerBatch {
@@ -186,9 +219,11 @@ export class RecordAccumulator {
     }
 
     const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, writeSettings };
-    // The buffer of an acks=0 batch is never reused, so it starts small.
+    // The buffer of an acks=0 batch is never reused, so it has only the size of its write.
     const builder =
-      writeSettings.acks === 0 ? new RecordBatchBuilder(0) : this.#memory.acquireBuilder();
+      writeSettings.acks === 0
+        ? new RecordBatchBuilder(batchBytes(records))
+        : this.#memory.acquireBuilder();
     const batch = new ProducerBatch(queue, builder.begin(writeSettings), options);
     if (batch.isWriteWithoutAcks) batch.closedBy = "full";
     return this.#enqueue(batch);

@@ -1,3 +1,4 @@
+import type { RecordToWrite } from "@naru/protocol";
 import type { OutgoingRecord } from "./producer-batch.ts";
 
 /** The size of a batch header, plus the maximum overhead of one record. */
@@ -15,7 +16,12 @@ export function recordBytesAtMost(record: OutgoingRecord): number {
   return sumOf(record, upperBoundBytes);
 }
 
-function sumOf({ key, value, headers }: OutgoingRecord, payloadBytes: typeof exactBytes): number {
+/** Returns an upper bound of the size of a batch that contains these records. */
+export function batchBytes(records: readonly RecordToWrite[]): number {
+  return records.reduce((sum, record) => sum + sumOf(record, exactBytes), 0);
+}
+
+function sumOf({ key, value, headers }: RecordToWrite, payloadBytes: typeof exactBytes): number {
   let bytes = BATCH_AND_RECORD_BYTES + payloadBytes(key) + payloadBytes(value);
   if (headers === undefined) return bytes;
   for (const header of headers) {

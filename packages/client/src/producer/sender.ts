@@ -15,6 +15,7 @@ import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
+import type { WriteMerger } from "./write-merger.ts";
 import { hasWriteWithoutAcks, oldestWrites } from "./writes-without-acks.ts";
 
 export interface SenderOptions {
@@ -24,6 +25,7 @@ export interface SenderOptions {
   readonly counts: ProducerCounts;
   readonly identity: IdentitySource;
   readonly leaders: LeaderAvailability;
+  readonly merger?: WriteMerger;
   /** The lane of this producer. One dedicated connection per broker keeps batches in order. */
   readonly lane: string;
   /** Called when a batch is released and its memory is free. */
@@ -153,6 +155,12 @@ export class Sender {
 
     const current = this.#outcomes.resolveIdentity();
     if (current === undefined) return;
+
+    const lingerEndMs = this.#options.merger?.merge(nowMs) ?? nowMs;
+    if (lingerEndMs > nowMs) {
+      this.#wakeAt(lingerEndMs);
+      return;
+    }
 
     const isLeaderMissing = this.#sendReady(nowMs, current);
     if (isLeaderMissing) void this.#findLeaders();

@@ -63,7 +63,7 @@ export class MessageSender {
     // A rejected acks=0 request closes the connection, which would lose the rest of a split send.
     const isOneRequest =
       shared.acks === 0 && (topics.length > 1 || topics[0]?.messages.length !== 1);
-    const writeSettings = isOneRequest ? { ...shared, isOneRequest } : shared;
+    const writeSettings = isOneRequest ? { isOneRequest, ...shared } : shared;
 
     return new Promise((resolve, reject) => {
       const outcome = new SendOutcome((error, results) => {
