@@ -22,7 +22,7 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     name: "a size probe neither rejects nor duplicates acks=0 sends",
     error: /deep-equal/,
     corrected:
-      "Concurrent acks=0 sends shared an acks=1 request. Each now has its own acks=0 batch.",
+      "Concurrent acks=0 sends shared an acks=1 request. They now always use acks=0 requests.",
   },
   {
     file: "packages/broker/test/operator-mistakes.test.ts",
