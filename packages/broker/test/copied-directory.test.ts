@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { sample } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { pairs } from "../src/log/cleaner/cleaner.fixture.ts";
 import { backUp, extract, type Backup } from "./backup.fixture.ts";
 import { withSimulatedBroker, type BrokerFixture } from "./world.ts";
@@ -175,16 +175,31 @@ suite("a copy in two passes", () => {
       { config: { "log.retention.check.interval.ms": 1_000, "log.initial.task.delay.ms": 0 } },
     ));
 
-  test("is rejected if compaction has merged a segment, even without a journal or a marker", () =>
+  test("is rejected if compaction has merged a segment", () =>
+    inWorld(async (world) => {
+      await create(world, compacted);
+      await roll(world);
+      const first = copy(world);
+      await compact(world);
+
+      await assert.rejects(startOn(world, first, await stop(world)), /06.log overlaps .*--delete/);
+    }));
+
+  test("without a journal opens with a warning if segments overlap, also after a crash", slow, () =>
     withSimulatedBroker(async (world) => {
       await create(world, compacted);
       await roll(world);
       const first = without(copy(world), /naru-journal/);
       await compact(world);
 
-      const second = without(await stop(world), /\/\./);
-      await assert.rejects(startOn(world, first, second), /06.log overlaps .*--delete/);
-    }));
+      const moved = await startOn(world, first, await stop(world));
+      assert.match(moved.lines.join(), /06.log overlaps .*Mixed copies/);
+
+      await write(moved);
+      const records = await recordsOf(moved);
+      assert.deepEqual(await recordsOf(await startOn(moved, copy(moved))), records);
+    }),
+  );
 
   test("is rejected if a replaced segment overlaps no other", () =>
     withSimulatedBroker(async (world) => {

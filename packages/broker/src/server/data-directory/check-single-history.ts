@@ -29,6 +29,7 @@ export async function checkSingleHistory(
   // A clean shutdown removes the journal markers.
   if (logs.every(({ markers }) => markers.length === 0)) return;
 
+  for (const log of logs) await checkNoOverlap(disk, log);
   if (!(await journalPrecedesShutdown(disk, path, logs))) {
     throw mixedCopiesError(
       `${path}/${JOURNAL_FILE} or one of its markers is not part of the logs that the last clean shutdown recorded.`,
@@ -37,19 +38,23 @@ export async function checkSingleHistory(
   for (const log of logs) checkNoReplacedSegment(log);
 }
 
-/** Throws if synced segments overlap, as a compacted segment does with those that it replaced. */
-export async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> {
+/** Describes the first synced segment that overlaps its predecessor, which may have replaced it. */
+export async function findOverlap(disk: Disk, log: StoredLog): Promise<string | undefined> {
   const { segments, recoveryPoint = 0 } = log;
 
   for (const [index, next] of segments.slice(1).entries()) {
     const segment = segments[index]!;
     const endOffset = await readSegmentEnd(disk, segment);
     if (next.baseOffset < endOffset && endOffset <= recoveryPoint) {
-      throw mixedCopiesError(
-        `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset} unless its last batch is corrupt.`,
-      );
+      return `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset} unless its last batch is corrupt.`;
     }
   }
+  return undefined;
+}
+
+async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> {
+  const overlap = await findOverlap(disk, log);
+  if (overlap !== undefined) throw mixedCopies(overlap);
 }
 
 function checkNoLaterSegment(log: StoredLog): void {

@@ -5,7 +5,7 @@ import {
   checkMetadataExists,
   metadataSegmentsEnd,
 } from "./check-metadata-history.ts";
-import { checkNoOverlap, checkSingleHistory } from "./check-single-history.ts";
+import { checkSingleHistory, findOverlap } from "./check-single-history.ts";
 import { CLEAN_SHUTDOWN, readCleanShutdown, removeCleanShutdown } from "./clean-shutdown.ts";
 import { isRunningSnapshot } from "./is-running-snapshot.ts";
 import { readStoredLogs } from "./stored-logs.ts";
@@ -31,7 +31,16 @@ export async function reconcileHistory({
   checkMetadataExists(disk, path);
 
   const logs = readStoredLogs(disk, path);
-  for (const log of logs) await checkNoOverlap(disk, log);
+  for (const log of logs) {
+    // An overlap alone is no reason to fail, because a broker may have been serving this log.
+    const overlap = await findOverlap(disk, log);
+    if (overlap === undefined) continue;
+
+    logger.warn(
+      `${overlap} Consumers may receive records that compaction has deleted. ` +
+        'See "Mixed copies" in docs/operating/damaged-data.md.',
+    );
+  }
 
   const shutdown = readCleanShutdown(disk, path);
   if (shutdown === undefined) return;
