@@ -29,7 +29,7 @@ export function selectTopics(
   { appState, topology }: { appState: StoppedApplication; topology: TopologyTopics | undefined },
   { application, deleteTopic, keepTopic }: ResetOptions,
 ): { toDelete: string[]; toKeep: string[] } {
-  const { ownersOf } = appState;
+  const { ownersOf, fitsSibling } = appState;
   const notInternal = deleteTopic.find((topic) => ownersOf(topic).length === 0);
   if (notInternal !== undefined)
     throw new Error(`--delete-topic: ${notInternal} is not an internal topic of '${application}'.`);
@@ -39,6 +39,7 @@ export function selectTopics(
   const shouldDelete = (topic: string): boolean | undefined => {
     if (keepTopic.includes(topic)) return false;
     if (deleteTopic.includes(topic)) return true;
+    if (topology === undefined && fitsSibling(topic)) return false;
 
     const hasOneOwner = ownersOf(topic).length === 1;
     if (topology === undefined) return hasOneOwner ? true : undefined;

@@ -1,5 +1,5 @@
 import type { Admin, TopicPartition } from "@naru/client";
-import { possibleOwners } from "@naru/streams/tools";
+import { hasPartitionTime, possibleOwners } from "@naru/streams/tools";
 
 /** The state of a streams application that has no active members. */
 export interface StoppedApplication {
@@ -12,6 +12,8 @@ export interface StoppedApplication {
   readonly committedPartitions: readonly TopicPartition[];
   /** Returns the applications that can own a topic, or none unless this one is among them. */
   readonly ownersOf: (topic: string) => readonly string[];
+  /** Returns whether a topic's name fits a streams application that has a longer ID. */
+  readonly fitsSibling: (topic: string) => boolean;
   /** Removes the members that `force` has allowed. */
   readonly removeMembers: () => Promise<void>;
 }
@@ -56,8 +58,16 @@ export async function describeStoppedApplication(
   for (const id of groupIds.filter((each) => owners.has(each) && each !== applicationId))
     offsets.set(id, await admin.listConsumerGroupOffsets(id).catch(() => []));
 
-  // Every hyphenated ID has shorter prefixes. One counts only if it has a group or its own topic.
-  const knownIds = new Set([...groupIds, ...ownerLists.filter((ids) => ids.length === 1).flat()]);
+  const isStreams = (id: string): boolean =>
+    (offsets.get(id) ?? []).some(({ metadata }) => hasPartitionTime(metadata ?? ""));
+  const possibleIds = groupIds.filter((id) => isStreams(id) || offsets.get(id)?.length === 0);
+
+  // Every hyphenated ID has shorter prefixes. One counts only if it has its own topic, or a group
+  // that may be a streams application.
+  const knownIds = new Set([
+    ...possibleIds,
+    ...ownerLists.filter((ids) => ids.length === 1).flat(),
+  ]);
   const mayExist = (id: string): boolean => id.length >= applicationId.length || knownIds.has(id);
 
   const ownersOf = (topic: string): readonly string[] => {
@@ -68,7 +78,11 @@ export async function describeStoppedApplication(
     const longerIds = possibleOwners(topic, []).filter((id) => id.length > applicationId.length);
     return [...new Set([...ids, ...longerIds.filter((id) => groupIds.includes(id))])];
   };
-  return { hasGroup, groupIds, topics, committedPartitions, ownersOf, removeMembers };
+  const fitsSibling = (topic: string): boolean =>
+    narrowByOffsets(topic, ownersOf(topic), offsets).some(
+      (id) => id.length > applicationId.length && isStreams(id),
+    );
+  return { hasGroup, groupIds, topics, committedPartitions, ownersOf, fitsSibling, removeMembers };
 }
 
 /** An application consumes its repartition topics, and names them after their stores. */

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Kafka } from "@naru/client";
+import { Kafka, serdes, topic as defineTopic } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { RestClient } from "@naru/schema-registry/tools";
-import { KafkaStreams } from "@naru/streams";
+import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { CommandRig } from "../command.fixture.ts";
 import { builder, effects } from "./testdata/sales.ts";
 
@@ -18,15 +18,31 @@ async function rigWithSales(lines: string): Promise<CommandRig> {
 }
 
 /** Starts an application and runs it until it has consumed the sales topic. */
-async function started({ sim }: CommandRig, applicationId: string): Promise<KafkaStreams> {
+async function started(
+  { sim }: CommandRig,
+  applicationId: string,
+  topology = builder,
+): Promise<KafkaStreams> {
   const kafka = new Kafka({
     bootstrapServers: "localhost:9092",
     runtime: sim,
     logger: silentLogger,
   });
-  const streams = new KafkaStreams(kafka, builder, { applicationId });
+  const streams = new KafkaStreams(kafka, topology, { applicationId });
   await sim.run(streams.start().then(() => sim.clock.after(2_000)));
   return streams;
+}
+
+/** Runs and stops an application that has a changelog, but no repartition topic. */
+async function runWithStore(
+  rig: CommandRig,
+  { applicationId, store }: { applicationId: string; store: string },
+): Promise<void> {
+  const topology = new StreamsBuilder();
+  const sales = defineTopic("sales", { key: serdes.string, value: serdes.string });
+  topology.stream(sales).groupByKey().count({ store });
+
+  await rig.sim.run((await started(rig, applicationId, topology)).close());
 }
 
 test(
@@ -252,3 +268,28 @@ test(
     assert.match((await reset(`--force --internal-topics ${EU}`)).out, /^Deleting specified/m);
   },
 );
+
+test("a shorter group counts as an owner only if it is a streams application", slow, async () => {
+  const rig = await rigWithSales("a\n");
+  await rig.kafkaTool(TOOL, "--application-id shop --input-topics sales");
+  await rig.line(`topic create ${EU}`);
+  assert.equal((await rig.line("streams reset shop-eu")).out, `${EU} was deleted.\n`);
+
+  await runWithStore(rig, { applicationId: "shop", store: "eu-totals" });
+  assert.match((await rig.line("streams reset shop-eu")).err, /Nothing was changed/);
+});
+
+test("a reset keeps the topics of a streams application with a longer ID", slow, async () => {
+  const rig = await rigWithSales("a\n");
+  for (const applicationId of ["shop", "shop-eu"])
+    await runWithStore(rig, { applicationId, store: "totals" });
+
+  assert.match(
+    (await rig.kafkaTool(TOOL, "--application-id shop --dry-run")).out,
+    /topics \[shop-totals-changelog\]/,
+  );
+  assert.equal(
+    (await rig.line("streams reset shop")).out,
+    `sales will be read from the beginning.\n${OWN} was deleted.\n${EU} was kept.\n`,
+  );
+});

@@ -64,6 +64,11 @@ export class TaskOffsetMetadata {
   }
 }
 
+/** Returns whether a streams application, in Naru or in Java, committed this offset metadata. */
+export function hasPartitionTime(metadata: string): boolean {
+  return decode(metadata).partitionTime >= 0;
+}
+
 function hashName(name: string): string {
   return (murmur2(Buffer.from(name)) >>> 0).toString(36);
 }

@@ -78,7 +78,8 @@ async function reset(context: ResetContext): Promise<number> {
   const { topics, ownersOf } = application;
   const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
   const specifiedTopics = listOf(options, "internal");
-  if (specifiedTopics.length === 0) rejectAmbiguousTopics(application, groupId);
+  const inferred = internalTopics.filter((topic) => !stopped.fitsSibling(topic));
+  if (specifiedTopics.length === 0) rejectAmbiguousTopics(inferred, stopped, groupId);
   if (!dryRun) await application.removeMembers();
 
   const notInternal = specifiedTopics.find((topic) => !internalTopics.includes(topic));
@@ -96,7 +97,7 @@ async function reset(context: ResetContext): Promise<number> {
     io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
   await resetOffsets(context, topics);
   const [kind, toDelete] =
-    specifiedTopics.length > 0 ? ["specified", specifiedTopics] : ["inferred", internalTopics];
+    specifiedTopics.length > 0 ? ["specified", specifiedTopics] : ["inferred", inferred];
   io.out(`Deleting ${kind} internal topics [${toDelete.join(", ")}]`);
   if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
@@ -104,8 +105,12 @@ async function reset(context: ResetContext): Promise<number> {
 }
 
 /** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
-function rejectAmbiguousTopics(application: StoppedApplication, groupId: string): void {
-  const { topics, groupIds, ownersOf } = application;
+function rejectAmbiguousTopics(
+  topics: readonly string[],
+  stopped: StoppedApplication,
+  groupId: string,
+): void {
+  const { groupIds, ownersOf } = application;
   const ambiguousTopics = topics.filter((topic) =>
     ownersOf(topic).some((id) => id.length > groupId.length && groupIds.includes(id)),
   );
