@@ -20,7 +20,12 @@ import type {
 } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
-import { KafkaTemplate, type KafkaListeners, type TransactionTemplate } from "@naru/listener";
+import {
+  KafkaTemplate,
+  type KafkaListeners,
+  type ListenerState,
+  type TransactionTemplate,
+} from "@naru/listener";
 import type { Cause } from "@naru/monitor";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
@@ -53,6 +58,13 @@ export type ImplementedByPrograms = [
   Assignable<
     Pick<Clock, "nowMs" | "monotonicMs" | "schedule" | "after" | "keepAlive" | "atEndOfTurn">,
     Clock
+  >,
+  Assignable<
+    Pick<
+      ListenerState,
+      "id" | "status" | "error" | `${"assigned" | "paused" | "stopped"}Partitions`
+    >[],
+    ReturnType<KafkaListeners["states"]>
   >,
   Assignable<Omit<DiskFile, "readLarge">, DiskFile>,
   Assignable<

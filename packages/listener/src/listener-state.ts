@@ -25,13 +25,13 @@ export interface ListenerState {
   readonly error: string | undefined;
   /**
    * Whether the listener is running and in contact with Kafka. False while no broker responds, or
-   * no heartbeat has succeeded within the session timeout.
+   * no heartbeat has succeeded within the session timeout. Always set by `state()`.
    */
-  readonly isConnected: boolean;
+  readonly isConnected?: boolean;
   readonly assignedPartitions: readonly TopicPartition[];
   /** Assigned partitions that the application has paused. */
   readonly pausedPartitions: readonly TopicPartition[];
   readonly stoppedPartitions: readonly StoppedPartition[];
-  /** Excludes paused and stopped partitions. */
-  readonly stuckPartitions: readonly StuckPartition[];
+  /** Excludes paused and stopped partitions. Always set by `state()`. */
+  readonly stuckPartitions?: readonly StuckPartition[];
 }
