@@ -1,5 +1,6 @@
 import type { GroupSummary, LagHistory, Notice } from "./findings.ts";
 import type { Progress } from "./rules/evaluate-group.ts";
+import type { GroupState } from "./state/group-state.ts";
 
 /** One poll's sample for a group or one of its topics. */
 export interface HistoryRow {
@@ -50,11 +51,12 @@ export function historyRows(
   summary: GroupSummary,
   progress: Progress,
   sinceLastPoll: { spanMs: number; rebalances: number },
+  positions: GroupState["positions"],
 ): HistoryRow[] {
   const { groupId, memberCount: members } = summary;
   return [{ ...summary, topic: "" }, ...summary.topics].flatMap(
     ({ topic, health, lag, waitingMs }) => {
-      if (lag === null || health === "unknown") return [];
+      if (lag === null || (health === "unknown" && hasUnknownLag(positions, topic))) return [];
 
       const sums = topic === "" ? [...progress.values()] : [progress.get(topic) ?? []].flat();
       return {
@@ -70,4 +72,11 @@ export function historyRows(
       };
     },
   );
+}
+
+/** A partition below `min.insync.replicas` has an unknown health, but a known lag. */
+function hasUnknownLag(positions: GroupState["positions"], topic: string): boolean {
+  return [...positions.values()]
+    .filter(({ isForgotten, found }) => !isForgotten && (topic === "" || found.topic === topic))
+    .some(({ found }) => found.committedOffset !== null && found.lag === null);
 }

@@ -219,7 +219,12 @@ export class Monitor implements AsyncDisposable {
       const progress = evaluateGroup(group, context);
       if (group.summary !== undefined)
         rows.push(
-          ...historyRows(group.summary, progress, { spanMs, rebalances: group.newRebalances }),
+          ...historyRows(
+            group.summary,
+            progress,
+            { spanMs, rebalances: group.newRebalances },
+            group.positions,
+          ),
         );
       group.newRebalances = 0;
       if (rows.length >= HISTORY_ROWS_PER_BATCH)

@@ -1,6 +1,7 @@
 import type { Cluster } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import type { AlertText } from "../src/alerts/alert-message.ts";
+import type { History } from "../src/history.ts";
 import { settingsOf, type MonitorOptions } from "../src/monitor-options.ts";
 import { Monitor } from "../src/monitor.ts";
 
@@ -12,6 +13,7 @@ export async function startAlertingMonitor(
   onMessage: (alerts: readonly AlertText[]) => void,
   notes = new Map<string, string>(),
   options: MonitorOptions = {},
+  add: History["add"] = () => {},
 ): Promise<Monitor> {
   const monitor = new Monitor({
     cluster,
@@ -19,7 +21,7 @@ export async function startAlertingMonitor(
     receivers: [{ name: "test", send: async ({ alerts }) => onMessage(alerts) }],
     openHistory: () => ({
       notices: [],
-      add() {},
+      add,
       trim: () => false,
       read: () => ({ stepMs: INTERVAL_MS, points: [] }),
       kept: (name) => notes.get(name),

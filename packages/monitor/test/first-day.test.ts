@@ -5,6 +5,7 @@ import { slow } from "@naru/harness/test-size";
 import type { AlertState, MonitorOptions } from "@naru/monitor";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { AlertText } from "../src/alerts/alert-message.ts";
+import type { HistoryRow } from "../src/history.ts";
 import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts";
 import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
 
@@ -13,7 +14,8 @@ const speeds: Record<string, number> = { run: Infinity, console: Infinity, slow:
 
 /**
  * Plays steps such as "run 10", with a duration in minutes. "restart" stops the monitor for that
- * time, and "rewind" moves the group back by over 1,000 records.
+ * time, and "rewind" moves the group back by over 1,000 records. "idle" is a "stop" without
+ * new records.
  */
 async function play(script: string, options?: MonitorOptions) {
   const sim = simulatedRuntime({ seed: 1 });
@@ -36,13 +38,23 @@ async function play(script: string, options?: MonitorOptions) {
   const steps = script.split(", ").map((step) => step.split(" ") as [string, string?]);
   const apply = (action: string) => {
     if (action === "rewind") offsets.set(0, 0);
+    else if (action === "offline") cluster.offlineId = 2;
     else if (action === "underMinIsr") cluster.underMinIsr = 0;
-    else if (action === "stop") group.memberId = undefined;
+    else if (action === "stop" || action === "idle") group.memberId = undefined;
     else group.memberId = group.clientId = action === "console" ? "console-consumer" : "app";
   };
   const [notes, alerts] = [new Map<string, string>(), [] as AlertText[]];
+  let lastRows: readonly HistoryRow[] = [];
   const start = () =>
-    startAlertingMonitor(cluster.connect(sim), (sent) => alerts.push(...sent), notes, options);
+    startAlertingMonitor(
+      cluster.connect(sim),
+      (sent) => alerts.push(...sent),
+      notes,
+      options,
+      (_, rows) => {
+        lastRows = rows;
+      },
+    );
 
   return sim.run(async () => {
     apply(steps[0]![0]);
@@ -58,7 +70,7 @@ async function play(script: string, options?: MonitorOptions) {
 
       apply(action);
       for (let leftMs = durationMs; leftMs > 0; leftMs -= INTERVAL_MS) {
-        if (cluster.isReadable(0)) log.push(sim.clock.nowMs());
+        if (cluster.isReadable(0) && action !== "idle") log.push(sim.clock.nowMs());
         offsets.set(0, Math.min(log.length, offsets.get(0)! + (speeds[action] ?? 0)));
         await monitor.nextLook();
       }
@@ -66,7 +78,12 @@ async function play(script: string, options?: MonitorOptions) {
 
     await monitor.close();
     const fired = alerts.filter(({ isOver }) => !isOver);
-    return { fired, state: monitor.alertStatus("shop")!.state, lag: monitor.group("shop")! };
+    return {
+      fired,
+      lastRows,
+      state: monitor.alertStatus("shop")!.state,
+      lag: monitor.group("shop")!,
+    };
   });
 }
 
@@ -78,7 +95,9 @@ const cases: [script: string, alertCount: number, state: AlertState, options?: M
   ["run 1, stop 1, restart, stop 8", 1, "firing"],
   ["run 1, restart 600, run 1, stop 8", 1, "firing"],
   ["run 1, stop 4, run 1", 0, "service"],
-  ["run 1, stop 15, run 11, stop 8", 2, "firing"],
+  ["run 1, stop 15, run 11, stop 8", 1, "job"],
+  ["run 30, stop 9, run 30, stop 9", 1, "job"],
+  ["run 25, idle 6, run 15, idle 6, run 10, stop 8", 1, "firing"],
   ["stop 1, run 11, stop 8", 1, "firing"],
   ["stop 1, run 9, stop 15", 0, "shortRun"],
   ["stop 1, run 2, restart, run 2, stop 15", 0, "shortRun"],
@@ -89,10 +108,11 @@ const cases: [script: string, alertCount: number, state: AlertState, options?: M
   ["stop 62, run 20, restart, run 1, stop 15", 0, "job"],
   ["run 20, stop 61, run 20, stop 15", 1, "job"],
   [`run 1, stop 9${", run 1, stop 9".repeat(8)}`, 1, "job"],
-  [`stop 1${", run 15, stop 15".repeat(4)}`, 2, "job"],
-  ["run 6, rewind, slow 15", 1, "firing"],
-  ["run 6, rewind, restart, slow 15", 1, "firing"],
-  ["run 6, rewind, fast 15", 0, "catchingUp"],
+  [`stop 1${", run 15, stop 15".repeat(4)}`, 1, "job"],
+  ["run 50, rewind, slow 30", 0, "backfill"],
+  ["run 61, rewind, slow 15", 1, "firing"],
+  ["run 61, rewind, restart, slow 15", 1, "firing"],
+  ["run 61, rewind, fast 15", 0, "catchingUp"],
   ["rewind, slow 30", 0, "backfill"],
   ["stop 1, run 6, stop 15, rewind, slow 20", 0, "backfill"],
   ["stop 8", 1, "firing", DECLARED],
@@ -103,14 +123,15 @@ const cases: [script: string, alertCount: number, state: AlertState, options?: M
 
 for (const [script, alertCount, state, options] of cases) {
   const name = `${[script, ...Object.keys(options ?? {})].join(" with ")}: ${state}`;
-  test(name, state === "job" ? slow : {}, async () => {
+  const totalMinutes = script.match(/\d+/g)!.reduce((sum, each) => sum + Number(each), 0);
+  test(name, totalMinutes > 60 ? slow : {}, async () => {
     const result = await play(script, options);
     assert.deepEqual([result.fired.length, result.state], [alertCount, state]);
   });
 }
 
-test("an alert for a slow catch-up has the forecast and the topic", async () => {
-  const { title, health, why } = (await play("run 6, rewind, slow 15")).fired[0]!;
+test("an alert for a slow catch-up has the forecast and the topic", slow, async () => {
+  const { title, health, why } = (await play("run 61, rewind, slow 15")).fired[0]!;
   assert.deepEqual([title, health], ["shop is catching up slowly", "behind"]);
   assert.match(why, /will catch up in \d h.* Topic: orders\.$/);
 });
@@ -121,4 +142,15 @@ test("a partition below min.insync.replicas is unknown, and so is its group", as
     [state, lag.health, ...lag.partitions.map(({ health }) => health)],
     ["firing", "unknown", "unknown", "ok"],
   );
+});
+
+test("the lag history continues below min.insync.replicas, but not without a leader", async () => {
+  const { lastRows } = await play("run 1, underMinIsr, run 2");
+  assert.deepEqual(
+    lastRows.map(({ topic }) => topic),
+    ["", "orders"],
+  );
+
+  const offline = await play("run 1, offline, run 2");
+  assert.deepEqual([offline.lag.cause.kind, offline.lastRows], ["noLeader", []]);
 });

@@ -60,8 +60,8 @@ export const korean = {
   "No alert, because the group should catch up within 30 minutes.":
     "30분 안에 따라잡을 것으로 보여 알리지 않습니다.",
   "No: backfill": "없음: 백필",
-  "No alert, because the monitor has not yet seen this group keep up.":
-    "이 그룹이 지연 없이 처리하는 것을 아직 관측하지 못해 알리지 않습니다.",
+  "No alert, because the monitor has not yet seen this group keep up after its first hour.":
+    "이 그룹이 첫 1시간 이후 지연 없이 처리하는 것을 아직 관측하지 못해 알리지 않습니다.",
   "No: abandoned": "없음: 방치됨",
   "An abandoned group does not alert.": "방치된 그룹은 알리지 않습니다.",
   "No: never seen running": "없음: 실행 기록 없음",

@@ -9,7 +9,10 @@ const texts: Readonly<Record<AlertState, readonly [label: Text, explanation: Tex
   service: ["Enabled", "This group alerts if it stops, stalls or falls behind."],
   muted: ["No: muted", "--mute suppresses this group's alerts."],
   catchingUp: ["No: recovering", "No alert, because the group should catch up within 30 minutes."],
-  backfill: ["No: backfill", "No alert, because the monitor has not yet seen this group keep up."],
+  backfill: [
+    "No: backfill",
+    "No alert, because the monitor has not yet seen this group keep up after its first hour.",
+  ],
   abandoned: ["No: abandoned", "An abandoned group does not alert."],
   neverActive: [
     "No: never seen running",

@@ -1,6 +1,6 @@
 import type { GroupSummary } from "../findings.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { isService, type Lifespan } from "../state/lifespan.ts";
+import { isLongLived, isService, type Lifespan } from "../state/lifespan.ts";
 import type { Position } from "../state/position.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
@@ -23,6 +23,11 @@ export function trackLifespan(
 
   const kind = kindOf(group, before, context);
   if (kind !== group.lifespan.kind) group.lifespan = { ...group.lifespan, kind };
+
+  // A job's first run, which passed for a service, must not add up to an hour with its second.
+  const hasBecomeJob = kind === "job" && isService(before) && !isLongLived(before!);
+  if (hasBecomeJob && group.outage !== undefined)
+    group.lifespan = { ...group.lifespan, fromMs: group.lifespan.untilMs };
 }
 
 /** Records that a group has been both active and `ok` for several minutes. */
@@ -33,6 +38,8 @@ export function trackKeepingUp(
 ): void {
   const { lifespan } = group;
   if (lifespan === undefined || lifespan.hasKeptUp || health !== "ok") return;
+  // A new group can be idle, and therefore `ok`, until its initial load arrives.
+  if (!isLongLived(lifespan)) return;
 
   const okMs = lifespan.untilMs - Math.max(sinceMs, lifespan.fromMs);
   if (okMs >= lateAfterMs + KEPT_UP_AFTER_MS) group.lifespan = { ...lifespan, hasKeptUp: true };

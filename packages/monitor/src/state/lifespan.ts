@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 
 /** A pause up to this long, such as a deployment, does not end a group's active period. */
 const PAUSE_MS_MAX = 10 * MINUTE_MS;
-/** The same limit in a group's first hour, so that the runs of a frequent job stay separate. */
+/** A longer pause in a group's first hour marks it as a job. */
 const EARLY_PAUSE_MS_MAX = 5 * MINUTE_MS;
 /** The time that a recovered group has to run for an hour again. A job's backfill is one-off. */
 const REQUALIFY_MS = 12 * HOUR_MS;
@@ -13,11 +13,7 @@ const serviceAfterMs = {
   /** Had members when the monitor started, and was not seen before. */
   preexisting: 0,
   new: 10 * MINUTE_MS,
-  /** Has returned once, within an hour. */
-  returned: 10 * MINUTE_MS,
-  /** The same, after a first run that was long enough for a service. */
-  returnedService: 0,
-  /** Has returned twice, or after a longer pause. */
+  /** Has returned from a pause. */
   job: HOUR_MS,
   consoleConsumer: HOUR_MS,
 } as const;
@@ -44,7 +40,7 @@ export function isService(lifespan: Lifespan | undefined): boolean {
 }
 
 /** Returns whether a group was active for at least an hour, in this period or before an outage. */
-function isLongLived(lifespan: Lifespan): boolean {
+export function isLongLived(lifespan: Lifespan): boolean {
   return (
     lastedAnHour(lifespan) || lifespan.fromMs - (lifespan.recoveredMs ?? -Infinity) < REQUALIFY_MS
   );
@@ -60,29 +56,17 @@ export function extendLifespan(
   if (timeMs <= lifespan.untilMs) return lifespan;
 
   const idleMs = timeMs - lifespan.untilMs;
-  if (idleMs <= pauseMsMax(lifespan)) return { ...lifespan, untilMs: timeMs };
-  // A long pause that is usual for the group is the rhythm of a job.
-  if (idleMs <= pauseMs) return { ...lifespan, untilMs: timeMs, kind: "job" };
+  if (idleMs <= EARLY_PAUSE_MS_MAX) return { ...lifespan, untilMs: timeMs };
+  if (idleMs <= Math.max(pauseMs, PAUSE_MS_MAX))
+    return { ...lifespan, untilMs: timeMs, kind: "job" };
 
-  const ranMs = lifespan.untilMs - lifespan.fromMs;
-  const returned = ranMs >= serviceAfterMs.new ? "returnedService" : "returned";
   return {
     fromMs: timeMs,
     untilMs: timeMs,
     recoveredMs: lastedAnHour(lifespan) ? timeMs : lifespan.recoveredMs,
-    kind: isFirstRun(lifespan) && idleMs < HOUR_MS ? returned : "job",
+    kind: "job",
     hasKeptUp: isLongLived(lifespan) ? lifespan.hasKeptUp : undefined,
   };
-}
-
-function pauseMsMax(lifespan: Lifespan): number {
-  const hasReturned = lifespan.kind === "returned" || lifespan.kind === "returnedService";
-  const isEarly = (isFirstRun(lifespan) || hasReturned) && !isLongLived(lifespan);
-  return isEarly ? EARLY_PAUSE_MS_MAX : PAUSE_MS_MAX;
-}
-
-function isFirstRun({ kind }: Lifespan): boolean {
-  return kind === "preexisting" || kind === "new";
 }
 
 function lastedAnHour({ fromMs, untilMs }: Lifespan): boolean {
