@@ -1,8 +1,10 @@
+import type { KafkaListenerOptions } from "@naru/listener";
+
 /** The key under which the listener decorators record their options for each method. */
 const METADATA = Symbol.for("naru.listener.marks");
 
 interface MethodMetadata {
-  readonly KafkaListener?: object;
+  readonly KafkaListener?: KafkaListenerOptions;
   readonly DltHandler?: true;
 }
 
@@ -12,7 +14,7 @@ export function isDltHandler(object: object, method: string): boolean {
 }
 
 /** Returns the options of each `@KafkaListener`. A subclass inherits the identical objects. */
-export function listenerDeclarations(object: object): object[] {
+export function listenerDeclarations(object: object): KafkaListenerOptions[] {
   return [...decoratorMetadataOf(object).values()].flatMap(
     ({ KafkaListener }) => KafkaListener ?? [],
   );

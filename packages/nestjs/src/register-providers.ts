@@ -84,18 +84,21 @@ function listenerProviders(moduleRef: ModuleRef): Map<object, Provider> {
   return found;
 }
 
-/** Omits each scoped factory whose token only repeats the listeners of other providers. */
+/** Omits each scoped factory whose token only repeats the listeners of its subclasses. */
 function withoutAliases(providers: Map<object, Provider>): Map<object, Provider> {
   const kept = new Map(providers);
 
   for (const [prototype, provider] of providers) {
     if (isStatic(provider) || !provider.isFactory) continue;
 
-    const others = [...kept.keys()]
-      .filter((each) => each !== prototype)
-      .flatMap(listenerDeclarations);
-    if (listenerDeclarations(prototype).every((each) => others.includes(each)))
-      kept.delete(prototype);
+    // An alias injects its target, or has a listener that cannot be registered twice.
+    const declarations = listenerDeclarations(prototype);
+    const isExclusive = declarations.some(({ id, groupId }) => (id ?? groupId) !== undefined);
+    const others = [...kept]
+      .filter(([, { token }]) => isExclusive || provider.inject?.includes(token))
+      .filter(([other]) => Object.prototype.isPrototypeOf.call(prototype, other))
+      .flatMap(([other]) => listenerDeclarations(other));
+    if (declarations.every((each) => others.includes(each))) kept.delete(prototype);
   }
   return kept;
 }

@@ -16,6 +16,7 @@ import {
 } from "@nestjs/core";
 
 const decorators: Record<string, MethodDecorator> = {
+  groupless: KafkaListener({ topics: "t" }),
   listener: KafkaListener({ topics: "t", groupId: "g" }),
   deny: UseGuards({ canActivate: () => false }),
   allow: UseGuards({ canActivate: () => true }),
@@ -97,14 +98,41 @@ test("a listener in a lazy module is reported", async () => {
   assert.match(await run([], [ordersWith("listener").Orders]), /listeners of Orders.* lazily/);
 });
 
-test("a request-scoped factory that aliases a listener does not repeat it", async () => {
-  const { Orders, saved } = ordersWith("listener");
-  class SqlOrders extends Orders {}
-  const alias = { provide: Orders, useFactory: (orders: object) => orders, inject: [SqlOrders] };
+for (const [listener, token] of [
+  ["listener", "SQL"],
+  ["groupless", undefined],
+] as const) {
+  test(`a request-scoped factory that aliases a listener does not repeat it (${listener})`, async () => {
+    const { Orders, saved } = ordersWith(listener);
+    class SqlOrders extends Orders {}
+    const alias = {
+      provide: Orders,
+      useFactory: (orders: object) => orders,
+      inject: [token ?? SqlOrders],
+    };
+    const named = { provide: "SQL", useExisting: SqlOrders };
 
-  assert.equal(await run([{ ...alias, scope: Scope.REQUEST }, SqlOrders]), "");
-  assert.deepEqual(saved, ["book"]);
-});
+    const log = await run([{ ...alias, scope: Scope.REQUEST }, SqlOrders, named]);
+    assert.doesNotMatch(log, /^(?!INFO)./m);
+    assert.deepEqual(saved, ["book"]);
+  });
+}
+
+for (const relation of ["sibling", "superclass"]) {
+  test(`scoped factories of a class and its ${relation} both run an inherited listener`, async () => {
+    const { Orders, saved } = ordersWith("groupless");
+    const types = [
+      class extends Orders {},
+      relation === "sibling" ? class extends Orders {} : Orders,
+    ];
+
+    await run(
+      types.map((Each) => ({ provide: Each, useFactory: () => new Each(), scope: Scope.REQUEST })),
+    );
+
+    assert.deepEqual(saved, ["book", "book"]);
+  });
+}
 
 function scoped(provide: string | Type, useClass: Type): Provider {
   return { provide, useClass, scope: Scope.REQUEST };
