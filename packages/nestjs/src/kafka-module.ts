@@ -7,7 +7,7 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { AUTO_STARTUP, isCloseDeferred, listenersModule } from "./listeners-module.ts";
+import { AUTO_STARTUP, flushClient, isClosedLater, listenersModule } from "./listeners-module.ts";
 import { checkNestVersion } from "./nest-version.ts";
 
 /** The options of `forRoot`, and the result of the factory of `forRootAsync`. */
@@ -19,7 +19,7 @@ export interface KafkaModuleExtras {
   readonly autoStartup?: boolean | undefined;
   /** Time in ms to wait for running handlers at shutdown. Default: 30,000. */
   readonly closeTimeoutMs: number;
-  /** Time in ms to wait for pending sends after the last shutdown hook. Default: 30,000. */
+  /** Time in ms to wait for pending sends at shutdown. Default: 30,000. */
   readonly clientCloseTimeoutMs?: number | undefined;
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
@@ -70,9 +70,9 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
     this.#kafka = kafka;
   }
 
-  /** Closes the client. During a shutdown, that is deferred until every other hook has run. */
+  /** Closes the client. During a shutdown, flushes it, and closes it after the last hook. */
   onApplicationShutdown(): Promise<void> {
-    return isCloseDeferred(this.#kafka) ? Promise.resolve() : this.#kafka.close();
+    return isCloseDeferred(this.#kafka) ? flushClient(this.#kafka) : this.#kafka.close();
   }
 }
 Inject(Kafka)(KafkaModule, undefined, 0);

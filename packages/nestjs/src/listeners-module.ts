@@ -8,12 +8,15 @@ import {
   type OnModuleDestroy,
 } from "@nestjs/common";
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
+import { ClientShutdown } from "./client-shutdown.ts";
 import type { HandlerOptions } from "./handler-context.ts";
 import { registerProviders, watchLazyModules } from "./register-providers.ts";
 
 export const AUTO_STARTUP = Symbol("autoStartup");
 const OPTIONS = Symbol("ListenersOptions");
-const closeDeferred = new WeakSet<Kafka>();
+const closeDeferred = new WeakMap<Kafka, ClientShutdown>();
+/** The clients of NestJS 10, where a flush would delay the hooks of ordinary modules. */
+const notFlushed = new WeakSet<Kafka>();
 let moduleCount = 0;
 
 interface ListenersOptions extends Omit<HandlerOptions, "logger"> {
@@ -61,7 +64,10 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   async onModuleDestroy(): Promise<void> {
     if (isCloseDeferred(this.#kafka)) return;
 
-    closeDeferred.add(this.#kafka);
+    closeDeferred.set(
+      this.#kafka,
+      new ClientShutdown(this.#kafka, this.#options.clientCloseTimeoutMs),
+    );
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
   }
 
@@ -70,8 +76,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
     this.#shutdownCallCount += 1;
     if (this.#shutdownCallCount === 1) return;
 
-    const timeoutMs = this.#options.clientCloseTimeoutMs;
-    await this.#kafka.close(timeoutMs === undefined ? {} : { timeoutMs });
+    await closedLater.get(this.#kafka)?.close();
   }
 
   get #kafka(): Kafka {
@@ -102,6 +107,9 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
   }
 
   onModuleDestroy(): Promise<void> {
+    const kafka = this.#moduleRef.get(Kafka, { strict: false });
+    if (!isClosedLater(kafka)) notFlushed.add(kafka);
+
     return this.#moduleRef.get(ListenersModule, { strict: false }).onModuleDestroy();
   }
 
@@ -116,6 +124,11 @@ for (const [index, token] of [ModuleRef, ModulesContainer].entries()) {
 /** Returns whether a shutdown hook after `KafkaModule`'s closes the client. */
 export function isCloseDeferred(kafka: Kafka): boolean {
   return closeDeferred.has(kafka);
+}
+
+/** Waits for pending sends, because the hook of a global module may exit the process. */
+export async function flushClient(kafka: Kafka): Promise<void> {
+  if (!notFlushed.has(kafka)) await closedLater.get(kafka)?.flush();
 }
 
 export function listenersModule({

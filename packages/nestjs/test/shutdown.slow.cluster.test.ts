@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { KafkaListeners, KafkaModule, KafkaTemplate } from "@naru/nestjs";
+import { Kafka, KafkaListeners, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import { NestFactory } from "@nestjs/core";
 
@@ -62,4 +62,26 @@ test("a global module that is imported earlier can send during shutdown", () =>
 
     assert.deepEqual(offsets, [0, 1]);
     await assert.rejects(template.send("t", "late"), /closed/);
+  }));
+
+test("all producers are flushed before the shutdown hook of an earlier global module", () =>
+  withSimulatedBroker(1, async (sim) => {
+    const events: string[] = [];
+    class Exit {
+      onApplicationShutdown(): void {
+        events.push("hook");
+      }
+    }
+    const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
+    const imports = [{ module: Exit, global: true }, KafkaModule.forRoot(options)];
+    const root = { module: class App extends Exit {}, imports };
+    const app = await NestFactory.createApplicationContext(root, quiet);
+
+    const record = { topic: "t", value: "book" };
+    const producer = app.get(Kafka).producer({ lingerMs: 10_000 });
+    for (const sent of [app.get(KafkaTemplate).send(record), producer.send(record)])
+      void sent.then(() => events.push("sent"));
+    await app.close();
+
+    assert.deepEqual(events, ["hook", "sent", "sent", "hook"]);
   }));
