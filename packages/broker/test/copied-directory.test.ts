@@ -176,7 +176,7 @@ suite("a copy in two passes", () => {
     ));
 
   test("is rejected if compaction has merged a segment", () =>
-    inWorld(async (world) => {
+    withSimulatedBroker(async (world) => {
       await create(world, compacted);
       await roll(world);
       const first = copy(world);

@@ -134,7 +134,7 @@ test("single acks=0 messages share a request only while none overtakes another",
 const burst = Array.from({ length: 600 }, (_, index) => String(index));
 
 test("a burst of acks=0 sends shares batches within the current max.message.bytes", () =>
-  inWorld(async (world) => {
+  withTestCluster(async (world) => {
     const { producer, send } = await start(world, 100_000);
     let requestCount = 0;
     producer.on(producer.events.REQUEST, ({ payload }) => {
@@ -155,7 +155,7 @@ test(
   "a burst of acks=0 sends lingers for at most 250 ms if the broker does not respond",
   slow,
   () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const { send } = await start(world, 2_000);
       await send(["a"]);
       world.cluster.brokers[0]!.pause();
@@ -173,7 +173,7 @@ for (const [name, limit, invalid] of [
   ["message.timestamp.before.max.ms", "60000", { timestamp: "1" }],
 ] as const) {
   test(`an acks=0 record that violates ${name} loses no earlier send of a burst`, slow, () =>
-    inWorld(async (world) => {
+    withTestCluster(async (world) => {
       const { producer } = await start(world, 100_000);
       await configure(world, name, limit);
       await world.clock.after(100_000);
@@ -199,7 +199,7 @@ test(
   "without the DescribeConfigs ACL, acks=0 sends share no batch and are denied nothing",
   slow,
   () =>
-    inWorld(
+    withTestCluster(
       async (world) => {
         const { producer, send } = await start(world, 100_000);
         const acl = {
@@ -228,7 +228,7 @@ test(
     ),
 );
 
-async function configure(world: World, name: string, value: string): Promise<void> {
+async function configure(world: TestCluster, name: string, value: string): Promise<void> {
   const admin = world.kafka.admin();
   const resource = {
     type: ConfigResourceTypes.TOPIC,

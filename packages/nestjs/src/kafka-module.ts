@@ -7,7 +7,7 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { AUTO_STARTUP, flushClient, isClosedLater, listenersModule } from "./listeners-module.ts";
+import { AUTO_STARTUP, flushClient, isCloseDeferred, listenersModule } from "./listeners-module.ts";
 import { checkNestVersion } from "./nest-version.ts";
 
 /** The options of `forRoot`, and the result of the factory of `forRootAsync`. */

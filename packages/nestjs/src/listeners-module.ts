@@ -76,7 +76,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
     this.#shutdownCallCount += 1;
     if (this.#shutdownCallCount === 1) return;
 
-    await closedLater.get(this.#kafka)?.close();
+    await closeDeferred.get(this.#kafka)?.close();
   }
 
   get #kafka(): Kafka {
@@ -108,7 +108,7 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
 
   onModuleDestroy(): Promise<void> {
     const kafka = this.#moduleRef.get(Kafka, { strict: false });
-    if (!isClosedLater(kafka)) notFlushed.add(kafka);
+    if (!isCloseDeferred(kafka)) notFlushed.add(kafka);
 
     return this.#moduleRef.get(ListenersModule, { strict: false }).onModuleDestroy();
   }
@@ -128,7 +128,7 @@ export function isCloseDeferred(kafka: Kafka): boolean {
 
 /** Waits for pending sends, because the hook of a global module may exit the process. */
 export async function flushClient(kafka: Kafka): Promise<void> {
-  if (!notFlushed.has(kafka)) await closedLater.get(kafka)?.flush();
+  if (!notFlushed.has(kafka)) await closeDeferred.get(kafka)?.flush();
 }
 
 export function listenersModule({

@@ -56,10 +56,10 @@ export class StartingOffsets {
 
   async #commitAndRelease(partitions: readonly AssignedPartition[]): Promise<void> {
     const { cluster, commits, reader } = this.#options;
-    const late = deferred<void>();
-    const timer = cluster.runtime.clock.schedule(COMMIT_WAIT_MS, () => late.resolve());
+    const timeout = deferred<void>();
+    const timer = cluster.runtime.clock.schedule(COMMIT_WAIT_MS, () => timeout.resolve());
     // The next auto-commit retries these offsets, and reports a lasting failure.
-    await Promise.race([commits.commitProcessed(partitions).catch(() => {}), late.promise]);
+    await Promise.race([commits.commitProcessed(partitions).catch(() => {}), timeout.promise]);
     timer.cancel();
 
     for (const partition of partitions) {

@@ -152,7 +152,7 @@ function isOpenTo(batch: ProducerBatch, settings: WriteSettings): boolean {
 
   const { compression, compress } = batch.writeSettings!;
   if (compression !== settings.compression || compress !== settings.compress) return false;
-  return compress === undefined || batch.compressing === "due";
+  return compress === undefined || batch.compressionState === "due";
 }
 
 function isValidBatch(batch: ProducerBatch, limits: TopicLimits, timeMs: number): boolean {

@@ -291,7 +291,7 @@ export class BatchCall {
 
     const { slice, lease } = this.#context;
     if (slice.isSpent(nowMs) || lease.blocksRecords(nowMs)) await this.#yieldIfDue();
-    while (this.#awaitsRenewal()) await this.#parts.link.clock.after(RENEWAL_POLL_MS);
+    while (this.#awaitsRenewal()) await this.#context.link.clock.after(RENEWAL_POLL_MS);
 
     const { isRevoked, isGone } = this.held.assigned;
     const mustEnd = isRevoked || isGone || lease.blocksRecords();
@@ -306,7 +306,7 @@ export class BatchCall {
    * Continuing could overlap with a successor, and throwing could repeat a job needlessly.
    */
   #awaitsRenewal(): boolean {
-    const { lease, isRunning } = this.#parts;
+    const { lease, isRunning } = this.#context;
     const { isRevoked, isGone } = this.held.assigned;
     if (isRevoked || isGone || this.#hasEnded || !isRunning()) return false;
 

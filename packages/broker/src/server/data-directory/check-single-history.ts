@@ -54,7 +54,7 @@ export async function findOverlap(disk: Disk, log: StoredLog): Promise<string | 
 
 async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> {
   const overlap = await findOverlap(disk, log);
-  if (overlap !== undefined) throw mixedCopies(overlap);
+  if (overlap !== undefined) throw mixedCopiesError(overlap);
 }
 
 function checkNoLaterSegment(log: StoredLog): void {

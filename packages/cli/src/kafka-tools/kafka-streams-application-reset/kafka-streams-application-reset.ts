@@ -78,8 +78,8 @@ async function reset(context: ResetContext): Promise<number> {
   const { topics, ownersOf } = application;
   const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
   const specifiedTopics = listOf(options, "internal");
-  const inferred = internalTopics.filter((topic) => !stopped.fitsSibling(topic));
-  if (specifiedTopics.length === 0) rejectAmbiguousTopics(inferred, stopped, groupId);
+  const inferred = internalTopics.filter((topic) => !application.fitsSibling(topic));
+  if (specifiedTopics.length === 0) rejectAmbiguousTopics(inferred, application, groupId);
   if (!dryRun) await application.removeMembers();
 
   const notInternal = specifiedTopics.find((topic) => !internalTopics.includes(topic));
@@ -107,7 +107,7 @@ async function reset(context: ResetContext): Promise<number> {
 /** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
 function rejectAmbiguousTopics(
   topics: readonly string[],
-  stopped: StoppedApplication,
+  application: StoppedApplication,
   groupId: string,
 ): void {
   const { groupIds, ownersOf } = application;
