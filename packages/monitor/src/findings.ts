@@ -170,7 +170,8 @@ export interface CauseFacts {
   noCommit: { starts?: number };
   uncommitted: { partition: string };
   onlyMarkers: object;
-  keepsUp: object;
+  /** `isTrendUnknown` is set if there are unconsumed records, but no rates yet. */
+  keepsUp: { isTrendUnknown?: true };
 }
 
 /**

@@ -135,7 +135,8 @@ export const english: LagWords & {
       `No recent record is late. ${partition} has older records and no committed offset, so its lag is unknown.`,
     onlyMarkers: () =>
       "All records are consumed. The remaining lag is transaction markers, aborted records or compacted offsets.",
-    keepsUp: () => "The group is keeping up.",
+    keepsUp: ({ isTrendUnknown }) =>
+      isTrendUnknown ? "No record is late." : "The group is keeping up.",
   },
   firstSteps: {
     recordsLost:

@@ -40,8 +40,15 @@ export class ModelledGroup {
   constructor({
     partitions = 1,
     isFollowed = true,
+    backlog = 0,
+    members = 0,
     ...limits
-  }: Partial<TopicLimits> & { partitions?: number; isFollowed?: boolean } = {}) {
+  }: Partial<TopicLimits> & {
+    partitions?: number;
+    isFollowed?: boolean;
+    backlog?: number;
+    members?: number;
+  } = {}) {
     this.#isFollowed = isFollowed;
     this.topic = {
       name: "orders",
@@ -60,12 +67,12 @@ export class ModelledGroup {
         isr: [1],
       };
       this.topic.logs.push(new PartitionState(this.topic, view));
-      return { end: 0, done: 0, offset: 0, metadata: "" };
+      return { end: backlog, done: 0, offset: 0, metadata: "" };
     });
     this.group.hasFetchedOffsets = true;
     this.group.hasCommitted = true;
     this.group.followedSinceMs = isFollowed ? START_MS : undefined;
-    this.#join(0);
+    this.#join(members);
     this.#poll();
   }
 

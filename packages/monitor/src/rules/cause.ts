@@ -43,7 +43,9 @@ export function causeOf(context: DiagnosisContext): Cause {
     const cause = rule(context, worst);
     if (cause !== undefined) return cause;
   }
-  return { kind: "keepsUp" };
+
+  const isTrendUnknown = figures.recordsPerSecond === null && (figures.unread ?? 0) > 0;
+  return { kind: "keepsUp", ...(isTrendUnknown && { isTrendUnknown }) };
 }
 
 /** Whether the cause is an offline broker, or too few in-sync replicas. */

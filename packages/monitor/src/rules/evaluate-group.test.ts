@@ -182,3 +182,21 @@ test("a member that renews its idle offsets rarely is still down two minutes aft
   model.simulate(45, { in: 0, out: 0, commitEverySeconds: 600 });
   assert.equal(model.simulate(3, GONE).health, "down");
 });
+
+test("a backlog without measured rates is not reported as keeping up", () => {
+  const first = new ModelledGroup({ backlog: 400, members: 1 }).group.summary!;
+  assert.deepEqual([first.health, first.recordsPerSecond], ["ok", null]);
+  assert.equal(first.reason, "No record is late.");
+});
+
+test("slow consumers are suspected after rebalances only if the group has members", () => {
+  for (const members of [0, 1]) {
+    const model = new ModelledGroup();
+    model.simulate(10, { in: 40, out: 10 });
+    model.group.rebalancesMs.push(...Array.from({ length: 5 }, () => model.nowMs));
+
+    const { cause, suspects } = model.simulate(1 / 6, { in: 40, out: 10, members });
+    assert.equal(cause.kind, "rebalances");
+    assert.equal(suspects?.includes("overloaded"), members > 0);
+  }
+});

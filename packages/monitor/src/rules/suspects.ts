@@ -62,7 +62,9 @@ function consumerSuspects(cause: Cause, context: DiagnosisContext, worst: Positi
     case "unassigned":
       return ["stopped", "evicted", "unsubscribed"];
     case "rebalances":
-      return ["restarts", "timeout", "overloaded"];
+      return context.group.hasMembers
+        ? ["restarts", "timeout", "overloaded"]
+        : ["restarts", "timeout"];
     case "rates":
     case "late":
       return backlogSuspects(context, worst);
