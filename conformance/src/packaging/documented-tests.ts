@@ -7,7 +7,7 @@ const SERVICE = "billing.cjs";
 const BILLING_ROUNDS = 3;
 const runners: Readonly<Record<string, TestRunner>> = {
   "jest.test.js": jestCommonJs,
-  "vitest.test.mjs": vitest,
+  "vitest.test.mts": vitest,
   "node.test.mjs": nodeTest,
   "blocking.test.mjs": nodeTest,
   "cluster.test.js": jestCommonJs,
@@ -77,7 +77,7 @@ export function readmePrograms(): Record<"orders" | "billingTest", string> {
 
 /** Returns the guide's first test file, with its imports. */
 export function billingTestAsWritten(): string {
-  return guideFiles().get("vitest.test.mjs")!;
+  return guideFiles().get("vitest.test.mts")!;
 }
 
 /** Adapts the guide's test to a runner, and repeats it with KafkaJS and with the drop-in. */
