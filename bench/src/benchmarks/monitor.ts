@@ -27,7 +27,8 @@ export const monitorBenchmark: Benchmark = {
     await using kafka = new Kafka({ bootstrapServers: broker.bootstrap });
     await createManyTopics(kafka, { count: TOPICS, numPartitions: PARTITIONS });
     await produceAndCommitAll(kafka, 0);
-    const probe = `NODE_OPTIONS=--import=${import.meta.resolve("../measure/longest-iteration.mjs")}`;
+    const probeUrl = import.meta.resolve("../measure/longest-iteration.mjs");
+    const probe = `NODE_OPTIONS=--import=${probeUrl}`;
     const args = [
       "monitor",
       `--bootstrap-server=${broker.bootstrap}`,

@@ -7,14 +7,14 @@ const QUIET_RATES = [0.1, 0.1, 0.1];
 function slowConsumer(behaviour: Behaviour): LagScenario {
   return {
     actualCause: "slow",
-    async run(stage) {
-      await stage.setTraffic(QUIET_RATES);
-      stage.startMembers(1, { handlerMs: 200, ...behaviour });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([2.5, 2.5, 2.5]);
-      await stage.send([700, 700, 700]);
-      await stage.waitForFixTime();
-      stage.startMembers(2, { handlerMs: 200, ...behaviour });
+    async run(fixture) {
+      await fixture.setTraffic(QUIET_RATES);
+      fixture.startMembers(1, { handlerMs: 200, ...behaviour });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([2.5, 2.5, 2.5]);
+      await fixture.send([700, 700, 700]);
+      await fixture.waitForFixTime();
+      fixture.startMembers(2, { handlerMs: 200, ...behaviour });
     },
   };
 }
@@ -22,13 +22,13 @@ function slowConsumer(behaviour: Behaviour): LagScenario {
 function badRecord(members: number, behaviour: Behaviour): LagScenario {
   return {
     actualCause: "badRecord",
-    async run(stage) {
-      await stage.setTraffic([1, 1, 1]);
-      stage.startMembers(members, behaviour);
-      await stage.waitForFaultTime();
-      await stage.send([0, 1], { value: "bad" });
-      await stage.waitForFixTime();
-      stage.redeploy(members);
+    async run(fixture) {
+      await fixture.setTraffic([1, 1, 1]);
+      fixture.startMembers(members, behaviour);
+      await fixture.waitForFaultTime();
+      await fixture.send([0, 1], { value: "bad" });
+      await fixture.waitForFixTime();
+      fixture.redeploy(members);
     },
   };
 }
@@ -40,18 +40,18 @@ function timeout(
 ): LagScenario {
   return {
     actualCause: "timeout",
-    async run(stage) {
-      await stage.setTraffic([1]);
-      stage.startMembers(1);
-      await stage.waitUntilMinute(1.2);
-      await stage.setTraffic([0]);
-      await stage.waitUntilMinute(1.5);
-      stage.stop();
-      await stage.waitForFaultTime();
-      await stage.send([records]);
-      stage.startMembers(1, behaviour);
-      await stage.waitForFixTime();
-      stage.redeploy(1, { ...behaviour, config });
+    async run(fixture) {
+      await fixture.setTraffic([1]);
+      fixture.startMembers(1);
+      await fixture.waitUntilMinute(1.2);
+      await fixture.setTraffic([0]);
+      await fixture.waitUntilMinute(1.5);
+      fixture.stop();
+      await fixture.waitForFaultTime();
+      await fixture.send([records]);
+      fixture.startMembers(1, behaviour);
+      await fixture.waitForFixTime();
+      fixture.redeploy(1, { ...behaviour, config });
     },
   };
 }
@@ -86,118 +86,118 @@ export const faultyScenarios: LagScenarios = {
 
   "stuck-before-first-commit": {
     actualCause: "badRecord",
-    async run(stage) {
-      await stage.setTraffic([1, 0]);
-      stage.startMembers(2, { ...EARLIEST, onBad: "retry", commitPlus: 1 });
-      await stage.waitForFaultTime();
-      await stage.send([0, 1], { value: "bad" });
-      await stage.setTraffic([1, 1]);
-      await stage.waitForFixTime();
-      stage.redeploy(2, EARLIEST);
+    async run(fixture) {
+      await fixture.setTraffic([1, 0]);
+      fixture.startMembers(2, { ...EARLIEST, onBad: "retry", commitPlus: 1 });
+      await fixture.waitForFaultTime();
+      await fixture.send([0, 1], { value: "bad" });
+      await fixture.setTraffic([1, 1]);
+      await fixture.waitForFixTime();
+      fixture.redeploy(2, EARLIEST);
     },
   },
 
   "commits-without-adding-one": {
     actualCause: "offByOne",
-    async run(stage) {
-      await stage.setTraffic([1, 1, 1]);
-      stage.startMembers(1, { commitPlus: 0 });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([0, 0, 0]);
-      await stage.waitForFixTime();
-      stage.redeploy(1, { commitPlus: 1 });
+    async run(fixture) {
+      await fixture.setTraffic([1, 1, 1]);
+      fixture.startMembers(1, { commitPlus: 0 });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([0, 0, 0]);
+      await fixture.waitForFixTime();
+      fixture.redeploy(1, { commitPlus: 1 });
     },
   },
 
   "never-commits": {
     actualCause: "noCommits",
     clients: ["librdkafka"],
-    async run(stage) {
-      await stage.setTraffic([1, 1]);
-      stage.startMembers(1, { config: { "enable.auto.commit": "false" } });
-      await stage.waitForFixTime();
-      stage.redeploy(1);
+    async run(fixture) {
+      await fixture.setTraffic([1, 1]);
+      fixture.startMembers(1, { config: { "enable.auto.commit": "false" } });
+      await fixture.waitForFixTime();
+      fixture.redeploy(1);
     },
   },
 
   "one-of-two-services-stops": {
     actualCause: "stopped",
     clients: ["java", "librdkafka"],
-    async run(stage) {
-      await stage.setTraffic([1, 1]);
-      await stage.setTraffic([1, 1], stage.secondTopic);
-      stage.startMembers(1, { topic: stage.secondTopic });
-      stage.startMembers(1);
-      await stage.waitForFaultTime();
-      stage.stop(1);
-      await stage.waitForFixTime();
-      stage.startMembers(1, { topic: stage.secondTopic });
+    async run(fixture) {
+      await fixture.setTraffic([1, 1]);
+      await fixture.setTraffic([1, 1], fixture.secondTopic);
+      fixture.startMembers(1, { topic: fixture.secondTopic });
+      fixture.startMembers(1);
+      await fixture.waitForFaultTime();
+      fixture.stop(1);
+      await fixture.waitForFixTime();
+      fixture.startMembers(1, { topic: fixture.secondTopic });
     },
   },
 
   "all-members-stop": {
     actualCause: "stopped",
-    async run(stage) {
-      await stage.setTraffic([1, 1, 1]);
-      stage.startMembers(2);
-      await stage.waitForFaultTime();
-      stage.stop();
-      await stage.waitForFixTime();
-      stage.startMembers(2);
+    async run(fixture) {
+      await fixture.setTraffic([1, 1, 1]);
+      fixture.startMembers(2);
+      await fixture.waitForFaultTime();
+      fixture.stop();
+      await fixture.waitForFixTime();
+      fixture.startMembers(2);
     },
   },
 
   "hot-partition": {
     actualCause: "hotPartition",
-    async run(stage) {
-      await stage.setTraffic(QUIET_RATES);
-      stage.startMembers(3, { handlerMs: 200 });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([0.5, 8, 0.5]);
-      await stage.waitForFixTime();
-      await stage.setTraffic([3, 3, 3]);
+    async run(fixture) {
+      await fixture.setTraffic(QUIET_RATES);
+      fixture.startMembers(3, { handlerMs: 200 });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([0.5, 8, 0.5]);
+      await fixture.waitForFixTime();
+      await fixture.setTraffic([3, 3, 3]);
     },
   },
 
   "slow-member": {
     actualCause: "slowMember",
-    async run(stage) {
-      await stage.setTraffic(QUIET_RATES);
-      stage.startMembers(1, { handlerMs: 400 });
-      stage.startMembers(2, { handlerMs: 50 });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([5, 5, 5]);
-      await stage.waitForFixTime();
-      stage.stop(1);
-      stage.startMembers(1, { handlerMs: 50 });
+    async run(fixture) {
+      await fixture.setTraffic(QUIET_RATES);
+      fixture.startMembers(1, { handlerMs: 400 });
+      fixture.startMembers(2, { handlerMs: 50 });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([5, 5, 5]);
+      await fixture.waitForFixTime();
+      fixture.stop(1);
+      fixture.startMembers(1, { handlerMs: 50 });
     },
   },
 
   "too-few-partitions": {
     actualCause: "tooFewPartitions",
     clients: ["java", "librdkafka"],
-    async run(stage) {
-      await stage.setTraffic([0.1, 0.1]);
-      stage.startMembers(5, { handlerMs: 200 });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([7.5, 7.5]);
-      await stage.waitForFixTime();
-      await stage.setTraffic([3, 3, 3, 3, 3]);
-      stage.redeploy(5, { ...EARLIEST, handlerMs: 200 });
+    async run(fixture) {
+      await fixture.setTraffic([0.1, 0.1]);
+      fixture.startMembers(5, { handlerMs: 200 });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([7.5, 7.5]);
+      await fixture.waitForFixTime();
+      await fixture.setTraffic([3, 3, 3, 3, 3]);
+      fixture.redeploy(5, { ...EARLIEST, handlerMs: 200 });
     },
   },
 
   "members-keep-restarting": {
     actualCause: "restarts",
     clients: ["java", "librdkafka"],
-    async run(stage) {
-      await stage.setTraffic([2, 2, 2]);
-      stage.startMembers(1, { handlerMs: 100 });
+    async run(fixture) {
+      await fixture.setTraffic([2, 2, 2]);
+      fixture.startMembers(1, { handlerMs: 100 });
       for (let minute = 2; minute < FIX_MINUTE; minute += 1) {
-        await stage.waitUntilMinute(minute);
-        stage.stop();
-        await stage.waitUntilMinute(minute + 0.6);
-        stage.startMembers(1, { handlerMs: 100 });
+        await fixture.waitUntilMinute(minute);
+        fixture.stop();
+        await fixture.waitUntilMinute(minute + 0.6);
+        fixture.startMembers(1, { handlerMs: 100 });
       }
     },
   },
@@ -205,15 +205,15 @@ export const faultyScenarios: LagScenarios = {
   "open-transaction": {
     actualCause: "openTransaction",
     clients: ["librdkafka", "kafkajs"],
-    async run(stage) {
-      await stage.setTraffic([1, 1]);
-      stage.startMembers(1);
-      await stage.waitForFaultTime();
-      const transaction = await stage.kafka
-        .producer({ transactionalId: stage.groupId, transactionTimeoutMs: 900_000 })
+    async run(fixture) {
+      await fixture.setTraffic([1, 1]);
+      fixture.startMembers(1);
+      await fixture.waitForFaultTime();
+      const transaction = await fixture.kafka
+        .producer({ transactionalId: fixture.groupId, transactionTimeoutMs: 900_000 })
         .beginTransaction();
-      await transaction.send({ topic: stage.groupId, partition: 0, value: "good" });
-      await stage.waitForFixTime();
+      await transaction.send({ topic: fixture.groupId, partition: 0, value: "good" });
+      await fixture.waitForFixTime();
       await transaction.commit();
     },
   },
@@ -221,15 +221,15 @@ export const faultyScenarios: LagScenarios = {
   "retention-deletes-the-backlog": {
     actualCause: "retention",
     clients: ["java"],
-    async run(stage) {
-      await stage.setTraffic([1]);
-      await stage.configure({ "retention.ms": "120000", "segment.ms": "30000" });
-      stage.startMembers(1);
-      await stage.waitForFaultTime();
-      stage.stop();
-      await stage.waitForFixTime();
-      await stage.configure({ "retention.ms": "604800000" });
-      stage.startMembers(1, EARLIEST);
+    async run(fixture) {
+      await fixture.setTraffic([1]);
+      await fixture.configure({ "retention.ms": "120000", "segment.ms": "30000" });
+      fixture.startMembers(1);
+      await fixture.waitForFaultTime();
+      fixture.stop();
+      await fixture.waitForFixTime();
+      await fixture.configure({ "retention.ms": "604800000" });
+      fixture.startMembers(1, EARLIEST);
     },
   },
 };

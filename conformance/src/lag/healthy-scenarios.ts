@@ -5,9 +5,9 @@ import { END_MINUTE } from "./trace.ts";
 function steady(rates: readonly number[], members: number, behaviour?: Behaviour): LagScenario {
   return {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic(rates);
-      stage.startMembers(members, behaviour);
+    async run(fixture) {
+      await fixture.setTraffic(rates);
+      fixture.startMembers(members, behaviour);
     },
   };
 }
@@ -23,64 +23,64 @@ export const healthyScenarios: LagScenarios = {
 
   "new-group-skips-old-records": {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic([1, 0, 0]);
-      await stage.send([50, 50, 50], { ageMs: 3_600_000 });
-      await stage.waitUntilMinute(1);
-      await stage.send([5, 5, 0]);
-      await stage.waitUntilMinute(2);
-      stage.startMembers(1);
+    async run(fixture) {
+      await fixture.setTraffic([1, 0, 0]);
+      await fixture.send([50, 50, 50], { ageMs: 3_600_000 });
+      await fixture.waitUntilMinute(1);
+      await fixture.send([5, 5, 0]);
+      await fixture.waitUntilMinute(2);
+      fixture.startMembers(1);
     },
   },
 
   "rolling-deployment": {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic([1, 1, 1]);
-      stage.startMembers(3);
+    async run(fixture) {
+      await fixture.setTraffic([1, 1, 1]);
+      fixture.startMembers(3);
       for (const minute of [5, 6, 7]) {
-        await stage.waitUntilMinute(minute);
-        stage.stop(1);
-        await stage.waitUntilMinute(minute + 0.5);
-        stage.startMembers(1);
+        await fixture.waitUntilMinute(minute);
+        fixture.stop(1);
+        await fixture.waitUntilMinute(minute + 0.5);
+        fixture.startMembers(1);
       }
     },
   },
 
   "burst-that-drains": {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic([0.1, 0.1, 0.1]);
-      stage.startMembers(1, { handlerMs: 200 });
-      await stage.waitUntilMinute(3);
-      await stage.send([900, 900, 900]);
+    async run(fixture) {
+      await fixture.setTraffic([0.1, 0.1, 0.1]);
+      fixture.startMembers(1, { handlerMs: 200 });
+      await fixture.waitUntilMinute(3);
+      await fixture.send([900, 900, 900]);
     },
   },
 
   "moved-to-another-topic": {
     actualCause: "healthy",
     clients: ["java", "kafkajs"],
-    async run(stage) {
-      await stage.setTraffic([1, 1]);
-      await stage.setTraffic([1, 1], stage.secondTopic);
-      stage.startMembers(1);
-      await stage.waitUntilMinute(2);
-      await stage.setTraffic([0, 0]);
-      await stage.waitUntilMinute(2.5);
-      stage.redeploy(1, { topic: stage.secondTopic });
+    async run(fixture) {
+      await fixture.setTraffic([1, 1]);
+      await fixture.setTraffic([1, 1], fixture.secondTopic);
+      fixture.startMembers(1);
+      await fixture.waitUntilMinute(2);
+      await fixture.setTraffic([0, 0]);
+      await fixture.waitUntilMinute(2.5);
+      fixture.redeploy(1, { topic: fixture.secondTopic });
     },
   },
 
   "rare-transactions": {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic([0]);
-      stage.startMembers(1);
-      const producer = stage.kafka.producer({ transactionalId: stage.groupId });
+    async run(fixture) {
+      await fixture.setTraffic([0]);
+      fixture.startMembers(1);
+      const producer = fixture.kafka.producer({ transactionalId: fixture.groupId });
       for (let minute = 1.5; minute < END_MINUTE; minute += 9) {
-        await stage.waitUntilMinute(minute);
+        await fixture.waitUntilMinute(minute);
         await producer.transaction((transaction) =>
-          transaction.send({ topic: stage.groupId, value: "good" }),
+          transaction.send({ topic: fixture.groupId, value: "good" }),
         );
       }
     },

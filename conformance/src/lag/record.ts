@@ -40,11 +40,11 @@ const kafka = new Kafka({ bootstrapServers: bootstrap });
 const recorder = new Recorder(kafka);
 const parts = { kafka, bootstrap, recorder, producer: kafka.producer() };
 const runs = chosen.map(async ({ groupId, client, run }) => {
-  const stage = new GroupFixture(groupId, {
+  const fixture = new GroupFixture(groupId, {
     ...parts,
     clientProcess: processes[clients.indexOf(client)]!,
   });
-  await Promise.all([run(stage), stage.produce()]).catch((error: unknown) => {
+  await Promise.all([run(fixture), fixture.produce()]).catch((error: unknown) => {
     console.error(`${groupId} failed:`, error);
     process.exitCode = 1;
   });

@@ -24,7 +24,7 @@ export interface LagScenario {
   /** Default: all three. */
   readonly clients?: readonly Client[];
   /** Stages the fault, and then applies the step that the monitor suggests for it. */
-  readonly run: (stage: GroupFixture) => Promise<void>;
+  readonly run: (fixture: GroupFixture) => Promise<void>;
 }
 
 export type LagScenarios = Readonly<Record<string, LagScenario>>;

@@ -16,13 +16,13 @@ function overloadScenario(
   return {
     actualCause: "slow",
     clients,
-    async run(stage) {
-      await stage.setTraffic(evenRates(partitions, 0.1));
-      stage.startMembers(2, { handlerMs: 250, ...behaviour });
-      await stage.waitForFaultTime();
-      await stage.setTraffic(evenRates(partitions, 13 / partitions));
-      await stage.waitForFixTime();
-      stage.startMembers(partitions - 2, { handlerMs: 250, ...behaviour });
+    async run(fixture) {
+      await fixture.setTraffic(evenRates(partitions, 0.1));
+      fixture.startMembers(2, { handlerMs: 250, ...behaviour });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic(evenRates(partitions, 13 / partitions));
+      await fixture.waitForFixTime();
+      fixture.startMembers(partitions - 2, { handlerMs: 250, ...behaviour });
     },
   };
 }
@@ -36,13 +36,13 @@ function badRecordScenario(
   return {
     actualCause: behaviour.onBad === "crash" ? "crashLoop" : "badRecord",
     clients,
-    async run(stage) {
-      await stage.setTraffic(evenRates(badCounts.length, rate));
-      stage.startMembers(2, behaviour);
-      await stage.waitUntilMinute(4.3);
-      await stage.send(badCounts, { value: "bad" });
-      await stage.waitForFixTime();
-      stage.redeploy(2, { config: behaviour.config ?? {} });
+    async run(fixture) {
+      await fixture.setTraffic(evenRates(badCounts.length, rate));
+      fixture.startMembers(2, behaviour);
+      await fixture.waitUntilMinute(4.3);
+      await fixture.send(badCounts, { value: "bad" });
+      await fixture.waitForFixTime();
+      fixture.redeploy(2, { config: behaviour.config ?? {} });
     },
   };
 }
@@ -67,104 +67,104 @@ export const variantScenarios: LagScenarios = {
   "short-poll-interval": {
     actualCause: "timeout",
     clients: ["java"],
-    async run(stage) {
+    async run(fixture) {
       const config = { "max.poll.interval.ms": "20000" };
-      await stage.setTraffic(evenRates(4, 0.5));
-      stage.startMembers(2, { handlerMs: 100, config });
-      await stage.waitForFaultTime();
-      await stage.send(evenRates(4, 900));
-      await stage.waitForFixTime();
-      stage.redeploy(2, { handlerMs: 100, config: { ...config, "max.poll.records": "50" } });
+      await fixture.setTraffic(evenRates(4, 0.5));
+      fixture.startMembers(2, { handlerMs: 100, config });
+      await fixture.waitForFaultTime();
+      await fixture.send(evenRates(4, 900));
+      await fixture.waitForFixTime();
+      fixture.redeploy(2, { handlerMs: 100, config: { ...config, "max.poll.records": "50" } });
     },
   },
 
   "off-by-one-with-mixed-traffic": {
     actualCause: "offByOne",
     clients: ["librdkafka", "kafkajs"],
-    async run(stage) {
-      await stage.setTraffic([1, 1, 1, 1]);
-      stage.startMembers(2, { commitPlus: 0 });
-      await stage.waitForFaultTime();
-      await stage.setTraffic([0.1, 1 / 230, 0, 0]);
-      await stage.waitForFixTime();
-      stage.redeploy(2, { commitPlus: 1 });
+    async run(fixture) {
+      await fixture.setTraffic([1, 1, 1, 1]);
+      fixture.startMembers(2, { commitPlus: 0 });
+      await fixture.waitForFaultTime();
+      await fixture.setTraffic([0.1, 1 / 230, 0, 0]);
+      await fixture.waitForFixTime();
+      fixture.redeploy(2, { commitPlus: 1 });
     },
   },
 
   "service-stops-kip-848": {
     actualCause: "stopped",
     clients: ["java"],
-    async run(stage) {
-      await stage.setTraffic([3]);
-      await stage.setTraffic(evenRates(4, 0.05), stage.secondTopic);
-      stage.startMembers(2, { topic: stage.secondTopic, ...KIP_848 });
-      stage.startMembers(1, KIP_848);
-      await stage.waitUntilMinute(6);
-      stage.stop(2);
-      await stage.waitForFixTime();
-      stage.startMembers(2, { topic: stage.secondTopic, ...KIP_848 });
+    async run(fixture) {
+      await fixture.setTraffic([3]);
+      await fixture.setTraffic(evenRates(4, 0.05), fixture.secondTopic);
+      fixture.startMembers(2, { topic: fixture.secondTopic, ...KIP_848 });
+      fixture.startMembers(1, KIP_848);
+      await fixture.waitUntilMinute(6);
+      fixture.stop(2);
+      await fixture.waitForFixTime();
+      fixture.startMembers(2, { topic: fixture.secondTopic, ...KIP_848 });
     },
   },
 
   "range-assignor-with-two-topics": {
     actualCause: "unevenAssignment",
     clients: ["librdkafka"],
-    async run(stage) {
-      const behaviour = { topic: `${stage.groupId},${stage.secondTopic}`, handlerMs: 200 };
-      await stage.setTraffic([3.5]);
-      await stage.setTraffic([3.5], stage.secondTopic);
-      stage.startMembers(2, behaviour);
-      await stage.waitForFixTime();
+    async run(fixture) {
+      const behaviour = { topic: `${fixture.groupId},${fixture.secondTopic}`, handlerMs: 200 };
+      await fixture.setTraffic([3.5]);
+      await fixture.setTraffic([3.5], fixture.secondTopic);
+      fixture.startMembers(2, behaviour);
+      await fixture.waitForFixTime();
       const config = { "partition.assignment.strategy": "roundrobin" };
-      stage.redeploy(2, { ...behaviour, config });
+      fixture.redeploy(2, { ...behaviour, config });
     },
   },
 
   "hot-partition-of-six": {
     actualCause: "hotPartition",
     clients: ["java", "librdkafka"],
-    async run(stage) {
-      await stage.setTraffic([0.4, 0.4, 0.4, 0.4, 14, 0.4]);
-      stage.startMembers(3, { handlerMs: 100 });
-      await stage.waitForFixTime();
-      await stage.setTraffic(evenRates(6, 16 / 6));
+    async run(fixture) {
+      await fixture.setTraffic([0.4, 0.4, 0.4, 0.4, 14, 0.4]);
+      fixture.startMembers(3, { handlerMs: 100 });
+      await fixture.waitForFixTime();
+      await fixture.setTraffic(evenRates(6, 16 / 6));
     },
   },
 
   "slow-member-after-deployment": {
     actualCause: "slowMember",
     clients: ["librdkafka", "kafkajs"],
-    async run(stage) {
-      await stage.setTraffic(evenRates(6, 2));
-      stage.startMembers(3);
-      await stage.waitUntilMinute(3);
-      stage.stop(1);
-      stage.startMembers(1, { handlerMs: 450 });
-      await stage.waitForFixTime();
-      stage.redeploy(3);
+    async run(fixture) {
+      await fixture.setTraffic(evenRates(6, 2));
+      fixture.startMembers(3);
+      await fixture.waitUntilMinute(3);
+      fixture.stop(1);
+      fixture.startMembers(1, { handlerMs: 450 });
+      await fixture.waitForFixTime();
+      fixture.redeploy(3);
     },
   },
 
   "new-group-reads-history": {
     actualCause: "healthy",
-    async run(stage) {
-      await stage.setTraffic(evenRates(4, 0));
-      await stage.send(evenRates(4, 1_500), { ageMs: 7_200_000 });
-      await stage.setTraffic(evenRates(4, 0.2));
-      await stage.waitUntilMinute(2);
-      stage.startMembers(1, { ...EARLIEST, handlerMs: 120 });
+    async run(fixture) {
+      await fixture.setTraffic(evenRates(4, 0));
+      await fixture.send(evenRates(4, 1_500), { ageMs: 7_200_000 });
+      await fixture.setTraffic(evenRates(4, 0.2));
+      await fixture.waitUntilMinute(2);
+      fixture.startMembers(1, { ...EARLIEST, handlerMs: 120 });
     },
   },
 
   "periodic-bursts": {
     actualCause: "healthy",
     clients: ["java", "kafkajs"],
-    async run(stage) {
-      await stage.setTraffic([0, 0]);
-      stage.startMembers(1, { handlerMs: 200 });
+    async run(fixture) {
+      await fixture.setTraffic([0, 0]);
+      fixture.startMembers(1, { handlerMs: 200 });
       for (const minute of [2, 6, 10, 14, 18]) {
-        await stage.waitUntilMinute(minute);
-        await stage.send([200, 200]);
+        await fixture.waitUntilMinute(minute);
+        await fixture.send([200, 200]);
       }
     },
   },

@@ -27,7 +27,7 @@ after(() => checkouts.dispose());
 const words = Array.from("abcdefghijkl");
 
 function start(
-  stage: StreamsFixture,
+  fixture: StreamsFixture,
   version: keyof typeof versions,
   { joins = false, machine = "one" } = {},
 ): Promise<KafkaStreams> {
@@ -43,12 +43,12 @@ function start(
     .mapValues(String)
     .to(text("out"));
 
-  return run(stage, version, builder, machine);
+  return run(fixture, version, builder, machine);
 }
 
 /** Starts a foreign-key join whose left serde appends `padding` to each value. */
 function startJoin(
-  stage: StreamsFixture,
+  fixture: StreamsFixture,
   version: keyof typeof versions,
   { padding = "", machine = "one" } = {},
 ): Promise<KafkaStreams> {
@@ -69,11 +69,11 @@ function startJoin(
     .toStream()
     .to(client.topic("out", text));
 
-  return run(stage, version, builder, machine);
+  return run(fixture, version, builder, machine);
 }
 
 async function run(
-  stage: StreamsFixture,
+  fixture: StreamsFixture,
   version: keyof typeof versions,
   builder: StreamsBuilder,
   machine: string,
@@ -81,8 +81,8 @@ async function run(
   const { client, streams } = versions[version];
   const kafka = new client.Kafka({
     bootstrapServers: `${BROKER}:9092`,
-    runtime: stage.sim.node(`${version}-${machine}`),
-    logger: { ...silentLogger, warn: (line) => void stage.warnings.push(line) },
+    runtime: fixture.sim.node(`${version}-${machine}`),
+    logger: { ...silentLogger, warn: (line) => void fixture.warnings.push(line) },
   });
   const instance = new streams.KafkaStreams(kafka, builder, {
     applicationId: "app",
@@ -94,12 +94,12 @@ async function run(
 }
 
 /** Sends each word once more, and checks that every count so far was written once. */
-async function assertCounts(stage: StreamsFixture, length: number): Promise<void> {
-  await stage.send(words.map((word) => [word, word]));
-  await stage.sim.clock.after(10_000);
+async function assertCounts(fixture: StreamsFixture, length: number): Promise<void> {
+  await fixture.send(words.map((word) => [word, word]));
+  await fixture.sim.clock.after(10_000);
 
   const expected = words.flatMap((word) => Array.from({ length }, (_, at) => `${word}=${at + 1}`));
-  assert.deepEqual((await stage.results()).sort(), expected);
+  assert.deepEqual((await fixture.results()).sort(), expected);
 }
 
 for (const [from, to] of [
@@ -109,34 +109,34 @@ for (const [from, to] of [
   ["current", "68c72ddd"],
 ] as const) {
   test(`a group rolls from ${from} to ${to} instances with exact counts and no warning`, () =>
-    StreamsFixture.run(4, async (stage) => {
-      const leader = await start(stage, from);
-      const follower = await start(stage, to);
-      await assertCounts(stage, 1);
+    StreamsFixture.run(4, async (fixture) => {
+      const leader = await start(fixture, from);
+      const follower = await start(fixture, to);
+      await assertCounts(fixture, 1);
       assert.deepEqual([leader.tasks().length, follower.tasks().length], [4, 4]);
 
-      await start(stage, to, { machine: "two" });
-      await assertCounts(stage, 2);
+      await start(fixture, to, { machine: "two" });
+      await assertCounts(fixture, 2);
 
       await leader.close();
-      await assertCounts(stage, 3);
-      assert.deepEqual(stage.warnings, []);
+      await assertCounts(fixture, 3);
+      assert.deepEqual(fixture.warnings, []);
     }));
 
   for (const joins of [true, false]) {
     const change = joins ? "adds a join" : "removes a join";
 
     test(`a ${to} member that ${change} runs under a ${from} leader, and then takes over`, () =>
-      StreamsFixture.run(4, async (stage) => {
-        await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-        const leader = await start(stage, from, { joins: !joins });
-        await start(stage, to, { joins });
-        await assertCounts(stage, 1);
-        assert.match(stage.warnings.join(), /instances run different topologies/);
-        assert.doesNotMatch(stage.warnings.join(), /computed for a different topology/);
+      StreamsFixture.run(4, async (fixture) => {
+        await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+        const leader = await start(fixture, from, { joins: !joins });
+        await start(fixture, to, { joins });
+        await assertCounts(fixture, 1);
+        assert.match(fixture.warnings.join(), /instances run different topologies/);
+        assert.doesNotMatch(fixture.warnings.join(), /computed for a different topology/);
 
         await leader.close();
-        await assertCounts(stage, 2);
+        await assertCounts(fixture, 2);
       }));
   }
 }
@@ -145,25 +145,25 @@ for (const joins of [true, false]) {
   const change = joins ? "adds a join" : "removes a join";
 
   test(`a current leader that ${change} assigns an older member only tasks that it can run`, () =>
-    StreamsFixture.run(4, async (stage) => {
-      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      await start(stage, "current", { joins });
-      await start(stage, "older", { joins: !joins });
+    StreamsFixture.run(4, async (fixture) => {
+      await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      await start(fixture, "current", { joins });
+      await start(fixture, "older", { joins: !joins });
 
-      await assertCounts(stage, 1);
+      await assertCounts(fixture, 1);
     }));
 
   test(`a current member that ${change} warns under an older leader, and then takes over`, () =>
-    StreamsFixture.run(4, async (stage) => {
-      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      const leader = await start(stage, "older", { joins: !joins });
-      const starting = start(stage, "current", { joins });
-      await stage.sim.clock.after(20_000);
-      assert.match(stage.warnings.join(), /computed for a different topology/);
+    StreamsFixture.run(4, async (fixture) => {
+      await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      const leader = await start(fixture, "older", { joins: !joins });
+      const starting = start(fixture, "current", { joins });
+      await fixture.sim.clock.after(20_000);
+      assert.match(fixture.warnings.join(), /computed for a different topology/);
 
       await leader.close();
       await starting;
-      await assertCounts(stage, 1);
+      await assertCounts(fixture, 1);
     }));
 }
 
@@ -173,11 +173,11 @@ for (const [leader, member, listedCount] of [
   ["68c72ddd", "current", 2],
 ] as const) {
   test(`under a ${leader} leader, a ${member} member lists ${listedCount} of 3 instances that share 2 tasks`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      await start(stage, leader);
-      await start(stage, member);
-      const last = await start(stage, member, { machine: "two" });
-      await assertCounts(stage, 1);
+    StreamsFixture.run(1, async (fixture) => {
+      await start(fixture, leader);
+      await start(fixture, member);
+      const last = await start(fixture, member, { machine: "two" });
+      await assertCounts(fixture, 1);
 
       assert.equal(last.metadataForAllStreamsClients().length, listedCount);
     }));
@@ -185,35 +185,35 @@ for (const [leader, member, listedCount] of [
 
 for (const release of ["68c72ddd", "released"] as const) {
   test(`a ${release} foreign-key join survives a mixed group, a new format and a rollback`, () =>
-    StreamsFixture.run(4, async (stage) => {
+    StreamsFixture.run(4, async (fixture) => {
       const expected: string[] = [];
       const assertFollows = async (row: string): Promise<void> => {
-        await stage.send(
+        await fixture.send(
           words.map((word) => [word, row]),
           "rows",
         );
-        await stage.sim.clock.after(10_000);
+        await fixture.sim.clock.after(10_000);
         expected.push(...words.map((word) => `left-${word}=${row}`));
-        assert.deepEqual((await stage.results()).sort(), expected.sort());
+        assert.deepEqual((await fixture.results()).sort(), expected.sort());
       };
-      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      const released = await startJoin(stage, release);
-      await stage.send(words.map((word) => [`left-${word}`, word]));
+      await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      const released = await startJoin(fixture, release);
+      await fixture.send(words.map((word) => [`left-${word}`, word]));
       await assertFollows("released");
 
-      const upgraded = await startJoin(stage, "current");
+      const upgraded = await startJoin(fixture, "current");
       await assertFollows("mixed");
 
       await upgraded.close();
-      const changed = await startJoin(stage, "current", { padding: " ", machine: "two" });
+      const changed = await startJoin(fixture, "current", { padding: " ", machine: "two" });
       await assertFollows("mixed formats");
 
       await released.close();
       await assertFollows("new format");
 
       await changed.close();
-      await startJoin(stage, release, { padding: " ", machine: "two" });
+      await startJoin(fixture, release, { padding: " ", machine: "two" });
       await assertFollows("rollback");
-      assert.deepEqual(stage.warnings, []);
+      assert.deepEqual(fixture.warnings, []);
     }));
 }

@@ -17,7 +17,7 @@ import { SkipError, type Suite } from "../runner/suite.ts";
 
 const DISK = "24m";
 const BALLAST_BYTES = 4 * 1024 * 1024;
-const at: PartitionName = { topic: "filling", partition: 0 };
+const partition: PartitionName = { topic: "filling", partition: 0 };
 
 /** A small disk of our own runs full. Apache Kafka stops there, so only Naru is judged. */
 export const diskFull: Suite = {
@@ -39,7 +39,7 @@ export const diskFull: Suite = {
       const data = path.join(disk, "data");
       await using broker = await target.start({ directory: data });
       using connection = await WireConnection.open(broker);
-      await createTopic(connection, at.topic);
+      await createTopic(connection, partition.topic);
       let acknowledged = 0;
       await check(
         "writes fail with KAFKA_STORAGE_ERROR, and the broker keeps running",
@@ -50,17 +50,20 @@ export const diskFull: Suite = {
         },
       );
       await check("exactly the acknowledged records can be read", async () => {
-        const records = await readAll(connection, at);
+        const records = await readAll(connection, partition);
         assert.deepEqual(
           records.map(({ offset }) => offset),
           [...Array(acknowledged).keys()],
         );
-        assert.equal((await produce(connection, at, bigBatch()))?.error, "KAFKA_STORAGE_ERROR");
+        assert.equal(
+          (await produce(connection, partition, bigBatch()))?.error,
+          "KAFKA_STORAGE_ERROR",
+        );
       });
       await check("once space is free, writes continue at the next offset", async () => {
         fs.rmSync(ballast);
         const appended = await until("a write that is taken", 15_000, async () => {
-          const response = await produce(connection, at, bigBatch());
+          const response = await produce(connection, partition, bigBatch());
           return response?.error === "NONE" ? response : undefined;
         });
         assert.equal(appended.baseOffset, acknowledged);
@@ -69,7 +72,7 @@ export const diskFull: Suite = {
         await broker.stop();
         await using restarted = await target.start({ directory: data });
         using reader = await WireConnection.open(restarted);
-        assert.equal((await readAll(reader, at)).length, acknowledged + 1);
+        assert.equal((await readAll(reader, partition)).length, acknowledged + 1);
         await restarted.stop();
       });
     } finally {
@@ -84,7 +87,7 @@ function bigBatch(): Uint8Array {
 
 async function fillUp(connection: WireConnection): Promise<number> {
   for (let acknowledged = 0; acknowledged < 500; acknowledged += 1) {
-    const response = await produce(connection, at, bigBatch());
+    const response = await produce(connection, partition, bigBatch());
     assert.ok(response, "the connection was closed");
     if (response.error === "NONE") continue;
     assert.equal(response.error, "KAFKA_STORAGE_ERROR");

@@ -25,13 +25,13 @@ for (const [kind, consumer] of Object.entries(memberships)) {
           processes += 1;
           return clientOn(sim.node(`process ${processes}`));
         };
-        await using stage = new ScenarioContext({
+        await using fixture = new ScenarioContext({
           name: "s",
           connect,
           consumer,
           beyondTimeoutsMs: LONG_MS,
         });
-        await run(stage);
+        await run(fixture);
       }));
   }
 }

@@ -9,7 +9,7 @@ const other = topic("other", text);
 
 for (const kind of sample(["join", "leftJoin", "outerJoin"])) {
   test(`${kind}: a joined row is aggregated once when both sides change before a cache flush`, () =>
-    StreamsFixture.run(1, async (stage) => {
+    StreamsFixture.run(1, async (fixture) => {
       const builder = new StreamsBuilder();
       const left = builder.table(input, { store: "left" }).mapValues((value) => `${value}+`);
       const right = builder.table(other, { store: "right" }).filter(() => true);
@@ -22,9 +22,9 @@ for (const kind of sample(["join", "leftJoin", "outerJoin"])) {
         [null, {}],
       ] as const) {
         // Both records exist before the start, so no cache is flushed between them.
-        for (const { name } of [input, other]) await stage.send([["k", value]], name);
-        await using streams = await stage.start(builder);
-        await stage.sim.clock.after(60_000);
+        for (const { name } of [input, other]) await fixture.send([["k", value]], name);
+        await using streams = await fixture.start(builder);
+        await fixture.sim.clock.after(60_000);
         const rows = await listOf(streams.store(counts).all());
         assert.deepEqual(Object.fromEntries(rows.filter(([, count]) => count !== 0)), expected);
       }

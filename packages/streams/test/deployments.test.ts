@@ -27,13 +27,13 @@ async function createTopics({ kafka }: StreamsFixture): Promise<void> {
 }
 
 /** Writes to both partitions of each topic, and returns the topics of all output records. */
-async function copied(stage: StreamsFixture, topics: string): Promise<string> {
-  await using producer = stage.kafka.producer();
+async function copied(fixture: StreamsFixture, topics: string): Promise<string> {
+  await using producer = fixture.kafka.producer();
   for (const name of topics)
     await producer.send([0, 1].map((partition) => ({ topic: name, partition, value: name })));
 
-  await stage.sim.clock.after(REBALANCE_MS);
-  return (await stage.records(output.name))
+  await fixture.sim.clock.after(REBALANCE_MS);
+  return (await fixture.records(output.name))
     .map(({ value }) => String(value))
     .sort()
     .join("");
@@ -43,9 +43,9 @@ test(
   "in a rolling restart, each instance gets back the stateful tasks that it ran last",
   slow,
   () =>
-    StreamsFixture.run(6, async (stage) => {
+    StreamsFixture.run(6, async (fixture) => {
       const start = (at: number) =>
-        stage.start(
+        fixture.start(
           countTopology().builder,
           { openStorage: () => new MemoryStorage() },
           `pod-${at}`,
@@ -62,11 +62,11 @@ test(
 
       for (const at of [0, 1, 2, 0]) {
         await all[at]!.close();
-        await stage.sim.clock.after(REBALANCE_MS);
+        await fixture.sim.clock.after(REBALANCE_MS);
         all[at] = await start(at);
         assert.deepEqual(placement(), before);
       }
-      assert.deepEqual(stage.warnings, []);
+      assert.deepEqual(fixture.warnings, []);
     }),
 );
 
@@ -79,52 +79,52 @@ for (const [leader, follower] of [
   ["a b", "b a"],
 ] as const) {
   test(`topologies "${leader}" and "${follower}" together read every partition, and warn`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      await createTopics(stage);
-      await stage.start(copying(leader));
-      await stage.start(copying(follower), {}, "two");
+    StreamsFixture.run(1, async (fixture) => {
+      await createTopics(fixture);
+      await fixture.start(copying(leader));
+      await fixture.start(copying(follower), {}, "two");
 
-      assert.equal(await copied(stage, "ab"), "aabb");
-      assert.equal(stage.warnings.length, 2);
-      for (const warning of stage.warnings)
+      assert.equal(await copied(fixture, "ab"), "aabb");
+      assert.equal(fixture.warnings.length, 2);
+      for (const warning of fixture.warnings)
         assert.match(warning, /only to instances that can run it/);
     }));
 }
 
 test("a topic that no instance can read is reported, and is read after the deployment", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await createTopics(stage);
+  StreamsFixture.run(1, async (fixture) => {
+    await createTopics(fixture);
     const old = await Promise.all(
-      ["one", "two"].map((name) => stage.start(copying("ab"), {}, name)),
+      ["one", "two"].map((name) => fixture.start(copying("ab"), {}, name)),
     );
-    await stage.start(copying("ac"), {}, "three");
+    await fixture.start(copying("ac"), {}, "three");
 
-    assert.equal(await copied(stage, "abc"), "aabb");
-    assert.match(stage.warnings[0]!, /No instance can process all partitions of c,/);
+    assert.equal(await copied(fixture, "abc"), "aabb");
+    assert.match(fixture.warnings[0]!, /No instance can process all partitions of c,/);
 
     for (const each of old) await each.close();
-    assert.equal(await copied(stage, ""), "aabbcc");
+    assert.equal(await copied(fixture, ""), "aabbcc");
   }));
 
 test("a killed instance that restarts with another topology does not warn", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await createTopics(stage);
-    await stage.start(copying("a"));
-    stage.kill();
-    await stage.start(copying("ab"));
+  StreamsFixture.run(1, async (fixture) => {
+    await createTopics(fixture);
+    await fixture.start(copying("a"));
+    fixture.kill();
+    await fixture.start(copying("ab"));
 
-    assert.deepEqual([await copied(stage, "ab"), stage.warnings], ["aabb", []]);
+    assert.deepEqual([await copied(fixture, "ab"), fixture.warnings], ["aabb", []]);
   }));
 
 test("a query names the right server when the instances number their tasks differently", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await createTopics(stage);
+  StreamsFixture.run(1, async (fixture) => {
+    await createTopics(fixture);
     const [old, renumbered] = [new StreamsBuilder(), copying("a")];
     old.table(input, { store: "rows" });
     const rows = renumbered.table(input, { store: "rows" });
 
-    await stage.start(old, { applicationServer: "one:80" });
-    const canary = await stage.start(renumbered, { applicationServer: "two:80" }, "two");
+    await fixture.start(old, { applicationServer: "one:80" });
+    const canary = await fixture.start(renumbered, { applicationServer: "two:80" }, "two");
 
     await assert.rejects(canary.store(rows).get("k"), { applicationServer: "one:80" });
   }));

@@ -57,7 +57,7 @@ function saltedOrders(builder: StreamsBuilder): Table {
 for (const kind of ["join", "leftJoin"] as const) {
   test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
     for (const seed of seedsOfTest({ first: 0, count: bySize({ small: 1, medium: 4 }) }))
-      await StreamsFixture.run(2, async (stage) => {
+      await StreamsFixture.run(2, async (fixture) => {
         const random = new SeededRandom(seed);
         const letter = (): string => random.pick(["a", "b", "c", "d", "e", "f", "-"]);
         const updates = (length: number, key: () => string): Update[] =>
@@ -66,23 +66,23 @@ for (const kind of ["join", "leftJoin"] as const) {
             random.chance(0.3) ? null : letter() + random.below(2),
           ]);
         const [orders, names]: [Update[], Update[]] = [[], []];
-        await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+        await fixture.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
         const builder = joining(kind, seed % 4 < 2 ? undefined : saltedOrders);
-        const streams = await stage.start(builder, seed % 2 === 0 ? NO_CACHE : {});
+        const streams = await fixture.start(builder, seed % 2 === 0 ? NO_CACHE : {});
 
         for (let round = 0; round < 4; round += 1) {
           orders.push(...updates(60, () => `order-${random.below(20)}`));
           names.push(...updates(6, letter));
           await Promise.all([
-            stage.send(orders.slice(-60)),
-            stage.send(names.slice(-6), customers.name),
+            fixture.send(orders.slice(-60)),
+            fixture.send(names.slice(-6), customers.name),
           ]);
 
           const expected = [...rowsOf(orders)].map(([id, order]): Update => {
             const name = rowsOf(names).get(customerOf(order!)!) ?? null;
             return [id, name === null && kind === "join" ? null : `${order} ${name}`];
           });
-          const results = (await stage.records(output.name)).map(({ key, value }): Update => [
+          const results = (await fixture.records(output.name)).map(({ key, value }): Update => [
             String(key),
             value && String(value),
           ]);
@@ -90,32 +90,32 @@ for (const kind of ["join", "leftJoin"] as const) {
         }
 
         const processedCount = streams.metrics()["process-total"];
-        await stage.sim.clock.after(1_000);
+        await fixture.sim.clock.after(1_000);
         assert.equal(streams.metrics()["process-total"], processedCount);
       });
   });
 }
 
 test("both tables may use another partitioner than murmur2", () =>
-  StreamsFixture.run(3, async (stage) => {
+  StreamsFixture.run(3, async (fixture) => {
     const keys = ["a", "b", "c", "d"];
-    await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
-    await stage.kafka.producer().send(
+    await fixture.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+    await fixture.kafka.producer().send(
       keys.flatMap((key) => [
         { topic: customers.name, partition: 2, key, value: "Kim" },
         { topic: input.name, partition: 1, key, value: key },
       ]),
     );
-    await stage.start(joining("join", undefined, { otherPartitioner: () => 2 }));
-    await stage.sim.clock.after(3_000);
+    await fixture.start(joining("join", undefined, { otherPartitioner: () => 2 }));
+    await fixture.sim.clock.after(3_000);
     assert.deepEqual(
-      new Set(await stage.results()),
+      new Set(await fixture.results()),
       new Set(keys.map((key) => `${key}=${key} Kim`)),
     );
   }));
 
 test("serdes with a schema registry are prepared for the fields of the internal records", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const serde: Serde<string> = {
       ...text.key,
       async: true,
@@ -127,12 +127,12 @@ test("serdes with a schema registry are prepared for the fields of the internal 
       .join(table, customerOf, (own, other) => `${own} ${other}`)
       .toStream()
       .to(output);
-    await stage.start(builder);
-    await stage.send([
+    await fixture.start(builder);
+    await fixture.send([
       ["a", "-"],
       ["b", "a1"],
     ]);
-    assert.deepEqual(await stage.results(), ["b=a1 -"]);
+    assert.deepEqual(await fixture.results(), ["b=a1 -"]);
   }));
 
 test("a value whose extractor fails ends the old subscription, and does not fail the next value", () => {
@@ -184,11 +184,11 @@ for (const kind of ["join", "leftJoin"] as const) {
   });
 
   test(`${kind}: responses that overtake each other repeat no result`, slow, () =>
-    StreamsFixture.run(1, async (stage) => {
+    StreamsFixture.run(1, async (fixture) => {
       const random = new SeededRandom(1);
-      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
-      await stage.start(joining(kind), { ...NO_CACHE, ...exactlyOnce });
-      await stage.send(
+      await fixture.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+      await fixture.start(joining(kind), { ...NO_CACHE, ...exactlyOnce });
+      await fixture.send(
         Array.from("abcd", (key) => [key, "Kim"]),
         customers.name,
       );
@@ -197,36 +197,36 @@ for (const kind of ["join", "leftJoin"] as const) {
         `order-${version % 50}`,
         random.pick(["a", "a", "b", "c", "d", "missing"]) + version,
       ]);
-      await stage.send(orders);
+      await fixture.send(orders);
 
-      const results = (await stage.results()).filter((result) => result.endsWith("Kim"));
+      const results = (await fixture.results()).filter((result) => result.endsWith("Kim"));
       const matched = orders.slice(-50).filter(([, order]) => !order!.startsWith("missing"));
       assert.deepEqual(results.sort(), matched.map(([id, order]) => `${id}=${order} Kim`).sort());
     }),
   );
 
   test(`${kind}: after a restart with a new format, each right update has one result`, slow, () =>
-    StreamsFixture.run(1, async (stage) => {
-      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
-      const before = await stage.start(joining(kind), NO_CACHE);
-      await stage.send([["a", "Kim"]], customers.name);
-      await stage.send([["k", "a"]]);
+    StreamsFixture.run(1, async (fixture) => {
+      await fixture.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
+      const before = await fixture.start(joining(kind), NO_CACHE);
+      await fixture.send([["a", "Kim"]], customers.name);
+      await fixture.send([["k", "a"]]);
       await before.close();
 
-      await stage.start(joining(kind, saltedOrders), NO_CACHE);
-      for (const name of ["Lee", "Lee"]) await stage.send([["a", name]], customers.name);
-      assert.deepEqual(await stage.results(), ["k=a Kim", "k=a Lee", "k=a Lee"]);
+      await fixture.start(joining(kind, saltedOrders), NO_CACHE);
+      for (const name of ["Lee", "Lee"]) await fixture.send([["a", name]], customers.name);
+      assert.deepEqual(await fixture.results(), ["k=a Kim", "k=a Lee", "k=a Lee"]);
     }),
   );
 
   test(`${kind}: quick updates of a row cause no resubscription`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
-      await stage.start(joining(kind), NO_CACHE);
-      await stage.send([["a", "Kim"]], customers.name);
+    StreamsFixture.run(1, async (fixture) => {
+      await fixture.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
+      await fixture.start(joining(kind), NO_CACHE);
+      await fixture.send([["a", "Kim"]], customers.name);
 
-      await stage.send(["a1", "a2", "a3"].map((order) => ["k", order]));
-      assert.deepEqual(await stage.results(), ["k=a3 Kim"]);
+      await fixture.send(["a1", "a2", "a3"].map((order) => ["k", order]));
+      assert.deepEqual(await fixture.results(), ["k=a3 Kim"]);
     }));
 }
 

@@ -41,17 +41,20 @@ interface Input {
   readonly right?: Partitioner;
 }
 
-async function write(stage: StreamsFixture, { written = rows, left, right }: Input): Promise<void> {
-  await stage.kafka.admin().createTopic({
+async function write(
+  fixture: StreamsFixture,
+  { written = rows, left, right }: Input,
+): Promise<void> {
+  await fixture.kafka.admin().createTopic({
     name: rows.name,
     numPartitions: PARTITION_COUNT,
     configs: { "cleanup.policy": "compact" },
   });
-  const producer = stage.kafka.producer();
+  const producer = fixture.kafka.producer();
   await producer.send(
     keys.map((key) => ({ topic: written, key, value: key, partition: right?.(key) })),
   );
-  await stage.sim.clock.after(10);
+  await fixture.sim.clock.after(10);
   await producer.send(
     keys.map((key) => ({ topic: input, key, value: key, partition: left?.(key) })),
   );
@@ -130,15 +133,15 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
 
 for (const [name, { build, warning, ...scenario }] of Object.entries(cases)) {
   test(`${name}: ${warning ? "the join warns once" : "all rows join without a warning"}`, () =>
-    StreamsFixture.run(PARTITION_COUNT, async (stage) => {
-      await write(stage, scenario);
-      const streams = await stage.start(built(build));
-      await stage.sim.clock.after(2_000);
+    StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
+      await write(fixture, scenario);
+      const streams = await fixture.start(built(build));
+      await fixture.sim.clock.after(2_000);
 
       const count = warning ? 1 : 0;
-      assert.equal(new Set(await stage.results()).size === keys.length, warning === undefined);
-      assert.match(stage.warnings.join(), warning ?? /^$/);
-      assert.equal(stage.warnings.length, count);
+      assert.equal(new Set(await fixture.results()).size === keys.length, warning === undefined);
+      assert.match(fixture.warnings.join(), warning ?? /^$/);
+      assert.equal(fixture.warnings.length, count);
       assert.equal(streams.metrics()["key-mismatch-total"], count);
       assert.equal(streams.state(), "RUNNING");
     }));
@@ -149,53 +152,53 @@ for (const [name, id, scenario, warning] of [
   ["with an earlier key schema", 2, {}, /store rows.*now serializes to other bytes/],
 ] as const) {
   test(`restored rows ${name} cause a warning without new input`, () =>
-    StreamsFixture.run(PARTITION_COUNT, async (stage) => {
-      await write(stage, { ...scenario, written: rowsWithId(1) });
-      const earlier = await stage.start(built(onForeignKey(rowsWithId(1))));
-      await stage.sim.clock.after(2_000);
+    StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
+      await write(fixture, { ...scenario, written: rowsWithId(1) });
+      const earlier = await fixture.start(built(onForeignKey(rowsWithId(1))));
+      await fixture.sim.clock.after(2_000);
       await earlier.close();
-      stage.warnings.length = 0;
+      fixture.warnings.length = 0;
 
-      await stage.start(built(onForeignKey(rowsWithId(id))));
-      assert.equal(stage.warnings.length, 1);
-      assert.match(stage.warnings[0]!, warning);
+      await fixture.start(built(onForeignKey(rowsWithId(id))));
+      assert.equal(fixture.warnings.length, 1);
+      assert.match(fixture.warnings[0]!, warning);
     }));
 }
 
 test("a query warns only if a row with another partitioner can be on another instance", () =>
-  StreamsFixture.run(PARTITION_COUNT, async (stage) => {
-    await write(stage, { right: byNumber });
+  StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
+    await write(fixture, { right: byNumber });
     const builder = new StreamsBuilder();
     const tables = [builder.table(rows, { store: "rows" }), builder.table(input, { store: "t" })];
-    const streams = await stage.start(builder);
+    const streams = await fixture.start(builder);
     const query = async (): Promise<void> => {
-      await stage.sim.clock.after(10_000);
+      await fixture.sim.clock.after(10_000);
       for (const table of tables)
         await Promise.allSettled([...keys, "none"].map((key) => streams.store(table).get(key)));
     };
 
     await query();
-    assert.equal(stage.warnings.join(), "");
+    assert.equal(fixture.warnings.join(), "");
 
-    await stage.start(builder, {}, "two");
+    await fixture.start(builder, {}, "two");
     await query();
-    assert.equal(stage.warnings.length, 1);
-    assert.match(stage.warnings[0]!, /queries by key can miss rows of store rows/);
+    assert.equal(fixture.warnings.length, 1);
+    assert.match(fixture.warnings[0]!, /queries by key can miss rows of store rows/);
   }));
 
 test("a small table with another partitioner warns, and a heartbeat in each partition does not", () =>
-  StreamsFixture.run(PARTITION_COUNT, async (stage) => {
+  StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
     const small = topic("small", text);
-    await stage.kafka.admin().createTopic({
+    await fixture.kafka.admin().createTopic({
       name: small.name,
       numPartitions: PARTITION_COUNT,
       configs: { "cleanup.policy": "compact" },
     });
     const orders = topic("orders", text);
-    await stage.kafka.admin().createTopic({ name: orders.name, numPartitions: PARTITION_COUNT });
-    await write(stage, {});
+    await fixture.kafka.admin().createTopic({ name: orders.name, numPartitions: PARTITION_COUNT });
+    await write(fixture, {});
 
-    const producer = stage.kafka.producer();
+    const producer = fixture.kafka.producer();
     for (const partition of [0, 1, 2])
       await producer.send({ topic: input, key: "heartbeat", value: "", partition });
     for (const key of keys.slice(0, 8)) {
@@ -205,10 +208,10 @@ test("a small table with another partitioner warns, and a heartbeat in each part
 
     const builder = built(onKey);
     builder.stream(orders).join(builder.table(small), first).to(output);
-    await stage.start(builder);
-    await stage.sim.clock.after(2_000);
+    await fixture.start(builder);
+    await fixture.sim.clock.after(2_000);
     assert.match(
-      stage.warnings.join("\n"),
+      fixture.warnings.join("\n"),
       /^.*topic small.*with orders.*maxTaskIdleMs.*streams reset.*$/,
     );
   }));

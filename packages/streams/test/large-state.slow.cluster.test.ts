@@ -52,11 +52,11 @@ test(
   "a large restore writes each key once and in order, and survives an interrupted merge",
   slow,
   () =>
-    StreamsFixture.run(1, async (stage) => {
+    StreamsFixture.run(1, async (fixture) => {
       const builder = new StreamsBuilder();
       const table = builder.table(padded, { store: "rows" });
       const commit = (offset: number) =>
-        stage.kafka
+        fixture.kafka
           .admin()
           .alterConsumerGroupOffsets("app", [{ topic: input.name, partition: 0, offset }]);
       // The task never processes a record, because its other input stays empty.
@@ -66,13 +66,13 @@ test(
         .foreach(() => {});
       const settings = { topologyOptimization: "all", maxTaskIdleMs: 3_600_000 } as const;
       const restore = async (options: ReturnType<StoreFile["options"]>): Promise<string[]> => {
-        await using streams = await stage.start(builder, { ...settings, ...options });
+        await using streams = await fixture.start(builder, { ...settings, ...options });
         const rows = await listOf(streams.store(table).all());
         return rows.map(([key, value]) => `${key}=${value}`);
       };
 
-      for (const value of ["old", "new"]) await stage.send(keys.map((key) => [key, value]));
-      await stage.send([["k0", null]]);
+      for (const value of ["old", "new"]) await fixture.send(keys.map((key) => [key, value]));
+      await fixture.send([["k0", null]]);
       await commit(41);
       const expected = keys
         .slice(1)
@@ -99,9 +99,9 @@ test(
   "a store without a changelog keeps its windows when the disk fills during a migration",
   slow,
   () =>
-    StreamsFixture.run(1, async (stage) => {
+    StreamsFixture.run(1, async (fixture) => {
       const file = new StoreFile();
-      const timestamp = stage.sim.clock.nowMs();
+      const timestamp = fixture.sim.clock.nowMs();
       const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
         const builder = new StreamsBuilder();
         const table = builder
@@ -109,8 +109,8 @@ test(
           .groupByKey()
           .windowedBy({ sizeMs: 60_000, graceMs })
           .reduce((_, value) => value, { store: { name: "rows", logging: false } });
-        await using streams = await stage.start(builder, file.options({ commitCount }));
-        await stage.send(sent.map((key) => [key, "row", timestamp]));
+        await using streams = await fixture.start(builder, file.options({ commitCount }));
+        await fixture.send(sent.map((key) => [key, "row", timestamp]));
 
         const store = streams.store(table);
         const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));

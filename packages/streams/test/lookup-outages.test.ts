@@ -44,51 +44,57 @@ function ones(length: number): [string, string][] {
   return Array.from({ length }, (_, index) => [String(index).padStart(3, "0"), "1"]);
 }
 
-async function assertEachOnce(stage: StreamsFixture, count: number): Promise<void> {
+async function assertEachOnce(fixture: StreamsFixture, count: number): Promise<void> {
   const expected = ones(count).map((record) => record.join("="));
-  assert.deepEqual((await stage.results()).sort(), expected);
+  assert.deepEqual((await fixture.results()).sort(), expected);
 }
 
 for (const [kind, source] of Object.entries({ stateless, counted })) {
   test(`${kind}: an outage outlasts the transaction timeout and the poll interval`, () =>
-    StreamsFixture.run(2, async (stage) => {
-      const database = new Database(stage, source);
+    StreamsFixture.run(2, async (fixture) => {
+      const database = new Database(fixture, source);
       database.failsAfter = 5;
-      await stage.start(database.builder, { ...skipping, consumer: { maxPollIntervalMs: 8_000 } });
-      await stage.send(ones(60));
-      await stage.sim.clock.after(25_000);
+      await fixture.start(database.builder, {
+        ...skipping,
+        consumer: { maxPollIntervalMs: 8_000 },
+      });
+      await fixture.send(ones(60));
+      await fixture.sim.clock.after(25_000);
       assert.ok(database.callCount < 350, "each slot retries about once per second");
 
       database.failsAfter = Infinity;
-      await stage.sim.clock.after(3_000);
-      await assertEachOnce(stage, 60);
-      assert.match(stage.warnings.join("\n"), /^.*node lookup failed.*connection refused$/);
+      await fixture.sim.clock.after(3_000);
+      await assertEachOnce(fixture, 60);
+      assert.match(fixture.warnings.join("\n"), /^.*node lookup failed.*connection refused$/);
     }));
 
   test(`${kind}: the handler receives the error after taskTimeoutMs`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      const database = new Database(stage, source);
+    StreamsFixture.run(1, async (fixture) => {
+      const database = new Database(fixture, source);
       database.failsAfter = 0;
-      const streams = await stage.start(database.builder, { ...exactlyOnce, taskTimeoutMs: 3_000 });
+      const streams = await fixture.start(database.builder, {
+        ...exactlyOnce,
+        taskTimeoutMs: 3_000,
+      });
       const ended = assert.rejects(streams.ended, { code: "PROCESSING_FAILED", cause: refused });
-      await stage.send(ones(1));
+      await fixture.send(ones(1));
       assert.equal(streams.state(), "RUNNING");
 
-      await stage.sim.clock.after(1_500);
+      await fixture.sim.clock.after(1_500);
       assert.equal(streams.state(), "ERROR");
       await ended;
     }));
 
   test(`${kind}: a rebalance and close do not wait for the end of an outage`, () =>
-    StreamsFixture.run(4, async (stage) => {
-      const { clock } = stage.sim;
-      const database = new Database(stage, source);
+    StreamsFixture.run(4, async (fixture) => {
+      const { clock } = fixture.sim;
+      const database = new Database(fixture, source);
       database.failsAfter = 5;
-      const first = await stage.start(database.builder, skipping);
-      await stage.send(ones(40));
+      const first = await fixture.start(database.builder, skipping);
+      await fixture.send(ones(40));
 
       const beganMs = clock.monotonicMs();
-      const second = await stage.start(database.builder, skipping, "two");
+      const second = await fixture.start(database.builder, skipping, "two");
       await first.close();
       assert.ok(clock.monotonicMs() - beganMs < 15_000);
       await clock.after(5_000);
@@ -96,28 +102,28 @@ for (const [kind, source] of Object.entries({ stateless, counted })) {
 
       database.failsAfter = Infinity;
       await clock.after(3_000);
-      await assertEachOnce(stage, 40);
+      await assertEachOnce(fixture, 40);
     }));
 }
 
 test("a timeout is retried if selected, and its late result is ignored", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const signals: AbortSignal[] = [];
     const builder = new StreamsBuilder();
     stateless(builder)
       .mapValuesAsync(
         async (_value, _key, { signal }) => {
           const attempt = signals.push(signal);
-          await stage.sim.clock.after(attempt === 1 ? 600 : 400);
+          await fixture.sim.clock.after(attempt === 1 ? 600 : 400);
           return `attempt ${attempt}`;
         },
         { timeoutMs: 500, retryIf: ({ name }) => name === "TimeoutError" },
       )
       .to(output);
-    await stage.start(builder);
-    await stage.send(ones(1));
+    await fixture.start(builder);
+    await fixture.send(ones(1));
 
-    assert.deepEqual(await stage.results(), ["000=attempt 2"]);
+    assert.deepEqual(await fixture.results(), ["000=attempt 2"]);
     assert.deepEqual(
       signals.map(({ aborted }) => aborted),
       [true, false],
@@ -146,48 +152,48 @@ test("the test driver retries without waiting, as retryIf selects", async () => 
 
 for (const fanOut of [1, 3]) {
   test(`12 partitions share one read-ahead budget, with a fan-out of ${fanOut}`, () =>
-    StreamsFixture.run(12, async (stage) => {
-      const database = new Database(stage, (builder) =>
+    StreamsFixture.run(12, async (fixture) => {
+      const database = new Database(fixture, (builder) =>
         counted(builder).flatMapValues((count) => Array.from({ length: fanOut }, () => count)),
       );
       database.latencyMs = 3_000;
-      await stage.send(ones(150 / fanOut));
-      await stage.start(database.builder, exactlyOnce);
+      await fixture.send(ones(150 / fanOut));
+      await fixture.start(database.builder, exactlyOnce);
 
       for (let count = 0; count < 150;) {
-        await stage.sim.clock.after(12_500);
-        const { length } = await stage.results();
+        await fixture.sim.clock.after(12_500);
+        const { length } = await fixture.results();
         assert.ok(length > count, `no commit after ${count} results`);
         count = length;
       }
-      assert.deepEqual([database.callCount, stage.warnings], [150, []]);
+      assert.deepEqual([database.callCount, fixture.warnings], [150, []]);
     }));
 }
 
 test("the budget lets the caches combine updates for fast calls", () =>
-  StreamsFixture.run(12, async (stage) => {
-    const database = new Database(stage, counted);
-    await stage.send(Array.from({ length: 20 }, () => ones(48)).flat());
-    const streams = await stage.start(database.builder, exactlyOnce);
-    await stage.sim.clock.after(2_000);
+  StreamsFixture.run(12, async (fixture) => {
+    const database = new Database(fixture, counted);
+    await fixture.send(Array.from({ length: 20 }, () => ones(48)).flat());
+    const streams = await fixture.start(database.builder, exactlyOnce);
+    await fixture.sim.clock.after(2_000);
 
-    assert.equal((await stage.results()).filter((each) => each.endsWith("=20")).length, 48);
+    assert.equal((await fixture.results()).filter((each) => each.endsWith("=20")).length, 48);
     assert.ok(database.callCount < 60 && streams.metrics()["commit-total"] < 6);
   }));
 
 test("a transaction that is too large to buffer names its calls when it times out", slow, () =>
-  StreamsFixture.run(1, async (stage) => {
-    const database = new Database(stage, (builder) =>
+  StreamsFixture.run(1, async (fixture) => {
+    const database = new Database(fixture, (builder) =>
       counted(builder).flatMapValues(() => Array.from({ length: 9 }, () => "x".repeat(1_000_000))),
     );
     database.failsAfter = 36;
-    await stage.start(database.builder, { ...skipping, producer: { compressionType: "lz4" } });
-    await stage.send(ones(5));
-    await stage.sim.clock.after(25_000);
+    await fixture.start(database.builder, { ...skipping, producer: { compressionType: "lz4" } });
+    await fixture.send(ones(5));
+    await fixture.sim.clock.after(25_000);
 
     database.failsAfter = Infinity;
-    await stage.sim.clock.after(5_000);
-    assert.match(stage.warnings.join(), /was open for \d+ ms.*calls of lookup /);
-    assert.equal((await stage.records(output.name)).length, 45);
+    await fixture.sim.clock.after(5_000);
+    assert.match(fixture.warnings.join(), /was open for \d+ ms.*calls of lookup /);
+    assert.equal((await fixture.records(output.name)).length, 45);
   }),
 );

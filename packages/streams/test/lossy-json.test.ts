@@ -91,12 +91,12 @@ const written: Row<{ mean: string; warns?: true }>[] = [
 
 for (const [location, serde, { mean, warns }] of written) {
   test(`0/0 in ${location} with ${serde} is written as ${mean}`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      await stage.start(topology(location, serde), options);
-      await stage.send(records);
+    StreamsFixture.run(1, async (fixture) => {
+      await fixture.start(topology(location, serde), options);
+      await fixture.send(records);
 
-      assert.deepEqual(await stage.results(), [first, `b={"mean":${mean}}`, third]);
-      assert.match(stage.warnings.join("\n"), warns ? /^.*is NaN.*lossy: true.*$/ : /^$/);
+      assert.deepEqual(await fixture.results(), [first, `b={"mean":${mean}}`, third]);
+      assert.match(fixture.warnings.join("\n"), warns ? /^.*is NaN.*lossy: true.*$/ : /^$/);
     }));
 }
 
@@ -115,21 +115,21 @@ const rejected: Row<{ handler: string; message: RegExp; keepsOldValue?: true }>[
 
 for (const [location, serde, { handler, message, keepsOldValue }] of rejected) {
   test(`0/0 in ${location} with ${serde} goes to the ${handler} exception handler`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      const failing = await stage.start(topology(location, serde), options);
+    StreamsFixture.run(1, async (fixture) => {
+      const failing = await fixture.start(topology(location, serde), options);
       const code = `${handler.toUpperCase()}_FAILED`;
-      await Promise.all([assert.rejects(failing.ended, { code, message }), stage.send(records)]);
+      await Promise.all([assert.rejects(failing.ended, { code, message }), fixture.send(records)]);
 
-      await stage.start(topology(location, serde), {
+      await fixture.start(topology(location, serde), {
         ...options,
         [`${handler}ExceptionHandler`]: "continue",
         errorsDeadLetterQueueTopicName: "dead",
       });
-      await stage.sim.clock.after(5_000);
+      await fixture.sim.clock.after(5_000);
 
       const expected = keepsOldValue ? [first, second, third] : [first, third];
-      assert.deepEqual(new Set(await stage.results()), new Set(expected));
-      const letters = await stage.records("dead");
+      assert.deepEqual(new Set(await fixture.results()), new Set(expected));
+      const letters = await fixture.records("dead");
       assert.deepEqual(
         letters.map(({ key, value }) => [key, value].join("=")),
         [second],

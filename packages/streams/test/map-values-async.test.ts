@@ -68,48 +68,48 @@ async function committedOffset({ kafka }: StreamsFixture): Promise<number | unde
   return (await kafka.admin().listConsumerGroupOffsets("app"))[0]?.offset;
 }
 
-async function keysOf(stage: StreamsFixture, name: string = output.name): Promise<string> {
-  return (await stage.records(name)).map(({ key }) => String(key)).join();
+async function keysOf(fixture: StreamsFixture, name: string = output.name): Promise<string> {
+  return (await fixture.records(name)).map(({ key }) => String(key)).join();
 }
 
 test("all partitions share the concurrency, and a free slot is used at once", () =>
-  StreamsFixture.run(3, async (stage) => {
-    const lookups = new Lookups(stage, { concurrency: 4 });
-    await stage.start(lookups.builder);
-    await stage.send(numbered(...repeated(180, 40)));
+  StreamsFixture.run(3, async (fixture) => {
+    const lookups = new Lookups(fixture, { concurrency: 4 });
+    await fixture.start(lookups.builder);
+    await fixture.send(numbered(...repeated(180, 40)));
     assert.deepEqual([lookups.signals.length, lookups.inFlightMax], [180, 4]);
   }));
 
 test("a slow call limits the read-ahead and the committed offset, and outlasts transactions", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const lookups = new Lookups(stage, { concurrency: 2 });
+  StreamsFixture.run(1, async (fixture) => {
+    const lookups = new Lookups(fixture, { concurrency: 2 });
     const records = numbered(1, 25_000, ...repeated(30, 1));
-    await stage.start(lookups.builder, exactlyOnce);
-    await stage.send(records);
+    await fixture.start(lookups.builder, exactlyOnce);
+    await fixture.send(records);
     assert.deepEqual(
-      [await keysOf(stage), await committedOffset(stage), lookups.signals.length],
+      [await keysOf(fixture), await committedOffset(fixture), lookups.signals.length],
       ["0", 1, 9],
     );
 
-    await stage.sim.clock.after(25_000);
+    await fixture.sim.clock.after(25_000);
     assert.deepEqual(
-      await stage.results(),
+      await fixture.results(),
       records.map((record) => record.join("=")),
     );
-    assert.deepEqual([await committedOffset(stage), stage.warnings], [32, []]);
+    assert.deepEqual([await committedOffset(fixture), fixture.warnings], [32, []]);
   }));
 
 test("close aborts the calls in flight, and the next start repeats them with their stream time", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const times: number[] = [];
-    const lookups = new Lookups(stage, { concurrency: 1 }, (builder) => {
+    const lookups = new Lookups(fixture, { concurrency: 1 }, (builder) => {
       builder
         .stream(input)
         .process((context) => ({ process: () => times.push(context.currentStreamTimeMs()) }));
       return builder.stream(input);
     });
-    const streams = await stage.start(lookups.builder, exactlyOnce);
-    await stage.send([
+    const streams = await fixture.start(lookups.builder, exactlyOnce);
+    await fixture.send([
       ["a", "1", 10],
       ["b", "5000", 20],
       ["c", "1", 30],
@@ -117,41 +117,41 @@ test("close aborts the calls in flight, and the next start repeats them with the
     await streams.close();
     assert.deepEqual(lookups.aborted, [false, true]);
 
-    await stage.start(lookups.builder, exactlyOnce);
-    await stage.sim.clock.after(6_000);
-    assert.deepEqual([await keysOf(stage), times], ["a,b,c", [10, 20, 30]]);
+    await fixture.start(lookups.builder, exactlyOnce);
+    await fixture.sim.clock.after(6_000);
+    assert.deepEqual([await keysOf(fixture), times], ["a,b,c", [10, 20, 30]]);
   }));
 
 test("a rebalance aborts only the calls of the task that moves", () =>
-  StreamsFixture.run(2, async (stage) => {
-    const [first, second] = [new Lookups(stage), new Lookups(stage)];
-    await stage.start(first.builder, exactlyOnce);
-    await stage.send(numbered(...repeated(8, 20_000)));
-    await stage.start(second.builder, exactlyOnce, "two");
-    await stage.sim.clock.after(25_000);
+  StreamsFixture.run(2, async (fixture) => {
+    const [first, second] = [new Lookups(fixture), new Lookups(fixture)];
+    await fixture.start(first.builder, exactlyOnce);
+    await fixture.send(numbered(...repeated(8, 20_000)));
+    await fixture.start(second.builder, exactlyOnce, "two");
+    await fixture.sim.clock.after(25_000);
 
     assert.deepEqual(new Set(first.aborted), new Set([true, false]));
     assert.equal(second.signals.length, first.aborted.filter(Boolean).length);
-    assert.equal((await keysOf(stage)).split(",").sort().join(""), "01234567");
+    assert.equal((await keysOf(fixture)).split(",").sort().join(""), "01234567");
   }));
 
 test("a rejection and a timeout go to the exception handler in the order of their records", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const lookups = new Lookups(stage, { timeoutMs: 500 });
-    await stage.start(lookups.builder, deadLetters);
-    await stage.send(numbered(1_000, "bad", 1));
-    assert.deepEqual([await keysOf(stage), await keysOf(stage, "dead")], ["2", "0,1"]);
+  StreamsFixture.run(1, async (fixture) => {
+    const lookups = new Lookups(fixture, { timeoutMs: 500 });
+    await fixture.start(lookups.builder, deadLetters);
+    await fixture.send(numbered(1_000, "bad", 1));
+    assert.deepEqual([await keysOf(fixture), await keysOf(fixture, "dead")], ["2", "0,1"]);
     assert.deepEqual(lookups.aborted, [true, false, false]);
-    assert.match(stage.warnings[0]!, /offset 0.*within 500 ms/);
+    assert.match(fixture.warnings[0]!, /offset 0.*within 500 ms/);
   }));
 
 test("by default, a rejection stops the instance after the results of earlier records", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const streams = await stage.start(new Lookups(stage).builder);
+  StreamsFixture.run(1, async (fixture) => {
+    const streams = await fixture.start(new Lookups(fixture).builder);
     const ended = assert.rejects(streams.ended, { code: "PROCESSING_FAILED", message: /offset 1/ });
-    await stage.send(numbered(100, "bad", 1));
+    await fixture.send(numbered(100, "bad", 1));
     await ended;
-    assert.equal(await keysOf(stage), "0");
+    assert.equal(await keysOf(fixture), "0");
   }));
 
 const parsed = (builder: StreamsBuilder): Texts =>
@@ -160,37 +160,37 @@ const parsed = (builder: StreamsBuilder): Texts =>
     .mapValues<string | null>(String);
 
 test("an unreadable record behind a call is dead-lettered once, although it is read twice", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const { builder } = new Lookups(stage, {}, parsed);
-    const streams = await stage.start(builder, { ...exactlyOnce, ...deadLetters });
-    await stage.send(numbered(1, 3_000, "{", 1));
+  StreamsFixture.run(1, async (fixture) => {
+    const { builder } = new Lookups(fixture, {}, parsed);
+    const streams = await fixture.start(builder, { ...exactlyOnce, ...deadLetters });
+    await fixture.send(numbered(1, 3_000, "{", 1));
     await streams.close();
-    await stage.start(builder, { ...exactlyOnce, ...deadLetters });
-    await stage.sim.clock.after(4_000);
+    await fixture.start(builder, { ...exactlyOnce, ...deadLetters });
+    await fixture.sim.clock.after(4_000);
     assert.deepEqual(
-      [await keysOf(stage), await keysOf(stage, "dead"), await committedOffset(stage)],
+      [await keysOf(fixture), await keysOf(fixture, "dead"), await committedOffset(fixture)],
       ["0,1,3", "2", 4],
     );
   }));
 
 test("the records before an unreadable one are committed when it stops the instance", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const streams = await stage.start(new Lookups(stage, {}, parsed).builder, exactlyOnce);
+  StreamsFixture.run(1, async (fixture) => {
+    const streams = await fixture.start(new Lookups(fixture, {}, parsed).builder, exactlyOnce);
     const ended = assert.rejects(streams.ended, { code: "DESERIALIZATION_FAILED" });
-    await stage.send(numbered(100, "{", 1));
+    await fixture.send(numbered(100, "{", 1));
     await ended;
-    assert.deepEqual([await keysOf(stage), await committedOffset(stage)], ["0", 1]);
+    assert.deepEqual([await keysOf(fixture), await committedOffset(fixture)], ["0", 1]);
   }));
 
 test("with at-least-once, upstream state is not logged before the result of its record", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const { builder } = new Lookups(stage, {}, deduplicated);
-    await stage.start(builder);
-    await stage.send(numbered(4_000));
-    stage.kill();
-    await stage.start(builder);
-    await stage.sim.clock.after(5_000);
-    assert.equal(await keysOf(stage), "0");
+  StreamsFixture.run(1, async (fixture) => {
+    const { builder } = new Lookups(fixture, {}, deduplicated);
+    await fixture.start(builder);
+    await fixture.send(numbered(4_000));
+    fixture.kill();
+    await fixture.start(builder);
+    await fixture.sim.clock.after(5_000);
+    assert.equal(await keysOf(fixture), "0");
   }));
 
 for (const [timeoutMs, expected] of [
@@ -198,45 +198,45 @@ for (const [timeoutMs, expected] of [
   [500, ""],
 ] as const) {
   test(`with upstream state, close waits up to ${timeoutMs} ms for a call`, () =>
-    StreamsFixture.run(1, async (stage) => {
-      const lookups = new Lookups(stage, {}, deduplicated);
-      const streams = await stage.start(lookups.builder, deadLetters);
-      await stage.send(numbered(4_000));
+    StreamsFixture.run(1, async (fixture) => {
+      const lookups = new Lookups(fixture, {}, deduplicated);
+      const streams = await fixture.start(lookups.builder, deadLetters);
+      await fixture.send(numbered(4_000));
       await streams.close({ timeoutMs });
       assert.deepEqual(
-        [await keysOf(stage), await keysOf(stage, "dead"), lookups.aborted],
+        [await keysOf(fixture), await keysOf(fixture, "dead"), lookups.aborted],
         [expected, "", [expected === ""]],
       );
-      assert.equal((await committedOffset(stage)) ?? 0, expected.length);
+      assert.equal((await committedOffset(fixture)) ?? 0, expected.length);
     }));
 }
 
 test("with upstream state, a call times out before its transaction does", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await stage.start(new Lookups(stage, {}, deduplicated).builder, {
+  StreamsFixture.run(1, async (fixture) => {
+    await fixture.start(new Lookups(fixture, {}, deduplicated).builder, {
       ...exactlyOnce,
       ...deadLetters,
     });
-    await stage.send(numbered(1, 60_000, 1));
-    await stage.sim.clock.after(5_000);
-    assert.deepEqual([await keysOf(stage), await keysOf(stage, "dead")], ["0,2", "1"]);
+    await fixture.send(numbered(1, 60_000, 1));
+    await fixture.sim.clock.after(5_000);
+    assert.deepEqual([await keysOf(fixture), await keysOf(fixture, "dead")], ["0,2", "1"]);
   }));
 
 test("an upstream cache does not collect more calls than fit into a transaction", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const lookups = new Lookups(stage, { concurrency: 2 }, (builder) =>
+  StreamsFixture.run(1, async (fixture) => {
+    const lookups = new Lookups(fixture, { concurrency: 2 }, (builder) =>
       builder.table(input, { store: "rows" }).toStream((key): string | null => key),
     );
-    await stage.send(numbered(...repeated(60, 1_000)));
-    await stage.start(lookups.builder, exactlyOnce);
-    await stage.sim.clock.after(45_000);
-    assert.deepEqual([(await stage.results()).length, stage.warnings], [60, []]);
+    await fixture.send(numbered(...repeated(60, 1_000)));
+    await fixture.start(lookups.builder, exactlyOnce);
+    await fixture.sim.clock.after(45_000);
+    assert.deepEqual([(await fixture.results()).length, fixture.warnings], [60, []]);
   }));
 
 test("a wall-clock punctuator upstream is subject to backpressure", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     let count = 0;
-    const lookups = new Lookups(stage, { concurrency: 1 }, (builder) =>
+    const lookups = new Lookups(fixture, { concurrency: 1 }, (builder) =>
       builder.stream(input).process<string | null, string | null>((context) => {
         context.schedule(10, "wallClockTime", () =>
           context.forward({ key: String(count++), value: "1000" }),
@@ -244,9 +244,9 @@ test("a wall-clock punctuator upstream is subject to backpressure", () =>
         return { process() {} };
       }),
     );
-    await stage.start(lookups.builder);
-    await stage.sim.clock.after(3_500);
-    assert.deepEqual([count, await keysOf(stage)], [5, "0,1,2"]);
+    await fixture.start(lookups.builder);
+    await fixture.sim.clock.after(3_500);
+    assert.deepEqual([count, await keysOf(fixture)], [5, "0,1,2"]);
   }));
 
 test("the test driver rejects an early read, and continues after a failure", async () => {

@@ -13,55 +13,55 @@ import {
 } from "./test-cluster.ts";
 
 test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const streams = await stage.start(countTopology().builder);
-    await stage.send([
+  StreamsFixture.run(1, async (fixture) => {
+    const streams = await fixture.start(countTopology().builder);
+    await fixture.send([
       ["1", "a"],
       ["2", "a"],
       ["3", "b"],
     ]);
-    assert.deepEqual(await stage.results(), ["a=2", "b=1"]);
+    assert.deepEqual(await fixture.results(), ["a=2", "b=1"]);
     assert.equal(streams.metrics()["commit-total"], 0);
-    await stage.sim.clock.after(61_000);
+    await fixture.sim.clock.after(61_000);
     assert.deepEqual(
-      await stage.records("app-counts-repartition"),
+      await fixture.records("app-counts-repartition"),
       [],
       "committed records are purged",
     );
   }));
 
 test("a killed instance regains its tasks before its session expires, and its transaction is aborted", () =>
-  StreamsFixture.run(2, async (stage) => {
+  StreamsFixture.run(2, async (fixture) => {
     const { builder, counts } = countTopology();
-    await stage.start(builder, {
+    await fixture.start(builder, {
       ...exactlyOnce,
       commitIntervalMs: 50_000,
       producer: { transactionTimeoutMs: 60_000 },
     });
-    await stage.send([["1", "a"]]);
-    stage.kill();
-    const again = stage.create(builder, exactlyOnce);
+    await fixture.send([["1", "a"]]);
+    fixture.kill();
+    const again = fixture.create(builder, exactlyOnce);
     void again.start();
-    await stage.send([["2", "a"]]);
+    await fixture.send([["2", "a"]]);
     assert.equal(again.state(), "RUNNING");
     assert.equal(await again.store(counts).get("a"), 2);
   }));
 
 test("a static member that restarts with more topics gets a new assignment", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const copying = new StreamsBuilder();
     copying.stream(input).to(output);
-    await stage.start(copying);
-    stage.kill();
-    assert.deepEqual((await stage.start(countTopology().builder)).tasks(), ["0_0", "1_0"]);
+    await fixture.start(copying);
+    fixture.kill();
+    assert.deepEqual((await fixture.start(countTopology().builder)).tasks(), ["0_0", "1_0"]);
   }));
 
 test("a second instance takes half the tasks, the rest keep running, and KEY_ELSEWHERE names its server", () =>
-  StreamsFixture.run(2, async (stage) => {
+  StreamsFixture.run(2, async (fixture) => {
     const { builder, counts } = countTopology();
-    const one = await stage.start(builder, { applicationServer: "one:80" });
+    const one = await fixture.start(builder, { applicationServer: "one:80" });
     const words = Array.from({ length: 700 }, (_, index) => `w${index}`).sort();
-    await stage.send(words.map((word) => [word, word]));
+    await fixture.send(words.map((word) => [word, word]));
     assert.deepEqual(
       await listOf(one.store(counts).all()),
       words.map((word) => [word, 1]),
@@ -71,7 +71,7 @@ test("a second instance takes half the tasks, the rest keep running, and KEY_ELS
       ["w99", 1],
     ]);
     // It runs on the same machine, so it needs its own state directory and id.
-    const two = stage.create(builder, { applicationServer: "two:80" });
+    const two = fixture.create(builder, { applicationServer: "two:80" });
     const [, moved] = await Promise.all([two.start(), listOf(two.store(counts).all())]);
     assert.deepEqual(
       [one.tasks(), two.tasks()],
@@ -86,27 +86,27 @@ test("a second instance takes half the tasks, the rest keep running, and KEY_ELS
       applicationServer: "two:80",
     });
     await two.close();
-    await stage.sim.clock.after(5_000);
+    await fixture.sim.clock.after(5_000);
     assert.equal(await one.store(counts).get(moved[0]![0]), 1);
     await assert.rejects(two.store(counts).get("w1"), { code: "NOT_RUNNING" });
   }));
 
 test("stream time survives a move to another machine, so a late record is still dropped", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const builder = new StreamsBuilder();
     const counts = builder
       .stream(input)
       .groupByKey()
       .windowedBy({ sizeMs: 100, graceMs: 0 })
       .count();
-    const one = await stage.start(builder);
-    await stage.send([
+    const one = await fixture.start(builder);
+    await fixture.send([
       ["k", "", 10],
       ["k", "", 510],
     ]);
     await one.close();
-    const two = await stage.start(builder, {}, "two");
-    await stage.send([
+    const two = await fixture.start(builder, {}, "two");
+    await fixture.send([
       ["k", "", 30],
       ["k", "", 520],
     ]);
@@ -117,41 +117,41 @@ test("stream time survives a move to another machine, so a late record is still 
   }));
 
 test("a task processes its partitions in timestamp order, and waits for unfetched records", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const times = Array.from({ length: 8 }, (_, index) => index * 10);
-    for (const time of times) await stage.send([["k", `price ${time}`, time]], "prices");
-    await stage.send(times.map((time) => ["k", "", time + 1]));
+    for (const time of times) await fixture.send([["k", `price ${time}`, time]], "prices");
+    await fixture.send(times.map((time) => ["k", "", time + 1]));
     const builder = new StreamsBuilder();
     builder
       .stream(input)
       .leftJoin(builder.table(topic("prices", text)), (_, price) => price)
       .to(output);
     // One batch per fetch, so that the table lags far behind the stream.
-    await stage.start(builder, {
+    await fixture.start(builder, {
       consumer: { maxPartitionFetchBytes: 1 },
       bufferedRecordsPerPartition: 2,
     });
-    await stage.sim.clock.after(5_000);
+    await fixture.sim.clock.after(5_000);
     assert.deepEqual(
-      await stage.results(),
+      await fixture.results(),
       times.map((time) => `k=price ${time}`),
     );
   }));
 
 test("maxTaskIdleMs waits for an empty partition, then proceeds without it", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
+  StreamsFixture.run(1, async (fixture) => {
+    await fixture.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
     const builder = new StreamsBuilder();
     builder.stream([input, topic("other", text)]).to(output);
-    await stage.start(builder, { maxTaskIdleMs: 5_000 });
-    await stage.send([["k", "newer", 20]]);
-    await stage.send([["k", "older", 10]], "other");
-    await stage.sim.clock.after(5_000);
-    assert.deepEqual(await stage.results(), ["k=older", "k=newer"]);
+    await fixture.start(builder, { maxTaskIdleMs: 5_000 });
+    await fixture.send([["k", "newer", 20]]);
+    await fixture.send([["k", "older", 10]], "other");
+    await fixture.sim.clock.after(5_000);
+    assert.deepEqual(await fixture.results(), ["k=older", "k=newer"]);
   }));
 
 test("a source topic that serves as changelog is restored only up to the committed offset", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const builder = new StreamsBuilder();
     builder
       .table(input)
@@ -160,24 +160,24 @@ test("a source topic that serves as changelog is restored only up to the committ
       .toStream()
       .mapValues(String)
       .to(output);
-    const one = await stage.start(builder, { topologyOptimization: "all" });
-    assert.match(stage.warnings.join(), /topic t serves as the changelog .* expected compact/);
-    await stage.send([["a", "1"]]);
+    const one = await fixture.start(builder, { topologyOptimization: "all" });
+    assert.match(fixture.warnings.join(), /topic t serves as the changelog .* expected compact/);
+    await fixture.send([["a", "1"]]);
     await one.close();
-    await stage.send([
+    await fixture.send([
       ["a", "2"],
       ["b", "1"],
     ]);
-    await stage.start(builder, { topologyOptimization: "all" }, "two");
-    await stage.sim.clock.after(2_000);
-    assert.equal((await stage.results()).at(-1), "rows=2");
+    await fixture.start(builder, { topologyOptimization: "all" }, "two");
+    await fixture.sim.clock.after(2_000);
+    assert.equal((await fixture.results()).at(-1), "rows=2");
   }));
 
 test("a global table is fully loaded before the first join, and stays up to date", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await stage.kafka.admin().createTopic({ name: "names", numPartitions: 3 });
-    await stage.send([["x", "1"]]);
-    await stage.send(
+  StreamsFixture.run(1, async (fixture) => {
+    await fixture.kafka.admin().createTopic({ name: "names", numPartitions: 3 });
+    await fixture.send([["x", "1"]]);
+    await fixture.send(
       [
         ["1", "Ada"],
         ["2", "Bo"],
@@ -194,28 +194,28 @@ test("a global table is fully loaded before the first join, and stays up to date
         (_id, name) => name,
       )
       .to(output);
-    const streams = await stage.start(builder);
-    await stage.send(
+    const streams = await fixture.start(builder);
+    await fixture.send(
       [
         ["2", null],
         ["3", "Cy"],
       ],
       "names",
     );
-    await stage.send([
+    await fixture.send([
       ["y", "2"],
       ["z", "3"],
     ]);
-    assert.deepEqual(await stage.results(), ["x=Ada", "y=null", "z=Cy"]);
+    assert.deepEqual(await fixture.results(), ["x=Ada", "y=null", "z=Cy"]);
     assert.equal(await streams.store(names).get("3"), "Cy");
     await streams.close();
     await streams.ended;
   }));
 
 test("asynchronous serdes work for source and sink topics, and preserve order", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const later = (value: string): Promise<string> =>
-      stage.sim.clock.after(Number(value)).then(() => value);
+      fixture.sim.clock.after(Number(value)).then(() => value);
     const value: Serde<string> = {
       async: true,
       serialize: later,
@@ -226,16 +226,16 @@ test("asynchronous serdes work for source and sink topics, and preserve order", 
       .stream(topic(input.name, { ...text, value }))
       .mapValues((ms) => `${ms}0`)
       .to(topic(output.name, { ...text, value }));
-    await stage.start(builder, exactlyOnce);
-    await stage.send([
+    await fixture.start(builder, exactlyOnce);
+    await fixture.send([
       ["a", "9"],
       ["b", "1"],
     ]);
-    assert.deepEqual(await stage.results(), ["a=90", "b=10"]);
+    assert.deepEqual(await fixture.results(), ["a=90", "b=10"]);
   }));
 
 test("a wall-clock punctuator runs without input, and its writes are committed", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const ticks = stores.keyValue<string, number>("ticks");
     const builder = new StreamsBuilder();
     builder
@@ -253,28 +253,28 @@ test("a wall-clock punctuator runs without input, and its writes are committed",
       )
       .to(output);
     for (let life = 0; life < 2; life += 1) {
-      await stage.start(builder, exactlyOnce);
-      await stage.sim.clock.after(1_700);
-      stage.kill();
+      await fixture.start(builder, exactlyOnce);
+      await fixture.sim.clock.after(1_700);
+      fixture.kill();
     }
-    assert.deepEqual(await stage.results(), ["n=1", "n=2"]);
+    assert.deepEqual(await fixture.results(), ["n=1", "n=2"]);
   }));
 
 test("a stateless topology consumes new partitions, and uses a custom partitioner", () =>
-  StreamsFixture.run(1, async (stage) => {
-    await stage.kafka.admin().createTopic({ name: "wide", numPartitions: 5 });
-    await stage.send([["old", "0"]]);
+  StreamsFixture.run(1, async (fixture) => {
+    await fixture.kafka.admin().createTopic({ name: "wide", numPartitions: 5 });
+    await fixture.send([["old", "0"]]);
     const builder = new StreamsBuilder();
     builder.stream(input, { autoOffsetReset: "latest" }).to(topic("wide", text), {
       partitioner: (_topic, _key, value, count) => count - Number(value),
     });
-    const streams = await stage.start(builder);
-    await stage.kafka.admin().createPartitions([{ name: input.name, totalCount: 2 }]);
-    await stage.sim.clock.after(20_000);
+    const streams = await fixture.start(builder);
+    await fixture.kafka.admin().createPartitions([{ name: input.name, totalCount: 2 }]);
+    await fixture.sim.clock.after(20_000);
     assert.deepEqual(streams.tasks(), ["0_0", "0_1"]);
-    await stage.send([["a", "2"]]);
+    await fixture.send([["a", "2"]]);
     assert.deepEqual(
-      (await stage.records("wide")).map(({ partition }) => partition),
+      (await fixture.records("wide")).map(({ partition }) => partition),
       [3],
     );
   }));

@@ -4,7 +4,7 @@ import { stores, StreamsBuilder } from "@naru/streams";
 import { input, StreamsFixture } from "./test-cluster.ts";
 
 test("a task with an unlogged store runs, and closes its processors when the instance closes", () =>
-  StreamsFixture.run(1, async (stage) => {
+  StreamsFixture.run(1, async (fixture) => {
     const events: unknown[] = [];
     const builder = new StreamsBuilder();
     builder.stream(input).process(
@@ -15,8 +15,8 @@ test("a task with an unlogged store runs, and closes its processors when the ins
       { stores: [stores.keyValue("rows", { logging: false })] },
     );
 
-    const streams = await stage.start(builder);
-    await stage.send([["a", ""]]);
+    const streams = await fixture.start(builder);
+    await fixture.send([["a", ""]]);
     await streams.close();
     assert.deepEqual(events, ["a", "closed"]);
   }));

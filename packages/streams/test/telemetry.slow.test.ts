@@ -24,21 +24,21 @@ async function valuesOf(name: string, instance: number): Promise<unknown[]> {
 }
 
 test("dropped records, restore progress and lag reach OpenTelemetry", () =>
-  StreamsFixture.run(1, async (stage) => {
-    const first = await stage.start(countTopology().builder, {
+  StreamsFixture.run(1, async (fixture) => {
+    const first = await fixture.start(countTopology().builder, {
       deserializationExceptionHandler: "continue",
     });
-    await stage.send([
+    await fixture.send([
       ["1", "a"],
       ["2", "b"],
       ["3", "c", -1],
     ]);
     assert.deepEqual(await valuesOf("dropped.records", 1), [1]);
     await first.close();
-    for (const key of ["4", "5", "6"]) await stage.send([[key, "a"]]);
+    for (const key of ["4", "5", "6"]) await fixture.send([[key, "a"]]);
 
     // One batch per fetch, so that the lag decreases in steps.
-    const starting = stage.start(countTopology().builder, {
+    const starting = fixture.start(countTopology().builder, {
       consumer: { maxPartitionFetchBytes: 1 },
     });
     const [remaining, lags] = [new Set(), new Set()];
@@ -46,10 +46,10 @@ test("dropped records, restore progress and lag reach OpenTelemetry", () =>
       for (const value of await valuesOf("restore.remaining", 2)) remaining.add(value);
       for (const value of await valuesOf("lag", 2)) lags.add(value);
       assert.ok(step < 30_000, "the lag or the restoration was not reported");
-      await stage.sim.clock.after(0.2);
+      await fixture.sim.clock.after(0.2);
     }
     await starting;
-    await stage.sim.clock.after(60_000);
+    await fixture.sim.clock.after(60_000);
     assert.deepEqual(await valuesOf("restore.remaining", 2), [0]);
     assert.deepEqual(await valuesOf("restored.records", 2), [2]);
     assert.deepEqual(new Set(await valuesOf("lag", 2)), new Set([0]));

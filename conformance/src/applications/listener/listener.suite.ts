@@ -62,8 +62,8 @@ async function runAll(bootstrapServers: string, check: Check): Promise<void> {
       };
       checks.push(
         check(`${name}, with the ${protocol} protocol`, async () => {
-          await using stage = new ScenarioContext(options);
-          await run(stage);
+          await using fixture = new ScenarioContext(options);
+          await run(fixture);
         }),
       );
     }

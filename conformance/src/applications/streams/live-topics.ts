@@ -46,28 +46,28 @@ export async function runTrialOnBroker(
   // A restart resets the schedule of a punctuator, as it does in Java.
   const restartProbability = trial.steps.some(({ operator }) => operator === "process") ? 0 : 0.2;
 
-  const run = async (stage: StreamsFixture): Promise<void> => {
-    const admin = stage.kafka.admin();
-    const producer = stage.kafka.producer();
+  const run = async (fixture: StreamsFixture): Promise<void> => {
+    const admin = fixture.kafka.admin();
+    const producer = fixture.kafka.producer();
     const names = new Set(trial.steps.flatMap(({ topic }) => topic ?? []));
     await admin.createTopics(Array.from(names, (name) => ({ name, numPartitions: 1 })));
-    await stage.sim.clock.after(START_MS);
+    await fixture.sim.clock.after(START_MS);
 
-    let streams = await stage.start(buildSteps(trial.steps), options);
+    let streams = await fixture.start(buildSteps(trial.steps), options);
     for (const { header, ...record } of trial.inputs) {
       await producer.send({ ...record, headers: header === undefined ? {} : { h: header } });
-      await Promise.race([stage.sim.clock.after(SETTLE_MS), streams.ended]);
+      await Promise.race([fixture.sim.clock.after(SETTLE_MS), streams.ended]);
       if (!random.chance(restartProbability)) continue;
 
       if (random.chance(0.5)) await streams.close();
-      else stage.kill();
+      else fixture.kill();
       files.close({ deleteFiles: random.chance(0.3) });
-      streams = await stage.start(buildSteps(trial.steps), options);
+      streams = await fixture.start(buildSteps(trial.steps), options);
     }
     await streams.close();
 
     for (const { name } of await admin.listTopics()) {
-      const records = /^(out\d|app-)/.test(name) ? await stage.records(name) : [];
+      const records = /^(out\d|app-)/.test(name) ? await fixture.records(name) : [];
       if (records.length > 0)
         topics[name] = records.map((record) => lineOf(withDriverTime(record)));
     }

@@ -6,7 +6,7 @@ export type Side = "kafkajs" | "ours";
 /** The observations of one program, keyed by name. */
 export type Observations = Record<string, unknown>;
 /** Test programs, keyed by title. Each runs once with each package. */
-export type Programs = Record<string, (stage: ProgramFixture) => Promise<Observations>>;
+export type Programs = Record<string, (fixture: ProgramFixture) => Promise<Observations>>;
 
 const LIMIT_MS = 90_000;
 /** Wait for an event that a KafkaJS bug prevents. A slow machine cannot change the result. */

@@ -44,13 +44,13 @@ const pending = all.values();
 await Promise.all(
   Array.from({ length: CONCURRENCY }, async () => {
     for (const { title, program, name } of pending) {
-      const stage = new ProgramFixture(kafkajs, { side, name, bootstrap });
+      const fixture = new ProgramFixture(kafkajs, { side, name, bootstrap });
       try {
-        await Promise.all([stage.admin.connect(), stage.producer.connect()]);
+        await Promise.all([fixture.admin.connect(), fixture.producer.connect()]);
         observations[title] = JSON.parse(
-          JSON.stringify(await program(stage), jsonReplacer).replaceAll(name, "NAME"),
+          JSON.stringify(await program(fixture), jsonReplacer).replaceAll(name, "NAME"),
         );
-        await stage.close();
+        await fixture.close();
       } catch (error) {
         observations[title] = (error as Error).stack;
       }

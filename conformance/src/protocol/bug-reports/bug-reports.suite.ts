@@ -64,7 +64,7 @@ async function runRestartReproductions(
 
 async function withConnection(
   broker: RunningBroker,
-  body: (stage: ReproductionContext) => Promise<void>,
+  body: (fixture: ReproductionContext) => Promise<void>,
 ): Promise<void> {
   using connection = await WireConnection.open(broker);
   await body({ broker, connection });

@@ -50,14 +50,14 @@ export function isLongLived(lifespan: Lifespan): boolean {
 export function extendLifespan(
   lifespan: Lifespan | undefined,
   timeMs: number,
-  pauseMs = 0,
+  allowedPauseMs = 0,
 ): Lifespan {
   if (lifespan === undefined) return { fromMs: timeMs, untilMs: timeMs, kind: "new" };
   if (timeMs <= lifespan.untilMs) return lifespan;
 
   const idleMs = timeMs - lifespan.untilMs;
   if (idleMs <= EARLY_PAUSE_MS_MAX) return { ...lifespan, untilMs: timeMs };
-  if (idleMs <= Math.max(pauseMs, PAUSE_MS_MAX))
+  if (idleMs <= Math.max(allowedPauseMs, PAUSE_MS_MAX))
     return { ...lifespan, untilMs: timeMs, kind: "job" };
 
   return {

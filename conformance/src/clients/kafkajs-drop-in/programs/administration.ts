@@ -5,9 +5,9 @@ const sortByPartition = <Item extends { partition: number }>(items: Item[]): Ite
   items.toSorted((a, b) => a.partition - b.partition);
 
 export const administration: Programs = {
-  async "topics and their partitions"(stage) {
-    const admin = stage.kafka.admin({ retry: quickRetry });
-    const topic = `${stage.name}-new`;
+  async "topics and their partitions"(fixture) {
+    const admin = fixture.kafka.admin({ retry: quickRetry });
+    const topic = `${fixture.name}-new`;
     const create = (config: object = {}, options: object = {}) =>
       resultOrError(() =>
         admin.createTopics({
@@ -29,7 +29,7 @@ export const administration: Programs = {
       await create(),
       await create(),
     ];
-    await stage.until(async () => (await admin.listTopics()).includes(topic));
+    await fixture.until(async () => (await admin.listTopics()).includes(topic));
     return {
       created,
       metadata: await admin.fetchTopicMetadata({ topics: [topic] }),
@@ -65,10 +65,10 @@ export const administration: Programs = {
     };
   },
 
-  async "a group and its offsets"(stage) {
-    const { admin, name: topic, name: groupId } = stage;
-    await stage.send("abc");
-    const consumer = await stage.consumer();
+  async "a group and its offsets"(fixture) {
+    const { admin, name: topic, name: groupId } = fixture;
+    await fixture.send("abc");
+    const consumer = await fixture.consumer();
     await consumer.run({ eachMessage: async () => {} });
     const reset = () => resultOrError(() => admin.resetOffsets({ groupId, topic, earliest: true }));
     const whileRunning = [await reset(), await resultOrError(() => admin.deleteGroups([groupId]))];
@@ -76,53 +76,53 @@ export const administration: Programs = {
     await reset();
     return {
       whileRunning,
-      reset: await stage.committed(),
+      reset: await fixture.committed(),
       listed: (await admin.listGroups()).groups.filter((group) => group.groupId === groupId),
       described: await admin.describeGroups([groupId, "unknown"]),
       deleted: await admin.deleteGroups([groupId]),
     };
   },
 
-  async "offsets that are resolved"(stage) {
-    await stage.send("abc");
-    const [list] = await stage.admin.fetchOffsets({
-      groupId: stage.name,
-      topics: [stage.name],
+  async "offsets that are resolved"(fixture) {
+    await fixture.send("abc");
+    const [list] = await fixture.admin.fetchOffsets({
+      groupId: fixture.name,
+      topics: [fixture.name],
       resolveOffsets: true,
     });
-    return { resolved: sortByPartition(list!.partitions), committed: await stage.committed() };
+    return { resolved: sortByPartition(list!.partitions), committed: await fixture.committed() };
   },
 
-  async configurations(stage) {
-    const resource = { type: stage.kafkajs.ConfigResourceTypes.TOPIC, name: stage.name };
+  async configurations(fixture) {
+    const resource = { type: fixture.kafkajs.ConfigResourceTypes.TOPIC, name: fixture.name };
     const alter = (value: string) =>
       resultOrError(() =>
-        stage.admin.alterConfigs({
+        fixture.admin.alterConfigs({
           validateOnly: false,
           resources: [{ ...resource, configEntries: [{ name: "cleanup.policy", value }] }],
         }),
       );
     const describe = (target = resource, key = "cleanup.policy") =>
-      stage.admin.describeConfigs({
+      fixture.admin.describeConfigs({
         includeSynonyms: true,
         resources: [{ ...target, configNames: [key] }],
       });
     const altered = [await alter("never"), await alter("compact")];
-    await stage.until(async () => JSON.stringify(await describe()).includes("compact"));
+    await fixture.until(async () => JSON.stringify(await describe()).includes("compact"));
     return {
       altered,
       topic: await describe(),
       broker: await describe(
-        { type: stage.kafkajs.ConfigResourceTypes.BROKER, name: "1" },
+        { type: fixture.kafkajs.ConfigResourceTypes.BROKER, name: "1" },
         "num.partitions",
       ),
     };
   },
 
-  async ACLs(stage) {
-    const { admin, kafkajs } = stage;
+  async ACLs(fixture) {
+    const { admin, kafkajs } = fixture;
     const filter = {
-      resourceName: `${stage.name}-guarded`,
+      resourceName: `${fixture.name}-guarded`,
       resourceType: kafkajs.AclResourceTypes.TOPIC,
       resourcePatternType: kafkajs.ResourcePatternTypes.LITERAL,
       operation: kafkajs.AclOperationTypes.READ,
@@ -131,12 +131,12 @@ export const administration: Programs = {
     const created = await admin.createAcls({
       acl: [{ ...filter, principal: "User:alice", host: "*" }],
     });
-    await stage.until(async () => (await admin.describeAcls(filter)).resources.length);
+    await fixture.until(async () => (await admin.describeAcls(filter)).resources.length);
     return {
       created,
       described: await admin.describeAcls(filter),
       denied: await resultOrError(() =>
-        stage.kafka.consumer({ groupId: "g" }).subscribe({ topic: filter.resourceName }),
+        fixture.kafka.consumer({ groupId: "g" }).subscribe({ topic: filter.resourceName }),
       ),
       deleted: await admin.deleteAcls({ filters: [filter] }),
     };

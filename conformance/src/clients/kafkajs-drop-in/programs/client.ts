@@ -29,12 +29,12 @@ export const client: Programs = {
     };
   },
 
-  async "brokers as a function, and a socket factory"(stage) {
+  async "brokers as a function, and a socket factory"(fixture) {
     const brokerLists = [["127.0.0.1:1"]];
     const sockets = new Set<string>();
-    const admin = stage
+    const admin = fixture
       .newKafka({
-        brokers: async () => brokerLists.pop() ?? [stage.bootstrap],
+        brokers: async () => brokerLists.pop() ?? [fixture.bootstrap],
         socketFactory: ({ host, port, ssl, onConnect }) => {
           sockets.add(JSON.stringify({ host, port, ssl }));
           return net.connect({ host, port }, onConnect);
@@ -45,10 +45,10 @@ export const client: Programs = {
     return { cluster: await admin.describeCluster(), sockets: [...sockets] };
   },
 
-  async "brokers that are wrong or away"(stage) {
+  async "brokers that are wrong or away"(fixture) {
     const connect = (brokers: unknown) =>
       resultOrError(() =>
-        stage
+        fixture
           .newKafka({ brokers: brokers as never, retry: quickRetry })
           .producer()
           .connect(),
@@ -61,10 +61,10 @@ export const client: Programs = {
     };
   },
 
-  async "a broker that does not answer"(stage) {
+  async "a broker that does not answer"(fixture) {
     let isSilent = false;
-    const admin = stage.lossyKafka(() => isSilent, { requestTimeout: 2_000 }).admin();
-    await stage.until(() => admin.listGroups());
+    const admin = fixture.lossyKafka(() => isSilent, { requestTimeout: 2_000 }).admin();
+    await fixture.until(() => admin.listGroups());
     const timeouts: object[] = [];
     admin.on(admin.events.REQUEST_TIMEOUT, ({ payload }) => timeouts.push(fieldTypes(payload)));
     isSilent = true;
@@ -72,8 +72,8 @@ export const client: Programs = {
     return { name, message: message.replace(/version: \d+/, ""), event: timeouts[0] };
   },
 
-  async "events of requests"(stage) {
-    const consumer = await stage.consumer({ maxInFlightRequests: 1 });
+  async "events of requests"(fixture) {
+    const consumer = await fixture.consumer({ maxInFlightRequests: 1 });
     const requests: RequestEvent[] = [];
     const queued: object[] = [];
     const remove = consumer.on(consumer.events.REQUEST, (event) => requests.push(event));
@@ -96,10 +96,10 @@ export const client: Programs = {
     };
   },
 
-  async "a log creator"(stage) {
-    const { logLevel } = stage.kafkajs;
+  async "a log creator"(fixture) {
+    const { logLevel } = fixture.kafkajs;
     const entries: LogEntry[] = [];
-    const kafka = stage.newKafka({
+    const kafka = fixture.newKafka({
       logLevel: logLevel.WARN,
       logCreator: () => (entry) => entries.push(entry),
     });

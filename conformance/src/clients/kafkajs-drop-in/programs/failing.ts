@@ -11,14 +11,14 @@ import { collectPayloads } from "../../../../../packages/kafkajs/test/observatio
  * sequence. The handler throws any error that `errorOf` returns.
  */
 async function eventsOf(
-  stage: ProgramFixture,
+  fixture: ProgramFixture,
   errorOf: (letter: string, attempt: number) => Error | false,
   wantsRestart = true,
 ): Promise<Observations> {
-  await stage.send("abcd");
+  await fixture.send("abcd");
   const events: string[] = [];
   const restartOnFailure = async () => events.push("asked") > 0 && wantsRestart;
-  const consumer = await stage.consumer({ retry: { ...quickRetry, restartOnFailure } });
+  const consumer = await fixture.consumer({ retry: { ...quickRetry, restartOnFailure } });
   const crashes = collectPayloads(consumer, "CRASH");
   await consumer.run({
     async eachMessage({ message }) {
@@ -30,10 +30,10 @@ async function eventsOf(
   });
   for (const key of ["STOP", "DISCONNECT", "CRASH", "CONNECT", "GROUP_JOIN"] as const)
     consumer.on(consumer.events[key], () => events.push(key));
-  await stage.until(
-    async () => crashes.at(-1)?.restart === false || (await stage.committed())[0] === "4",
+  await fixture.until(
+    async () => crashes.at(-1)?.restart === false || (await fixture.committed())[0] === "4",
   );
-  return { story: events.join(" "), crashes, committed: await stage.committed() };
+  return { story: events.join(" "), crashes, committed: await fixture.committed() };
 }
 
 const onlyEvents = async (observations: Promise<Observations>): Promise<Observations> => ({
@@ -41,46 +41,46 @@ const onlyEvents = async (observations: Promise<Observations>): Promise<Observat
 });
 
 export const failurePrograms: Programs = {
-  async "disconnect while the broker is silent"(stage) {
+  async "disconnect while the broker is silent"(fixture) {
     let [isSilent, hasReturned] = [false, false];
-    const consumer = stage
+    const consumer = fixture
       .lossyKafka(() => isSilent, { enforceRequestTimeout: false })
-      .consumer({ groupId: stage.name });
-    await consumer.subscribe({ topic: stage.name });
+      .consumer({ groupId: fixture.name });
+    await consumer.subscribe({ topic: fixture.name });
     await consumer.run({ eachMessage: async () => {} });
     isSilent = true;
     void consumer.disconnect().then(() => (hasReturned = true));
-    return { returns: await stage.becomesTrue(() => hasReturned) };
+    return { returns: await fixture.becomesTrue(() => hasReturned) };
   },
 
-  "a handler that fails once": (stage) =>
-    eventsOf(stage, (letter, attempt) => letter === "b" && attempt === 1 && new Error("down")),
-  "a handler that uses up its retries": (stage) =>
-    eventsOf(stage, (letter, attempt) => letter === "b" && attempt <= 3 && new Error("down")),
-  "restartOnFailure says no": (stage) =>
-    eventsOf(stage, (letter) => letter === "b" && new Error("down"), false),
-  "an error that is not retriable": (stage) =>
+  "a handler that fails once": (fixture) =>
+    eventsOf(fixture, (letter, attempt) => letter === "b" && attempt === 1 && new Error("down")),
+  "a handler that uses up its retries": (fixture) =>
+    eventsOf(fixture, (letter, attempt) => letter === "b" && attempt <= 3 && new Error("down")),
+  "restartOnFailure says no": (fixture) =>
+    eventsOf(fixture, (letter) => letter === "b" && new Error("down"), false),
+  "an error that is not retriable": (fixture) =>
     eventsOf(
-      stage,
+      fixture,
       (letter) => letter === "b" && Object.assign(new Error("never"), { retriable: false }),
     ),
-  "errors of the language": (stage) =>
+  "errors of the language": (fixture) =>
     onlyEvents(
       eventsOf(
-        stage,
+        fixture,
         (letter, attempt) =>
           attempt === 1 &&
           new [SyntaxError, TypeError, RangeError, ReferenceError]["abcd".indexOf(letter)]!("oops"),
       ),
     ),
-  "three records that fail once each": (stage) =>
+  "three records that fail once each": (fixture) =>
     onlyEvents(
-      eventsOf(stage, (letter, attempt) => letter < "d" && attempt === 1 && new Error("down")),
+      eventsOf(fixture, (letter, attempt) => letter < "d" && attempt === 1 && new Error("down")),
     ),
 
-  async "a partition that waits for its next try"(stage) {
-    await stage.send("a");
-    const consumer = await stage.consumer({
+  async "a partition that waits for its next try"(fixture) {
+    await fixture.send("a");
+    const consumer = await fixture.consumer({
       retry: { initialRetryTime: 600_000, maxRetryTime: 600_000 },
     });
     const seen = new Set<number>();
@@ -90,14 +90,14 @@ export const failurePrograms: Programs = {
         if (partition === 0) throw new Error("down");
       },
     });
-    await stage.until(() => seen.has(0));
-    await stage.send("b", 1);
-    return { otherGoesOn: await stage.becomesTrue(() => seen.has(1)) };
+    await fixture.until(() => seen.has(0));
+    await fixture.send("b", 1);
+    return { otherGoesOn: await fixture.becomesTrue(() => seen.has(1)) };
   },
 
-  async "disconnect that a handler awaits"(stage) {
-    await stage.send("ab");
-    const consumer = await stage.consumer();
+  async "disconnect that a handler awaits"(fixture) {
+    await fixture.send("ab");
+    const consumer = await fixture.consumer();
     let hasReturned = false;
     await consumer.run({
       async eachMessage() {
@@ -106,17 +106,17 @@ export const failurePrograms: Programs = {
       },
     });
     return {
-      returns: await stage.becomesTrue(() => hasReturned),
-      committed: await stage.committed(),
+      returns: await fixture.becomesTrue(() => hasReturned),
+      committed: await fixture.committed(),
     };
   },
 
-  async "disconnect that a handler does not await"(stage) {
-    await stage.send("ab");
-    const consumer = await stage.consumer();
+  async "disconnect that a handler does not await"(fixture) {
+    await fixture.send("ab");
+    const consumer = await fixture.consumer();
     const disconnects = collectPayloads(consumer, "DISCONNECT");
     await consumer.run({ eachMessage: async () => void consumer.disconnect() });
-    await stage.until(() => disconnects.length);
-    return { committed: await stage.committed() };
+    await fixture.until(() => disconnects.length);
+    return { committed: await fixture.committed() };
   },
 };

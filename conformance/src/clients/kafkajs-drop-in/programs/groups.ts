@@ -7,9 +7,9 @@ import {
 } from "../../../../../packages/kafkajs/test/observations.ts";
 
 export const groups: Programs = {
-  async "heartbeat() while the group rebalances"(stage) {
-    await stage.send("abc");
-    const first = await stage.consumer();
+  async "heartbeat() while the group rebalances"(fixture) {
+    await fixture.send("abc");
+    const first = await fixture.consumer();
     const [crashes, rebalances, joins] = [
       collectPayloads(first, "CRASH"),
       collectPayloads(first, "REBALANCING"),
@@ -22,29 +22,29 @@ export const groups: Programs = {
         return;
       }
       payload.resolveOffset("0");
-      void (await stage.consumer()).run({ eachBatch });
-      await stage.until(
+      void (await fixture.consumer()).run({ eachBatch });
+      await fixture.until(
         async () => (observations["error"] = await resultOrError(() => payload.heartbeat())),
       );
       observations["isStale"] = payload.isStale();
       throw observations["error"];
     };
     await first.run({ eachBatch });
-    await stage.until(() => observations["goesOnAt"] && joins.length === 2);
+    await fixture.until(() => observations["goesOnAt"] && joins.length === 2);
     return {
       ...observations,
       crashes,
       rebalances: rebalances.map(fieldTypes),
       joins: joins.map(({ groupProtocol, memberAssignment }) => [
         groupProtocol,
-        memberAssignment[stage.name]!.length,
+        memberAssignment[fixture.name]!.length,
       ]),
     };
   },
 
-  async "a handler that takes longer than rebalanceTimeout"(stage) {
-    await stage.send("a");
-    const first = await stage.consumer({ rebalanceTimeout: 1_000 });
+  async "a handler that takes longer than rebalanceTimeout"(fixture) {
+    await fixture.send("a");
+    const first = await fixture.consumer({ rebalanceTimeout: 1_000 });
     const [called, finish] = [
       Promise.withResolvers<EachBatchPayload>(),
       Promise.withResolvers<void>(),
@@ -57,19 +57,19 @@ export const groups: Programs = {
     });
     const payload = await called.promise;
     const heartbeats = collectPayloads(first, "HEARTBEAT");
-    const heartbeatsContinue = await stage.becomesTrue(() => heartbeats.length > 2);
+    const heartbeatsContinue = await fixture.becomesTrue(() => heartbeats.length > 2);
     await (
-      await stage.consumer({ rebalanceTimeout: 1_000 })
+      await fixture.consumer({ rebalanceTimeout: 1_000 })
     ).run({ eachMessage: () => timers.setImmediate() });
-    const becomesStale = await stage.becomesTrue(() => payload.isStale());
+    const becomesStale = await fixture.becomesTrue(() => payload.isStale());
     finish.resolve();
     return { heartbeatsGoOn: heartbeatsContinue, becomesStale };
   },
 
-  async "an assigner of the program's"(stage) {
-    const { MemberMetadata, MemberAssignment } = stage.kafkajs.AssignerProtocol;
+  async "an assigner of the program's"(fixture) {
+    const { MemberMetadata, MemberAssignment } = fixture.kafkajs.AssignerProtocol;
     const observations: Observations = {};
-    const topic = stage.name;
+    const topic = fixture.name;
     const assigner: PartitionAssigner = ({ cluster, groupId }) => ({
       name: "OnlyTheSecond",
       version: 1,
@@ -110,8 +110,8 @@ export const groups: Programs = {
         ];
       },
     });
-    await stage.send("abc", 1);
-    const consumer = await stage.consumer({ partitionAssigners: [assigner] });
+    await fixture.send("abc", 1);
+    const consumer = await fixture.consumer({ partitionAssigners: [assigner] });
     const [joins, strays] = [
       collectPayloads(consumer, "GROUP_JOIN"),
       collectPayloads(consumer, "RECEIVED_UNSUBSCRIBED_TOPICS"),
@@ -127,14 +127,14 @@ export const groups: Programs = {
     };
   },
 
-  async "a join that is refused"(stage) {
-    const consumer = await stage.consumer({ sessionTimeout: 200 });
+  async "a join that is refused"(fixture) {
+    const consumer = await fixture.consumer({ sessionTimeout: 200 });
     const crashes = collectPayloads(consumer, "CRASH");
     await consumer.run({ eachMessage: async () => {} });
     return {
       crashes,
-      noGroup: await resultOrError(() => stage.consumer({ groupId: "" })),
-      heartbeat: await resultOrError(() => stage.consumer({ heartbeatInterval: 30_000 })),
+      noGroup: await resultOrError(() => fixture.consumer({ groupId: "" })),
+      heartbeat: await resultOrError(() => fixture.consumer({ heartbeatInterval: 30_000 })),
     };
   },
 };

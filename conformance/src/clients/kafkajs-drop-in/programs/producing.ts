@@ -7,17 +7,17 @@ import { resultOrError } from "../../../../../packages/kafkajs/test/observations
 const oneMessage = (value: string): Message[] => [{ value, partition: 0 }];
 
 export const producing: Programs = {
-  async "keys, values, headers and timestamps"(stage) {
+  async "keys, values, headers and timestamps"(fixture) {
     const headers = { text: "ü", bytes: Buffer.of(0, 255), twice: ["1", "2", "3"] };
-    const sent = await stage.producer.send({
-      topic: stage.name,
+    const sent = await fixture.producer.send({
+      topic: fixture.name,
       messages: [
         { partition: 0, timestamp: "1700000000000", key: "k", value: "나루", headers },
         { partition: 0, timestamp: "1700000000005", key: Buffer.alloc(0), value: null },
         { partition: 0, timestamp: "1700000000001", value: "" },
       ],
     });
-    const read = await stage.read(3);
+    const read = await fixture.read(3);
     // These fields are unused without a producer id. KafkaJS writes 0, and Java and Naru write -1.
     for (const message of read)
       Object.assign(Reflect.get(message, "batchContext"), { producerEpoch: 0, firstSequence: 0 });
@@ -106,10 +106,10 @@ export const producing: Programs = {
     return { placed, sent: await producer.send({ topic, messages: oneMessage("x") }), calls };
   },
 
-  async codecs(stage) {
-    const { CompressionCodecs, CompressionTypes } = stage.kafkajs;
+  async codecs(fixture) {
+    const { CompressionCodecs, CompressionTypes } = fixture.kafkajs;
     const send = (value: string, compression: number) =>
-      stage.producer.send({ topic: stage.name, compression, messages: oneMessage(value) });
+      fixture.producer.send({ topic: fixture.name, compression, messages: oneMessage(value) });
     await send("a", CompressionTypes.GZIP);
     const calls: string[] = [];
     CompressionCodecs[CompressionTypes.GZIP] = () => ({
@@ -126,17 +126,17 @@ export const producing: Programs = {
     );
     return {
       read: letters(
-        await stage.read(3 + others.filter(({ status }) => status === "fulfilled").length),
+        await fixture.read(3 + others.filter(({ status }) => status === "fulfilled").length),
       ),
       calls,
     };
   },
 
-  async "sends of an idempotent producer that are made together"(stage) {
-    const producer = stage.kafka.producer({ idempotent: true });
+  async "sends of an idempotent producer that are made together"(fixture) {
+    const producer = fixture.kafka.producer({ idempotent: true });
     await producer.connect();
     const send = (value: string) =>
-      producer.send({ topic: stage.name, messages: oneMessage(value) });
+      producer.send({ topic: fixture.name, messages: oneMessage(value) });
     await send("-");
     let requests = 0;
     producer.on(
@@ -144,38 +144,38 @@ export const producing: Programs = {
       ({ payload }) => (requests += Number(payload.apiName === "Produce")),
     );
     const sent = await Promise.all("abcdefghij".split("").map(send));
-    const read = letters(await stage.read(11));
+    const read = letters(await fixture.read(11));
     return {
       requests,
       atTheirOffsets: sent.map(([result]) => read[Number(result!.baseOffset)]).join(""),
     };
   },
 
-  async "a lost response among the sends of an idempotent producer"(stage) {
+  async "a lost response among the sends of an idempotent producer"(fixture) {
     let lossCount = 0;
     const dropsResponse = (socket: Socket): boolean =>
       lossCount > 0 && socket.destroy(new Error(`lost, ${(lossCount -= 1)} more`)).destroyed;
-    const producer = stage.lossyKafka(dropsResponse).producer({ idempotent: true });
+    const producer = fixture.lossyKafka(dropsResponse).producer({ idempotent: true });
     await producer.connect();
     const send = (value: string) =>
-      producer.send({ topic: stage.name, messages: oneMessage(value) });
+      producer.send({ topic: fixture.name, messages: oneMessage(value) });
     await send("-");
     lossCount = 1;
     await Promise.allSettled("abcdefghijklmnopqrst".split("").map(send));
-    const offsets = await stage.admin.fetchTopicOffsets(stage.name);
-    const read = await stage.read(Math.max(...offsets.map(({ high }) => Number(high))));
+    const offsets = await fixture.admin.fetchTopicOffsets(fixture.name);
+    const read = await fixture.read(Math.max(...offsets.map(({ high }) => Number(high))));
     return { isOnceAndInOrder: letters(read) === "-abcdefghijklmnopqrst" };
   },
 
-  async transactions(stage) {
-    const { name: topic, kafka } = stage;
+  async transactions(fixture) {
+    const { name: topic, kafka } = fixture;
     const producer = kafka.producer({
       transactionalId: topic,
       idempotent: true,
       maxInFlightRequests: 1,
     });
     await producer.connect();
-    const refusals = [await resultOrError(() => stage.producer.transaction())];
+    const refusals = [await resultOrError(() => fixture.producer.transaction())];
     const active = [];
     for (const [value, end, offset] of [
       ["a", "abort", "9"],
@@ -196,14 +196,14 @@ export const producing: Programs = {
       );
       refusals.push(await resultOrError(() => transaction.commit()));
     }
-    await stage.until(async () => (await stage.committed())[1] !== "-1");
+    await fixture.until(async () => (await fixture.committed())[1] !== "-1");
     await producer.send({ topic, messages: oneMessage("c") });
     return {
       refusals,
       active,
-      committed: await stage.committed(),
-      read: letters(await stage.read(2, { groupId: `${topic}-1` })),
-      uncommitted: letters(await stage.read(3, { groupId: `${topic}-2`, readUncommitted: true })),
+      committed: await fixture.committed(),
+      read: letters(await fixture.read(2, { groupId: `${topic}-1` })),
+      uncommitted: letters(await fixture.read(3, { groupId: `${topic}-2`, readUncommitted: true })),
     };
   },
 
