@@ -13,13 +13,14 @@ export class ClientShutdown {
     this.#remainingMs = timeoutMs;
   }
 
+  /** Uses at most half of the timeout, so that a stuck send leaves consumers time to commit. */
   async flush(): Promise<void> {
     const { clients, testHooks, runtime } = clusterBehind(this.#kafka);
     const producers = [...clients].filter((each): each is Producer => "flush" in each);
 
     const startMs = runtime.clock.monotonicMs();
     const timeout = new AbortController();
-    const timer = testHooks.closeClock.schedule(this.#remainingMs, () => timeout.abort());
+    const timer = testHooks.closeClock.schedule(this.#remainingMs / 2, () => timeout.abort());
     const keepAlive = runtime.clock.keepAlive();
     await Promise.allSettled(producers.map((each) => each.flush({ signal: timeout.signal })));
     timer.cancel();

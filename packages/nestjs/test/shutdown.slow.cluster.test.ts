@@ -85,3 +85,25 @@ test("all producers are flushed before the shutdown hook of an earlier global mo
 
     assert.deepEqual(events, ["hook", "sent", "sent", "hook"]);
   }));
+
+test("a send that cannot be flushed leaves time for the rest of the shutdown", () =>
+  withSimulatedBroker(
+    1,
+    async (sim) => {
+      let sent: Promise<{ offset: number }> | undefined;
+      class Audit {
+        onApplicationShutdown(): void {
+          sent = app.get(KafkaTemplate).send("t", "stopped");
+        }
+      }
+      const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
+      const imports = [{ module: Audit, global: true }, KafkaModule.forRoot(options)];
+      const app = await NestFactory.createApplicationContext({ module: Object, imports }, quiet);
+      const stuck = app.get(Kafka).producer().send({ topic: "missing", value: "book" });
+
+      await Promise.all([assert.rejects(stuck, /not delivered/), app.close()]);
+
+      assert.equal((await sent)?.offset, 0);
+    },
+    { config: { "auto.create.topics.enable": false } },
+  ));
