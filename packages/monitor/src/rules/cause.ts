@@ -43,9 +43,7 @@ export function causeOf(context: DiagnosisContext): Cause {
     const cause = rule(context, worst);
     if (cause !== undefined) return cause;
   }
-
-  const isTrendUnknown = figures.recordsPerSecond === null && (figures.unread ?? 0) > 0;
-  return { kind: "keepsUp", ...(isTrendUnknown && { isTrendUnknown }) };
+  return { kind: "keepsUp" };
 }
 
 /** Whether the cause is an offline broker, or too few in-sync replicas. */
@@ -259,6 +257,11 @@ const onlyMarkers: Rule = ({ figures, positions }) =>
     ? { kind: "onlyMarkers" }
     : undefined;
 
+const unknownTrend: Rule = ({ figures }) =>
+  figures.recordsPerSecond === null && (figures.unread ?? 0) > 0
+    ? { kind: "keepsUp", isTrendUnknown: true }
+    : undefined;
+
 /** Rules that apply only if each partition has a single owner. */
 const ownershipRules = new Set([rebalances, hotPartition, slowMember, idleMembers]);
 /** Rules that would mislead with rates from before a rebalance. */
@@ -291,6 +294,7 @@ const rules = {
     uncommitted,
     idleMembers,
     onlyMarkers,
+    unknownTrend,
   ],
   abandoned: [otherTopics, noMembers],
 } as const satisfies Record<string, readonly Rule[]>;
