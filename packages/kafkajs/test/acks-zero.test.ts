@@ -133,9 +133,12 @@ test("single acks=0 messages share a request only while none overtakes another",
 
 const burst = Array.from({ length: 600 }, (_, index) => String(index));
 
-test("a burst of acks=0 sends shares batches within the current max.message.bytes", () =>
+test("a burst of acks=0 sends shares batches within the current max.message.bytes", slow, () =>
   withTestCluster(async (world) => {
     const { producer, send } = await start(world, 100_000);
+    await send(burst);
+    await world.clock.after(1_000);
+
     let requestCount = 0;
     producer.on(producer.events.REQUEST, ({ payload }) => {
       if (payload.apiName === "Produce") requestCount += 1;
@@ -148,22 +151,19 @@ test("a burst of acks=0 sends shares batches within the current max.message.byte
     await world.clock.after(29_000);
     await send(burst);
     await producer.disconnect();
-    assert.deepEqual(await world.cluster.values(topic), [...burst, ...burst]);
-  }));
+    assert.deepEqual(await world.cluster.values(topic), [...burst, ...burst, ...burst]);
+  }),
+);
 
-test(
-  "a burst of acks=0 sends lingers for at most 250 ms if the broker does not respond",
-  slow,
-  () =>
-    withTestCluster(async (world) => {
-      const { send } = await start(world, 2_000);
-      await send(["a"]);
-      world.cluster.brokers[0]!.pause();
+test("a burst of acks=0 sends does not wait for the topic's limits", slow, () =>
+  withTestCluster(async (world) => {
+    const { send } = await start(world, 2_000);
+    await send(["a"]);
+    world.cluster.brokers[0]!.pause();
 
-      assert.ok((await world.timeOf(() => send(burst))) < 260);
-      assert.ok((await world.timeOf(() => send(burst))) < 10);
-      await world.cluster.heal();
-    }),
+    assert.ok((await world.measureMs(() => send(burst))) < 10);
+    await world.cluster.heal();
+  }),
 );
 
 for (const [name, limit, invalid] of [
@@ -215,8 +215,10 @@ test(
         const apis: string[] = [];
         producer.on(producer.events.REQUEST, ({ payload }) => void apis.push(payload.apiName));
         await send(burst);
+        await world.clock.after(1_000);
+        await send(burst);
 
-        assert.equal(apis.filter((api) => api === "Produce").length, burst.length);
+        assert.equal(apis.filter((api) => api === "Produce").length, 2 * burst.length);
         assert.ok(!apis.includes("DescribeConfigs"));
       },
       {

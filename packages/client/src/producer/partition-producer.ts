@@ -100,7 +100,7 @@ export class PartitionProducer implements MetadataFollower {
       compressionType: settings.compressionType,
       batch: {},
     });
-    this.#merger = new WriteMerger(cluster, this.#accumulator, () => this.#sender.wake());
+    this.#merger = new WriteMerger(cluster, this.#accumulator);
     this.#sender = new Sender({
       cluster,
       settings,

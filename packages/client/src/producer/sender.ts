@@ -156,12 +156,7 @@ export class Sender {
     const current = this.#outcomes.resolveIdentity();
     if (current === undefined) return;
 
-    const lingerEndMs = this.#options.merger?.merge(nowMs) ?? nowMs;
-    if (lingerEndMs > nowMs) {
-      this.#wakeAt(lingerEndMs);
-      return;
-    }
-
+    this.#options.merger?.merge(nowMs);
     const isLeaderMissing = this.#sendReady(nowMs, current);
     if (isLeaderMissing) void this.#findLeaders();
   }

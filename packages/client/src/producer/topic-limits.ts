@@ -1,4 +1,5 @@
 import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
+import { withFallback } from "../admin/calls/version-fallback.ts";
 import { resourceTypes } from "../admin/configs/config-resources.ts";
 import { authorizedTopicOperations } from "../admin/topics/describe-topics.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -25,9 +26,11 @@ export async function readTopicLimits(
   cluster: Cluster,
   topic: string,
 ): Promise<TopicLimits | undefined> {
-  // A broker logs a denied DescribeConfigs request, but not this check.
-  const operations = await authorizedTopicOperations(cluster, topic);
-  if (!operations.includes("describeConfigs")) return undefined;
+  // A broker logs a denied DescribeConfigs request, but not this check. It needs Kafka 2.3.
+  const mayRead = authorizedTopicOperations(cluster, topic).then((operations) =>
+    operations.includes("describeConfigs"),
+  );
+  if (!(await withFallback(mayRead, () => true))) return undefined;
 
   const resource = { resourceType: resourceTypes.topic, resourceName: topic };
   const { results } = await cluster.requestAny(describeConfigsCall, {

@@ -8,9 +8,6 @@ import { hasWriteWithoutAcks } from "./writes-without-acks.ts";
 
 /** The number of concurrent writes that justifies the two requests for a topic's limits. */
 const LOOKUP_WRITE_COUNT = 100;
-/** A burst of this many writes lingers during the lookup, which is faster than a request each. */
-const BURST_WRITE_COUNT = 500;
-const BURST_LINGER_MS = 250;
 /** How long limits are used. A busy topic's limits are read again after half of this time. */
 const LIMITS_MAX_AGE_MS = 30_000;
 /** The fraction of a limit that is used. Compression can add bytes, and clocks differ. */
@@ -29,20 +26,16 @@ interface TopicState {
 
 /**
  * Merges queued acks=0 writes. A rejected batch would silently lose all of its writes, so only
- * those that are known to satisfy the topic's limits are merged.
+ * those that are known to satisfy the topic's limits are merged. No write waits for the limits.
  */
 export class WriteMerger {
   readonly #cluster: Cluster;
   readonly #accumulator: RecordAccumulator;
-  readonly #onLookupEnded: () => void;
   readonly #topics = new Map<string, TopicState>();
-  /** Shared by the topics, so that consecutive lookups cannot extend it. */
-  #lingerEndMs: number | undefined;
 
-  constructor(cluster: Cluster, accumulator: RecordAccumulator, onLookupEnded: () => void) {
+  constructor(cluster: Cluster, accumulator: RecordAccumulator) {
     this.#cluster = cluster;
     this.#accumulator = accumulator;
-    this.#onLookupEnded = onLookupEnded;
   }
 
   /** Returns the partition's last batch if an acks=0 write can be appended to it. */
@@ -72,10 +65,8 @@ export class WriteMerger {
     return fits ? last : undefined;
   }
 
-  /** Merges writes that were queued before the limits were known. Returns when to send. */
-  merge(nowMs: number): number {
-    let waitingCount = 0;
-
+  /** Merges writes that were queued before the limits were known. */
+  merge(nowMs: number): void {
     for (const queue of this.#accumulator.queuedPartitions.toArray()) {
       if (!hasWriteWithoutAcks(queue)) continue;
 
@@ -84,16 +75,8 @@ export class WriteMerger {
       if (queue.batches.length < 2) continue;
 
       const limits = currentLimits(state, nowMs);
-      if (limits !== undefined) {
-        this.#mergeWithin(queue, limits);
-      } else if (state.readMs < state.lookupMs && nowMs < state.lookupMs + BURST_LINGER_MS) {
-        waitingCount += queue.batches.length;
-      }
+      if (limits !== undefined) this.#mergeWithin(queue, limits);
     }
-
-    if (waitingCount >= BURST_WRITE_COUNT) this.#lingerEndMs ??= nowMs + BURST_LINGER_MS;
-    else this.#lingerEndMs = undefined;
-    return this.#lingerEndMs ?? nowMs;
   }
 
   #mergeWithin(queue: PartitionQueue, limits: TopicLimits): void {
@@ -134,7 +117,6 @@ export class WriteMerger {
 
     state.limits = await readTopicLimits(this.#cluster, topic).catch(() => undefined);
     state.readMs = nowMs;
-    this.#onLookupEnded();
   }
 }
 
