@@ -38,6 +38,8 @@ export interface SenderOptions {
 const BUSY_LINGER_MS = 5;
 /** Limits acks=0 writes in place of the number of requests, because they await no response. */
 const UNSENT_BYTES_MAX = 262_144;
+/** The limit while a topic's limits are read, so that a burst does not delay the response. */
+const UNSENT_BYTES_DURING_LOOKUP = 16_384;
 
 /**
  * Drains ready batches, and sends the batches for each leader together. Without `linger.ms`, a
@@ -54,6 +56,7 @@ export class Sender {
   readonly #unsentBytes = new Map<number, number>();
   readonly #connecting = new Set<number>();
   readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
+  #unsentBytesMax = UNSENT_BYTES_MAX;
   #isRunScheduled = false;
   #isStopped = false;
   #isFindingLeaders = false;
@@ -140,7 +143,7 @@ export class Sender {
   }
 
   #expireAndSend(): void {
-    const { accumulator, identity, settings } = this.#options;
+    const { accumulator, identity, settings, merger } = this.#options;
     const nowMs = this.#clock.monotonicMs();
 
     this.#timerAtMs = Number.POSITIVE_INFINITY;
@@ -156,7 +159,10 @@ export class Sender {
     const current = this.#outcomes.resolveIdentity();
     if (current === undefined) return;
 
-    this.#options.merger?.merge(nowMs);
+    // The run that starts a lookup keeps the full limit, so a small burst is sent at once.
+    this.#unsentBytesMax = merger?.isLookingUp ? UNSENT_BYTES_DURING_LOOKUP : UNSENT_BYTES_MAX;
+    merger?.merge(nowMs);
+
     const isLeaderMissing = this.#sendReady(nowMs, current);
     if (isLeaderMissing) void this.#findLeaders();
   }
@@ -296,7 +302,7 @@ export class Sender {
     while (ready.length > 0) {
       const isWithoutAcks = identity === "none" && ready.some(hasWriteWithoutAcks);
       const isAtLimit = isWithoutAcks
-        ? this.#unsentBytesTo(leaderId) >= UNSENT_BYTES_MAX
+        ? this.#unsentBytesTo(leaderId) >= this.#unsentBytesMax
         : this.#inFlightTo(leaderId) >= maxInFlightRequestsPerConnection;
       if (isAtLimit) break;
 

@@ -32,10 +32,15 @@ export class WriteMerger {
   readonly #cluster: Cluster;
   readonly #accumulator: RecordAccumulator;
   readonly #topics = new Map<string, TopicState>();
+  #lookupCount = 0;
 
   constructor(cluster: Cluster, accumulator: RecordAccumulator) {
     this.#cluster = cluster;
     this.#accumulator = accumulator;
+  }
+
+  get isLookingUp(): boolean {
+    return this.#lookupCount > 0;
   }
 
   /** Returns the partition's last batch if an acks=0 write can be appended to it. */
@@ -114,9 +119,11 @@ export class WriteMerger {
   async #lookUp(topic: string, state: TopicState, nowMs: number): Promise<void> {
     state.writeCount = 0;
     state.lookupMs = nowMs;
+    this.#lookupCount += 1;
 
     state.limits = await readTopicLimits(this.#cluster, topic).catch(() => undefined);
     state.readMs = nowMs;
+    this.#lookupCount -= 1;
   }
 }
 
