@@ -8,20 +8,20 @@ import { NestFactory } from "@nestjs/core";
 import { importCompiled } from "@naru/harness/compile-decorators";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
-/** The application's `Diary`, redeclared because its source requires legacy decorators. */
-interface Diary {
+/** The application's `EventLog`, redeclared because its source requires legacy decorators. */
+interface EventLog {
   readonly lines: readonly string[];
-  heard: () => void;
+  onWrite: () => void;
   sending: Promise<void>;
   write(line: string): void;
 }
 
 interface EmailApp {
-  readonly Diary: Type<Diary>;
+  readonly EventLog: Type<EventLog>;
   readonly emailModule: (options: KafkaOptions) => DynamicModule;
 }
 
-const { Diary, emailModule } = (await importCompiled(
+const { EventLog, emailModule } = (await importCompiled(
   new URL("apps/email-app.ts", import.meta.url),
   "legacy",
 )) as EmailApp;
@@ -45,13 +45,13 @@ function withApplication(
   });
 }
 
-/** Resolves when the diary has `count` lines. */
-function lines(diary: Diary, count: number): Promise<void> {
+/** Resolves when the event log has `count` lines. */
+function lines(eventLog: EventLog, count: number): Promise<void> {
   return new Promise((resolve) => {
-    diary.heard = () => {
-      if (diary.lines.length === count) resolve();
+    eventLog.onWrite = () => {
+      if (eventLog.lines.length === count) resolve();
     };
-    diary.heard();
+    eventLog.onWrite();
   });
 }
 
@@ -62,15 +62,15 @@ async function committed(kafka: Kafka, groupId: string): Promise<number | undefi
 
 test("a method gets records through Nest's pipes, guards, interceptors and filters", () =>
   withApplication(async (app, kafka) => {
-    const diary = app.get(Diary);
+    const eventLog = app.get(EventLog);
     const template = app.get(KafkaTemplate);
     for (const to of ["unknown", "nobody", "ann", "bob", "flaky"]) {
       await template.send("email.send", { to });
     }
-    await lines(diary, 6);
+    await lines(eventLog, 6);
     await app.close();
-    assert.equal(diary.lines.at(-1), "other providers end");
-    assert.deepEqual(diary.lines.slice(0, -1).toSorted(), [
+    assert.equal(eventLog.lines.at(-1), "other providers end");
+    assert.deepEqual(eventLog.lines.slice(0, -1).toSorted(), [
       "attempt 1 for ann",
       "attempt 3 for flaky",
       'dead: {"to":"bob"}, Forbidden resource',
@@ -84,16 +84,16 @@ test("a method gets records through Nest's pipes, guards, interceptors and filte
 
 test("shutdown waits for records in progress before it destroys other providers", () =>
   withApplication(async (app, kafka, clock) => {
-    const diary = app.get(Diary);
+    const eventLog = app.get(EventLog);
     const sending = deferred<void>();
-    diary.sending = sending.promise;
+    eventLog.sending = sending.promise;
     await app.get(KafkaTemplate).send("email.send", { to: "ann" });
-    await lines(diary, 1);
+    await lines(eventLog, 1);
     const closed = app.close();
     await clock.after(1_000);
-    diary.write("closing");
+    eventLog.write("closing");
     sending.resolve();
     await closed;
-    assert.deepEqual(diary.lines, ["attempt 1 for ann", "closing", "other providers end"]);
+    assert.deepEqual(eventLog.lines, ["attempt 1 for ann", "closing", "other providers end"]);
     assert.equal(await committed(kafka, "email-send-group"), 1);
   }));

@@ -9,17 +9,17 @@ import { NestFactory } from "@nestjs/core";
 import { importCompiled } from "@naru/harness/compile-decorators";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
-interface Diary {
+interface EventLog {
   readonly lines: readonly string[];
-  heard: () => void;
+  onWrite: () => void;
 }
 
 interface ComplaintsApp {
-  readonly Diary: Type<Diary>;
-  readonly complaintsModule: (options: KafkaOptions) => DynamicModule;
+  readonly EventLog: Type<EventLog>;
+  readonly reportedIssuesModule: (options: KafkaOptions) => DynamicModule;
 }
 
-const { Diary, complaintsModule } = (await importCompiled(
+const { EventLog, reportedIssuesModule } = (await importCompiled(
   new URL("apps/reported-issues-app.ts", import.meta.url),
   "legacy",
 )) as ComplaintsApp;
@@ -34,7 +34,7 @@ function withModule(
     }
     const runtime = sim.node("application");
     const bootstrapServers = `${BROKER}:9092`;
-    await program(complaintsModule({ bootstrapServers, runtime, logger: silentLogger }), kafka);
+    await program(reportedIssuesModule({ bootstrapServers, runtime, logger: silentLogger }), kafka);
     await kafka.close();
   });
 }
@@ -44,13 +44,13 @@ function start(module: DynamicModule): Promise<INestApplicationContext> {
 }
 
 /** Waits for `count` lines, excluding those of the global interceptor, and returns them sorted. */
-async function written(diary: Diary, count: number): Promise<readonly string[]> {
-  const eventLines = (): string[] => diary.lines.filter((line) => !line.endsWith("is called"));
+async function written(eventLog: EventLog, count: number): Promise<readonly string[]> {
+  const eventLines = (): string[] => eventLog.lines.filter((line) => !line.endsWith("is called"));
   await new Promise<void>((resolve) => {
-    diary.heard = () => {
+    eventLog.onWrite = () => {
       if (eventLines().length === count) resolve();
     };
-    diary.heard();
+    eventLog.onWrite();
   });
   return eventLines().toSorted();
 }
@@ -60,7 +60,7 @@ test("two request-scoped consumers in different groups both receive a record", (
   withModule(async (module) => {
     const app = await start(module);
     await app.get(KafkaTemplate).send("customer-deleted", "ann");
-    const lines = await written(app.get(Diary), 2);
+    const lines = await written(app.get(EventLog), 2);
     assert.deepEqual(lines, ["archived orders of ann, offset 0", "removed ann"]);
     await app.close();
   }));
@@ -70,8 +70,8 @@ test("a global interceptor runs for listener methods", () =>
   withModule(async (module) => {
     const app = await start(module);
     await app.get(KafkaTemplate).send("customer-deleted", "ann");
-    await written(app.get(Diary), 2);
-    assert.ok(app.get(Diary).lines.includes("Orders.archive is called"));
+    await written(app.get(EventLog), 2);
+    assert.ok(app.get(EventLog).lines.includes("Orders.archive is called"));
     await app.close();
   }));
 
@@ -82,7 +82,7 @@ test("records without headers, with binary values or with null values are delive
     const template = app.get(KafkaTemplate);
     await template.send("bytes", Buffer.from([0xff, 0x00]));
     await template.send("bytes", null);
-    const lines = await written(app.get(Diary), 2);
+    const lines = await written(app.get(EventLog), 2);
     assert.deepEqual(lines, ['"" null undefined', '"\uFFFD\0" ff00 undefined']);
     await app.close();
   }));

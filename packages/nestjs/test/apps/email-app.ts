@@ -37,15 +37,15 @@ export interface Email {
 
 /** An ordered log of events, for assertions. */
 @Injectable()
-export class Diary implements OnModuleDestroy {
+export class EventLog implements OnModuleDestroy {
   readonly lines: string[] = [];
-  heard = (): void => {};
+  onWrite = (): void => {};
   /** The handler awaits this promise before it sends each email. */
   sending = Promise.resolve();
 
   write(line: string): void {
     this.lines.push(line);
-    this.heard();
+    this.onWrite();
   }
 
   onModuleDestroy(): void {
@@ -65,9 +65,9 @@ export class NoSuchAddress extends Error {}
 /** Handles only NoSuchAddress errors. */
 @Catch(NoSuchAddress)
 export class AddressFilter implements ExceptionFilter<NoSuchAddress> {
-  readonly #eventLog: Diary;
+  readonly #eventLog: EventLog;
 
-  constructor(eventLog: Diary) {
+  constructor(eventLog: EventLog) {
     this.#eventLog = eventLog;
   }
 
@@ -101,10 +101,10 @@ export class SkipNobody implements NestInterceptor {
 
 @Injectable()
 export class EmailConsumer {
-  readonly #eventLog: Diary;
+  readonly #eventLog: EventLog;
   readonly #kafkaTemplate: KafkaTemplate;
 
-  constructor(eventLog: Diary, kafkaTemplate: KafkaTemplate) {
+  constructor(eventLog: EventLog, kafkaTemplate: KafkaTemplate) {
     this.#eventLog = eventLog;
     this.#kafkaTemplate = kafkaTemplate;
   }
@@ -133,10 +133,10 @@ export class EmailConsumer {
 @Injectable({ scope: Scope.REQUEST })
 export class SentConsumer {
   static count = 0;
-  readonly #eventLog: Diary;
+  readonly #eventLog: EventLog;
   readonly #record: ListenerRecord;
 
-  constructor(eventLog: Diary, @Inject(REQUEST) record: ListenerRecord) {
+  constructor(eventLog: EventLog, @Inject(REQUEST) record: ListenerRecord) {
     this.#eventLog = eventLog;
     this.#record = record;
     SentConsumer.count += 1;
@@ -149,7 +149,7 @@ export class SentConsumer {
   }
 }
 
-@Module({ providers: [Diary, EmailConsumer, SentConsumer] })
+@Module({ providers: [EventLog, EmailConsumer, SentConsumer] })
 class EmailModule {}
 
 export function emailModule(options: Parameters<typeof KafkaModule.forRoot>[0]): DynamicModule {

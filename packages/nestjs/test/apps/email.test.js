@@ -2,7 +2,7 @@
 const { startBroker } = require("@naru/broker");
 const { Kafka, KafkaTemplate } = require("@naru/nestjs");
 const { NestFactory } = require("@nestjs/core");
-const { Diary, emailModule } = require("./email-app.js");
+const { EventLog, emailModule } = require("./email-app.js");
 
 test("an email is sent", async () => {
   const broker = await startBroker({ memory: true });
@@ -10,14 +10,14 @@ test("an email is sent", async () => {
   const app = await NestFactory.createApplicationContext(emailModule({ bootstrapServers }), {
     logger: false,
   });
-  const diary = app.get(Diary);
+  const eventLog = app.get(EventLog);
   const received = new Promise((resolve) => {
-    diary.heard = resolve;
+    eventLog.onWrite = resolve;
   });
   await app.get(KafkaTemplate).send("email.send", { to: "ann" });
   await received;
   await app.close();
-  expect(diary.lines[0]).toBe("attempt 1 for ann");
+  expect(eventLog.lines[0]).toBe("attempt 1 for ann");
   const kafka = new Kafka({ bootstrapServers });
   const [{ offset }] = await kafka.admin().listConsumerGroupOffsets("email-send-group");
   expect(offset).toBe(1);

@@ -19,11 +19,11 @@ import type { Observable } from "rxjs";
 @Injectable()
 export class EventLog {
   readonly lines: string[] = [];
-  heard = (): void => {};
+  onWrite = (): void => {};
 
   write(line: string): void {
     this.lines.push(line);
-    this.heard();
+    this.onWrite();
   }
 }
 
