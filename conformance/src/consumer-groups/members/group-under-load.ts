@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { until } from "@naru/harness/waiting";
+import { silentLogger } from "@naru/runtime";
 import type { Client } from "./clients.ts";
 import { CommitMonitor } from "./commit-monitor.ts";
 import { MemberProcesses } from "./member-processes.ts";
@@ -60,6 +62,8 @@ export class GroupUnderLoad implements AsyncDisposable {
     const { name, partitions } = options;
     const ledger = new GroupLedger(partitions);
     const writer = await TopicWriter.start(broker, name, partitions);
+    await commitStartOffsets(broker, options);
+
     const onCommit = (partition: number, offset: number): void => {
       const at = performance.timeOrigin + performance.now();
       ledger.record({ at, member: "the broker", event: "committed", partition, offset });
@@ -193,4 +197,21 @@ export class GroupUnderLoad implements AsyncDisposable {
   #recentErrors(): string {
     return [...this.#allProcesses].map(({ recentErrors }) => recentErrors).join("\n");
   }
+}
+
+/**
+ * Commits offset 0 for every partition, so that no member needs `auto.offset.reset`. If a rebalance
+ * interrupts that reset, librdkafka can repeat it 500 ms later and deliver the first records twice.
+ * This also happens with Apache Kafka.
+ */
+async function commitStartOffsets(broker: RunningBroker, options: TrialOptions): Promise<void> {
+  const { name, partitions } = options;
+  const offsets = Array.from({ length: partitions }, (_, partition) => ({
+    topic: name,
+    partition,
+    offset: 0,
+  }));
+
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
+  await kafka.admin().alterConsumerGroupOffsets(name, offsets);
 }
