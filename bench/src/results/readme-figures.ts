@@ -7,7 +7,6 @@ import {
   clients,
   consumerTest,
   keyed,
-  parallel,
   type Section,
   serviceConsuming,
   serviceSending,
@@ -15,12 +14,10 @@ import {
 } from "./sections.ts";
 
 const TABLE = /(?<=^## Performance\n\n)(?:\|.*\n)+/m;
-const PARALLEL_RATES = /[\d,]+ records\/s, where KafkaJS reaches [\d,]+/;
 const START_TIME = /starts in [\d,]+ ms/;
 
 /** Each row's label in the README, its section, and the start of its label there. */
 const ROWS: readonly (readonly [string, Section, string])[] = [
-  ["A 10 ms handler on 3 partitions, keys in order, records/s", parallel, "Key order"],
   ["Sending a JSON event, CPU µs", serviceSending, "uncompressed, CPU"],
   ["Consuming a JSON event, CPU µs", serviceConsuming, "uncompressed, CPU"],
   ["Consuming 100 B records, records/s", clients, "Consume, records/s"],
@@ -38,14 +35,12 @@ const ROWS: readonly (readonly [string, Section, string])[] = [
 
 /** Replaces the README's figures with those of the results page. */
 export function withFigures(readme: string, results: Results): string {
-  for (const pattern of [TABLE, PARALLEL_RATES, START_TIME])
+  for (const pattern of [TABLE, START_TIME])
     if (!pattern.test(readme)) throw new Error(`The README has no match for ${pattern}.`);
 
-  const [naruRate, kafkaJsRate] = figuresOf(results, parallel, "Key order").medians;
   const [startMs] = figuresOf(results, startup, "First start").medians;
   return readme
     .replace(TABLE, `${tableOf(results)}\n`)
-    .replace(PARALLEL_RATES, `${naruRate} records/s, where KafkaJS reaches ${kafkaJsRate}`)
     .replace(START_TIME, `starts in ${startMs} ms`);
 }
 
