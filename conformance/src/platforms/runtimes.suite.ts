@@ -14,6 +14,17 @@ const commands = {
   Deno: [toolBinary("deno"), "run", "--allow-all"],
 };
 
+/** Releases up to 0.7.0 pass offset metadata to this call, including its base offset. */
+const RELEASED_METADATA_DECODER = `
+import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
+
+for (let length = 1; length <= 3_067; length += 1) {
+  const ranges = Buffer.from(Array.from({ length }, (_, index) => index * 7 + length));
+  for (const base of [0, 12, 123, 1234, Number.MAX_SAFE_INTEGER])
+    assert.ok(Buffer.from(ranges.toString("base64url") + "=" + base, "base64url").equals(ranges));
+}`;
+
 export const runtimes: Suite = {
   name: "runtimes",
   about: "the smoke test on Node 20 and 26, Bun and Deno, and with both localhost addresses",
@@ -33,6 +44,11 @@ export const runtimes: Suite = {
       const lookup = 'dns.promises.lookup("localhost", { all: true }).then(console.log)';
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
+    });
+    await check("earlier releases ignore the base offset in offset metadata", async () => {
+      fs.writeFileSync(path.join(project, "metadata.mjs"), RELEASED_METADATA_DECODER);
+      for (const command of [...Object.values(commands), [nodeProgram(22)], [nodeProgram(24)]])
+        await execute([...command, "metadata.mjs"], project);
     });
     await check("Deno imports the client without --allow-sys", async () => {
       fs.writeFileSync(path.join(project, "import.mjs"), 'import "naru/client";');

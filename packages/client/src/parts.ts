@@ -73,6 +73,7 @@ export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts"
 export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";
 export { abortable } from "./abortable.ts";
 export type { FlowControl } from "./consumer/flow-control.ts";
+export type { OwnedCommitOptions } from "./consumer/group/commit-calls.ts";
 export {
   compressedCopyOptions,
   isTooLarge,

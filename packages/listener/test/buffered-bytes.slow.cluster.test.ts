@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { liveBytes } from "@naru/harness/live-memory";
 import { slow } from "@naru/harness/test-size";
+import { KafkaListeners } from "@naru/listener";
 import {
   assertWithinLimit,
   combinations,
@@ -17,6 +18,32 @@ import {
 } from "./buffered-bytes.fixture.ts";
 
 for (const combination of combinations) testBufferedBytes(combination);
+
+test("the records of a failing key do not retain the batches that they came in", () =>
+  withBroker(async (sim, kafka) => {
+    await fill(kafka, { batchSize: 100_000 });
+    const before = liveBytes();
+    const options = { groupId: "g", ordering: "key", maxBufferedBytes: 32 * MIB } as const;
+    let [doneCount, isFailing] = [0, true];
+
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen(
+      "t",
+      { ...options, consumer: { autoOffsetReset: "earliest" } },
+      (value, { offset, key }) => {
+        if (offset % 16 === 3 && isFailing) throw new Error("the account is locked");
+        if (value === "x".repeat(10_000) && Number(key) === offset) doneCount += 1;
+      },
+    );
+    await listeners.start();
+    await sim.clock.after(5_000);
+    assert.equal(doneCount, PARTITIONS * RECORDS * (15 / 16));
+    assertWithinLimit(before);
+
+    isFailing = false;
+    await sim.clock.after(30_000);
+    assert.equal(doneCount, PARTITIONS * RECORDS);
+  }));
 
 test(
   "a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped",

@@ -13,6 +13,7 @@ import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import { RecordView } from "./fetch/record-view.ts";
+import type { QueueState } from "./flow-control.ts";
 import { Lease } from "./group/lease.ts";
 import { RecreatedTopics } from "./recreated-topics.ts";
 import { topicIdOf } from "./topic-id.ts";
@@ -172,7 +173,7 @@ export class AssignmentReader implements MetadataFollower {
     if (flowControl.batchConcurrency !== undefined && flowControl.hasBacklog()) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {
-      acceptedBytes: (partition) => this.#memory.acceptedBytes(partition),
+      acceptedBytes: (partition) => this.#memory.queues.acceptedBytes(partition),
       recordOverheadBytes: flowControl.recordOverheadBytes,
     });
     if (batch !== undefined) RecordView.detach(batch.records);
@@ -197,8 +198,12 @@ export class AssignmentReader implements MetadataFollower {
   }
 
   /** Counts the bytes in a listener's queue of a partition toward the memory budget. */
-  setQueued(partition: AssignedPartition, bytes: number): void {
-    if (this.#memory.setQueued(partition, bytes)) this.changed();
+  setQueued(partition: AssignedPartition, queue: QueueState): void {
+    const wasFull = partition.isQueueFull;
+    if (!this.#memory.queues.set(partition, queue)) return;
+
+    if (wasFull && !partition.isQueueFull) this.changed();
+    else this.#fetcher.wake();
   }
 
   metrics(): ConsumerMetrics {

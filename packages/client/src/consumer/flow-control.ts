@@ -1,3 +1,10 @@
+/** A listener's queue of one partition. */
+export interface QueueState {
+  readonly bytes: number;
+  /** Whether its records are all started or wait for each other, so that more could start. */
+  readonly isDrained: boolean;
+}
+
 /** Implemented by a listener, which queues the records of many partitions at the same time. */
 export interface FlowControl {
   /** The memory for fetched and queued records together. */
@@ -6,6 +13,8 @@ export interface FlowControl {
   readonly recordOverheadBytes: number;
   /** The concurrency of a batch listener, which reads that many partitions at a time. */
   readonly batchConcurrency: number | undefined;
+  /** Whether the application may need more records before it completes any, as with a stream. */
+  readonly hasOpenRecords?: boolean | undefined;
   /** Returns whether queued records wait for a handler, so that more records would only wait. */
   hasBacklog(): boolean;
   /** Called while many records are fetched twice, with a budget that would hold them. */

@@ -1,9 +1,9 @@
-import { METADATA_SPAN_MIN, type OffsetRange } from "../delivery/offset-metadata.ts";
+import { METADATA_SPAN_WITHOUT_BASE, type OffsetRange } from "../delivery/offset-metadata.ts";
 import { rangesBelow, progressOf, unionOf, type Progress } from "./offset-ranges.ts";
 import type { UnhandledPartition } from "./unhandled-partitions.ts";
 
 /** More ranges than offset metadata can ever hold: every second offset of the longest span. */
-const RANGE_COUNT_MAX = METADATA_SPAN_MIN / 2 + 1;
+const RANGE_COUNT_MAX = METADATA_SPAN_WITHOUT_BASE / 2 + 1;
 
 /**
  * The selected dead letters of one partition, as offset ranges.

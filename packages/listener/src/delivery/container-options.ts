@@ -17,6 +17,8 @@ export interface ContainerOptions {
   readonly ordering: Ordering;
   /** Whether a whole batch is processed as one delivery. */
   readonly isBatch: boolean;
+  /** Whether the application may need more records before it completes any, as with a stream. */
+  readonly hasOpenRecords?: boolean | undefined;
   readonly commitIntervalMs: number;
   /** Total for all partitions, divided among them. */
   readonly maxBufferedBytes: number;

@@ -33,10 +33,15 @@ export interface Lane {
   waiting: Fifo<Delivery>;
 }
 
-/** The memory of a batch, which is retained until its last record is processed. */
+/** The memory that the records of a batch share. */
 export interface BatchMemory {
-  bytes: number;
+  readonly bytes: number;
+  /** The number of its unprocessed deliveries. */
   deliveryCount: number;
+  /** Their part of `bytes`, if each has one record. */
+  unprocessedBytes: number;
+  /** Whether all records have left the queue, and can complete out of order. */
+  isCompactable: boolean;
 }
 
 /**
@@ -47,7 +52,7 @@ export class Delivery {
   /** The record, or the first record of a batch. */
   readonly record: RawRecord;
   /** The consumer batch of the record. It keeps its `records` only for a batch listener. */
-  readonly batch: DeliveredBatch;
+  batch: DeliveredBatch;
   /** The offset after its last record. */
   readonly nextOffset: number;
   /** The number of handler calls so far, including the current one. */
@@ -64,13 +69,12 @@ export class Delivery {
   isInProgress = false;
   /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;
-  /** Whether processing has started at least once. */
-  isStarted = false;
   /** The end offset and leader epoch of the preceding record in the log. */
   previousEnd = -1;
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
+  /** undefined if the record has its own buffer. */
   memory: BatchMemory | undefined;
   /** Links in the partition's list of unprocessed deliveries, sorted by offset. */
   previous: Delivery | undefined;

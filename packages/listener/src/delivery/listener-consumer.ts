@@ -27,7 +27,8 @@ import type { RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
-import { DELIVERY_BYTES, queuedRecords } from "./queued-batch.ts";
+import { queuedRecords } from "./queued-batch.ts";
+import { DELIVERY_BYTES } from "./record-memory.ts";
 import { WorkQueue } from "./work-queue.ts";
 
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
@@ -69,7 +70,7 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
-    const { kafka, logger, events, ordering } = options;
+    const { kafka, logger, events, ordering, hasOpenRecords = false } = options;
     const { clock } = kafka.runtime;
     const { testHooks, metadata } = clusterBehind(kafka);
 
@@ -110,6 +111,7 @@ export class ListenerConsumer {
       queue: this.#queue,
       events,
       ordering,
+      hasOpenRecords,
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onDraining: options.onDraining,
@@ -124,6 +126,7 @@ export class ListenerConsumer {
         testHooks,
         consumer: this.#consumer,
         transactions: options.transactions,
+        assignedOf: (worker) => this.workers.assignedOf(worker),
         positionOf: (worker) => this.workers.positionOf(worker),
         workers: () => this.workers.all,
       });
@@ -151,11 +154,12 @@ export class ListenerConsumer {
   }
 
   #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
-    const { concurrency, isBatch, maxBufferedBytes } = this.#options;
+    const { concurrency, isBatch, hasOpenRecords, maxBufferedBytes } = this.#options;
     return {
       budgetBytes: Math.max(maxBufferedBytes, fetchMaxBytes),
       recordOverheadBytes: DELIVERY_BYTES,
       batchConcurrency: isBatch ? concurrency : undefined,
+      hasOpenRecords,
       hasBacklog: () => this.#queue.hasBacklog,
       onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
     };

@@ -38,6 +38,7 @@ function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {
       groupMetadata: () => ({ generationId: 4 }) as GroupMetadata,
     },
     transactions: isTransactional ? { commitOffsets: commit } : undefined,
+    assignedOf: (worker) => (worker.isClosed ? undefined : ({} as never)),
     positionOf: ({ topic }: TopicPartition) => positions.get(topic) ?? -1,
     workers: () => workers,
   });
@@ -164,3 +165,16 @@ test("no commit is sent after stop", async () => {
     });
   }
 });
+
+test("a partition that moves during a commit does not fail the others", () =>
+  ListenerScene.run(async (scene) => {
+    const { a, b, commits, errors, requestsAfter } = setUp(scene);
+    for (const worker of [a, b]) processOne(worker);
+    errors.set("a", errorWithCode("ILLEGAL_GENERATION"));
+
+    const committed = commits.commitNow([a, b]);
+    await a.close();
+
+    assert.equal(await committed, undefined);
+    assert.deepEqual(await requestsAfter(0), ["a@1 b@1", "b@1"]);
+  }));

@@ -1,5 +1,10 @@
 import type { Consumer, GroupMetadata, OffsetToCommit } from "@naru/client";
-import { ErrorReporter, type TestHooks } from "@naru/client/parts";
+import {
+  ErrorReporter,
+  type AssignedPartition,
+  type OwnedCommitOptions,
+  type TestHooks,
+} from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
@@ -11,6 +16,8 @@ export interface OffsetCommitsOptions {
   readonly consumer: Pick<Consumer, "commit" | "groupMetadata">;
   /** If set, handlers' transactions commit the offsets. This class commits only idle partitions. */
   readonly transactions: OffsetTransactions | undefined;
+  /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
+  readonly assignedOf: (worker: PartitionWorker) => AssignedPartition | undefined;
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
   readonly positionOf: (worker: PartitionWorker) => number | undefined;
   /** Returns the currently assigned partitions. */
@@ -89,6 +96,11 @@ export class OffsetCommits {
   async commitNow(workers: Iterable<PartitionWorker>): Promise<Error | undefined> {
     const pending = [...workers].flatMap((worker) => this.#pendingCommitOf(worker));
     const error = await this.#commit(pending);
+    if (error === undefined) return undefined;
+
+    // A partition that moved while the commit was queued must not fail the others.
+    const owned = pending.map(({ worker }) => worker).filter(this.#options.assignedOf);
+    if (owned.length < pending.length) return this.commitNow(owned);
 
     const topics = groupBy(pending, ({ worker }) => worker.topic);
     if (topics.size <= 1 || !isTopicError(error)) return error;
@@ -124,13 +136,17 @@ export class OffsetCommits {
   async #commit(pending: readonly PendingCommit[]): Promise<Error | undefined> {
     if (pending.length === 0) return undefined;
 
-    const { consumer, transactions } = this.#options;
+    const { consumer, transactions, assignedOf } = this.#options;
     const offsets = pending.map(({ worker: { topic, partition }, progress }) => {
       return { topic, partition, ...progress };
     });
+    // A commit that is queued during an outage would otherwise be sent with the next membership.
+    const options: OwnedCommitOptions = {
+      mustOwn: pending.flatMap(({ worker }) => assignedOf(worker) ?? []),
+    };
 
     try {
-      if (transactions === undefined) await consumer.commit(offsets);
+      if (transactions === undefined) await consumer.commit(offsets, options);
       else await transactions.commitOffsets(offsets, consumer.groupMetadata());
     } catch (error) {
       return toError(error);

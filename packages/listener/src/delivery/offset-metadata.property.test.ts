@@ -7,8 +7,7 @@ import {
   decodeOffsetMetadata,
   encodeOffsetMetadata,
   METADATA_LENGTH_MAX,
-  METADATA_RANGES_MIN,
-  METADATA_SPAN_MIN,
+  METADATA_SPAN_WITHOUT_BASE,
   type OffsetRange,
 } from "./offset-metadata.ts";
 
@@ -32,8 +31,8 @@ function lengthsUpTo(max: number, maxLength: number): fc.Arbitrary<[number, numb
   return fc.array(fc.tuple(length, length), { maxLength, size: "max" });
 }
 
-test("up to METADATA_RANGES_MIN ranges survive a round trip at any offset", () => {
-  const lengths = lengthsUpTo(2 ** 35 - 2, METADATA_RANGES_MIN);
+test("up to 306 ranges survive a round trip at any offset", () => {
+  const lengths = lengthsUpTo(2 ** 35 - 2, 306);
   fc.assert(
     fc.property(offsets, lengths, (offset, each) => {
       const done = rangesFrom(offset, each);
@@ -44,11 +43,11 @@ test("up to METADATA_RANGES_MIN ranges survive a round trip at any offset", () =
   );
 });
 
-test("any ranges within METADATA_SPAN_MIN offsets survive a round trip", () => {
+test("any ranges within METADATA_SPAN_WITHOUT_BASE offsets survive a round trip", () => {
   fc.assert(
-    fc.property(offsets, lengthsUpTo(2, METADATA_SPAN_MIN / 4), (offset, each) => {
+    fc.property(offsets, lengthsUpTo(2, METADATA_SPAN_WITHOUT_BASE / 4), (offset, each) => {
       const all = rangesFrom(offset, each);
-      const done = all.filter(({ to }) => to - offset <= METADATA_SPAN_MIN);
+      const done = all.filter(({ to }) => to - offset <= METADATA_SPAN_WITHOUT_BASE);
       const note = encodeOffsetMetadata(offset, done);
       assert.ok(note.length <= METADATA_LENGTH_MAX);
       assert.deepEqual(decodeOffsetMetadata(offset, note), done);
@@ -87,7 +86,6 @@ function metadataOf(kind: string, ...bytes: number[]): string {
 
 test("the shorter format is written, and both formats are stable", () => {
   const examples: [lengths: [number, number][], metadata: string][] = [
-    [[], ""],
     [[[1, 1]], metadataOf("naru1b", 0b110)],
     [[[7, 0]], metadataOf("naru1b", 0b1000_0000)],
     [[[8, 0]], metadataOf("naru1r", 8, 1)],
@@ -96,9 +94,17 @@ test("the shorter format is written, and both formats are stable", () => {
   ];
   for (const [lengths, metadata] of examples) {
     const done = rangesFrom(1_000, lengths);
-    assert.equal(encodeOffsetMetadata(1_000, done), metadata);
+    assert.equal(encodeOffsetMetadata(1_000, done), `${metadata}=1000`);
+    assert.deepEqual(decodeOffsetMetadata(1_000, `${metadata}=1000`), done);
+    // Releases up to 0.7.0 write no base offset.
     assert.deepEqual(decodeOffsetMetadata(1_000, metadata), done);
   }
+});
+
+test("ranges that belong to another offset are ignored", () => {
+  const metadata = encodeOffsetMetadata(100, [{ from: 103, to: 110 }]);
+  for (const offset of [0, 10, 99, 101, 1_000])
+    assert.deepEqual(decodeOffsetMetadata(offset, metadata), []);
 });
 
 test("each format uses the whole 4,096 characters before it omits a range", () => {
@@ -110,7 +116,7 @@ test("each format uses the whole 4,096 characters before it omits a range", () =
   const repeated = (count: number, gap: number) =>
     Array.from({ length: count }, (): [number, number] => [gap, 0]);
   // 4,090 characters hold 3,067 bytes, which are 24,536 bits or 1,533 ranges of two bytes.
-  assert.deepEqual([METADATA_SPAN_MIN, METADATA_RANGES_MIN], [24_536, 306]);
+  assert.equal(METADATA_SPAN_WITHOUT_BASE, 24_536);
   assert.equal(keptCount([[1, 0], ...repeated(12_267, 0)]), 12_268);
   assert.equal(keptCount([[2, 0], ...repeated(12_267, 0)]), 6_134);
   assert.equal(keptCount([[128, 0], ...repeated(1_532, 100)]), 1_533);

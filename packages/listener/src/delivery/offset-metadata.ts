@@ -3,9 +3,15 @@
 //   naru1r  alternating run lengths as varints: unprocessed, processed, unprocessed, ...
 //   naru1b  one bit per offset, lowest first: 1 is processed
 //
-// Both start at the committed offset and use base64url. The shorter one is written. A consumer that
-// cannot read the metadata processes some records again, but never skips an unprocessed one.
-// Metadata in any other format is ignored.
+// Both start at the committed offset and use base64url. The shorter one is written, followed by "="
+// and that base offset in decimal: naru1rCAE=1000. Tools such as MirrorMaker 2 move an offset and
+// keep its metadata, whose ranges then describe other records and are ignored.
+//
+// Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
+// offset is also omitted if only the ranges fit. Such metadata is not protected against a move.
+//
+// Metadata in any other format is ignored. A consumer that ignores the metadata processes some
+// records again, but never skips an unprocessed one.
 
 /** The offsets from `from` (inclusive) to `to` (exclusive). */
 export interface OffsetRange {
@@ -18,12 +24,14 @@ export const METADATA_LENGTH_MAX = 4_096;
 
 const RUN_LENGTH_PREFIX = "naru1r";
 const BITMAP_PREFIX = "naru1b";
-/** base64url has four characters for three bytes. */
-const METADATA_BYTES_MAX = Math.floor(((METADATA_LENGTH_MAX - BITMAP_PREFIX.length) * 3) / 4);
+const BASE_LENGTH_MAX = `=${Number.MAX_SAFE_INTEGER}`.length;
+
+/** The bytes of run lengths that fit beside any base offset. */
+export const METADATA_BYTES = bytesIn(METADATA_LENGTH_MAX - BASE_LENGTH_MAX);
+const METADATA_BYTES_WITHOUT_BASE = bytesIn(METADATA_LENGTH_MAX);
 /** The number of offsets that always fit, whichever of them are processed. */
-export const METADATA_SPAN_MIN = METADATA_BYTES_MAX * 8;
-/** The number of ranges that always fit. Five bytes hold a length of up to 2^35. */
-export const METADATA_RANGES_MIN = Math.floor(METADATA_BYTES_MAX / 10);
+export const METADATA_SPAN = METADATA_BYTES * 8;
+export const METADATA_SPAN_WITHOUT_BASE = METADATA_BYTES_WITHOUT_BASE * 8;
 
 /**
  * Encodes sorted, non-adjacent ranges that start at or after `offset`. Returns "" for no ranges.
@@ -33,26 +41,48 @@ export function encodeOffsetMetadata(
   offset: number,
   processedRanges: readonly OffsetRange[],
 ): string {
-  const last = processedRanges.at(-1);
-  if (last === undefined) return "";
-  const runs = encodeRuns(offset, processedRanges);
-  const bitsLength = Math.ceil((last.to - offset) / 8);
-  if (bitsLength < runs.length && bitsLength <= METADATA_BYTES_MAX) {
-    return BITMAP_PREFIX + encodeBits(offset, processedRanges).toString("base64url");
-  }
-  if (runs.length <= METADATA_BYTES_MAX) return RUN_LENGTH_PREFIX + runs.toString("base64url");
-  return encodeOffsetMetadata(offset, processedRanges.slice(0, processedRanges.length >> 1));
+  if (processedRanges.length === 0) return "";
+
+  const ranges = encodeRanges(offset, processedRanges);
+  if (ranges.length > METADATA_LENGTH_MAX)
+    return encodeOffsetMetadata(offset, processedRanges.slice(0, processedRanges.length >> 1));
+
+  const withBase = `${ranges}=${offset}`;
+  return withBase.length <= METADATA_LENGTH_MAX ? withBase : ranges;
 }
 
-/** Decodes the processed ranges. Returns none for metadata in another format. */
+/** Decodes the processed ranges. Returns none for another format or another base offset. */
 export function decodeOffsetMetadata(
   offset: number,
   metadata: string | null | undefined,
 ): OffsetRange[] {
   const kind = metadata?.slice(0, RUN_LENGTH_PREFIX.length);
   if (!metadata || (kind !== RUN_LENGTH_PREFIX && kind !== BITMAP_PREFIX)) return [];
-  const bytes = Buffer.from(metadata.slice(RUN_LENGTH_PREFIX.length), "base64url");
+
+  const [ranges, base] = metadata.slice(kind.length).split("=");
+  if (base !== undefined && base !== String(offset)) return [];
+
+  const bytes = Buffer.from(ranges!, "base64url");
   return kind === RUN_LENGTH_PREFIX ? decodeRuns(offset, bytes) : decodeBits(offset, bytes);
+}
+
+export function varintBytes(value: number): number {
+  let bytes = 1;
+  for (let limit = 0x80; value >= limit; limit *= 0x80) bytes += 1;
+  return bytes;
+}
+
+/** base64url has four characters for three bytes. */
+function bytesIn(metadataLength: number): number {
+  return Math.floor(((metadataLength - BITMAP_PREFIX.length) * 3) / 4);
+}
+
+function encodeRanges(offset: number, processedRanges: readonly OffsetRange[]): string {
+  const runs = encodeRuns(offset, processedRanges);
+  const bitsLength = Math.ceil((processedRanges.at(-1)!.to - offset) / 8);
+  return bitsLength < runs.length
+    ? BITMAP_PREFIX + encodeBits(offset, processedRanges).toString("base64url")
+    : RUN_LENGTH_PREFIX + runs.toString("base64url");
 }
 
 function encodeRuns(offset: number, processedRanges: readonly OffsetRange[]): Buffer {

@@ -1,115 +1,138 @@
-// Goal: a partition starts a record exactly as long as its offset metadata is certain to fit.
-// Method: add records too far away for a bitmap, and count how many of them can start.
+// Goal: a partition starts records as long as its offset metadata is certain to fit, and no longer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
-import { splitByRecord, type Delivery } from "./delivery.ts";
-import { deliveriesOf } from "./example-deliveries.fixture.ts";
-import {
-  decodeOffsetMetadata,
-  METADATA_RANGES_MIN,
-  METADATA_SPAN_MIN,
-  type OffsetRange,
-} from "./offset-metadata.ts";
+import { bySize } from "@naru/harness/test-size";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import type { Delivery } from "./delivery.ts";
+import { queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
+import { decodeOffsetMetadata, type OffsetRange } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
-const CAPACITY = METADATA_RANGES_MIN - 1;
-const FAR = 1_000_000;
-
-function keyless(from: number, count: number): Delivery[] {
-  return deliveriesOf(Array.from({ length: count }, (_, at) => ({ offset: from + at, key: null })));
-}
-
-function workerAt(offset: number, done: OffsetRange[] = []): PartitionWorker {
-  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key");
+function workerOf(log: LogRecord[], offset = 0, done: OffsetRange[] = [], options = {}) {
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key", options);
   worker.startAt({ offset, done });
+  worker.enqueue(queuedBatchOf(log.filter((each) => each.offset >= offset)));
   return worker;
 }
 
-function takeAll(worker: PartitionWorker): Delivery[] {
-  const taken: Delivery[] = [];
-  while (worker.hasReady) taken.push(worker.take()!);
-  return taken;
+/** Records at multiples of `distance`, each with a keyless record just before the next. */
+function scattered(count: number, distance: number, key: (index: number) => string): LogRecord[] {
+  return Array.from({ length: count }, (_, index) => [
+    { offset: index * distance, key: key(index) },
+    { offset: (index + 1) * distance - 1, key: null },
+  ]).flat();
 }
 
-function assertCapacity(worker: PartitionWorker, startedCount: number): void {
-  const { offset, metadata } = worker.progress();
-  const rangeCount = decodeOffsetMetadata(offset, metadata).length;
-  worker.add(keyless(FAR, CAPACITY));
-  assert.equal(takeAll(worker).length, CAPACITY - rangeCount - startedCount);
-}
-
-test("each processed range and each started record reserves one range in the offset metadata", () => {
-  const stateLists = fc.array(fc.constantFrom("done before", "done", "running", "retried"));
-  const property = fc.property(stateLists, fc.boolean(), (states, isReversed) => {
-    const done = states.flatMap((state, from) =>
-      state === "done before" ? { from, to: from + 1 } : [],
-    );
-    const worker = workerAt(0, done);
-    worker.add(keyless(0, states.length));
-    const taken = takeAll(worker);
-    for (const delivery of isReversed ? taken.toReversed() : taken) {
-      const state = states[delivery.record.offset];
-      if (state === "done") worker.finish(delivery);
-      if (state !== "retried") continue;
-      worker.park(delivery);
-      worker.requeue(delivery);
-      worker.take();
+/** Completes every keyless record that can start. Returns the others, which have failed. */
+function failKeyed(worker: PartitionWorker): Delivery[] {
+  const failed: Delivery[] = [];
+  for (let next = worker.take(); next !== undefined; next = worker.take()) {
+    if (next.record.key === null) worker.finish(next);
+    else {
+      worker.park(next);
+      failed.push(next);
     }
-    assertCapacity(worker, worker.inProgress);
-  });
-  fc.assert(property, { numRuns: 40 });
-});
-
-test("the processed ranges between a batch's failed records also reserve offset metadata", () => {
-  const property = fc.property(
-    fc.subarray([2, 3, 4, 5], { minLength: 1 }),
-    fc.subarray([0, 1, 6]),
-    (failed, done) => {
-      const worker = workerAt(0);
-      const [first] = deliveriesOf([2, 3, 4, 5].map((offset) => ({ offset, key: "k" })));
-      const [batch] = worker.batchDeliveries(first!.batch);
-      for (const deliveries of [keyless(0, 2), [batch!], keyless(6, 1)]) worker.add(deliveries);
-      for (const each of takeAll(worker))
-        if (done.includes(each.record.offset)) worker.finish(each);
-      const remaining = splitByRecord(batch!).filter(({ record }) =>
-        failed.includes(record.offset),
-      );
-      worker.split(batch!, remaining);
-      worker.park(remaining[0]!);
-      worker.requeue(remaining[0]!);
-      worker.take();
-      assertCapacity(worker, 4 - done.length);
-    },
-  );
-  fc.assert(property, { numRuns: 40 });
-});
-
-test("ranges inherited from the previous member reserve metadata, but never block the first record", () => {
-  const ranges = (count: number) =>
-    Array.from({ length: count }, (_, at) => ({ from: 2 * (FAR + at), to: 2 * (FAR + at) + 1 }));
-  for (const [rangeCount, startedCount] of [
-    [CAPACITY - 5, 5],
-    [CAPACITY + 5, 1],
-  ] as const) {
-    const worker = workerAt(0, ranges(rangeCount));
-    worker.add(keyless(0, 10));
-    assert.equal(takeAll(worker).length, startedCount);
   }
+  return failed;
+}
+
+function rangesOf(worker: PartitionWorker): OffsetRange[] {
+  const { offset, metadata } = worker.progress();
+  return decodeOffsetMetadata(offset, metadata);
+}
+
+for (const [distance, rangeCount] of [
+  [2, 12_216],
+  [128, 1_503],
+  [16_384, 1_002],
+] as const) {
+  test(`the metadata holds ${rangeCount} failing records that are ${distance} offsets apart`, () => {
+    const worker = workerOf(scattered(rangeCount + 10, distance, String));
+
+    assert.equal(failKeyed(worker).length, rangeCount);
+    assert.equal(rangesOf(worker).length, rangeCount);
+    assert.match(worker.progress().metadata, /=0$/);
+  });
+}
+
+test("with full metadata, the next owner retries every record, and each success admits another", () => {
+  const log = scattered(1_100, 500, String);
+  const first = workerOf(log);
+  failKeyed(first);
+
+  const second = workerOf(log, 0, rangesOf(first));
+  const failed = failKeyed(second);
+  assert.equal(failed.length, 1_002);
+
+  second.requeue(failed[500]!);
+  second.finish(second.take()!);
+  assert.equal(failKeyed(second).length, 1);
 });
 
-test("records within METADATA_SPAN_MIN offsets of the position start without a range limit", () => {
-  const worker = workerAt(100);
-  worker.add(keyless(100, CAPACITY));
-  worker.add(keyless(100 + METADATA_SPAN_MIN - 1, 2));
-  assert.equal(takeAll(worker).at(-1)!.nextOffset, 100 + METADATA_SPAN_MIN);
+test("a hot key that has filled the metadata catches up behind a failing record", () => {
+  const log = Array.from({ length: 4_000 }, (_, index) => ({
+    offset: index * 200,
+    key: index === 0 ? "failing" : index % 4 === 1 ? null : "hot",
+  }));
+  const worker = workerOf(log);
+  const [, hot] = failKeyed(worker);
+  assert.ok(rangesOf(worker).length < 1_000);
+
+  worker.requeue(hot!);
+  while (worker.hasReady) worker.finish(worker.take()!);
+  assert.deepEqual(rangesOf(worker), [{ from: 1, to: worker.position }]);
 });
 
-test("once a record beyond the bitmap's span has started, nearer records also need metadata space", () => {
-  const worker = workerAt(0);
-  worker.add(deliveriesOf([null, "k", "k"].map((key, offset) => ({ offset, key }))));
-  worker.add(keyless(FAR, CAPACITY));
-  const [, second] = takeAll(worker);
-  worker.finish(second!);
-  assert.equal(worker.hasReady, false);
+test("a bitmap that 0.7.0 filled keeps its ranges, and the records between them start", () => {
+  const done = Array.from({ length: 24_536 / 8 }, (_, at) => ({
+    from: at * 8 + 7,
+    to: at * 8 + 8,
+  }));
+  const worker = workerOf(
+    [0, 1, 2].map((offset) => ({ offset, key: String(offset) })),
+    0,
+    done,
+  );
+
+  assert.equal(failKeyed(worker).length, 3);
+  assert.deepEqual(rangesOf(worker), done);
 });
+
+test("the metadata does not hold back open records", () => {
+  const worker = workerOf(scattered(2_000, 500, String), 0, [], { hasOpenRecords: true });
+
+  assert.equal(failKeyed(worker).length, 2_000);
+});
+
+for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 100 }); seed += 1) {
+  test(`at the bound, no owner repeats or skips a record, seed ${seed}`, () => {
+    const { random } = simulatedRuntime({ seed });
+    const gapMax = [6, 300, 30, 30_000][seed % 4]!;
+    let end = 2 ** 52;
+    const log = Array.from({ length: gapMax < 10 ? 16_000 : 6_000 }, () => ({
+      offset: (end += 1 + random.integer(gapMax)),
+      key: ["a", "b", null, null][random.integer(4)] ?? null,
+    }));
+
+    const processed = new Set<number>();
+    let worker = workerOf(log, 2 ** 52);
+    let running: Delivery[] = [];
+    let hasReachedBound = false;
+    while (!worker.isDone) {
+      while (running.length < 300 && worker.hasReady) running.push(worker.take()!);
+      hasReachedBound ||= running.length < 300 && !worker.isDrained;
+
+      const [delivery] = running.splice(random.integer(running.length), 1);
+      assert.ok(!processed.has(delivery!.record.offset));
+      processed.add(delivery!.record.offset);
+      worker.finish(delivery!);
+      if (random.integer(500) > 0 || worker.isDone) continue;
+
+      const { offset, metadata } = worker.progress();
+      assert.ok(metadata === "" || metadata.endsWith(`=${offset}`));
+      [worker, running] = [workerOf(log, offset, rangesOf(worker)), []];
+    }
+
+    assert.deepEqual([processed.size, worker.bytes, hasReachedBound], [log.length, 0, true]);
+  });
+}

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { splitByRecord, type Delivery } from "./delivery.ts";
-import { decodeOffsetMetadata, METADATA_SPAN_MIN, type OffsetRange } from "./offset-metadata.ts";
-import { DELIVERY_BYTES } from "./queued-batch.ts";
+import { decodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "./offset-metadata.ts";
+import { DELIVERY_BYTES } from "./record-memory.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
 
@@ -151,16 +151,16 @@ test("processed ranges from the previous member stay in each commit until the po
   assert.deepEqual(doneAt(), done);
 });
 
-test("a batch is split around already processed records, and where it exceeds METADATA_SPAN_MIN", () => {
+test("a batch is split around already processed records, and where it exceeds METADATA_SPAN", () => {
   const worker = workerAt(0, "partition", [{ from: 2, to: 4 }]);
-  const parts = addBatch(worker, [0, 1, 2, 3, 4, 3 + METADATA_SPAN_MIN, 4 + METADATA_SPAN_MIN]);
+  const parts = addBatch(worker, [0, 1, 2, 3, 4, 3 + METADATA_SPAN, 4 + METADATA_SPAN]);
   assert.deepEqual(
     parts.map(({ record, nextOffset }) => [record.offset, nextOffset]),
     [
       [0, 2],
       [2, 4],
-      [4, 4 + METADATA_SPAN_MIN],
-      [4 + METADATA_SPAN_MIN, 5 + METADATA_SPAN_MIN],
+      [4, 4 + METADATA_SPAN],
+      [4 + METADATA_SPAN, 5 + METADATA_SPAN],
     ],
   );
   assert.deepEqual([...worker.unprocessed()], parts.toSpliced(1, 1));

@@ -1,14 +1,17 @@
 import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
 import { Delivery, recordsOf, type BatchMemory, type Lane, type RawRecord } from "./delivery.ts";
-import {
-  encodeOffsetMetadata,
-  METADATA_RANGES_MIN,
-  METADATA_SPAN_MIN,
-  type OffsetRange,
-} from "./offset-metadata.ts";
-import { bytesOf, dropCopies, dropCopiesOf, type QueuedBatch } from "./queued-batch.ts";
+import { MetadataBudget } from "./metadata-budget.ts";
+import { encodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "./offset-metadata.ts";
+import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
+import {
+  batchMemoryOf,
+  dropCopies,
+  dropCopiesOf,
+  OWN_BUFFER_BYTES,
+  RecordMemory,
+} from "./record-memory.ts";
 
 /** The order in which the records of one partition are processed. */
 export type Ordering = "partition" | "key" | "none";
@@ -44,7 +47,7 @@ export interface StartPosition {
  *   - a delivery is ready only when the previous one in its lane is processed
  *   - progress never passes an unprocessed delivery
  *   - while records are queued, there is an unprocessed delivery, so progress never passes them
- *   - the offset metadata always fits. Deliveries other than the first wait if it would not
+ *   - the offset metadata fits, except with open records. Later deliveries wait if it would not
  */
 export class PartitionWorker implements TopicPartition {
   readonly topic: string;
@@ -61,40 +64,49 @@ export class PartitionWorker implements TopicPartition {
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
   /** Returns whether another member may own the partition by now. */
   mayHaveMoved = (): boolean => false;
+  /** Called when starting a delivery has drained the queue. */
+  onDrained = (): void => {};
   readonly #ordering: Ordering;
+  readonly #hasOpenRecords: boolean;
+  readonly #memory: RecordMemory;
   readonly #queued = new Fifo<QueuedBatch>();
   readonly #ready = new ReadyDeliveries();
+  /** Kept apart from first attempts, because retries never wait for offset metadata. */
+  readonly #readyRetries = new ReadyDeliveries();
   /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */
   readonly #lanes = new Map<string, Lane>();
-  #doneByPreviousOwner: readonly OffsetRange[] = [];
+  /** The ranges that the position has not passed, with the nearest last. */
+  #doneByPreviousOwner: OffsetRange[] = [];
+  #metadataBudget: MetadataBudget | undefined;
   #first: Delivery | undefined;
   #last: Delivery | undefined;
   /** The offset after the last record that left the queue, and its leader epoch. */
   #position = -1;
   #positionEpoch = -1;
-  /** The number of processed ranges beyond the first unprocessed delivery. */
-  #rangeCount = 0;
-  /** Deliveries that are started but not processed. Each can add one more range. */
-  #startedCount = 0;
-  /** The end of the furthest delivery that this or the previous member started. */
-  #startedEnd = -1;
   #inProgress = 0;
-  #bytes = 0;
   #isClosed = false;
   /** Callers of `close` that wait for the deliveries in progress. */
   #closeWaiters: (() => void)[] = [];
 
-  constructor({ topic, partition }: TopicPartition, ordering: Ordering) {
+  constructor(
+    { topic, partition }: TopicPartition,
+    ordering: Ordering,
+    { hasOpenRecords = false } = {},
+  ) {
     this.topic = topic;
     this.partition = partition;
     this.#ordering = ordering;
+    this.#hasOpenRecords = hasOpenRecords;
+    // The number of open records that fit must not depend on how they were fetched.
+    this.#memory = new RecordMemory(hasOpenRecords ? 0 : OWN_BUFFER_BYTES);
   }
 
   /** Sets the start position. The partition has no progress before this call. */
   startAt({ offset, done }: StartPosition): void {
     this.#position = offset;
-    this.#doneByPreviousOwner = done;
-    this.#startedEnd = done.at(-1)?.to ?? offset;
+    this.#doneByPreviousOwner = done.toReversed();
+    if (this.#ordering !== "partition" && !this.#hasOpenRecords)
+      this.#metadataBudget = new MetadataBudget(offset, done);
   }
 
   get hasPosition(): boolean {
@@ -108,7 +120,12 @@ export class PartitionWorker implements TopicPartition {
 
   /** The memory that the deliveries and queued batches use, in bytes. */
   get bytes(): number {
-    return this.#bytes;
+    return this.#memory.bytes;
+  }
+
+  /** Whether all records have left the queue, although later ones could start before them. */
+  get isDrained(): boolean {
+    return this.#ordering !== "partition" && this.#queued.size === 0;
   }
 
   /** The number of deliveries that a handler is processing. */
@@ -122,13 +139,12 @@ export class PartitionWorker implements TopicPartition {
   }
 
   get hasReady(): boolean {
-    const next = this.#ready.peek();
-    return next !== undefined && !this.isPaused && !this.#isClosed && this.#mayStart(next);
+    return this.#nextReady() !== undefined;
   }
 
   /** Whether the next ready delivery has had no attempt yet. */
   get hasFirstAttempt(): boolean {
-    return this.hasReady && !this.#ready.peek()!.isStarted;
+    return this.#nextReady() === this.#ready;
   }
 
   get isClosed(): boolean {
@@ -153,8 +169,7 @@ export class PartitionWorker implements TopicPartition {
         ({ from, to }) => from <= record.offset && record.offset < to,
       );
       const run = runs.at(-1);
-      const fitsMetadataSpan =
-        run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN_MIN;
+      const fitsMetadataSpan = run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN;
       if (fitsMetadataSpan && isDone === wasDone) run.push(record);
       else runs.push([record]);
       wasDone = isDone;
@@ -165,34 +180,32 @@ export class PartitionWorker implements TopicPartition {
 
   /** Adds the deliveries of one batch, except those that the previous member processed. */
   add(deliveries: readonly Delivery[]): void {
-    const bytes = bytesOf(deliveries[0]?.batch.records ?? []);
-    const memory = { bytes, deliveryCount: deliveries.length };
+    const memory = batchMemoryOf(deliveries[0]?.batch.records ?? [], deliveries.length);
 
-    this.#bytes += bytes;
+    this.#memory.bytes += memory.bytes;
     for (const delivery of deliveries) this.#track(delivery, memory);
   }
 
   /** Like `add`, but creates the deliveries on demand. A worker uses only one of the two. */
   enqueue(batch: QueuedBatch): void {
     this.#queued.push(batch);
-    this.#bytes += batch.memory.bytes;
+    this.#memory.bytes += batch.memory.bytes;
     this.#readAhead();
   }
 
   /** Returns the next ready delivery, and marks it as in progress. */
   take(): Delivery | undefined {
-    if (!this.hasReady) return undefined;
+    const delivery = this.#nextReady()?.shift();
+    if (delivery === undefined) return undefined;
 
-    const delivery = this.#ready.shift()!;
-    if (!delivery.isStarted) {
-      delivery.isStarted = true;
-      this.#startedCount += 1;
-      this.#startedEnd = Math.max(this.#startedEnd, delivery.nextOffset);
-    }
-
+    this.#metadataBudget?.reserve(delivery.previousEnd, delivery.nextOffset);
     delivery.isInProgress = true;
     this.#inProgress += 1;
-    this.#readAhead();
+
+    if (this.#queued.size > 0) {
+      this.#readAhead();
+      if (this.isDrained) this.onDrained();
+    }
     return delivery;
   }
 
@@ -204,16 +217,14 @@ export class PartitionWorker implements TopicPartition {
 
   /** Makes a parked delivery ready for its next attempt. */
   requeue(delivery: Delivery): void {
-    this.#ready.push(delivery);
+    this.#readyRetries.push(delivery);
   }
 
   /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
   finish(delivery: Delivery): void {
-    this.#startedCount -= 1;
-
     // The batch may retain this record, whose copies would survive each garbage collection.
     dropCopiesOf(delivery.record);
-    this.#release(delivery.memory!);
+    this.#memory.release(delivery);
 
     if (delivery.lane !== undefined) this.#advanceLane(delivery.lane);
     this.#remove(delivery);
@@ -229,7 +240,6 @@ export class PartitionWorker implements TopicPartition {
     const { previous, next, lane, memory } = batch;
     dropCopies(batch);
 
-    this.#rangeCount -= this.#countRangesAfter([previous, batch]);
     let before = previous;
     for (const each of remaining) {
       each.lane = lane;
@@ -238,11 +248,9 @@ export class PartitionWorker implements TopicPartition {
       before = each;
     }
     this.#link(before, next);
-    this.#rangeCount += this.#countRangesAfter([previous, ...remaining]);
     memory!.deliveryCount += remaining.length - 1;
 
     const [first, ...others] = remaining;
-    first!.isStarted = true;
     first!.isInProgress = true;
     if (lane === undefined) return;
 
@@ -290,9 +298,14 @@ export class PartitionWorker implements TopicPartition {
     while (this.#queued.size > 0 && this.#needsDelivery()) {
       const batch = this.#queued.peek()!;
       const delivery = batch.next();
-      if (delivery === undefined) this.#queued.shift();
+      if (delivery === undefined) this.#dequeueBatch();
       else this.#track(delivery, batch.memory);
     }
+  }
+
+  #dequeueBatch(): void {
+    this.#queued.shift()!.memory.isCompactable = this.#ordering !== "partition";
+    this.#memory.compact(this.#last);
   }
 
   #needsDelivery(): boolean {
@@ -309,21 +322,13 @@ export class PartitionWorker implements TopicPartition {
     delivery.memory = memory;
 
     const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
-    if (isDone && this.#last !== undefined && !this.#hasProcessedRangeAfter(this.#last))
-      this.#rangeCount += 1;
-
     this.#position = nextOffset;
     const isSingleRecord = nextOffset === record.offset + 1;
     this.#positionEpoch = (isSingleRecord ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
 
-    if (isDone) this.#release(memory);
-    else this.#append(delivery);
-  }
-
-  /** The records of a batch share one buffer, which is freed only when all of them are done. */
-  #release(memory: BatchMemory): void {
-    memory.deliveryCount -= 1;
-    if (memory.deliveryCount === 0) this.#bytes -= memory.bytes;
+    if (!isDone) return this.#append(delivery);
+    this.#memory.release(delivery);
+    this.#metadataBudget?.release(this.#last?.nextOffset, nextOffset);
   }
 
   #append(delivery: Delivery): void {
@@ -336,6 +341,8 @@ export class PartitionWorker implements TopicPartition {
     const lane = this.#laneOf(delivery);
     delivery.lane = lane;
     if (lane?.isBusy === true) {
+      // The copy of the key retains a block of Node's buffer pool.
+      dropCopiesOf(delivery.record);
       lane.waiting.push(delivery);
       return;
     }
@@ -346,13 +353,13 @@ export class PartitionWorker implements TopicPartition {
 
   #remove(delivery: Delivery): void {
     const { previous, next } = delivery;
-    if (this.#hasProcessedRangeAfter(delivery)) this.#rangeCount -= 1;
-    if (previous !== undefined && !this.#hasProcessedRangeAfter(previous)) this.#rangeCount += 1;
-
     this.#link(previous, next);
     // Unlink, so that a retained delivery does not keep its neighbours in memory.
     delivery.previous = undefined;
     delivery.next = undefined;
+
+    this.#metadataBudget?.release(previous?.nextOffset, next?.previousEnd ?? this.#position);
+    this.#memory.compact(previous?.memory === delivery.memory ? previous : next);
   }
 
   #link(previous: Delivery | undefined, next: Delivery | undefined): void {
@@ -360,20 +367,6 @@ export class PartitionWorker implements TopicPartition {
     else previous.next = next;
     if (next === undefined) this.#last = previous;
     else next.previous = previous;
-  }
-
-  #countRangesAfter(deliveries: readonly (Delivery | undefined)[]): number {
-    return deliveries.filter((each) => each !== undefined && this.#hasProcessedRangeAfter(each))
-      .length;
-  }
-
-  /** Whether processed records lie between this delivery and the next unprocessed one. */
-  #hasProcessedRangeAfter(delivery: Delivery): boolean {
-    return this.#processedEndAfter(delivery) > delivery.nextOffset;
-  }
-
-  #processedEndAfter({ next }: Delivery): number {
-    return next?.previousEnd ?? this.#position;
   }
 
   #advanceLane(lane: Lane): void {
@@ -408,20 +401,28 @@ export class PartitionWorker implements TopicPartition {
     return lane;
   }
 
-  /** Whether the offset metadata still fits after this and all started deliveries are processed. */
-  #mayStart({ isStarted, previous, nextOffset }: Delivery): boolean {
-    if (isStarted || previous === undefined) return true;
+  /** Returns the heap with the lowest offset that may start now. */
+  #nextReady(): ReadyDeliveries | undefined {
+    if (this.isPaused || this.#isClosed) return undefined;
 
-    const rangeCount = this.#rangeCount + this.#doneByPreviousOwner.length + this.#startedCount;
-    if (rangeCount + 1 < METADATA_RANGES_MIN) return true;
-    return Math.max(this.#startedEnd, nextOffset) - this.#first!.record.offset <= METADATA_SPAN_MIN;
+    const next = this.#ready.peek();
+    const retry = this.#readyRetries.peek();
+    const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
+    return isNextLowest && this.#mayStart(next) ? this.#ready : retry && this.#readyRetries;
+  }
+
+  /** The first delivery may always start, because processing it shortens the offset metadata. */
+  #mayStart({ previous, previousEnd, nextOffset }: Delivery): boolean {
+    if (previous === undefined || this.#metadataBudget === undefined) return true;
+    return this.#metadataBudget.allows(previousEnd, nextOffset, this.#first!.record.offset);
   }
 
   #isDoneByPreviousOwner(offset: number, nextOffset: number): boolean {
-    if (this.#doneByPreviousOwner.length === 0) return false;
+    const ranges = this.#doneByPreviousOwner;
+    if (ranges.length === 0) return false;
 
-    this.#doneByPreviousOwner = this.#doneByPreviousOwner.filter(({ to }) => to > offset);
-    const range = this.#doneByPreviousOwner[0];
+    while (ranges.length > 0 && ranges.at(-1)!.to <= offset) ranges.pop();
+    const range = ranges.at(-1);
     return range !== undefined && range.from <= offset && nextOffset <= range.to;
   }
 
@@ -444,7 +445,7 @@ export class PartitionWorker implements TopicPartition {
       if (to > from) ranges.push({ from, to });
     }
 
-    for (const { from, to } of this.#doneByPreviousOwner) {
+    for (const { from, to } of this.#doneByPreviousOwner.toReversed()) {
       const begin = Math.max(from, offset, this.#position);
       const last = ranges.at(-1);
       if (to <= begin) continue;

@@ -22,6 +22,7 @@ export interface PartitionWorkersOptions {
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
+  readonly hasOpenRecords: boolean;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -81,6 +82,11 @@ export class PartitionWorkers {
     const { position: offset, metadata } = this.#assigned.get(worker)!;
     worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
     if (metadata !== undefined) worker.committed = { offset, metadata: metadata ?? "" };
+  }
+
+  /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
+  assignedOf(worker: PartitionWorker): AssignedPartition | undefined {
+    return this.#assigned.get(worker);
   }
 
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
@@ -149,7 +155,7 @@ export class PartitionWorkers {
   /** Reports a queue's size to the consumer, which delivers no records while the queue is full. */
   applyBackpressure(worker: PartitionWorker): void {
     const assigned = this.#assigned.get(worker);
-    if (assigned !== undefined) this.#options.reader.setQueued(assigned, worker.bytes);
+    if (assigned !== undefined) this.#options.reader.setQueued(assigned, worker);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
@@ -174,7 +180,9 @@ export class PartitionWorkers {
   }
 
   #add(partition: TopicPartition): PartitionWorker {
-    const worker = new PartitionWorker(partition, this.#options.ordering);
+    const { ordering, hasOpenRecords } = this.#options;
+    const worker = new PartitionWorker(partition, ordering, { hasOpenRecords });
+    worker.onDrained = () => this.applyBackpressure(worker);
     worker.mayHaveMoved = () =>
       !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
     worker.isPaused = this.#options.isPaused(partition);
@@ -222,7 +230,7 @@ export class PartitionWorkers {
   }
 
   #delete(worker: PartitionWorker): void {
-    this.#options.reader.setQueued(this.#assigned.get(worker)!, 0);
+    this.#options.reader.setQueued(this.#assigned.get(worker)!, { bytes: 0, isDrained: false });
     this.#assigned.delete(worker);
     this.starting.delete(worker);
     this.#workers.delete(nameOf(worker));

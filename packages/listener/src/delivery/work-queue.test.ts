@@ -112,7 +112,7 @@ test("an internal error stops the partition and is reported", async () => {
 test("records blocked by full offset metadata start when the oldest record finishes", async () => {
   const bench = new Bench(3);
   // The first record hangs, and every second record after it fails.
-  const worker = bench.partition(0, 1_000, "none");
+  const worker = bench.partition(0, 2_000, "none");
   for (let at = 1; bench.ends.has(`0-${at * DISTANCE}`); at += 1) {
     await bench.end(`0-${at * DISTANCE}`, at % 2 === 1 ? "done" : { retryAtMs: 1_000_000 });
   }

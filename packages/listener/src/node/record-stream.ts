@@ -77,6 +77,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
       concurrency: settings.concurrency,
       ordering: settings.ordering,
       isBatch: false,
+      hasOpenRecords: true,
       commitIntervalMs: settings.commitIntervalMs,
       maxBufferedBytes: settings.maxBufferedBytes,
       memoryShare: 1,

@@ -14,7 +14,7 @@ import type { ContainerOptions } from "../delivery/container-options.ts";
 import { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { hasCode } from "../delivery/forwarding-producer.ts";
-import { dropCopies } from "../delivery/queued-batch.ts";
+import { dropCopies } from "../delivery/record-memory.ts";
 import {
   outcomeOf,
   type Outcome,

@@ -155,7 +155,8 @@ export class OpenRecords {
       "NARU_RECORD_NOT_ACKNOWLEDGED",
       `RecordStream: ${locationText(this.#oldest)} was not acknowledged within ${stuckAfterMs} ms ` +
         `(stuckAfterMs). Open records: ${this.#records.size}. The stream pauses at ` +
-        "maxOpenRecords. Call done() for every record, including those that a filter drops.",
+        "maxOpenRecords, or when its records fill maxBufferedBytes. Call done() for every record, " +
+        "including those that a filter drops. If the sink waits for a full batch, both limits must fit that batch.",
     );
   }
 }

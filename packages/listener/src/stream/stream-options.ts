@@ -13,7 +13,7 @@ export interface RecordStreamOptions extends Pick<
 > {
   /** The consumer group. */
   readonly groupId: string;
-  /** Maximum open records, across partitions. Default: 100. */
+  /** Maximum open records, across partitions. They must fit in `maxBufferedBytes`. Default: 100. */
   readonly maxOpenRecords?: number | undefined;
   /**
    * Time in ms that a rebalance or `close` waits for open records. If the sink made progress

@@ -12,6 +12,7 @@ import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { PartitionSubset } from "../partition-subset.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import type { FetchedChunk } from "./fetched-chunk.ts";
+import { ListenerQueues } from "./listener-queues.ts";
 
 /** How long a partition waits for memory while all of a listener's handlers are busy. */
 const STARVED_AFTER_MS = 60_000;
@@ -39,13 +40,11 @@ export type Admission = "all" | "caught up" | "none";
 export class FetchMemory {
   /** Whether partitions wait for memory, so that `admit` must be repeated. */
   hasWaitingPartitions = false;
+  readonly queues: ListenerQueues;
   readonly #settings: ConsumerSettings;
   readonly #budgetBytes: number;
   readonly #buffered: PartitionSubset;
   readonly #backlogged: PartitionSubset;
-  /** The sizes of a listener's non-empty queues, and their sum. */
-  readonly #queues = new Map<AssignedPartition, number>();
-  #queuedBytes = 0;
   #freeBytes = 0;
   /** The fetched bytes that the application could read now. */
   #readableBytes = 0;
@@ -60,6 +59,7 @@ export class FetchMemory {
   #excessBytes = 0;
 
   constructor(settings: ConsumerSettings, assignment: Assignment) {
+    this.queues = new ListenerQueues(settings.flowControl, (bytes) => this.#shareBytes(bytes));
     this.#settings = settings;
     this.#budgetBytes = settings.flowControl?.budgetBytes ?? settings.fetchMaxBytes;
     this.#buffered = assignment.buffered;
@@ -73,7 +73,7 @@ export class FetchMemory {
   admit(plan: Pick<FetchPlan, "waiting" | "sources">, nowMs: number): Admission {
     const { bufferedBytes, blocked, readableBytes } = this.#usage();
     this.#readableBytes = readableBytes;
-    this.#freeBytes = this.#budgetBytes - this.#queuedBytes - bufferedBytes;
+    this.#freeBytes = this.#budgetBytes - this.queues.totalBytes - bufferedBytes;
 
     // A backlog is fetched if each broker's two requests fit, and the copy of a response.
     const fetchCount = 2 * plan.sources.size + 1;
@@ -134,33 +134,11 @@ export class FetchMemory {
     this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
-  /** Returns how many more bytes a listener may queue for a partition. */
-  acceptedBytes(partition: AssignedPartition): number {
-    const ownBytes = this.#queues.get(partition) ?? 0;
-    return this.#shareBytes(ownBytes) - ownBytes;
-  }
-
-  /** Records the size of a partition's queue. Returns false if the size has not changed. */
-  setQueued(partition: AssignedPartition, bytes: number): boolean {
-    const previousBytes = this.#queues.get(partition) ?? 0;
-    if (bytes === previousBytes) return false;
-
-    this.#queuedBytes += bytes - previousBytes;
-    if (bytes === 0) this.#queues.delete(partition);
-    else this.#queues.set(partition, bytes);
-
-    // A queue is refilled when it is half empty, so that its batches are not small.
-    const isFilling =
-      !partition.isQueueFull && this.#settings.flowControl?.batchConcurrency === undefined;
-    partition.isQueueFull = bytes >= this.#shareBytes(bytes) / (isFilling ? 1 : 2) && bytes > 0;
-    return true;
-  }
-
   /** Returns the share of a partition that has queued `ownBytes`. */
   #shareBytes(ownBytes = 0): number {
     const { batchConcurrency = Infinity } = this.#settings.flowControl ?? {};
     const readCount = Math.min(this.#backlogged.size, batchConcurrency);
-    return this.#shareOf(Math.max(1, readCount, this.#queues.size), ownBytes);
+    return this.#shareOf(Math.max(1, readCount, this.queues.count), ownBytes);
   }
 
   /**
@@ -168,7 +146,7 @@ export class FetchMemory {
    * partitions, which cannot be discarded. Stuck queues therefore never fill the budget.
    */
   #shareOf(partitionCount: number, ownBytes = 0): number {
-    return (this.#budgetBytes - this.#queuedBytes + ownBytes) / (partitionCount + 1);
+    return (this.#budgetBytes - this.queues.totalBytes + ownBytes) / (partitionCount + 1);
   }
 
   /** The size of a useful fetch. Below the batch size, a response has only one partition. */
@@ -198,7 +176,10 @@ export class FetchMemory {
     for (const partition of waiting)
       if (!this.#waitingSinceMs.has(partition)) this.#waitingSinceMs.set(partition, nowMs);
 
-    if (this.#settings.flowControl?.hasBacklog() !== true) return waiting.length > 0;
+    // A partition that looks ahead would queue few records of the fetch that replaces another.
+    const isIdle = this.#settings.flowControl?.hasBacklog() !== true;
+    if (isIdle && waiting.some((each) => !this.queues.isLookingAhead(each))) return true;
+    if (waiting.length === 0) return false;
 
     const lagMax = [...this.#backlogged].reduce((max, each) => Math.max(max, lagOf(each)), 0);
     return waiting.some((partition) => {
@@ -246,7 +227,8 @@ export class FetchMemory {
       if (partition.isReadable) usage.readableBytes += partition.bufferedBytes;
       else {
         partition.detachBuffered();
-        usage.blocked.push(partition);
+        // Any acknowledgment makes such a partition readable, so a discard would be wasted.
+        if (!this.queues.mayUseWholeBudget(partition)) usage.blocked.push(partition);
       }
       usage.bufferedBytes += partition.bufferedBytes;
     }

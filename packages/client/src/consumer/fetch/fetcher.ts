@@ -115,6 +115,7 @@ export class Fetcher {
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
     const plan = this.#plan;
+    if (this.#memory.queues.reopenDrained()) this.#options.onChange();
     plan.update(nowMs);
 
     const admitted = this.#memory.admit(plan, nowMs);

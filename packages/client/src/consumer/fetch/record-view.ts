@@ -28,6 +28,9 @@ export interface RecordSource {
   readonly serdes: Topic | undefined;
 }
 
+/** The usual size of the fields before a record's key, which are not worth a copy. */
+const RECORD_PREFIX_BYTES = 8;
+
 /** Marks a key or value that has not been deserialized yet. */
 const UNREAD = Symbol("unread");
 
@@ -76,19 +79,25 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
 
   /** Copies consecutive records out of their batches, so that they retain only their own bytes. */
   static detach(records: readonly RecordView[]): void {
-    for (const [source, views] of groupBy(records, (view) => view.#source)) {
-      const [start, last] = [views[0]!.#keyAt, views.at(-1)!];
-      const length = last.#keyAt + last.#sizeBytes - start;
-      if (fillsItsBuffer(source.bytes, length)) continue;
+    for (const views of groupBy(records, (view) => view.#source).values())
+      RecordView.#detach(views);
+  }
 
-      const bytes = copyOf(source.bytes, start, length);
-      const detached = { ...source, bytes, copies: new PayloadCopies(bytes) };
-      for (const view of views) {
-        view.#source = detached;
-        view.#keyAt -= start;
-        view.#valueAt -= start;
-        view.#headersAt -= start;
-      }
+  static #detach(views: readonly RecordView[]): void {
+    const [source, start, last] = [views[0]!.#source, views[0]!.#keyAt, views.at(-1)!];
+    const length = last.#keyAt + last.#sizeBytes - start;
+    if (fillsItsBuffer(source.bytes, length + RECORD_PREFIX_BYTES)) return;
+
+    // A pooled buffer would retain the bytes of other records.
+    const bytes = Buffer.allocUnsafeSlow(length);
+    source.bytes.copy(bytes, 0, start, start + length);
+
+    const detached = { ...source, bytes, copies: new PayloadCopies(bytes) };
+    for (const view of views) {
+      view.#source = detached;
+      view.#keyAt -= start;
+      view.#valueAt -= start;
+      view.#headersAt -= start;
     }
   }
 
@@ -192,6 +201,11 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     this.#value = UNREAD;
     this.#headers = undefined;
     this.#source.copies.releaseUpTo(this.#keyAt + this.#sizeBytes);
+  }
+
+  /** Copies the record out of its batch, so that it retains only its own bytes. */
+  moveToOwnBuffer(): void {
+    RecordView.#detach([this]);
   }
 
   toJSON(): object {

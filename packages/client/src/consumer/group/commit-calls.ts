@@ -3,6 +3,7 @@ import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "
 import { offsetCommitCall, type OffsetCommitResponse } from "@naru/protocol/messages/offset-commit";
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
+import type { AssignedPartition } from "../assigned-partition.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { errorRules } from "../error-rules.ts";
 import { topicIdOf } from "../topic-id.ts";
@@ -27,8 +28,13 @@ export interface CommitCallsOptions {
   readonly coordinator: GroupCoordinator;
 }
 
-export interface CommitOptions {
+export interface OwnedCommitOptions {
   readonly signal?: AbortSignal | undefined;
+  /** Partitions that the member must have owned without interruption when the commit is sent. */
+  readonly mustOwn?: readonly AssignedPartition[];
+}
+
+export interface CommitOptions extends OwnedCommitOptions {
   /** Returns the committing member. Called for each attempt, because the generation may change. */
   readonly member: () => GroupMetadata;
   /** Returns whether an error is transient for this member. */
@@ -68,7 +74,8 @@ export class CommitCalls {
       }
       await clock.after(settings.retryBackoffMs, options.signal);
       // A consumer with a manual assignment is not a member, so it cannot lose its partitions.
-      if (isMember && !options.owns()) throw commitError;
+      const hasMoved = options.mustOwn?.some(({ isGone }) => isGone) === true;
+      if (isMember && (hasMoved || !options.owns())) throw commitError;
     }
   }
 

@@ -1,0 +1,97 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
+import { RecordStream, type OpenRecord } from "@naru/listener";
+
+const options = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
+const broker = { config: { "offsets.topic.num.partitions": 1 } };
+/** Fits 200 of the records below, at 400 bytes above their size. */
+const maxBufferedBytes = 200 * 1_405;
+
+const recordsOn = (partitionCount: number, length: number) =>
+  Array.from({ length }, (_, at) => ({
+    topic: "t",
+    partition: at % partitionCount,
+    value: Buffer.alloc(1_000),
+  }));
+
+for (const end of ["close", Symbol.asyncDispose] as const) {
+  test(`an unacknowledged record is not committed before or by ${String(end)}`, () =>
+    withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        const committed = async () =>
+          (await kafka.admin().listConsumerGroupOffsets("g"))[0]!.offset;
+        await kafka.producer().send(recordsOn(1, 6));
+        const stream = new RecordStream(kafka, "t", options);
+        stream.on("data", ({ record, done }: OpenRecord) => {
+          if (record.offset !== 1) done();
+          if (record.offset === 2) stream.pause();
+        });
+        await sim.clock.after(10_000);
+        assert.equal(await committed(), 1);
+
+        await stream[end]();
+        const redelivered: number[] = [];
+        new RecordStream(kafka, "t", options).on("data", ({ record }: OpenRecord) =>
+          redelivered.push(record.offset),
+        );
+        await sim.clock.after(10_000);
+        assert.deepEqual(redelivered, [1, 3, 4, 5]);
+      },
+      broker,
+    ));
+}
+
+for (const partitionCount of sample([3, 1, 30])) {
+  for (const writtenCount of [200, 10]) {
+    test(`a sink that waits for all records that fit, and writes ${writtenCount}, reads ${partitionCount} partitions`, () =>
+      withSimulatedBroker(
+        partitionCount,
+        async (sim, kafka) => {
+          await kafka.producer().send(recordsOn(partitionCount, 800));
+          const open: OpenRecord[] = [];
+          let readCount = 0;
+
+          const stream = new RecordStream(kafka, "t", {
+            ...options,
+            maxBufferedBytes,
+            maxOpenRecords: 200,
+          });
+          stream.on("data", (each: OpenRecord) => {
+            readCount += 1;
+            if (open.push(each) === 200)
+              for (const { done } of open.splice(0, writtenCount)) done();
+          });
+          await sim.clock.after(20_000);
+
+          assert.equal(readCount, 800);
+        },
+        broker,
+      ));
+  }
+}
+
+test("a stream stops at maxBufferedBytes, and its warning names that option", (context) =>
+  withSimulatedBroker(
+    1,
+    async (sim, kafka) => {
+      const warn = context.mock.method(kafka.logger, "warn");
+      await kafka.producer().send(recordsOn(1, 300));
+      let readCount = 0;
+
+      const stream = new RecordStream(kafka, "t", {
+        ...options,
+        maxBufferedBytes,
+        maxOpenRecords: 300,
+        stuckAfterMs: 5_000,
+      });
+      stream.on("data", () => (readCount += 1));
+      await sim.clock.after(10_000);
+
+      assert.equal(readCount, 201);
+      assert.match(warn.mock.calls[0]!.arguments[0], /fill maxBufferedBytes/);
+    },
+    broker,
+  ));
