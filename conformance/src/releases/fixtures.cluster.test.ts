@@ -19,6 +19,7 @@ import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
+import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import {
   CLICK_MS,
@@ -89,7 +90,7 @@ after(() => {
 
 const testdata = path.join(import.meta.dirname, "testdata");
 const archives = bySize({
-  small: ["991a72d/killed.tar.gz", "d1197762/applications.tar.gz"],
+  small: ["991a72d/killed.tar.gz", `${LAST_RELEASE}/applications.tar.gz`],
   medium: fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted(),
 });
 for (const archive of archives) {

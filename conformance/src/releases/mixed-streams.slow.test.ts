@@ -7,8 +7,8 @@ import { silentLogger } from "@naru/runtime";
 import type { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { exactlyOnce, StreamsFixture } from "../../../packages/streams/test/test-cluster.ts";
 import { checkOut, root } from "../../../tools/releases/checkout.ts";
+import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { loadPackages } from "./counts/packages.ts";
-import { LAST_RELEASE } from "./rolling-restart.suite.ts";
 
 function loadRelease(commit: string): ReturnType<typeof loadPackages> {
   return loadPackages(checkouts.use(checkOut(commit)).directory);

@@ -4,6 +4,7 @@ import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import type { Prerequisite } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
+import { RELEASES } from "../../../tools/releases/release-list.ts";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const LIMIT_MS = 180_000;
@@ -15,11 +16,10 @@ interface Example {
   readonly expectedOutput: RegExp;
 }
 
-const flights = { expectedOutput: /Both topics hold the 200,000 flights of the file/ };
-
-const secondRelease = {
+/** Every example that a release has, by directory. */
+const examples: Readonly<Record<string, Example>> = {
   "email-send": { expectedOutput: /264 sent at try 1/ },
-  flights,
+  flights: { expectedOutput: /Both topics hold the 200,000 flights of the file/ },
   "losing-a-broker": { expectedOutput: /acknowledged, and lost +0 / },
   "nestjs-kafkajs": { expectedOutput: /12 items cost 48[^]*order 1: billed/ },
   "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], expectedOutput: /once/ },
@@ -27,37 +27,25 @@ const secondRelease = {
     args: ["--orders", "600", "--kills", "1"],
     expectedOutput: /once/,
   },
-};
-
-const thirdRelease = {
-  ...secondRelease,
   "job-queue": { expectedOutput: /Resized 59 of 60 images/ },
   "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
-};
-
-const fourthRelease = {
-  ...thirdRelease,
   "postgres-outbox": { expectedOutput: /Invoices: tea, book\./ },
   "typed-orders": { expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/ },
 };
 
-/** Every example of every release, by commit and directory. The oldest release is first. */
-const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
+/** The examples that a release runs differently, by commit and directory. */
+const overrides: Readonly<Record<string, typeof examples>> = {
   "991a72d": {
-    flights,
     "orders-and-payments": { args: ["--orders", "1000", "--kills", "1"], expectedOutput: /once/ },
   },
-  "72ff1c0": secondRelease,
-  a4d27f1e: thirdRelease,
-  d4fc61a5: fourthRelease,
-  "68c72ddd": fourthRelease,
-  d1197762: fourthRelease,
 };
+
+const allCommits = RELEASES.map(({ commit }) => commit);
 
 /** Requires the released commits. */
 export const gitHistory: Prerequisite = {
   missing: () =>
-    output("git", ["rev-list", "--no-walk", ...Object.keys(releases), "--"], {
+    output("git", ["rev-list", "--no-walk", ...allCommits, "--"], {
       cwd: repository,
     }).then(
       () => undefined,
@@ -81,18 +69,21 @@ export const releasedExamples: Suite = {
   limitMs: 12 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run(context) {
-    const all = Object.entries(releases);
     if (!context.isLong)
       context.note(
         "--all adds: the releases between the first and the last two, and unchanged examples",
       );
 
-    const selected = context.isLong ? all : [all[0]!, ...all.slice(-2)];
-    for (const [index, [commit, examples]] of selected.entries()) {
-      const commits = selected.slice(index, index + 2).map(([each]) => each);
+    const selected = context.isLong ? allCommits : [allCommits[0]!, ...allCommits.slice(-2)];
+    for (const [index, commit] of selected.entries()) {
+      const commits = selected.slice(index, index + 2);
       const directory = await extractExamples(commit, path.join(context.directory, commit));
-      assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
-      for (const [name, { args = [], expectedOutput }] of Object.entries(examples)) {
+
+      for (const name of fs.readdirSync(directory).filter((each) => each !== "README.md")) {
+        const example = overrides[commit]?.[name] ?? examples[name];
+        assert.ok(example, `Add the expected output of examples/${name} to this suite.`);
+        const { args = [], expectedOutput } = example;
+
         // An unchanged example runs with the next release, or in the suites of the current ones.
         if (!context.isLong && (await isUnchanged(name, commits))) continue;
 

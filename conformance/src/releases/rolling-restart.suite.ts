@@ -7,14 +7,12 @@ import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
+import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { interrupt, kafkaHomeVariables, kill } from "../cluster/cli-session.ts";
 import { JavaLoad } from "../cluster/java-load.ts";
 import { loopbackHostMapper, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
 import { cliOf } from "./started-naru.ts";
-
-/** The commit that upgrade tests start from. */
-export const LAST_RELEASE = "d1197762";
 
 interface Layout {
   /** The arguments of `naru start` for each node, in the order of the upgrade. */

@@ -1,5 +1,5 @@
 // Runs a release, and stores the data that it writes as testdata/COMMIT/*.tar.gz. Existing
-// fixtures are kept. The combined nodes need Java and `npm run conformance -- --prepare`.
+// fixtures are kept. The combined nodes need Java and Maven.
 //
 //   node --conditions=@naru/source conformance/src/releases/write-fixtures.ts COMMIT
 import * as fs from "node:fs";
@@ -11,6 +11,7 @@ import type * as Monitor from "@naru/monitor";
 import type * as Registry from "@naru/schema-registry";
 import type * as Serdes from "@naru/schema-registry/serdes";
 import type * as Streams from "@naru/streams";
+import { newerApacheKafka } from "@naru/harness/prerequisites";
 import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { checkOut } from "../../../tools/releases/checkout.ts";
@@ -429,7 +430,9 @@ if (has("monitor/src/alerts/stored-groups.ts")) {
   );
 }
 
-// The remaining fixtures need Java.
+const missing = await newerApacheKafka.missing();
+if (missing !== undefined) throw new Error(`The remaining fixtures need Apache Kafka: ${missing}`);
+
 if (has("broker/src/server/combined-node")) {
   await writeFixture("combined-node", fillCombinedNode, {
     ...combinedNode(1),

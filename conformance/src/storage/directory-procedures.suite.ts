@@ -11,7 +11,7 @@ import { output } from "@naru/harness/processes";
 import { until, within } from "@naru/harness/waiting";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import { gitHistory } from "../releases/released-examples.suite.ts";
-import { LAST_RELEASE } from "../releases/rolling-restart.suite.ts";
+import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { cliOf } from "../releases/started-naru.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import { openLedger, verify, write, type Ledger } from "./ledger.ts";

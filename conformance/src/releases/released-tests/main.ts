@@ -6,7 +6,7 @@ import * as path from "node:path";
 import { parseArgs } from "node:util";
 import { checkOut, root } from "../../../../tools/releases/checkout.ts";
 import { linesOf } from "../../../../tools/tidy/tree.ts";
-import { LAST_RELEASE } from "../rolling-restart.suite.ts";
+import { LAST_RELEASE } from "../../../../tools/releases/release-list.ts";
 import { checkResults, type TestResult } from "./check-results.ts";
 import { EXPECTED_FAILURES } from "./expected-failures.ts";
 import { readPublicModules } from "./public-modules.ts";
@@ -88,7 +88,7 @@ async function runAll(files: readonly string[], cwd: string): Promise<TestResult
 }
 
 function report(results: readonly TestResult[]): void {
-  const expected = EXPECTED_FAILURES.filter(({ file }) => isRequested(file));
+  const expected = (EXPECTED_FAILURES[LAST_RELEASE] ?? []).filter(({ file }) => isRequested(file));
   for (const { file, name, corrected } of expected) {
     console.log(`\nExpected to fail: ${file}: "${name}"\n  ${corrected}`);
   }
