@@ -50,6 +50,7 @@ export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
 export { isCommittable } from "./consumer/topic-id.ts";
 export { warnWhileWaiting } from "./consumer/partition-wait.ts";
+export { stopDelivery } from "./consumer/stop-delivery.ts";
 export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
 export { consumerConfigs } from "./options/consumer-configs.ts";
 export { producerConfigs } from "./options/producer-configs.ts";

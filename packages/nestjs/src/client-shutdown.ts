@@ -1,9 +1,9 @@
 import type { Kafka, Producer } from "@naru/client";
-import { clusterBehind } from "@naru/client/parts";
+import { clusterBehind, stopDelivery } from "@naru/client/parts";
 
 const CLOSE_TIMEOUT_MS = 30_000;
 
-/** Flushes a client's producers and later closes the client, within one timeout for both. */
+/** Stops consumers and flushes producers, and later closes the client, within one timeout. */
 export class ClientShutdown {
   readonly #kafka: Kafka;
   #remainingMs: number;
@@ -16,13 +16,26 @@ export class ClientShutdown {
   /** Uses at most half of the timeout, so that a stuck send leaves consumers time to commit. */
   async flush(): Promise<void> {
     const { clients, testHooks, runtime } = clusterBehind(this.#kafka);
-    const producers = [...clients].filter((each): each is Producer => "flush" in each);
-
     const startMs = runtime.clock.monotonicMs();
     const timeout = new AbortController();
+    const { signal } = timeout;
+    const timedOut = new Promise((resolve) => {
+      signal.addEventListener("abort", resolve);
+    });
     const timer = testHooks.closeClock.schedule(this.#remainingMs / 2, () => timeout.abort());
     const keepAlive = runtime.clock.keepAlive();
-    await Promise.allSettled(producers.map((each) => each.flush({ signal: timeout.signal })));
+
+    const flushProducers = (): Promise<unknown> => {
+      const producers = [...clients].filter((each): each is Producer => "flush" in each);
+      return Promise.allSettled(producers.map((each) => each.flush({ signal })));
+    };
+
+    // A loop may be waiting for a lingering send, and may send again before it ends.
+    const loopsEnded = Promise.all(Array.from(clients, stopDelivery));
+    await flushProducers();
+    await Promise.race([loopsEnded, timedOut]);
+    if (!signal.aborted) await flushProducers();
+
     timer.cancel();
     keepAlive.cancel();
 

@@ -126,7 +126,7 @@ export function isCloseDeferred(kafka: Kafka): boolean {
   return closeDeferred.has(kafka);
 }
 
-/** Waits for pending sends, because the hook of a global module may exit the process. */
+/** Waits for loops and sends, because a global module's hook may close a database or exit. */
 export async function flushClient(kafka: Kafka): Promise<void> {
   if (!notFlushed.has(kafka)) await closeDeferred.get(kafka)?.flush();
 }

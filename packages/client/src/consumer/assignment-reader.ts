@@ -55,6 +55,8 @@ export class AssignmentReader implements MetadataFollower {
   );
   #waiters: (() => void)[] = [];
   isClosed = false;
+  /** Whether records are withheld, because the application is shutting down. */
+  isDeliveryStopped = false;
 
   constructor(options: AssignmentReaderOptions) {
     const { cluster, settings, serdesOf, watch } = options;
@@ -156,7 +158,7 @@ export class AssignmentReader implements MetadataFollower {
   }
 
   next(): RecordView | undefined {
-    if (this.lease.blocksRecords()) return undefined;
+    if (this.isDeliveryStopped || this.lease.blocksRecords()) return undefined;
 
     const record = this.assignment.next();
     // Refills an empty buffer while the application processes its last records.
@@ -167,7 +169,7 @@ export class AssignmentReader implements MetadataFollower {
   nextBatch(): PartitionRecords | undefined {
     const { maxPollRecords, flowControl } = this.#options.settings;
     this.#fetcher.wake();
-    if (this.lease.blocksRecords()) return undefined;
+    if (this.isDeliveryStopped || this.lease.blocksRecords()) return undefined;
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
     // Until a batch handler is free, its records stay here and can form a larger batch.
     if (flowControl.batchConcurrency !== undefined && flowControl.hasBacklog()) return undefined;

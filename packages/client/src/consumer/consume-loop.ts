@@ -1,6 +1,29 @@
 import { toError } from "@naru/runtime";
 import type { TimeSlice } from "../time-slice.ts";
 
+/** The steps that turn buffered records into one item of a consume loop. */
+export interface LoopSteps<Buffered, Item> {
+  readonly nextBuffered: () => Buffered | undefined;
+  /** Runs only if a serde is asynchronous. */
+  readonly decode: (buffered: Buffered) => Promise<void>;
+  readonly deliver: (buffered: Buffered) => Item;
+}
+
+/** Options of a consume loop. */
+export interface LoopOptions {
+  /**
+   * With "end", the loop finishes at the end offsets as of its start. It then throws
+   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist.
+   */
+  readonly until?: "end" | undefined;
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * Delivers views, which deserialize a field on first access. They are faster, but spread and deep
+   * equality do not see their fields. Default: true for `batches`, otherwise false.
+   */
+  readonly lazy?: boolean | undefined;
+}
+
 /** The operations that a loop needs from its consumer. */
 export interface LoopSource<Buffered, Item> {
   readonly unprocessed: { markProcessed(): void; rewind(): void };

@@ -20,32 +20,10 @@ import type { GroupMetadata, OffsetToCommit } from "./group/group-member.ts";
 import { StopOffsets } from "./stop-offsets.ts";
 import { Membership } from "./membership.ts";
 import { OffsetQueries, type PartitionOffset } from "./offset-queries.ts";
-import { ConsumeLoop } from "./consume-loop.ts";
+import { ConsumeLoop, type LoopOptions, type LoopSteps } from "./consume-loop.ts";
+import { STOP_DELIVERY } from "./stop-delivery.ts";
 
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
-
-/** The steps that turn buffered records into one item of a consume loop. */
-interface LoopSteps<Buffered, Item> {
-  readonly nextBuffered: () => Buffered | undefined;
-  /** Runs only if a serde is asynchronous. */
-  readonly decode: (buffered: Buffered) => Promise<void>;
-  readonly deliver: (buffered: Buffered) => Item;
-}
-
-/** Options of a consume loop. */
-export interface LoopOptions {
-  /**
-   * With "end", the loop finishes at the end offsets as of its start. It then throws
-   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist.
-   */
-  readonly until?: "end" | undefined;
-  readonly signal?: AbortSignal | undefined;
-  /**
-   * Delivers views, which deserialize a field on first access. They are faster, but spread and deep
-   * equality do not see their fields. Default: true for `batches`, otherwise false.
-   */
-  readonly lazy?: boolean | undefined;
-}
 
 /** The offset at which consumption of a partition starts. */
 export interface StartingPosition extends PartitionOffset {
@@ -87,6 +65,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     });
     this.#reader = this.#membership.reader;
     Object.defineProperty(this, READER, { value: this.#reader });
+    Object.defineProperty(this, STOP_DELIVERY, { value: () => this.#stopDelivery() });
     this.#queries = new OffsetQueries(cluster, this.#settings);
 
     if (topics !== undefined) this.subscribe(topics);
@@ -158,7 +137,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const deadlineMs = clock.monotonicMs() + timeoutMs;
 
     this.#membership.onPoll();
-    this.#reader.assignment.unprocessed.markProcessed();
+    // A shutdown may have closed the resources that the last result needed.
+    if (!this.#reader.isDeliveryStopped) this.#reader.assignment.unprocessed.markProcessed();
 
     for (const { slice } = this.#reader; ;) {
       while (slice.isSpent()) await slice.pause();
@@ -418,6 +398,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       );
     }
     this.#isLooping = true;
+    if (options.until === "end") this.#reader.isDeliveryStopped = false;
 
     // A loop that ends at once must not join the group.
     const isStoppedAtStart = this.#isStopped;
@@ -451,6 +432,18 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       },
       options.signal,
     );
+  }
+
+  async #stopDelivery(): Promise<void> {
+    const { groupId, flowControl } = this.#settings;
+    if (groupId === null || flowControl !== undefined || !this.#membership.hasPolled) return;
+
+    this.#reader.isDeliveryStopped = true;
+    if (!this.#isLooping) return;
+
+    this.stop();
+    const { unprocessed, partitions } = this.#reader.assignment;
+    await unprocessed.waitUntilProcessed([...partitions]);
   }
 
   /** No further poll will mark the last result as processed, so uncommitted records are rewound. */

@@ -107,6 +107,10 @@ export class Membership implements PartitionOwner {
     return this.#isAssigned && !this.#isBusy && this.#uninitialized.length === 0;
   }
 
+  get hasPolled(): boolean {
+    return this.#hasPolled;
+  }
+
   get isAssignedManually(): boolean {
     return this.#assignmentMode === "assign";
   }

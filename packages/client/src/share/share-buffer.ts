@@ -32,6 +32,8 @@ interface ShareBufferOptions {
  * only while the application waits at an empty buffer, so it holds at most one response per broker.
  */
 export class ShareBuffer {
+  /** Whether records are withheld, because the application is shutting down. */
+  isDeliveryStopped = false;
   readonly #options: ShareBufferOptions;
   readonly #records = new Fifo<LockedRecord>();
   readonly #waiters = new Set<() => void>();
@@ -45,6 +47,7 @@ export class ShareBuffer {
 
   /** The number of records to request now. */
   get demand(): number {
+    if (this.isDeliveryStopped) return 0;
     if (this.#options.sink !== undefined) return this.#options.sink.demand();
     const isEmpty = this.#records.size === 0 && this.#decodingCount === 0;
     return isEmpty && this.#waiters.size > 0 ? this.#maxRecords : 0;
@@ -64,6 +67,8 @@ export class ShareBuffer {
 
   /** Removes the next records of one partition. Discards records whose locks are lost. */
   take(maxRecords: number): LockedRecord[] {
+    if (this.isDeliveryStopped) return [];
+
     const nowMs = this.#options.clock.monotonicMs();
     const taken: LockedRecord[] = [];
     while (taken.length < maxRecords && this.#records.size > 0) {

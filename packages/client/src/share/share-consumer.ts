@@ -3,6 +3,7 @@ import { deferred, waitAtMost, type Clock } from "@naru/runtime";
 import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ConsumeLoop } from "../consumer/consume-loop.ts";
+import { STOP_DELIVERY } from "../consumer/stop-delivery.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import type { Topic } from "../serdes/topic.ts";
@@ -39,6 +40,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   /** Resolves when the running loop ends. */
   #loopEnded: Promise<void> | undefined;
   #isPolling = false;
+  #hasRead = false;
   #isStopped = false;
   #closed: Promise<void> | undefined;
 
@@ -52,6 +54,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     this.#clock = cluster.runtime.clock;
     this.#slice = new TimeSlice(cluster.runtime.clock);
     this.#reader = new ShareReader(cluster, options, defaults);
+    Object.defineProperty(this, STOP_DELIVERY, { value: () => this.#stopDelivery() });
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<R> {
@@ -100,7 +103,8 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     }
 
     this.#checkIdle();
-    this.#acknowledgeLastDelivery("accept");
+    // A shutdown may have closed the resources that the last result needed.
+    this.#acknowledgeLastDelivery(buffer.isDeliveryStopped ? "release" : "accept");
     this.#isPolling = true;
     try {
       const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
@@ -196,6 +200,16 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     keepAlive.cancel();
   }
 
+  async #stopDelivery(): Promise<void> {
+    if (!this.#hasRead) return;
+
+    this.#reader.buffer.isDeliveryStopped = true;
+    if (this.#loopEnded === undefined) return;
+
+    this.stop();
+    await this.#loopEnded;
+  }
+
   #loop<Item>(
     { signal }: CallOptions,
     { nextBuffered, fetchSize }: { nextBuffered: () => Item | undefined; fetchSize: () => number },
@@ -232,6 +246,8 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
 
   #take(maxRecords: number): (LockedRecord & R)[] {
     const { buffer, monitor, settings } = this.#reader;
+    this.#hasRead = true;
+
     const records = buffer.take(maxRecords);
     if (records.length === 0) buffer.check();
     monitor.deliveredCount += records.length;
