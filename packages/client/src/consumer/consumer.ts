@@ -281,12 +281,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return endOffset >= 0 ? Math.max(0, endOffset - position) : undefined;
   }
 
-  /** Returns the group's committed offsets for the given partitions. */
-  committed(
+  /**
+   * Returns the group's committed offsets for the given partitions. Omits a starting offset that
+   * this consumer committed automatically, until the partition's first record or next commit.
+   */
+  async committed(
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
   ): Promise<readonly OffsetToCommit[]> {
-    return abortable(options, () => this.#membership.committed(partitions));
+    const offsets = await abortable(options, () => this.#membership.committed(partitions));
+    return offsets.filter((each) => !this.#membership.commits.isProvisional(each));
   }
 
   /** Returns the log start offset of each partition. */

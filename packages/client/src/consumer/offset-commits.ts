@@ -40,6 +40,8 @@ export class OffsetCommits {
   #commitChain: Promise<void> = Promise.resolve();
   readonly #restarted = new WeakSet<AssignedPartition>();
   #lastRestart: Promise<void> = Promise.resolve();
+  /** Starting offsets that no later commit has confirmed, even by skipping them as unchanged. */
+  #provisional = new WeakMap<AssignedPartition, number>();
 
   constructor(options: OffsetCommitsOptions) {
     const { runtime } = options.cluster;
@@ -55,10 +57,26 @@ export class OffsetCommits {
     options.cluster.testHooks.committers.add(this.#commitEarly);
   }
 
+  /** Commits the offsets that `autoOffsetReset` chose. */
+  commitStart(partitions: readonly AssignedPartition[]): Promise<void> {
+    const commit = this.commitProcessed(partitions);
+
+    for (const partition of partitions)
+      if (partition.lastCommit === undefined) this.#provisional.set(partition, partition.done);
+    return commit;
+  }
+
+  /** Returns whether an offset is only an automatic start, which the application may replace. */
+  isProvisional(committed: OffsetToCommit): boolean {
+    const partition = this.#options.assignment.find(committed);
+    return partition?.lastDelivered === -1 && this.#provisional.get(partition) === committed.offset;
+  }
+
   /** Marks all delivered records as processed, and commits their offsets. */
   commitDelivered(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
     const { assignment, cluster } = this.#options;
     for (const partition of this.#uncommitted) partition.done = partition.position;
+    this.#provisional = new WeakMap();
 
     const nowMs = cluster.runtime.clock.monotonicMs();
     if (nowMs < this.#recommitAtMs) return this.commitProcessed(this.#uncommitted, options);
@@ -94,9 +112,10 @@ export class OffsetCommits {
     partitions: Iterable<AssignedPartition>,
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<void> {
-    const duePartitions = [...partitions].filter((partition) =>
-      this.#isDue(partition, partition.done),
-    );
+    const all = [...partitions];
+    for (const partition of all) this.#provisional.delete(partition);
+
+    const duePartitions = all.filter((partition) => this.#isDue(partition, partition.done));
     const offsets = duePartitions.map((partition) => offsetToCommit(partition, partition.done));
     await this.commit(offsets, { ...options, mustOwn: duePartitions });
   }
@@ -125,6 +144,7 @@ export class OffsetCommits {
       if (assigned === undefined) continue;
       assigned.commitFloor = each.offset;
       assigned.isStartUncommitted = false;
+      this.#provisional.delete(assigned);
     }
 
     const { metadata } = this.#options.cluster;

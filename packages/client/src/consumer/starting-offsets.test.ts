@@ -127,3 +127,30 @@ for (const [name, warning, onAssigned, afterPoll] of programs) {
       { config },
     ));
 }
+
+const reveals: Record<string, (consumer: Consumer) => Promise<unknown>> = {
+  "a delivery": (consumer) => {
+    consumer.seek({ ...partition, offset: 0 });
+    return consumer.poll();
+  },
+  "commit()": (consumer) => consumer.commit(),
+  "a commit of the same offset": (consumer) => consumer.commit([{ ...partition, offset: 3 }]),
+  "the next auto-commit": (consumer) => consumer.poll({ timeoutMs: 10_000 }),
+};
+for (const [name, reveal] of Object.entries(reveals)) {
+  test(`committed() omits the consumer's own starting commit until ${name}`, () =>
+    withSimulatedBroker(
+      1,
+      async (_, kafka) => {
+        await kafka.producer().send(records);
+        const consumer = kafka.consumer({ ...member, autoCommitIntervalMs: 10_000 });
+        await consumer.poll();
+        assert.equal((await kafka.admin().listConsumerGroupOffsets("g"))[0]?.offset, 3);
+        assert.deepEqual(await consumer.committed([partition]), []);
+
+        await reveal(consumer);
+        assert.equal((await consumer.committed([partition]))[0]?.offset, 3);
+      },
+      { config },
+    ));
+}

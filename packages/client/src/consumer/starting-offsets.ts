@@ -59,7 +59,7 @@ export class StartingOffsets {
     const timeout = deferred<void>();
     const timer = cluster.runtime.clock.schedule(COMMIT_WAIT_MS, () => timeout.resolve());
     // The next auto-commit retries these offsets, and reports a lasting failure.
-    await Promise.race([commits.commitProcessed(partitions).catch(() => {}), timeout.promise]);
+    await Promise.race([commits.commitStart(partitions).catch(() => {}), timeout.promise]);
     timer.cancel();
 
     for (const partition of partitions) {
