@@ -293,3 +293,20 @@ test("a reset keeps the topics of a streams application with a longer ID", slow,
     `sales will be read from the beginning.\n${OWN} was deleted.\n${EU} was kept.\n`,
   );
 });
+
+const SUBSCRIPTION_STORE = "shop-enrich-subscription-store-changelog";
+
+test("a reset deletes the topics of a named foreign-key join", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line(`topic create ${SUBSCRIPTION_STORE} shop-enrich-subscription-registration-topic`);
+
+  assert.match((await rig.line("streams reset shop")).out, /^(shop-\S+ was deleted\.\n){2}$/);
+});
+
+test("a reset keeps a sibling's ordinary store that is named subscription-store", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line(`topic create ${SUBSCRIPTION_STORE} shop-other-subscription-registration-topic`);
+
+  assert.match((await rig.line("streams reset shop")).err, /Nothing was changed/);
+  assert.ok((await rig.line("topic list")).out.includes(SUBSCRIPTION_STORE));
+});
