@@ -155,6 +155,24 @@ test("a burst of acks=0 sends shares batches within the current max.message.byte
   }),
 );
 
+test("shared acks=0 batches lose no send to the topic's size limit or to an invalid record", () =>
+  withTestCluster(async (world) => {
+    const { producer } = await start(world, 700);
+    await configure(world, "cleanup.policy", "compact");
+    const valid = burst.slice(0, 110);
+    const messages = [...valid.map((value) => ({ key: value, value })), { value: "no key" }];
+
+    // The first burst triggers the lookup of the limits.
+    for (let count = 0; count < 2; count += 1) {
+      await Promise.all(
+        messages.map((each) => producer.send({ topic, acks: 0, messages: [each] })),
+      );
+      await world.clock.after(1_000);
+    }
+
+    assert.deepEqual(await world.cluster.values(topic), [...valid, ...valid]);
+  }));
+
 test("a burst of acks=0 sends does not wait for the topic's limits", slow, () =>
   withTestCluster(async (world) => {
     const { send } = await start(world, 2_000);
@@ -220,6 +238,12 @@ test(
 
         assert.equal(apis.filter((api) => api === "Produce").length, 2 * burst.length);
         assert.ok(!apis.includes("DescribeConfigs"));
+
+        apis.length = 0;
+        await world.clock.after(31_000);
+        await send(burst);
+        await world.clock.after(1_000);
+        assert.deepEqual(new Set(apis), new Set(["Produce"]));
       },
       {
         config: {

@@ -2,14 +2,51 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import type { MetadataRequest } from "@naru/protocol/messages/metadata";
 import { clusterBehind } from "../kafka.ts";
-import { readTopicLimits } from "./topic-limits.ts";
+import { TopicLimitsReader } from "./topic-limits.ts";
 
 test("limits are read from a broker that cannot report authorized operations", () =>
   withSimulatedBroker(
     1,
     async (_, kafka) => {
-      assert.equal((await readTopicLimits(clusterBehind(kafka), "t"))?.batchBytes, 5_000);
+      const reader = new TopicLimitsReader(clusterBehind(kafka), "t");
+      assert.equal((await reader.read())?.batchBytes, 5_000);
     },
     { config: { "message.max.bytes": 5_000 }, imitation: withMaxVersions({ Metadata: 7 }) },
   ));
+
+test("the permission and its revocation are remembered, but a failed request is not", () => {
+  const requests: string[] = [];
+  let error: "UNKNOWN_SERVER_ERROR" | "TOPIC_AUTHORIZATION_FAILED" | undefined;
+
+  return withSimulatedBroker(
+    1,
+    async (_, kafka) => {
+      const reader = new TopicLimitsReader(clusterBehind(kafka), "later");
+      assert.equal(await reader.read(), undefined);
+
+      await kafka.admin().createTopic({ name: "later" });
+      error = "UNKNOWN_SERVER_ERROR";
+      assert.equal(await reader.read(), undefined);
+
+      error = undefined;
+      assert.ok(await reader.read());
+
+      error = "TOPIC_AUTHORIZATION_FAILED";
+      await reader.read();
+      await reader.read();
+      assert.deepEqual(requests, ["check", "check", "read", "read", "read"]);
+    },
+    {
+      imitation: (request) => {
+        if ((request.body as MetadataRequest).includeTopicAuthorizedOperations)
+          requests.push("check");
+        if (request.api !== "DescribeConfigs") return request.handle();
+
+        requests.push("read");
+        return error === undefined ? request.handle() : request.fail(error);
+      },
+    },
+  );
+});

@@ -1,7 +1,9 @@
+import { codeOf } from "@naru/protocol";
 import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import { withFallback } from "../admin/calls/version-fallback.ts";
 import { resourceTypes } from "../admin/configs/config-resources.ts";
-import { authorizedTopicOperations } from "../admin/topics/describe-topics.ts";
+import { authorizedOperationsOf } from "../admin/security/acl-operations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 
 /** The settings by which a leader validates a topic's batches. */
@@ -21,22 +23,47 @@ const KEYS = {
   difference: "message.timestamp.difference.max.ms",
 };
 
-/** Returns undefined if the client may not read the topic's configuration. */
-export async function readTopicLimits(
-  cluster: Cluster,
-  topic: string,
-): Promise<TopicLimits | undefined> {
-  // A broker logs a denied DescribeConfigs request, but not this check. It needs Kafka 2.3.
-  const mayRead = authorizedTopicOperations(cluster, topic).then((operations) =>
-    operations.includes("describeConfigs"),
-  );
-  if (!(await withFallback(mayRead, () => true))) return undefined;
+/** Reads one topic's limits. The permission is checked once, because audit logs record checks. */
+export class TopicLimitsReader {
+  readonly #cluster: Cluster;
+  readonly #topic: string;
+  /** Undefined until a check has succeeded. */
+  #mayRead: boolean | undefined;
 
-  const resource = { resourceType: resourceTypes.topic, resourceName: topic };
-  const { results } = await cluster.requestAny(describeConfigsCall, {
-    resources: [{ ...resource, configurationKeys: Object.values(KEYS) }],
-  });
-  const values = new Map(results[0]?.configs.map(({ name, value }) => [name, value]));
+  constructor(cluster: Cluster, topic: string) {
+    this.#cluster = cluster;
+    this.#topic = topic;
+  }
+
+  /** Returns undefined if the client may not read the configuration, or the topic has an error. */
+  async read(): Promise<TopicLimits | undefined> {
+    this.#mayRead ??= await withFallback(this.#checkPermission(), () => true);
+    if (this.#mayRead !== true) return undefined;
+
+    const resource = { resourceType: resourceTypes.topic, resourceName: this.#topic };
+    const { results } = await this.#cluster.requestAny(describeConfigsCall, {
+      resources: [{ ...resource, configurationKeys: Object.values(KEYS) }],
+    });
+    if (results[0]?.errorCode === codeOf("TOPIC_AUTHORIZATION_FAILED")) this.#mayRead = false;
+
+    return limitsOf(new Map(results[0]?.configs.map(({ name, value }) => [name, value])));
+  }
+
+  /** Apache Kafka logs a denied DescribeConfigs request, but not this check. It needs Kafka 2.3. */
+  async #checkPermission(): Promise<boolean | undefined> {
+    const { topics } = await this.#cluster.requestAny(metadataCall, {
+      topics: [{ name: this.#topic }],
+      allowAutoTopicCreation: false,
+      includeTopicAuthorizedOperations: true,
+    });
+    if (topics[0]?.errorCode !== codeOf("NONE")) return undefined;
+
+    const operations = authorizedOperationsOf(topics[0].topicAuthorizedOperations) ?? [];
+    return operations.includes("describeConfigs");
+  }
+}
+
+function limitsOf(values: ReadonlyMap<string, string | null>): TopicLimits | undefined {
   if (!values.get(KEYS.bytes)) return undefined;
 
   const limitOf = (key: string): number => Number(values.get(key) ?? Infinity);

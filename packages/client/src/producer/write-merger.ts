@@ -3,7 +3,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { PartitionQueue, ProducerBatch, WriteSettings } from "./producer-batch.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 import { batchBytes } from "./record-bytes.ts";
-import { readTopicLimits, type TopicLimits } from "./topic-limits.ts";
+import { TopicLimitsReader, type TopicLimits } from "./topic-limits.ts";
 import { hasWriteWithoutAcks } from "./writes-without-acks.ts";
 
 /** The number of concurrent writes that justifies the two requests for a topic's limits. */
@@ -16,6 +16,7 @@ const SHARED_BYTES_MAX = 65_536;
 
 interface TopicState {
   readonly topicId: string | undefined;
+  readonly reader: TopicLimitsReader;
   limits: TopicLimits | undefined;
   /** When the latest lookup began, and when the latest completed one began. */
   lookupMs: number;
@@ -76,7 +77,7 @@ export class WriteMerger {
       if (!hasWriteWithoutAcks(queue)) continue;
 
       const state = this.#stateOf(queue.topic);
-      if (isLookupDue(state, nowMs)) void this.#lookUp(queue.topic, state, nowMs);
+      if (isLookupDue(state, nowMs)) void this.#lookUp(state, nowMs);
       if (queue.batches.length < 2) continue;
 
       const limits = currentLimits(state, nowMs);
@@ -107,6 +108,7 @@ export class WriteMerger {
 
     const state = {
       topicId,
+      reader: new TopicLimitsReader(this.#cluster, topic),
       limits: undefined,
       readMs: -Infinity,
       lookupMs: -Infinity,
@@ -116,12 +118,12 @@ export class WriteMerger {
     return state;
   }
 
-  async #lookUp(topic: string, state: TopicState, nowMs: number): Promise<void> {
+  async #lookUp(state: TopicState, nowMs: number): Promise<void> {
     state.writeCount = 0;
     state.lookupMs = nowMs;
     this.#lookupCount += 1;
 
-    state.limits = await readTopicLimits(this.#cluster, topic).catch(() => undefined);
+    state.limits = await state.reader.read().catch(() => undefined);
     state.readMs = nowMs;
     this.#lookupCount -= 1;
   }
