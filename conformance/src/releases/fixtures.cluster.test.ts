@@ -19,6 +19,10 @@ import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
+import {
+  derivedKey,
+  parseMarkerName,
+} from "../../../packages/broker/src/log/journal/journal-marker.ts";
 import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import {
@@ -44,7 +48,7 @@ import {
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
-import { assertOutageResumes } from "./monitor-outage.ts";
+import { assertOutageResumes, storedGroup } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
 
@@ -210,6 +214,21 @@ test("the streams assignment that d1197762 stored lists the servers of all membe
 
   const segments = fs.globSync(path.join(directory, "data/__consumer_offsets-*/*.log"));
   assert.ok(segments.some((file) => fs.readFileSync(file).includes('"allServers":[null]')));
+});
+
+test("the journal keys of a376efb7 are derived from the topic ID", async () => {
+  const log = path.join(await extract("a376efb7/journal.tar.gz"), "data/orders-1");
+  const metadata = fs.readFileSync(path.join(log, "partition.metadata"), "utf8");
+  const topicId = /topic_id: (\S+)/.exec(metadata)![1]!;
+
+  const keys = fs.readdirSync(log).flatMap((name) => parseMarkerName(name)?.key ?? []);
+  assert.deepEqual(keys, [derivedKey(topicId, "orders-1")]);
+});
+
+test("the monitor history of a376efb7 has a group's kind, and whether it kept up", async () => {
+  const directory = await extract("a376efb7/monitor-outage.tar.gz");
+
+  assert.partialDeepStrictEqual(storedGroup({ directory }), { kind: "job", hasKeptUp: true });
 });
 
 /** Returns the number of hard links to each `partition.metadata` of the matching topics. */

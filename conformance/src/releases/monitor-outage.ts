@@ -23,6 +23,8 @@ interface Report {
 
 interface StoredGroup {
   readonly recoveredMs?: number;
+  readonly kind?: string;
+  readonly hasKeptUp?: boolean;
   readonly facts: { readonly startsMs: readonly number[]; readonly outage: object };
 }
 
@@ -67,7 +69,7 @@ export async function recordOutage(
 export async function assertOutageResumes(environment: Environment): Promise<void> {
   const file = path.join(environment.directory, "outage.json");
   const { nowMs, outage } = JSON.parse(fs.readFileSync(file, "utf8")) as Report;
-  const { recoveredMs, facts } = storedGroup(environment);
+  const { recoveredMs, kind, hasKeptUp, facts } = storedGroup(environment);
   assert.equal(typeof recoveredMs, "number");
   assert.deepEqual(facts.startsMs, [recoveredMs]);
   assert.partialDeepStrictEqual(facts, {
@@ -84,7 +86,9 @@ export async function assertOutageResumes(environment: Environment): Promise<voi
 
   await monitor.close();
   const expected = { recoveredMs, facts: { ...facts, outage: { updatedMs } } };
-  assert.partialDeepStrictEqual(storedGroup(environment), expected);
+  const stored = storedGroup(environment);
+  assert.partialDeepStrictEqual(stored, expected);
+  assert.deepEqual([stored.kind, stored.hasKeptUp], [kind, hasKeptUp]);
 }
 
 function startMonitor(
@@ -98,7 +102,7 @@ function startMonitor(
   return version.startMonitor({ bootstrapServers, runtime }, { history });
 }
 
-function storedGroup({ directory }: Environment): StoredGroup {
+export function storedGroup({ directory }: Pick<Environment, "directory">): StoredGroup {
   using history = new DatabaseSync(path.join(directory, "history.sqlite"));
   const row = history.prepare("SELECT text FROM notes WHERE name = 'lives'").get()!;
   return new Map(JSON.parse(row["text"] as string) as [string, StoredGroup][]).get(GROUP_ID)!;

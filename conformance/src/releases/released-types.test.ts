@@ -22,6 +22,7 @@ import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
 import {
   KafkaTemplate,
+  RecordStream,
   type KafkaListeners,
   type ListenerState,
   type TransactionTemplate,
@@ -186,6 +187,20 @@ export function sixthReleaseStream(
   });
 
   return streams.streamsMetadataForStore("counts").map(({ hostInfo }) => hostInfo?.port);
+}
+
+/** A program written for release a376efb7. It is compiled, not run. */
+export async function seventhReleaseProgram(kafka: Kafka, state: ListenerState): Promise<boolean> {
+  const consumer = { pauseWithoutSession: true, assumedSessionTimeoutMs: 45_000 };
+  const template = new KafkaTemplate(kafka, { boundSendsOnly: false });
+
+  await using stream = new RecordStream(kafka, "a", { groupId: "g", maxOpenRecords: 9, consumer });
+  for await (const { record, done } of stream) {
+    await template.send("b", record.offset.toFixed());
+    done();
+  }
+
+  return state.isConnected === true && !state.stuckPartitions?.some(({ attempt }) => attempt > 1);
 }
 
 /** The types that `typedAvro` gives a record with a `long` field. */
