@@ -1,8 +1,9 @@
 // Builds and checks a release, and writes its tarballs to `packed/`. It publishes nothing.
 //
-//   npm run release [-- --tag vVERSION --repository URL]
+//   npm run release [-- --tag vVERSION --repository URL --skip-ci]
 //
-// The release workflow passes both options, which must match package.json.
+// The release workflow passes all options. The tag and the URL must match package.json.
+// --skip-ci omits the checks that the workflow's ci job runs.
 import { spawnSync } from "node:child_process";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
@@ -11,14 +12,11 @@ import { repositoryUrlOf } from "./publishing/version-edits.ts";
 import { readTree } from "./tidy/tree.ts";
 
 const root = path.dirname(import.meta.dirname);
-const steps = [
-  "npm run bundle",
+const ciSteps = [
   "npm run check",
   "npm test",
   "npm run test:slow",
-  "npm run test:released",
   "npm run conformance -- --shard packaging --shard distribution",
-  "npm run pack",
 ];
 
 function fail(message) {
@@ -26,8 +24,16 @@ function fail(message) {
   process.exit(1);
 }
 
-const { tag, repository } = parseArgs({
-  options: { tag: { type: "string" }, repository: { type: "string" } },
+const {
+  tag,
+  repository,
+  "skip-ci": skipsCi,
+} = parseArgs({
+  options: {
+    tag: { type: "string" },
+    repository: { type: "string" },
+    "skip-ci": { type: "boolean" },
+  },
 }).values;
 if (tag !== undefined && tag !== `v${manifest.version}`)
   fail(`the tag is ${tag}, but the version is ${manifest.version}. Run 'npm run set-version'.`);
@@ -39,6 +45,12 @@ const status = spawnSync("git", ["status", "--porcelain"], { cwd: root, encoding
 if (status.stdout !== "")
   fail("the working tree must be a clean git checkout. Commit your changes.");
 
+const steps = [
+  "npm run bundle",
+  ...(skipsCi ? [] : ciSteps),
+  "npm run test:released",
+  "npm run pack",
+];
 for (const step of steps) {
   console.log(`release: ${step}`);
   const { status: code } = spawnSync(step, { cwd: root, stdio: "inherit", shell: true });
