@@ -39,6 +39,7 @@ import { consumerSettings, type ConsumerKeys } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupMember, PartitionOwner } from "./group-member.ts";
 import { memberFor } from "./create-member.ts";
+import type { Lease } from "./lease.ts";
 
 /** The fault to inject into a request: an error, no response, or a disconnect. */
 type Fault = ErrorName | "silent" | "hang-up";
@@ -213,6 +214,7 @@ export class ScriptedCoordinator {
 /** A partition owner that records every event. */
 export class RecordingOwner implements PartitionOwner {
   readonly events: string[] = [];
+  lease?: Lease;
   /** Delays revocation, to simulate a record that is still being processed. */
   hold: Promise<void> = Promise.resolve();
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
 import { deferred } from "@naru/runtime";
+import { Lease } from "../lease.ts";
 import { startMember } from "../scripted-coordinator.fixture.ts";
 
 test("a member rejoins with its assigned member id, and sends LeaveGroup when it leaves", async () => {
@@ -55,6 +56,24 @@ test("heartbeats continue while a revocation waits for a record to be processed"
   await pass(100);
   assert.deepEqual(owner.events, ["revoked t-0 t-1", "assigned t-0 t-1"]);
   assert.equal(coordinator.joins.at(-1)?.reason, "the application requested a rebalance");
+});
+
+test("heartbeats during a rebalance do not extend the lease beyond the rebalance timeout", async () => {
+  const limits = { heartbeatIntervalMs: 1_000, sessionTimeoutMs: 6_000, maxPollIntervalMs: 8_000 };
+  const { cluster, coordinator, owner, pass } = await startMember(limits);
+  const lease = new Lease(cluster.runtime.clock, limits);
+  lease.isEnforced = true;
+  owner.lease = lease;
+  await pass(10_000);
+  assert.equal(lease.blocksRecords(), false);
+
+  owner.hold = new Promise(() => {});
+  for (let count = 0; count < 20; count += 1)
+    coordinator.fail(apis.Heartbeat, "REBALANCE_IN_PROGRESS");
+  await pass(10_000);
+
+  assert.equal(lease.hasLapsed(), false);
+  assert.equal(lease.blocksRecords(), true);
 });
 
 test("a member rediscovers its coordinator after NOT_COORDINATOR", async () => {
