@@ -48,3 +48,16 @@ test("a fully released block is dropped if it would exceed freeBytesMax", () => 
   pool.release(small);
   assert.notEqual(pool.take(16_384).buffer, small.buffer);
 });
+
+test("splitting a block again creates no new views", () => {
+  const pool = new BufferPool({ freeBytesMax: MB });
+  const views = new Set<Uint8Array>();
+
+  for (let round = 0; round < 10; round += 1) {
+    const view = pool.take(16_384);
+    views.add(view);
+    pool.release(view);
+  }
+
+  assert.equal(views.size, 1);
+});

@@ -5,6 +5,8 @@ const BLOCK_BYTES = 1_048_576;
 /** The maximum size of a pooled buffer. Larger buffers are allocated for a single use. */
 const LARGEST_POOLED_BYTES = 4_194_304;
 
+type Halves = readonly [first: Uint8Array, second: Uint8Array];
+
 /**
  * A pool of buffers whose sizes are powers of two. The page faults of newly allocated memory cost
  * more than the read that fills it, so the hot path borrows buffers instead of allocating them.
@@ -26,6 +28,11 @@ export class BufferPool {
    */
   readonly #free = new Map<number, Uint8Array[]>();
   readonly #buddies = new WeakMap<Uint8Array, { whole: Uint8Array; other: Uint8Array }>();
+  /**
+   * The views of each buffer that was ever split. New views for every split would stay in
+   * `#buddies` until a full garbage collection, and its table would grow to many megabytes.
+   */
+  readonly #halves = new WeakMap<Uint8Array, Halves>();
 
   constructor(options: { freeBytesMax: number }) {
     this.freeBytesMax = options.freeBytesMax;
@@ -50,12 +57,20 @@ export class BufferPool {
 
   /** Splits a buffer. Returns the first half, and adds the second to the free list. */
   #split(whole: Uint8Array): Uint8Array {
+    const [first, second] = this.#halves.get(whole) ?? this.#createHalves(whole);
+    this.#add(second);
+    return first;
+  }
+
+  #createHalves(whole: Uint8Array): Halves {
     const first = whole.subarray(0, whole.length / 2);
     const second = whole.subarray(whole.length / 2);
     this.#buddies.set(first, { whole, other: second });
     this.#buddies.set(second, { whole, other: first });
-    this.#add(second);
-    return first;
+
+    const halves = [first, second] as const;
+    this.#halves.set(whole, halves);
+    return halves;
   }
 
   #allocate(size: number): Uint8Array {
