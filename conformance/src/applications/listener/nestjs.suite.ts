@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
+import { findPackageJSON } from "node:module";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
-import conformance from "../../../package.json" with { type: "json" };
 import {
   install,
   nestPackages,
@@ -56,8 +56,12 @@ export const nestjs: Suite = {
   limitMs: 900_000,
   checkLimitMs: 600_000,
   async run({ target, check, isLong }) {
+    const packed = await packedProject();
+
     if (isLong) await check("naru installs beside unsupported peers", installsBesideOldPeers);
-    await check("the guide's readiness check reports a stuck record and an outage", runReadiness);
+    await check("the guide's readiness check reports a stuck record and an outage", () =>
+      runReadiness(packed.directory),
+    );
 
     for (const { version, type, make, isLongRunOnly = false } of projects) {
       const projectDirectory = await make();
@@ -119,12 +123,13 @@ async function runGuideTest(projectDirectory: string): Promise<void> {
   await output(process.execPath, jestCommonJs.args("guide.test.js"), { cwd });
 }
 
-async function runReadiness(): Promise<void> {
-  const cwd = await install("terminus", [
-    ...(await packedProject()).files,
-    ...nestPackages(ownNestVersion),
-    `@nestjs/terminus@${conformance.dependencies["@nestjs/terminus"]}`,
-  ]);
+async function runReadiness(projectDirectory: string): Promise<void> {
+  // Terminus has no dependencies, so the workspace's copy is complete. To install it, npm would
+  // download the metadata of more than 40 optional peers, one at a time.
+  const cwd = path.join(projectDirectory, "readiness");
+  const terminus = path.dirname(findPackageJSON("@nestjs/terminus", import.meta.url)!);
+  fs.cpSync(terminus, path.join(cwd, "node_modules/@nestjs/terminus"), { recursive: true });
+
   const code = /^## Health checks.*?^```ts\n(.*?)^```/ms.exec(fs.readFileSync(guide, "utf8"))![1]!;
   fs.writeFileSync(path.join(cwd, "health.ts"), code);
   fs.cpSync(programs, cwd, { recursive: true });
