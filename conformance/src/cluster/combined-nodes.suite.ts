@@ -33,11 +33,14 @@ export const combinedNodes: Suite = {
       assert.match(error, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
       assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
-    await check("a secure cluster survives the loss of each node and of a disk", () =>
+    await check("a secure cluster survives the loss of a node and of a disk", () =>
       survivesFailures(context),
     );
     await check("a secure single node grows to three machines", growsFromOneNode);
-    if (!isLong) return note("--all adds: a lost disk without a majority, and Apache Kafka 4.4");
+    if (!isLong)
+      return note(
+        "--all adds: a kill of each node, a lost disk without a majority, and Apache Kafka 4.4",
+      );
     await check("a wiped node and a lagging node do not form a majority", () =>
       wipedWithoutMajority(),
     );
@@ -47,7 +50,7 @@ export const combinedNodes: Suite = {
   },
 };
 
-async function survivesFailures({ note }: SuiteContext): Promise<void> {
+async function survivesFailures({ isLong, note }: SuiteContext): Promise<void> {
   await using machines = await ThreeMachines.create();
   const waiting = machines.on(3).launch(machines.command(3));
   await eventually("an empty node", () => assert.match(waiting.stderr, /has no cluster metadata/));
@@ -65,7 +68,9 @@ async function survivesFailures({ note }: SuiteContext): Promise<void> {
     machines.file(1, ADMIN_CONFIG),
   );
   await load.waitForProgress();
-  for (const id of NODE_IDS) {
+
+  const { leaderId } = await kafka.admin().describeMetadataQuorum();
+  for (const id of isLong ? NODE_IDS : [leaderId]) {
     await kill(machines.nodes.get(id)!);
     await eventually("a failover", async () =>
       assert.equal((await kafka.admin().describeCluster({ timeoutMs: 5_000 })).nodes.length, 2),

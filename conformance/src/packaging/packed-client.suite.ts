@@ -23,16 +23,18 @@ export const packedClient: Suite = {
   needs: [nodeVersions],
   limitMs: 1_800_000,
   checkLimitMs: 600_000,
-  async run({ target, check, directory, note }) {
+  async run({ target, check, directory, isLong, note }) {
     const tarball = await packedTarball("@naru/client");
     await check("the client is a single tarball", async () => {
       const manifest = JSON.parse(await output("tar", ["-xzOf", tarball, "package/package.json"]));
       assert.doesNotMatch(Object.keys(manifest.dependencies ?? {}).join(), /@naru/);
     });
     await using broker = await target.start();
-    const withoutOptional = ["--omit=optional"];
+    if (!isLong) note("--all adds: every combination of npm, --omit=optional and Node");
+
     for (const [npmMajor, nodeMajor] of Object.entries(npmVersions)) {
-      for (const flags of [[], withoutOptional]) {
+      const runsVariants = isLong || nodeMajor === nodeMajors[0];
+      for (const flags of runsVariants ? [[], ["--omit=optional"]] : [[]]) {
         const title = ["npm", npmMajor, ...flags].join(" ");
         const project = new UserProject(
           path.join(directory, title.replaceAll(" ", "-")),
@@ -47,7 +49,7 @@ export const packedClient: Suite = {
           assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);
           assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
         });
-        for (const major of nodeMajors) {
+        for (const major of runsVariants ? nodeMajors : [nodeMajor]) {
           await check(`the package that ${title} installed works on Node ${major}`, async () => {
             await project.run([nodeProgram(major), "client.mjs", broker.bootstrap]);
           });

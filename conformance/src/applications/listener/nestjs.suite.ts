@@ -23,28 +23,22 @@ const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.p
 const LIMIT_MS = 60_000;
 const EMAILS = 200;
 
+const PREFIXES = ["naru/", "@naru/"] as const;
+type Prefix = (typeof PREFIXES)[number];
+
 interface Project {
   readonly version: string;
   readonly type: "commonjs" | "module";
-  readonly make: () => Promise<string>;
-  /** Whether the application is compiled and run only with `--all`. */
-  readonly isLongRunOnly?: boolean;
+  /** The import prefixes that the application runs with. `--all` uses every prefix. */
+  readonly defaultPrefixes: readonly Prefix[];
 }
 
 const projects: readonly Project[] = [
-  { version: ownNestVersion, type: "module", make: async () => (await packedProject()).directory },
-  commonJsProject("11.2.14"),
-  { ...commonJsProject("10.4.22"), isLongRunOnly: true },
+  { version: ownNestVersion, type: "module", defaultPrefixes: PREFIXES },
+  // The guide's test covers `naru/` in CommonJS.
+  { version: "11.2.14", type: "commonjs", defaultPrefixes: ["@naru/"] },
+  { version: "10.4.22", type: "commonjs", defaultPrefixes: [] },
 ];
-
-function commonJsProject(version: string): Project {
-  const make = async (): Promise<string> => {
-    const { files } = await packedProject();
-    const testing = `@nestjs/testing@${version}`;
-    return install(`nestjs-${version}`, [...files, ...nestPackages(version), testing]);
-  };
-  return { version, type: "commonjs", make };
-}
 
 /** Tests `@naru/nestjs` in compiled applications that install the packed packages, as users do. */
 export const nestjs: Suite = {
@@ -63,22 +57,24 @@ export const nestjs: Suite = {
       runReadiness(packed.directory),
     );
 
-    for (const { version, type, make, isLongRunOnly = false } of projects) {
-      const projectDirectory = await make();
+    for (const { version, type, defaultPrefixes } of projects) {
+      const prefixes = isLong ? PREFIXES : defaultPrefixes;
+      const projectDirectory = await projectFor(version, prefixes);
+
       await check(`NestJS ${version}: shutdown order and global guards`, async () => {
         await using broker = await target.start({ settings });
         fs.cpSync(programs, projectDirectory, { recursive: true });
         const options = { cwd: projectDirectory, limitMs: LIMIT_MS };
         await output(process.execPath, ["internals.cjs", broker.bootstrap], options);
       });
-      if (isLongRunOnly && !isLong) continue;
+      if (prefixes.length === 0) continue;
 
       if (type === "commonjs") {
         await check(`NestJS ${version}: the guide's test passes`, () =>
           runGuideTest(projectDirectory),
         );
       }
-      for (const prefix of ["naru/", "@naru/"]) {
+      for (const prefix of prefixes) {
         const directory = path.join(
           projectDirectory,
           prefix === "naru/" ? "application" : "scoped-application",
@@ -87,7 +83,7 @@ export const nestjs: Suite = {
         copyApplication(directory, prefix);
         await check(`${title} compiles`, () => compile(directory, type));
         await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
-          await using broker = await target.start();
+          await using broker = await target.start({ settings });
           await checkCommitOnSigterm(directory, broker.bootstrap);
         });
         if (type === "module") continue;
@@ -98,6 +94,15 @@ export const nestjs: Suite = {
     }
   },
 };
+
+async function projectFor(version: string, prefixes: readonly Prefix[]): Promise<string> {
+  const { directory, files, tarballOf } = await packedProject();
+  if (version === ownNestVersion) return directory;
+
+  const tarballs = prefixes.includes("@naru/") ? files : [tarballOf("naru")];
+  const nest = [...nestPackages(version), `@nestjs/testing@${version}`];
+  return install(`nestjs-${version}`, [...tarballs, ...nest]);
+}
 
 async function installsBesideOldPeers(): Promise<void> {
   const { tarballOf } = await packedProject();
@@ -138,7 +143,7 @@ async function runReadiness(projectDirectory: string): Promise<void> {
   await output(process.execPath, ["readiness.mjs"], { cwd, limitMs: LIMIT_MS });
 }
 
-function copyApplication(directory: string, prefix: string): void {
+function copyApplication(directory: string, prefix: Prefix): void {
   fs.mkdirSync(directory, { recursive: true });
   for (const name of ["email-app.ts", "main.ts", "email.test.js"]) {
     const text = fs.readFileSync(path.join(source, name), "utf8");
