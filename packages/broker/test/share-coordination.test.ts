@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { RawSession } from "@naru/harness/security/raw-session";
-import { slow } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import type { ApiVersionsResponse } from "@naru/protocol/messages/api-versions";
 import type { ShareGroupHeartbeatResponse } from "@naru/protocol/messages/share-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
@@ -130,47 +130,43 @@ test("requests of the other group protocols cannot take over an empty share grou
     }
   }));
 
-for (const brokers of [1, 3]) {
-  test(
-    `confirmed acknowledgements survive pruning and a power loss of ${brokers} brokers`,
-    slow,
-    () =>
-      inCluster(
-        {
-          brokers,
-          config: {
-            "share.coordinator.state.topic.num.partitions": 1,
-            "share.coordinator.snapshot.update.records.per.snapshot": 1,
-            "share.coordinator.state.topic.prune.interval.ms": 1_000,
-          },
+for (const brokers of sample([1, 3])) {
+  test(`confirmed acknowledgements survive pruning and a power loss of ${brokers} brokers`, () =>
+    inCluster(
+      {
+        brokers,
+        config: {
+          "share.coordinator.state.topic.num.partitions": 1,
+          "share.coordinator.snapshot.update.records.per.snapshot": 1,
+          "share.coordinator.state.topic.prune.interval.ms": 1_000,
         },
-        async ({ cluster, kafka }) => {
-          await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
-          await kafka.producer().send(["a", "b", "c", "d"].map((value) => ({ topic, value })));
-          const consumer = kafka.shareConsumer({
-            groupId,
-            topics: [topic],
-            shareAcknowledgementMode: "explicit",
-          });
-          const [, b, , d] = await consumer.poll({ timeoutMs: 60_000 });
-          await consumer.accept(b!);
-          await cluster.runtime("raw").clock.after(2_000);
-          const [first] = await kafka
-            .admin()
-            .listOffsets([{ topic: "__share_group_state", partition: 0, spec: "earliest" }]);
-          assert.ok(first!.offset > 0);
-          await consumer.accept(d!);
-          await cluster.losePower();
-          await cluster.heal();
-          const again = await consumer.poll({ timeoutMs: 120_000 });
-          assert.deepEqual(
-            again.map(({ offset }) => offset),
-            [0, 2],
-          );
-          assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
-        },
-      ),
-  );
+      },
+      async ({ cluster, kafka }) => {
+        await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+        await kafka.producer().send(["a", "b", "c", "d"].map((value) => ({ topic, value })));
+        const consumer = kafka.shareConsumer({
+          groupId,
+          topics: [topic],
+          shareAcknowledgementMode: "explicit",
+        });
+        const [, b, , d] = await consumer.poll({ timeoutMs: 60_000 });
+        await consumer.accept(b!);
+        await cluster.runtime("raw").clock.after(2_000);
+        const [first] = await kafka
+          .admin()
+          .listOffsets([{ topic: "__share_group_state", partition: 0, spec: "earliest" }]);
+        assert.ok(first!.offset > 0);
+        await consumer.accept(d!);
+        await cluster.losePower();
+        await cluster.heal();
+        const again = await consumer.poll({ timeoutMs: 120_000 });
+        assert.deepEqual(
+          again.map(({ offset }) => offset),
+          [0, 2],
+        );
+        assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
+      },
+    ));
 }
 
 test("resetting one partition does not replay the other partitions of the topic", () =>

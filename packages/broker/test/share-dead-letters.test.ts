@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { numbers, shareBrokerSettings, ShareQueue, take } from "@naru/harness/share-queue";
-import { slow } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
 import {
@@ -171,8 +171,8 @@ for (const how of ["stop", "kill"] as const) {
 }
 
 // The delays cover the points before, during and after the write of the dead letters.
-test("a power loss after a confirmed reject loses no dead letter", slow, async () => {
-  for (const delayMs of [0, 1, 2, 3, 4, 6, 9]) {
+test("a power loss after a confirmed reject loses no dead letter", async () => {
+  for (const delayMs of sample([0, 1, 2, 3, 4, 6, 9])) {
     await inCluster({ seed: delayMs }, async ({ queue, cluster }) => {
       await createQueue(queue, numbers(3));
       const [broker] = cluster.brokers;

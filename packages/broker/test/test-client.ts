@@ -176,10 +176,9 @@ export class TestClient {
 /** Builds a record batch with these values. The batch is idempotent if `sequence` is given. */
 export function batchOf(
   values: readonly string[],
-  options: { timestamp: number; sequence?: Sequence; key?: string },
+  options: { timestamp: number; sequence?: Sequence },
 ): Uint8Array {
   const { timestamp, sequence } = options;
-  const key = options.key === undefined ? null : Buffer.from(options.key);
   const builder = new RecordBatchBuilder().begin({
     compression: "none",
     producerId: sequence?.producerId ?? -1,
@@ -188,7 +187,7 @@ export function batchOf(
     isTransactional: false,
   });
   for (const value of values) {
-    builder.append({ timestamp, key, value: Buffer.from(value) });
+    builder.append({ timestamp, key: null, value: Buffer.from(value) });
   }
   return builder.build();
 }

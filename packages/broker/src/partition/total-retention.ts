@@ -4,7 +4,6 @@ import type { TrimmableSegment } from "../log/log-trimmer.ts";
 import type { Log } from "../log/log.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { Partition } from "./partition.ts";
-import type { Replicas } from "./replicas.ts";
 
 /** Only whole segments are deleted, so a segment must be a small part of its log. */
 const SEGMENTS_PER_LOG = 16;
@@ -17,7 +16,7 @@ export interface TotalRetentionOptions {
   readonly logger: Logger;
   /** The data directory. */
   readonly path: string;
-  readonly replicas: Replicas;
+  readonly replicas: { all(): Iterable<Partition> };
   /** `naru.retention.total.bytes` */
   readonly limitBytes: number;
   /** `naru.retention.total.exclude` */
