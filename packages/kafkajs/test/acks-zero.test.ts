@@ -14,8 +14,8 @@ import { withTestCluster, type TestCluster } from "./test-cluster.ts";
 const topic = "small";
 const values = Array.from({ length: 300 }, (_, index) => String(index).padEnd(600));
 
-async function start(world: TestCluster, limitBytes: number) {
-  const configs = { "max.message.bytes": String(limitBytes) };
+async function start(world: TestCluster, limitBytes: number, cleanupPolicy = "delete") {
+  const configs = { "max.message.bytes": String(limitBytes), "cleanup.policy": cleanupPolicy };
   await world.cluster.createTopic(topic, { numPartitions: 1, configs });
 
   const lines: string[] = [];
@@ -157,8 +157,7 @@ test("a burst of acks=0 sends shares batches within the current max.message.byte
 
 test("shared acks=0 batches lose no send to the topic's size limit or to an invalid record", () =>
   withTestCluster(async (world) => {
-    const { producer } = await start(world, 700);
-    await configure(world, "cleanup.policy", "compact");
+    const { producer } = await start(world, 700, "compact");
     const valid = burst.slice(0, 110);
     const messages = [...valid.map((value) => ({ key: value, value })), { value: "no key" }];
 

@@ -122,7 +122,9 @@ shutdownTest(
   "the hook of a global module can read to the end",
   (kafka, shop) => {
     const consumer = kafka.consumer(earliest);
-    shop.onShutdown = () => Array.fromAsync(consumer.records({ until: "end" }));
+    shop.onShutdown = async () => {
+      for await (const { offset } of consumer.records({ until: "end" })) assert.ok(offset >= 8);
+    };
     return shop.saveAll(consumer);
   },
   { skippedCount: 0, committed: 20 },

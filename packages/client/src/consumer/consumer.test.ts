@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, RecordBatchBuilder, type BatchOptions } from "@naru/protocol";
-import type { Consumer, LoopOptions } from "./consumer.ts";
+import type { LoopOptions } from "./consume-loop.ts";
+import type { Consumer } from "./consumer.ts";
 import { ScriptedCoordinator } from "./group/scripted-coordinator.fixture.ts";
 import { batch, Broker } from "./scripted-log.fixture.ts";
 
