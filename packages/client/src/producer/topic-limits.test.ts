@@ -16,7 +16,30 @@ test("limits are read from a broker that cannot report authorized operations", (
     { config: { "message.max.bytes": 5_000 }, imitation: withMaxVersions({ Metadata: 7 }) },
   ));
 
-test("the permission and its revocation are remembered, but a failed request is not", () => {
+test("a broker that cannot report authorized operations denies only one request", () => {
+  const older = withMaxVersions({ Metadata: 7 });
+  let readCount = 0;
+
+  return withSimulatedBroker(
+    1,
+    async (_, kafka) => {
+      const reader = new TopicLimitsReader(clusterBehind(kafka), "t");
+      await reader.read();
+      await reader.read();
+      assert.equal(readCount, 1);
+    },
+    {
+      imitation: (request) => {
+        if (request.api !== "DescribeConfigs") return older(request);
+
+        readCount += 1;
+        return request.fail("TOPIC_AUTHORIZATION_FAILED");
+      },
+    },
+  );
+});
+
+test("the permission is remembered, and is checked again only after a failed check or a denial", () => {
   const requests: string[] = [];
   let error: "UNKNOWN_SERVER_ERROR" | "TOPIC_AUTHORIZATION_FAILED" | undefined;
 
@@ -34,9 +57,11 @@ test("the permission and its revocation are remembered, but a failed request is 
       assert.ok(await reader.read());
 
       error = "TOPIC_AUTHORIZATION_FAILED";
-      await reader.read();
-      await reader.read();
-      assert.deepEqual(requests, ["check", "check", "read", "read", "read"]);
+      assert.equal(await reader.read(), undefined);
+
+      error = undefined;
+      assert.ok(await reader.read());
+      assert.deepEqual(requests, ["check", "check", "read", "read", "read", "check", "read"]);
     },
     {
       imitation: (request) => {

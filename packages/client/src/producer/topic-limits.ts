@@ -29,6 +29,8 @@ export class TopicLimitsReader {
   readonly #topic: string;
   /** Undefined until a check has succeeded. */
   #mayRead: boolean | undefined;
+  /** Without the check, a denied request is the only sign of a missing permission. */
+  #canCheck = true;
 
   constructor(cluster: Cluster, topic: string) {
     this.#cluster = cluster;
@@ -37,14 +39,18 @@ export class TopicLimitsReader {
 
   /** Returns undefined if the client may not read the configuration, or the topic has an error. */
   async read(): Promise<TopicLimits | undefined> {
-    this.#mayRead ??= await withFallback(this.#checkPermission(), () => true);
+    this.#mayRead ??= await withFallback(this.#checkPermission(), () => {
+      this.#canCheck = false;
+      return true;
+    });
     if (this.#mayRead !== true) return undefined;
 
     const resource = { resourceType: resourceTypes.topic, resourceName: this.#topic };
     const { results } = await this.#cluster.requestAny(describeConfigsCall, {
       resources: [{ ...resource, configurationKeys: Object.values(KEYS) }],
     });
-    if (results[0]?.errorCode === codeOf("TOPIC_AUTHORIZATION_FAILED")) this.#mayRead = false;
+    const isDenied = results[0]?.errorCode === codeOf("TOPIC_AUTHORIZATION_FAILED");
+    if (isDenied) this.#mayRead = this.#canCheck ? undefined : false;
 
     return limitsOf(new Map(results[0]?.configs.map(({ name, value }) => [name, value])));
   }
