@@ -15,14 +15,15 @@ export class ClientShutdown {
 
   /** Uses at most half of the timeout, so that a stuck send leaves consumers time to commit. */
   async flush(): Promise<void> {
-    const { clients, testHooks, runtime } = clusterBehind(this.#kafka);
+    const { clients, testHooks, runtime, logger } = clusterBehind(this.#kafka);
     const startMs = runtime.clock.monotonicMs();
     const timeout = new AbortController();
     const { signal } = timeout;
-    const timedOut = new Promise((resolve) => {
-      signal.addEventListener("abort", resolve);
+    const timeoutMs = this.#remainingMs / 2;
+    const timedOut = new Promise<void>((resolve) => {
+      signal.addEventListener("abort", () => resolve());
     });
-    const timer = testHooks.closeClock.schedule(this.#remainingMs / 2, () => timeout.abort());
+    const timer = testHooks.closeClock.schedule(timeoutMs, () => timeout.abort());
     const keepAlive = runtime.clock.keepAlive();
 
     const flushProducers = (): Promise<unknown> => {
@@ -33,7 +34,12 @@ export class ClientShutdown {
     // A loop may be waiting for a lingering send, and may send again before it ends.
     const loopsEnded = Promise.all(Array.from(clients, stopDelivery));
     await flushProducers();
-    await Promise.race([loopsEnded, timedOut]);
+    if ((await Promise.race([loopsEnded, timedOut])) === undefined) {
+      logger.warn(
+        `shutdown: a consume loop has not ended after ${timeoutMs} ms, and global modules now ` +
+          "shut down. End the loop in onModuleDestroy, or raise clientCloseTimeoutMs.",
+      );
+    }
     if (!signal.aborted) await flushProducers();
 
     timer.cancel();

@@ -16,6 +16,7 @@ const earliest = { ...member, autoOffsetReset: "earliest" };
 class Shop {
   savedCount = 0;
   skippedCount = 0;
+  readonly warnings: string[] = [];
   onShutdown = (): Promise<unknown> => this.#sim.clock.after(1_000);
   readonly #sim: SimulatedRuntime;
   #isPoolOpen = true;
@@ -33,7 +34,13 @@ class Shop {
       onApplicationShutdown = onApplicationShutdown;
     }
 
-    const options = { bootstrapServers: `${BROKER}:9092`, runtime: this.#sim.node("app") };
+    const warn = (message: string): void => void this.warnings.push(message);
+    const options = {
+      bootstrapServers: `${BROKER}:9092`,
+      runtime: this.#sim.node("app"),
+      logger: { debug() {}, info() {}, warn, error: warn },
+      clientCloseTimeoutMs: 3_000,
+    };
     const imports = [{ module: Database, global: true }, KafkaModule.forRoot(options)];
     return NestFactory.createApplicationContext({ module: Object, imports }, { logger: false });
   }
@@ -51,7 +58,7 @@ class Shop {
 function shutdownTest(
   name: string,
   program: (kafka: Kafka, shop: Shop) => Promise<void>,
-  expected: { skippedCount: number; committed?: number },
+  expected: { skippedCount: number; committed?: number; warning?: RegExp },
 ): void {
   const run = async (sim: SimulatedRuntime, kafka: Kafka): Promise<void> => {
     const set = { "share.auto.offset.reset": "earliest" };
@@ -67,6 +74,7 @@ function shutdownTest(
 
     assert.ok(sim.clock.monotonicMs() - startMs < 3_000);
     assert.equal(shop.skippedCount, expected.skippedCount);
+    assert.match(shop.warnings.join(), expected.warning ?? /^$/);
     const [committed] = await kafka.admin().listConsumerGroupOffsets("g");
     assert.equal(committed?.offset, expected.committed);
   };
@@ -128,4 +136,49 @@ shutdownTest(
     return shop.saveAll(consumer);
   },
   { skippedCount: 0, committed: 20 },
+);
+
+shutdownTest(
+  "a running loop that reads to the end is not cut short, and a later loop receives no records",
+  async (kafka, shop) => {
+    const consumer = kafka.consumer(earliest);
+    await shop.saveAll(consumer.records({ until: "end" }));
+    assert.equal(shop.savedCount, 20);
+
+    await kafka.producer().send({ topic: "t", value: "" });
+    await repeatUntilClosed(() => shop.saveAll(consumer));
+  },
+  { skippedCount: 0, committed: 20 },
+);
+
+shutdownTest(
+  "a loop that waits for a global hook delays the shutdown by half the timeout, with a warning",
+  async (kafka, shop) => {
+    const hook = Promise.withResolvers<void>();
+    shop.onShutdown = async () => hook.resolve();
+    for await (const record of kafka.consumer(earliest)) {
+      await shop.saveAll([record]);
+      if (shop.savedCount === 7) await hook.promise;
+    }
+  },
+  { skippedCount: 0, committed: 7, warning: /consume loop has not ended after 1500 ms/ },
+);
+
+shutdownTest(
+  "a poll result that the shutdown interrupts does not delay a rebalance",
+  async (kafka, shop) => {
+    const events: string[] = [];
+    const onPartitionsRevoked = (): void => void events.push("revoked");
+    const consumer = kafka.consumer({ ...earliest, onPartitionsRevoked });
+    const waitForHook = shop.onShutdown;
+    shop.onShutdown = async () => {
+      consumer.enforceRebalance();
+      await waitForHook();
+      events.push("hook ended");
+    };
+
+    await repeatUntilClosed(async () => shop.saveAll(await consumer.poll()));
+    assert.deepEqual(events.slice(0, 2), ["revoked", "hook ended"]);
+  },
+  { skippedCount: 3, committed: 5 },
 );

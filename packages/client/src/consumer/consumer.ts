@@ -1,3 +1,4 @@
+import { deferred, type Deferred } from "@naru/runtime";
 import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
@@ -6,10 +7,9 @@ import { ConsumedRecord } from "../records/record-data.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
-import type { PartitionRecords } from "./assignment.ts";
 import { READER, type AssignmentReader } from "./assignment-reader.ts";
-import { firstAndLastOf } from "./batch-ends.ts";
-import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
+import { originOf } from "./batch-origin.ts";
+import type { ConsumerBatch } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
@@ -48,6 +48,9 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   #topics: Topics<string | Topic> = [];
   #isStopped = false;
   #isLooping = false;
+  #isShuttingDown = false;
+  /** Resolves when the running loop ends, if it has `until: "end"`. */
+  #boundedLoop: Deferred<void> | undefined;
 
   /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ConsumerOptions<string | Topic>) {
@@ -118,7 +121,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#loop(options, {
       nextBuffered: () => {
         const next = this.#reader.nextBatch();
-        return next && batchOf(next, this.#originOf(next));
+        return next && batchOf(next, originOf(next, this.#membership, this.#settings));
       },
       decode: async ({ records }) => {
         const retries = this.#serdeRetries(options);
@@ -138,7 +141,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
     this.#membership.onPoll();
     // A shutdown may have closed the resources that the last result needed.
-    if (!this.#reader.isDeliveryStopped) this.#reader.assignment.unprocessed.markProcessed();
+    if (this.#reader.isDeliveryStopped) this.#rewindLastPoll();
+    else this.#reader.assignment.unprocessed.markProcessed();
 
     for (const { slice } = this.#reader; ;) {
       while (slice.isSpent()) await slice.pause();
@@ -334,8 +338,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns the group metadata for a transaction's `sendOffsets`, which fences stale members. */
   groupMetadata(): GroupMetadata {
-    this.#membership.startingOffsets.hasExternalCommits = true;
-    return this.#membership.metadata;
+    return this.#membership.metadataForExternalCommit();
   }
 
   /**
@@ -402,7 +405,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       );
     }
     this.#isLooping = true;
-    if (options.until === "end") this.#reader.isDeliveryStopped = false;
+    if (options.until === "end") {
+      this.#boundedLoop = deferred();
+      this.#reader.isDeliveryStopped = false;
+    }
 
     // A loop that ends at once must not join the group.
     const isStoppedAtStart = this.#isStopped;
@@ -430,6 +436,9 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         onEnd: () => {
           this.#isLooping = false;
           this.#isStopped = false;
+          this.#boundedLoop?.resolve();
+          this.#boundedLoop = undefined;
+          this.#reader.isDeliveryStopped = this.#isShuttingDown;
           stopOffsets?.clear();
           this.#reader.changed();
         },
@@ -442,6 +451,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const { groupId, flowControl } = this.#settings;
     if (groupId === null || flowControl !== undefined || !this.#membership.hasPolled) return;
 
+    this.#isShuttingDown = true;
+    // The application would take an early end of this loop for the end of the records.
+    if (this.#boundedLoop !== undefined) return this.#boundedLoop.promise;
+
     this.#reader.isDeliveryStopped = true;
     if (!this.#isLooping) return;
 
@@ -453,22 +466,6 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** No further poll will mark the last result as processed, so uncommitted records are rewound. */
   #rewindLastPoll(): void {
     if (!this.#isLooping) this.#reader.assignment.unprocessed.rewind();
-  }
-
-  #originOf({ partition, records }: PartitionRecords): ConsumerOrigin {
-    const { groupId, enableAutoCommit } = this.#settings;
-    const { assignment } = this.#reader;
-    return {
-      groupId,
-      enableAutoCommit,
-      isOwned: () => !partition.isGone && !partition.isRecreated,
-      groupMetadata: () => this.groupMetadata(),
-      giveBack: () => assignment.unprocessed.rewind(),
-      committed: () => {
-        partition.commitFloor = firstAndLastOf(records).last!.offset + 1;
-        partition.doneUpTo(partition.commitFloor);
-      },
-    };
   }
 
   #setPaused(partitions: readonly TopicPartition[], isPaused: boolean): void {

@@ -107,6 +107,12 @@ export class Membership implements PartitionOwner {
     return this.#isAssigned && !this.#isBusy && this.#uninitialized.length === 0;
   }
 
+  /** Returns the group metadata to an application that commits offsets in a transaction. */
+  metadataForExternalCommit(): GroupMetadata {
+    this.startingOffsets.hasExternalCommits = true;
+    return this.metadata;
+  }
+
   get hasPolled(): boolean {
     return this.#hasPolled;
   }

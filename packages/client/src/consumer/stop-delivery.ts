@@ -3,7 +3,8 @@ export const STOP_DELIVERY = Symbol.for("naru.consumer.stopDelivery");
 
 /**
  * Stops a group consumer that has begun to read, and leaves it open for commits. Resolves when its
- * loop has finished the current record. Later polls and unbounded loops receive no records.
+ * loop has finished the current record, or has ended if it has `until: "end"`. Later polls and
+ * unbounded loops receive no records.
  * Does nothing for other clients, including listeners and consumers without a group.
  */
 export async function stopDelivery(client: object): Promise<void> {

@@ -1,0 +1,24 @@
+import type { PartitionRecords } from "./assignment.ts";
+import { firstAndLastOf } from "./batch-ends.ts";
+import type { ConsumerOrigin } from "./consumer-batch.ts";
+import type { ConsumerSettings } from "./consumer-settings.ts";
+import type { Membership } from "./membership.ts";
+
+/** Returns the operations by which a transaction commits or rewinds a delivered batch. */
+export function originOf(
+  { partition, records }: PartitionRecords,
+  membership: Membership,
+  { groupId, enableAutoCommit }: ConsumerSettings,
+): ConsumerOrigin {
+  return {
+    groupId,
+    enableAutoCommit,
+    isOwned: () => !partition.isGone && !partition.isRecreated,
+    groupMetadata: () => membership.metadataForExternalCommit(),
+    giveBack: () => membership.reader.assignment.unprocessed.rewind(),
+    committed: () => {
+      partition.commitFloor = firstAndLastOf(records).last!.offset + 1;
+      partition.doneUpTo(partition.commitFloor);
+    },
+  };
+}
