@@ -95,3 +95,29 @@ test("a stream stops at maxBufferedBytes, and its warning names that option", (c
     },
     broker,
   ));
+
+test("a partition whose open records fill maxBufferedBytes does not stop another", () =>
+  withSimulatedBroker(
+    2,
+    async (sim, kafka) => {
+      const producer = kafka.producer({ batchSize: 16_384 });
+      await producer.send(recordsOn(1, 600));
+      const readCounts = [0, 0];
+
+      const stream = new RecordStream(kafka, "t", {
+        ...options,
+        maxBufferedBytes,
+        maxOpenRecords: 500,
+      });
+      stream.on("data", ({ record, done }: OpenRecord) => {
+        readCounts[record.partition]! += 1;
+        if (record.partition === 1) sim.clock.schedule(100, done);
+      });
+      await sim.clock.after(5_000);
+      await producer.send(recordsOn(1, 100).map((record) => ({ ...record, partition: 1 })));
+      await sim.clock.after(3_000);
+
+      assert.deepEqual(readCounts, [201, 100]);
+    },
+    broker,
+  ));

@@ -13,8 +13,8 @@ export interface FlowControl {
   readonly recordOverheadBytes: number;
   /** The concurrency of a batch listener, which reads that many partitions at a time. */
   readonly batchConcurrency: number | undefined;
-  /** Whether the application may need more records before it completes any, as with a stream. */
-  readonly hasOpenRecords?: boolean | undefined;
+  /** The part of the budget that a stream's sink may need before it completes any record. */
+  readonly openRecordBytes?: number | undefined;
   /** Returns whether queued records wait for a handler, so that more records would only wait. */
   hasBacklog(): boolean;
   /** Called while many records are fetched twice, with a budget that would hold them. */

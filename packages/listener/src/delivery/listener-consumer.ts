@@ -31,6 +31,9 @@ import { queuedRecords } from "./queued-batch.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
 import { WorkQueue } from "./work-queue.ts";
 
+/** One partition's open records may fill `maxBufferedBytes`, so the others need memory beyond it. */
+const STREAM_BUDGET_RATIO = 5 / 4;
+
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 /** How long a partition is paused after its next records could not be read. */
@@ -139,6 +142,7 @@ export class ListenerConsumer {
   #createQueue(): WorkQueue {
     const { concurrency, process, isBatch } = this.#options;
     return new WorkQueue({
+      limitsRetries: this.#options.ordering !== "partition",
       clock: this.#clock,
       concurrency,
       process,
@@ -155,11 +159,12 @@ export class ListenerConsumer {
 
   #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
     const { concurrency, isBatch, hasOpenRecords, maxBufferedBytes } = this.#options;
+    const configuredBytes = Math.max(maxBufferedBytes, fetchMaxBytes);
     return {
-      budgetBytes: Math.max(maxBufferedBytes, fetchMaxBytes),
+      budgetBytes: configuredBytes * (hasOpenRecords ? STREAM_BUDGET_RATIO : 1),
       recordOverheadBytes: DELIVERY_BYTES,
       batchConcurrency: isBatch ? concurrency : undefined,
-      hasOpenRecords,
+      openRecordBytes: hasOpenRecords ? configuredBytes : undefined,
       hasBacklog: () => this.#queue.hasBacklog,
       onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
     };

@@ -6,6 +6,7 @@ import {
   type TestHooks,
 } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { METADATA_LENGTH_MAX } from "./offset-metadata.ts";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
 export interface OffsetCommitsOptions {
@@ -30,6 +31,11 @@ export interface OffsetCommitsOptions {
  */
 const IDLE_CHECK_MS = 30_000;
 
+/** The broker's error does not name its limit, so rejected metadata is shortened in steps. */
+const SHORTENING_RATIO = 3 / 4;
+
+type CodedError = Error & { readonly code?: unknown };
+
 /** Commits offsets in a transaction that contains no records. */
 export interface OffsetTransactions {
   commitOffsets(offsets: readonly OffsetToCommit[], group: GroupMetadata): Promise<void>;
@@ -49,6 +55,7 @@ export class OffsetCommits {
   /** Whether the timer is for a pending commit rather than for the idle check. */
   #isCommitScheduled = false;
   #isStopped = false;
+  #metadataLengthMax = METADATA_LENGTH_MAX;
 
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
@@ -101,6 +108,7 @@ export class OffsetCommits {
     // A partition that moved while the commit was queued must not fail the others.
     const owned = pending.map(({ worker }) => worker).filter(this.#options.assignedOf);
     if (owned.length < pending.length) return this.commitNow(owned);
+    if (this.#shortenMetadata(error, pending)) return this.commitNow(owned);
 
     const topics = groupBy(pending, ({ worker }) => worker.topic);
     if (topics.size <= 1 || !isTopicError(error)) return error;
@@ -120,6 +128,23 @@ export class OffsetCommits {
     this.#timer?.cancel();
   }
 
+  /** Adapts to a broker with a reduced limit. Returns whether a shorter commit may succeed. */
+  #shortenMetadata(error: CodedError, rejected: readonly PendingCommit[]): boolean {
+    if (error.code !== "OFFSET_METADATA_TOO_LARGE") return false;
+    const length = rejected.reduce((max, each) => Math.max(max, each.progress.metadata.length), 0);
+    if (length === 0) return false;
+
+    if (this.#metadataLengthMax === METADATA_LENGTH_MAX) {
+      this.#options.logger.warn(
+        `listener: the broker rejected ${length} characters of offset metadata. Commits now list ` +
+          "fewer completed records, so a rebalance can redeliver the others. Set the broker's " +
+          `offset.metadata.max.bytes to ${METADATA_LENGTH_MAX} and restart the listener.`,
+      );
+    }
+    this.#metadataLengthMax = Math.floor(length * SHORTENING_RATIO);
+    return true;
+  }
+
   #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
     const { positionOf, transactions } = this.#options;
     const position = positionOf(worker);
@@ -127,7 +152,7 @@ export class OffsetCommits {
     if (!worker.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
 
     // The position also passes trailing markers and aborted records, so that lag can reach zero.
-    const progress = worker.progress(position);
+    const progress = worker.progress(position, this.#metadataLengthMax);
     const last = worker.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
     return hasChanged ? [{ worker, progress }] : [];
@@ -157,7 +182,7 @@ export class OffsetCommits {
   }
 }
 
-function isTopicError(error: (Error & { readonly code?: unknown }) | undefined): boolean {
+function isTopicError(error: CodedError | undefined): boolean {
   return error !== undefined && TOPIC_ERRORS.has(error.code);
 }
 

@@ -118,9 +118,9 @@ test("each format uses the whole 4,096 characters before it omits a range", () =
   // 4,090 characters hold 3,067 bytes, which are 24,536 bits or 1,533 ranges of two bytes.
   assert.equal(METADATA_SPAN_WITHOUT_BASE, 24_536);
   assert.equal(keptCount([[1, 0], ...repeated(12_267, 0)]), 12_268);
-  assert.equal(keptCount([[2, 0], ...repeated(12_267, 0)]), 6_134);
+  assert.equal(keptCount([[2, 0], ...repeated(12_267, 0)]), 12_263);
   assert.equal(keptCount([[128, 0], ...repeated(1_532, 100)]), 1_533);
-  assert.equal(keptCount([[128, 128], ...repeated(1_532, 100)]), 766);
+  assert.equal(keptCount([[128, 128], ...repeated(1_532, 100)]), 1_532);
 });
 
 test("decoding ignores an empty, incomplete or oversized range, and a newer format version", () => {

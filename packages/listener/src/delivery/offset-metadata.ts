@@ -40,15 +40,22 @@ export const METADATA_SPAN_WITHOUT_BASE = METADATA_BYTES_WITHOUT_BASE * 8;
 export function encodeOffsetMetadata(
   offset: number,
   processedRanges: readonly OffsetRange[],
+  lengthMax = METADATA_LENGTH_MAX,
 ): string {
   if (processedRanges.length === 0) return "";
 
-  const ranges = encodeRanges(offset, processedRanges);
-  if (ranges.length > METADATA_LENGTH_MAX)
-    return encodeOffsetMetadata(offset, processedRanges.slice(0, processedRanges.length >> 1));
+  const base = `=${offset}`;
+  const all = encodeRanges(offset, processedRanges);
+  if (all.length <= lengthMax) return all.length + base.length <= lengthMax ? all + base : all;
 
-  const withBase = `${ranges}=${offset}`;
-  return withBase.length <= METADATA_LENGTH_MAX ? withBase : ranges;
+  let longest = "";
+  for (let low = 1, high = processedRanges.length; low < high;) {
+    const count = (low + high) >>> 1;
+    const metadata = encodeRanges(offset, processedRanges.slice(0, count)) + base;
+    if (metadata.length > lengthMax) high = count;
+    else [longest, low] = [metadata, count + 1];
+  }
+  return longest;
 }
 
 /** Decodes the processed ranges. Returns none for another format or another base offset. */

@@ -260,8 +260,8 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Returns the progress. The position may be past the last record, after markers or aborts. */
-  progress(position = this.#position): Progress {
-    return this.#progressOf([...this.unprocessed()], position);
+  progress(position = this.#position, metadataLengthMax?: number): Progress {
+    return this.#progressOf([...this.unprocessed()], position, metadataLengthMax);
   }
 
   /** Returns the progress once only `remaining` of this delivery is unprocessed. */
@@ -427,14 +427,19 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Returns the progress if exactly these deliveries are unprocessed. */
-  #progressOf(unprocessed: readonly Delivery[], position: number): Progress {
+  #progressOf(
+    unprocessed: readonly Delivery[],
+    position: number,
+    metadataLengthMax?: number,
+  ): Progress {
     const [first] = unprocessed;
     const offset = first?.record.offset ?? Math.max(position, this.#position);
     const lastEpoch = offset > this.#position ? -1 : this.#positionEpoch;
+    const ranges = this.#processedRangesAfter(offset, unprocessed);
     return {
       offset,
       leaderEpoch: first?.previousEpoch ?? lastEpoch,
-      metadata: encodeOffsetMetadata(offset, this.#processedRangesAfter(offset, unprocessed)),
+      metadata: encodeOffsetMetadata(offset, ranges, metadataLengthMax),
     };
   }
 

@@ -1,6 +1,7 @@
 import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
+import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
 
@@ -50,6 +51,8 @@ export interface WorkQueueOptions {
   readonly clock: Clock;
   /** Maximum deliveries in progress, across all partitions. */
   readonly concurrency: number;
+  /** Whether some slots are reserved for first attempts. */
+  readonly limitsRetries?: boolean;
   readonly process: Process;
   /** Returns whether no delivery may start now. Call `resume` when that may have changed. */
   readonly isBlocked?: (nowMs: number) => boolean;
@@ -66,6 +69,7 @@ export class WorkQueue {
   readonly #readyWorkers = new Fifo<PartitionWorker>();
   readonly #slice: TimeSlice;
   readonly #pacer = new PollPacer();
+  readonly #dueRetries: DueRetries | undefined;
   #isYielding = false;
   /** The number of concurrency slots in use. */
   #usedSlotCount = 0;
@@ -73,6 +77,10 @@ export class WorkQueue {
   constructor(options: WorkQueueOptions) {
     this.#options = options;
     this.#slice = new TimeSlice(options.clock);
+
+    const retrySlotCount = Math.ceil(options.concurrency * RETRY_SLOT_RATIO);
+    if (options.limitsRetries === true)
+      this.#dueRetries = new DueRetries(retrySlotCount, (worker) => this.#enqueue(worker));
   }
 
   /** Whether more first attempts than retries wait for a slot. Retries may never end. */
@@ -145,6 +153,7 @@ export class WorkQueue {
         outcome = "stop";
         if (!delivery.isAbandoned) this.#reportInternalError(worker, delivery, toError(error));
       }
+      this.#dueRetries?.onAttemptEnded(delivery);
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
 
@@ -201,7 +210,9 @@ export class WorkQueue {
     const { clock } = this.#options;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
-      worker.requeue(delivery);
+      // A record of a retry topic also waits here, before its first attempt.
+      if (this.#dueRetries === undefined || delivery.attempt === 0) worker.requeue(delivery);
+      else this.#dueRetries.add(delivery, worker);
       this.wake(worker);
     });
   }
@@ -226,6 +237,7 @@ export class WorkQueue {
 
   /** Returns the next partition that has a ready delivery, if one may start now. */
   #dequeue(): PartitionWorker | undefined {
+    this.#dueRetries?.admit();
     if (this.#isYielding || this.#readyWorkers.size === 0) return undefined;
 
     const nowMs = this.#options.clock.monotonicMs();

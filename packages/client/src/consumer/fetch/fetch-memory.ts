@@ -227,8 +227,7 @@ export class FetchMemory {
       if (partition.isReadable) usage.readableBytes += partition.bufferedBytes;
       else {
         partition.detachBuffered();
-        // Any acknowledgment makes such a partition readable, so a discard would be wasted.
-        if (!this.queues.mayUseWholeBudget(partition)) usage.blocked.push(partition);
+        usage.blocked.push(partition);
       }
       usage.bufferedBytes += partition.bufferedBytes;
     }

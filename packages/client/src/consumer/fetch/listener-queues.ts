@@ -13,7 +13,7 @@ export class ListenerQueues {
   /** The non-empty queues. */
   readonly #sizes = new Map<AssignedPartition, number>();
   readonly #drained = new Set<AssignedPartition>();
-  /** Whether open records alone have filled the budget, and no refill is due yet. */
+  /** Whether open records alone have filled their part of the budget, and no refill is due yet. */
   #isFullOfOpenRecords = false;
 
   constructor(flowControl: FlowControl | undefined, shareBytes: (ownBytes: number) => number) {
@@ -28,19 +28,16 @@ export class ListenerQueues {
   /** Returns how many more bytes a partition may queue in one batch. */
   acceptedBytes(partition: AssignedPartition): number {
     const bytes = this.#sizes.get(partition) ?? 0;
-    return this.mayUseWholeBudget(partition)
-      ? this.#shareBytes(0)
-      : this.#shareBytes(bytes) - bytes;
-  }
+    const withinShareBytes = this.#shareBytes(bytes) - bytes;
+    if (!this.#mayExceedShare(partition)) return withinShareBytes;
 
-  /** Returns whether the application may need more records before it acknowledges any. */
-  mayUseWholeBudget(partition: AssignedPartition): boolean {
-    return this.#flowControl?.hasOpenRecords === true && this.#drained.has(partition);
+    const unusedBytes = this.#flowControl!.openRecordBytes! - this.totalBytes;
+    return Math.max(withinShareBytes, Math.min(this.#shareBytes(0), unusedBytes));
   }
 
   /** Returns whether a partition is refilled only because its records wait for each other. */
   isLookingAhead(partition: AssignedPartition): boolean {
-    if (!this.#drained.has(partition) || this.mayUseWholeBudget(partition)) return false;
+    if (!this.#drained.has(partition) || this.#mayExceedShare(partition)) return false;
 
     const bytes = this.#sizes.get(partition)!;
     return bytes >= this.#shareBytes(bytes) * REFILL_RATIOS.undrained;
@@ -57,7 +54,7 @@ export class ListenerQueues {
     if (isDrained && bytes > 0) this.#drained.add(partition);
     else this.#drained.delete(partition);
 
-    const usedRatio = this.totalBytes / this.#flowControl!.budgetBytes;
+    const usedRatio = this.totalBytes / (this.#flowControl!.openRecordBytes ?? Infinity);
     if (usedRatio < REFILL_RATIOS.drained) this.#isFullOfOpenRecords = false;
     else if (usedRatio >= 1 && this.#drained.size === this.count) this.#isFullOfOpenRecords = true;
 
@@ -79,14 +76,17 @@ export class ListenerQueues {
     return hasReopened;
   }
 
-  #isFull(partition: AssignedPartition): boolean {
-    const { budgetBytes, batchConcurrency } = this.#flowControl!;
-    const bytes = this.#sizes.get(partition);
-    if (bytes === undefined) return false;
-    if (this.mayUseWholeBudget(partition))
-      return this.totalBytes >= budgetBytes || this.#isFullOfOpenRecords;
+  /** Returns whether the application may need more records before it acknowledges any. */
+  #mayExceedShare(partition: AssignedPartition): boolean {
+    const isBelowLimit = this.totalBytes < (this.#flowControl!.openRecordBytes ?? 0);
+    return isBelowLimit && !this.#isFullOfOpenRecords && this.#drained.has(partition);
+  }
 
-    const isFilling = !partition.isQueueFull && batchConcurrency === undefined;
+  #isFull(partition: AssignedPartition): boolean {
+    const bytes = this.#sizes.get(partition);
+    if (bytes === undefined || this.#mayExceedShare(partition)) return false;
+
+    const isFilling = !partition.isQueueFull && this.#flowControl!.batchConcurrency === undefined;
     const refillRatio = REFILL_RATIOS[this.#drained.has(partition) ? "drained" : "undrained"];
     return bytes >= this.#shareBytes(bytes) * (isFilling ? 1 : refillRatio);
   }
