@@ -31,7 +31,7 @@ import { queuedRecords } from "./queued-batch.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
 import { WorkQueue } from "./work-queue.ts";
 
-/** One partition's open records may fill `maxBufferedBytes`, so the others need memory beyond it. */
+/** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
 const STREAM_BUDGET_RATIO = 5 / 4;
 
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
