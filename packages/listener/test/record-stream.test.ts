@@ -103,15 +103,17 @@ test("a partition whose open records fill maxBufferedBytes does not stop another
       const producer = kafka.producer({ batchSize: 16_384 });
       await producer.send(recordsOn(1, 600));
       const readCounts = [0, 0];
+      const batch: OpenRecord[] = [];
 
       const stream = new RecordStream(kafka, "t", {
         ...options,
         maxBufferedBytes,
         maxOpenRecords: 500,
       });
-      stream.on("data", ({ record, done }: OpenRecord) => {
-        readCounts[record.partition]! += 1;
-        if (record.partition === 1) sim.clock.schedule(100, done);
+      stream.on("data", (open: OpenRecord) => {
+        readCounts[open.record.partition]! += 1;
+        if (open.record.partition === 1 && batch.push(open) === 25)
+          for (const { done } of batch.splice(0)) done();
       });
       await sim.clock.after(5_000);
       await producer.send(recordsOn(1, 100).map((record) => ({ ...record, partition: 1 })));

@@ -82,3 +82,27 @@ test("slow retries delay no other key, and those of a paused partition hold no s
     },
     broker,
   ));
+
+test("a retry does not wait for all the slow retries of another partition", () =>
+  withSimulatedBroker(
+    2,
+    async (sim, kafka) => {
+      const producer = kafka.producer();
+      await producer.send(failingRecords(1));
+      let isHandled = false;
+
+      const listeners = new KafkaListeners(kafka);
+      listeners.listen("t", { ...options, ordering: "key" }, async (value, { attempt }) => {
+        if (value === "times out") await sim.clock.after(attempt > 1 ? 10_000 : 0);
+        if (value === "times out" || attempt === 1) throw new Error(value);
+        isHandled = true;
+      });
+      await listeners.start();
+      await sim.clock.after(2_000);
+      await producer.send({ topic: "t", partition: 1, value: "flaky" });
+      await sim.clock.after(10_000);
+
+      assert.ok(isHandled);
+    },
+    broker,
+  ));

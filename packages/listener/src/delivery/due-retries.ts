@@ -6,13 +6,14 @@ import type { PartitionWorker } from "./partition-worker.ts";
 export const RETRY_SLOT_RATIO = 3 / 4;
 
 /**
- * Admits retries in the order in which their backoff ends, up to a limit at a time. A partition can
- * have thousands of failing records, whose slow attempts would otherwise occupy every slot.
+ * Admits retries whose backoff has ended, round-robin by partition and up to a limit at a time.
+ * A partition can have thousands of failing records, whose slow attempts would occupy every slot.
  */
 export class DueRetries {
   readonly #limit: number;
   readonly #onReady: (worker: PartitionWorker) => void;
-  readonly #waiting = new Fifo<readonly [Delivery, PartitionWorker]>();
+  /** The non-empty queues, in the order of their next turn. */
+  readonly #waiting = new Map<PartitionWorker, Fifo<Delivery>>();
   /** The retries that are ready or in progress. */
   readonly #admitted = new Map<Delivery, PartitionWorker>();
 
@@ -22,14 +23,16 @@ export class DueRetries {
   }
 
   add(delivery: Delivery, worker: PartitionWorker): void {
-    this.#waiting.push([delivery, worker]);
+    const queue = this.#waiting.get(worker) ?? new Fifo();
+    queue.push(delivery);
+    this.#waiting.set(worker, queue);
   }
 
   onAttemptEnded(delivery: Delivery): void {
     if (this.#admitted.size > 0) this.#admitted.delete(delivery);
   }
 
-  /** Makes the longest waiting retries ready. Those that cannot start do not count. */
+  /** Makes the next retries ready. Those that cannot start do not count. */
   admit(): void {
     if (this.#waiting.size === 0) return;
 
@@ -37,7 +40,11 @@ export class DueRetries {
       if (!delivery.isInProgress && !isActive(worker)) this.#admitted.delete(delivery);
 
     while (this.#waiting.size > 0 && this.#admitted.size < this.#limit) {
-      const [delivery, worker] = this.#waiting.shift()!;
+      const [worker, queue] = this.#waiting.entries().next().value!;
+      const delivery = queue.shift()!;
+      this.#waiting.delete(worker);
+      if (queue.size > 0) this.#waiting.set(worker, queue);
+
       if (isActive(worker)) this.#admitted.set(delivery, worker);
       worker.requeue(delivery);
       this.#onReady(worker);

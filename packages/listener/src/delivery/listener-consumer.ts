@@ -32,7 +32,7 @@ import { DELIVERY_BYTES } from "./record-memory.ts";
 import { WorkQueue } from "./work-queue.ts";
 
 /** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
-const STREAM_BUDGET_RATIO = 5 / 4;
+const STREAM_BUDGET_RATIO = 3 / 2;
 
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
