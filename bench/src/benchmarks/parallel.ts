@@ -1,85 +1,85 @@
-import { randomInt } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { Kafka } from "@naru/client";
-import { describeFailure, run } from "@naru/harness/processes";
+import { SeededRandom } from "@naru/harness/seeded-random";
 import type { Benchmark } from "../benchmark.ts";
 import { naruOnDisk, availableBrokers, startAll } from "../brokers/available-brokers.ts";
-import { hasConfluent } from "../load/clients/confluent.ts";
-import { bundleProgram } from "../load/bundle-program.ts";
-import {
-  CONCURRENCIES,
-  HANDLER_MS,
-  KEY_COUNT,
-  PARALLEL_PARTITION_COUNT,
-  type ParallelKind,
-  TRIAL_MS,
-  WARM_UP_MS,
-} from "../load/parallel/parallel-load.ts";
-import { CONTROL } from "../measure/report.ts";
+import { ConsumerProcess } from "../load/parallel/consumer-process.ts";
+import { buildConsumers, type ConsumerCommand } from "../load/parallel/consumers.ts";
+import { Ledger } from "../load/parallel/ledger.ts";
+import { HANDLER_MS, VALUE_BYTES } from "../load/parallel/parallel-load.ts";
+import { type Scenario, scenarios } from "../load/parallel/scenarios.ts";
 import { Spreads } from "../measure/spread.ts";
 import { interleave } from "../table/table-config.ts";
 
-const TOPIC = "parallel";
-const VALUE_BYTES = 100;
-/** More than a trial can handle, so that no partition runs out of records. */
-const RECORD_COUNT = (1.5 * CONCURRENCIES.key * (WARM_UP_MS + TRIAL_MS)) / HANDLER_MS;
-const ORDERINGS = ["partition", "key"] as const;
+interface Testbed {
+  readonly bootstrap: string;
+  readonly consumers: ReadonlyMap<string, ConsumerCommand>;
+  readonly rounds: number;
+}
 
-/** Measures the throughput of a handler that waits, as for a database, and checks the key order. */
+/** Measures key-ordered processing with a handler that waits, as for a database. */
 export const parallelBenchmark: Benchmark = {
   name: "parallel",
-  about: `A handler that waits ${HANDLER_MS} ms: listeners beside KafkaJS and Confluent's client`,
-  rounds: 5,
-  async run(report, { rounds }) {
-    const program = await bundleProgram("parallel");
+  about: `Key order with a ${HANDLER_MS} ms handler, beside KafkaJS's eachBatch and Parallel Consumer`,
+  parts: Object.keys(scenarios),
+  async run(report, { rounds, only }) {
+    const consumers = await buildConsumers(report);
     const settings = { "group.initial.rebalance.delay.ms": "0" };
     const { broker } = (await startAll(await availableBrokers(report, [naruOnDisk]), settings))[0]!;
-    await fill(broker.bootstrap);
+    const testbed = { bootstrap: broker.bootstrap, consumers, rounds };
 
-    const peers: ParallelKind[] = hasConfluent(report) ? ["kafkajs", "confluent"] : ["kafkajs"];
-    const trials = [
-      ...ORDERINGS.flatMap((kind) => ["naru", CONTROL].map((name) => ({ name, kind }))),
-      ...peers.map((kind) => ({ name: kind, kind })),
-    ];
-    const spreads = new Spreads();
-    for (const { name, kind } of interleave(trials, rounds)) {
-      const rate = await measureRate([program, kind, broker.bootstrap, TOPIC]);
-      // A peer has only partition order, which is also key order.
-      for (const ordering of name === kind ? ORDERINGS : [kind])
-        spreads.of(ordering, name).add(rate);
+    for (const [part, scenario] of Object.entries(scenarios)) {
+      if (only.length > 0 && !only.includes(part)) continue;
+      const { metrics, spreads } = await measureScenario(scenario, testbed);
+
+      const rows = [[part, ...metrics]];
+      for (const name of consumers.keys()) {
+        rows.push([name, ...metrics.map((metric) => spreads.of(name, metric).toString())]);
+        for (const metric of metrics)
+          report.record(`${part}: ${metric}`, name, spreads.of(name, metric));
+      }
+      report.line();
+      report.table(rows);
     }
     await broker.stop();
-
-    const names = ["naru", CONTROL, ...peers, "limit"];
-    const rows = [["records/s", ...names]];
-    for (const ordering of ORDERINGS) {
-      const measurement = `${ordering} order`;
-      spreads.of(ordering, "limit").add((1_000 * CONCURRENCIES[ordering]) / HANDLER_MS);
-      for (const name of names) report.record(measurement, name, spreads.of(ordering, name));
-      rows.push([measurement, ...names.map((name) => spreads.of(ordering, name).toString())]);
-    }
-    report.table(rows);
   },
 };
 
-/** Writes records with random keys. A value is the record's sequence number within its key. */
-async function fill(bootstrapServers: string): Promise<void> {
-  await using kafka = new Kafka({ bootstrapServers });
-  await kafka.admin().createTopic({ name: TOPIC, numPartitions: PARALLEL_PARTITION_COUNT });
+async function measureScenario(
+  scenario: Scenario,
+  { bootstrap, consumers, rounds }: Testbed,
+): Promise<{ metrics: string[]; spreads: Spreads }> {
+  const { jobCount, partitionCount } = scenario;
+  const random = new SeededRandom(1);
+  const jobs = Array.from({ length: jobCount }, (_, index) => scenario.jobs(random, index));
+  const recordOf = (topic: string, index: number) => {
+    const { key, handlerMs } = jobs[index]!;
+    return { topic, key, value: `${index} ${handlerMs} `.padEnd(VALUE_BYTES, "x") };
+  };
 
-  const counts = new Uint32Array(KEY_COUNT);
-  const records = Array.from({ length: RECORD_COUNT }, () => {
-    const key = randomInt(KEY_COUNT);
-    const sequence = counts[key]!;
-    counts[key] = sequence + 1;
-    return { topic: TOPIC, key: String(key), value: String(sequence).padStart(VALUE_BYTES, "0") };
-  });
-  await kafka.producer().sendAll(records);
-}
+  await using kafka = new Kafka({ bootstrapServers: bootstrap });
+  const [admin, producer] = [kafka.admin(), kafka.producer()];
+  const createTopic = async (): Promise<string> => {
+    const name = randomUUID();
+    await admin.createTopic({ name, numPartitions: partitionCount });
+    return name;
+  };
+  const backlog = scenario.isLive ? undefined : await createTopic();
+  if (backlog !== undefined) await producer.sendAll(jobs.map((_, at) => recordOf(backlog, at)));
 
-async function measureRate(args: readonly string[]): Promise<number> {
-  const finished = await run(process.execPath, args, { limitMs: 60_000 });
-
-  const rate = /^records\/s: (.+)$/m.exec(finished.stdout)?.[1];
-  if (rate === undefined) throw new Error(describeFailure(process.execPath, args, finished));
-  return Number(rate);
+  const spreads = new Spreads();
+  let figures: Record<string, number> = {};
+  for (const [count, [name, commandOf]] of interleave([...consumers], rounds).entries()) {
+    const [topic, groupId] = [backlog ?? (await createTopic()), randomUUID()];
+    const command = commandOf({ bootstrap, topic, groupId, partitionCount });
+    figures = await scenario.measure({
+      jobCount,
+      phase: (Math.floor(count / consumers.size) + 0.5) / rounds,
+      startConsumer: (earlier) => new ConsumerProcess(command, new Ledger(jobs, earlier)),
+      send: (index) => producer.send(recordOf(topic, index)),
+      removeMembers: () => admin.removeMembersFromConsumerGroup(groupId),
+    });
+    for (const [metric, value] of Object.entries(figures)) spreads.of(name, metric).add(value);
+  }
+  return { metrics: Object.keys(figures), spreads };
 }

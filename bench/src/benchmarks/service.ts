@@ -64,7 +64,7 @@ function selectCases(
     return named.length > 0 ? named : all;
   };
   const available = selected(clientNames).filter(
-    (name) => name !== "confluent" || hasConfluent(report),
+    (name) => !name.startsWith("confluent") || hasConfluent(report),
   );
 
   return selected(tasks)

@@ -17,8 +17,7 @@ export function compare(results: Results, section: Section, row: Row): Compariso
   const [{ summary: naru }, ...others] = cellsOf(results, section, row);
   const control = controlOf(results, section, row);
 
-  // Both runs measure the same thing, so both count.
-  const median = Math.sqrt(naru[0] * control[0]);
+  const [median] = naru;
   const { peer, advantage } = others
     .filter(({ column }) => column.isVariant !== true)
     .map((cell) => ({

@@ -7,17 +7,19 @@ import { resultFiles } from "./files.ts";
 import { readResults } from "./results.ts";
 
 const read = (file: string) => fs.readFileSync(path.join(repository, file), "utf8");
+const performanceRows = read("README.md")
+  .split(/^## Performance$|^## Status$/m)[1]!
+  .split("\n")
+  .filter((line) => line.startsWith("| "))
+  .map((line) => line.slice(2, -2).split(" | "));
 
 test("the results page, its charts and the README match the stored figures (npm run gen rewrites them)", () => {
   for (const [file, text] of resultFiles(readResults())) assert.equal(read(file), text, file);
 });
 
-test("every figure in the README's performance table is a median on the results page, under a command", () => {
-  const table = /^## Performance\n\n((?:\|.*\n)+)/m.exec(read("README.md"))![1]!;
-  const figures = table
-    .split("\n")
-    .slice(2)
-    .flatMap((row) => row.split("|").slice(2, 4))
+test("every figure in the README's performance tables is a median on the results page, under a command", () => {
+  const figures = performanceRows
+    .flatMap((cells) => cells.slice(1).filter((cell) => !cell.includes("×")))
     .flatMap((cell) => cell.replaceAll(/`.*?`/g, "").match(/\d(?:[\d,.]*\d)?/g) ?? []);
   const sections = read("bench/RESULTS.md")
     .split("\n## ")
@@ -28,5 +30,16 @@ test("every figure in the README's performance table is a median on the results 
       sections.some((section) => section.includes(`| ${figure} (`)),
       figure,
     );
+  }
+});
+
+test("every ratio in the README follows from the two figures beside it", () => {
+  const rows = performanceRows.filter((cells) => cells[3]!.includes("×"));
+  assert.ok(rows.length >= 4);
+
+  for (const [label, ...cells] of rows) {
+    const [naru, peer, ratio] = cells.map((cell) => Number.parseFloat(cell.replaceAll(",", "")));
+    const factor = Math.max(naru! / peer!, peer! / naru!);
+    assert.equal(ratio, Number(factor.toFixed(factor < 10 ? 1 : 0)), label);
   }
 });

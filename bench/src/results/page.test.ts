@@ -65,7 +65,7 @@ test("a difference that the control could produce gets no verdict", () => {
   assert.equal(verdict([100, 60, 120], [60, 60, 60]), "within noise");
   for (const peer of [71, 130])
     assert.equal(verdict([50, 50, 50], [peer, peer, peer]), "within noise");
-  assert.equal(verdict([50, 50, 50], [212, 212, 212]), "3.0× better");
+  assert.equal(verdict([50, 50, 50], [212, 212, 212]), "2.1× better");
 });
 
 test("a row without a control is an error", () => {

@@ -19,7 +19,7 @@ Each cell is a median, with the range of the rounds in parentheses. MB is 2^20 b
 is the first column measured again, with separate processes in the same run, so it differs only by
 noise.
 
-The last column compares the geometric mean of those two with the best peer, and **the rows where
+The last column compares the first column with the best peer, and **the rows where
 Naru loses are in bold**. "Similar" means within 10%. A row is "within noise" if the control
 differs as much as the peer, or if a median of one side lies in a range of the other.
 [The method](README.md#reading-the-results) explains what carries over to other machines.

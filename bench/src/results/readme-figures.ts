@@ -1,19 +1,23 @@
 import { formatNumber } from "../measure/spread.ts";
-import { compare, type Comparison } from "./comparison.ts";
+import { compare } from "./comparison.ts";
 import { comparisonText, markdownTable } from "./page.ts";
-import { cellsOf, type Results } from "./results.ts";
+import { type Cell, cellsOf, type Results } from "./results.ts";
 import {
   broker,
   clients,
   consumerTest,
   keyed,
+  parallel,
+  type Row,
   type Section,
   serviceConsuming,
   serviceSending,
   startup,
 } from "./sections.ts";
 
-const TABLE = /(?<=^## Performance\n\n)(?:\|.*\n)+/m;
+const HEADLINE = /processes [\d,.]+ records\/s where .*?\*\*/;
+const PARALLEL_TABLE = /^\| 100 handlers.*\n(?:\|.*\n)+/m;
+const TABLE = /^\| Medians on.*\n(?:\|.*\n)+/m;
 const START_TIME = /starts in [\d,]+ ms/;
 
 /** Each row's label in the README, its section, and the start of its label there. */
@@ -33,35 +37,76 @@ const ROWS: readonly (readonly [string, Section, string])[] = [
   ["`acks=all` on 50 partitions, where only Naru syncs to disk, records/s", keyed, "50 partitions"],
 ];
 
+/** Each row's label in the README, and the start of its label in the parallel section. */
+const PARALLEL_ROWS = [
+  ["Uniform keys, records/s", "Uniform keys"],
+  ["Zipf keys, records/s", "Zipf keys"],
+  ["Runs of 1,000 records per key, records/s", "Runs"],
+  ["Records processed before a hot key stalls its partition", "A hot key, records"],
+  ["The same with 2% failing records", "Failing records, records"],
+  ["Live traffic with some slow handlers, p99 wait in ms", "Live traffic"],
+  ["Records repeated after `kill -9`", "Records repeated"],
+] as const;
+
 /** Replaces the README's figures with those of the results page. */
 export function withFigures(readme: string, results: Results): string {
-  for (const pattern of [TABLE, START_TIME])
-    if (!pattern.test(readme)) throw new Error(`The README has no match for ${pattern}.`);
+  const [zipfRate, eachBatchRate] = parallelFigures(results, "Zipf keys");
+  const [start] = cellsOf(results, startup, rowOf(startup, "First start"));
+  const replacements = [
+    [
+      HEADLINE,
+      `processes ${zipfRate} records/s where KafkaJS's \`eachBatch\`, grouped by key, processes ${eachBatchRate}**`,
+    ],
+    [START_TIME, `starts in ${medianOf(start)} ms`],
+    [PARALLEL_TABLE, `${parallelTableOf(results)}\n`],
+    [TABLE, `${tableOf(results)}\n`],
+  ] as const;
 
-  const [startMs] = figuresOf(results, startup, "First start").medians;
-  return readme
-    .replace(TABLE, `${tableOf(results)}\n`)
-    .replace(START_TIME, `starts in ${startMs} ms`);
+  return replacements.reduce((text, [pattern, replacement]) => {
+    if (!pattern.test(text)) throw new Error(`The README has no match for ${pattern}.`);
+    return text.replace(pattern, replacement);
+  }, readme);
+}
+
+function parallelTableOf(results: Results): string {
+  const rows = PARALLEL_ROWS.map(([label, rowLabel]) => [
+    label,
+    ...parallelFigures(results, rowLabel),
+  ]);
+  const peers = ["KafkaJS `eachBatch`, grouped by key", "Parallel Consumer (Java)"];
+  return markdownTable([["100 handlers of 50 ms", "Naru", ...peers], ...rows]);
+}
+
+/** Returns the medians of Naru, and of each peer with its better settings. */
+function parallelFigures(results: Results, labelStart: string): string[] {
+  const row = rowOf(parallel, labelStart);
+  const cells = cellsOf(results, parallel, row);
+  const bestOf = (peer: string): Cell =>
+    cells
+      .filter(({ column }) => column.contestant.startsWith(peer))
+      .toSorted((a, b) => a.summary[0] - b.summary[0])
+      .at(row.better === "higher" ? -1 : 0)!;
+
+  return [cells[0], bestOf("kafkajs"), bestOf("parallel consumer")].map(medianOf);
 }
 
 function tableOf(results: Results): string {
   const rows = ROWS.map(([label, section, rowLabel]) => {
-    const { medians, comparison } = figuresOf(results, section, rowLabel);
-    const { summary, column } = comparison.peer;
-    const peer = `${formatNumber(summary[0])} (${column.heading})`;
-    return [label, medians[0]!, peer, comparisonText(comparison)];
+    const row = rowOf(section, rowLabel);
+    const [naru] = cellsOf(results, section, row);
+    const comparison = compare(results, section, row);
+    const peer = `${medianOf(comparison.peer)} (${comparison.peer.column.heading})`;
+    return [label, medianOf(naru), peer, comparisonText(comparison)];
   });
 
   const [cores] = results.machine.split(" (");
-  return markdownTable([[`Medians on ${cores}`, "Naru", "Best peer", "Naru is"], ...rows]);
+  return markdownTable([[`Medians on ${cores}`, "Naru", "Best measured peer", "Naru is"], ...rows]);
 }
 
-function figuresOf(
-  results: Results,
-  section: Section,
-  labelStart: string,
-): { medians: string[]; comparison: Comparison } {
-  const row = section.rows.find(({ label }) => label.startsWith(labelStart))!;
-  const medians = cellsOf(results, section, row).map(({ summary }) => formatNumber(summary[0]));
-  return { medians, comparison: compare(results, section, row) };
+function rowOf(section: Section, labelStart: string): Row {
+  return section.rows.find(({ label }) => label.startsWith(labelStart))!;
+}
+
+function medianOf({ summary }: Cell): string {
+  return formatNumber(summary[0]);
 }

@@ -8,6 +8,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
+import { parallelConsumerVersion } from "../load/parallel/consumers.ts";
 import { machineCpuSeconds } from "../measure/process-usage.ts";
 import { CONTROL, type Figures, describeMachine, type ReportData } from "../measure/report.ts";
 import { writeResultFiles } from "./files.ts";
@@ -19,7 +20,7 @@ import {
   type Results,
   RESULTS_FILE,
 } from "./results.ts";
-import { sections } from "./sections.ts";
+import { parallel, sections } from "./sections.ts";
 
 /** Holds the finished runs until all are done, so that an interruption changes no page. */
 const PROGRESS_FILE = path.join(repository, ".cache/bench-results.json");
@@ -82,6 +83,7 @@ function provenanceOf(runs: readonly string[]): Provenance {
   const peers = [`Apache Kafka ${kafkaVersion}`, peerClientVersions];
   const columns = sections.flatMap((each) => (runs.includes(each.run) ? each.columns : []));
   if (columns.some(({ contestant }) => contestant === "confluent")) peers.push(confluentVersion());
+  if (runs.includes(parallel.run)) peers.push(parallelConsumerVersion);
   return { commit: cleanCommit(), date, machine: describeMachine(), peers: peers.join(", ") };
 }
 

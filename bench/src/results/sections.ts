@@ -1,10 +1,6 @@
 /** The contents of the results page: which measurements it shows, and what they mean. */
-import {
-  CONCURRENCIES,
-  HANDLER_MS,
-  KEY_COUNT,
-  PARALLEL_PARTITION_COUNT,
-} from "../load/parallel/parallel-load.ts";
+import { CONCURRENCY, HANDLER_MS, RATE_LIMIT } from "../load/parallel/parallel-load.ts";
+import { LIVE_RATE, RATE_PERIOD, STALL } from "../load/parallel/scenarios.ts";
 import {
   CALLER_COUNT,
   codecs,
@@ -66,27 +62,43 @@ const KAFKA_SYNCING = "Kafka with `flush.messages=1`";
 export const parallel: Section = {
   title: "Parallel processing",
   run: "parallel",
-  description:
-    `A handler waits ${HANDLER_MS} ms for each record of a backlog with ` +
-    `${KEY_COUNT.toLocaleString("en")} random keys on ${PARALLEL_PARTITION_COUNT} partitions. ` +
-    "A run fails if the records of a key overlap, or are reordered, repeated or skipped. " +
-    "The limit is the listener's concurrency divided by the handler's time. " +
-    "The peers run `eachMessage` on all partitions concurrently, which is their maximum. " +
-    "For more, an application has to schedule keys and track offsets itself, in `eachBatch`. " +
-    "Confluent's client has a larger `js.consumer.max.cache.size.per.worker.ms`, " +
-    "because by default it works on one partition of such a backlog at a time.",
+  description: [
+    `Each consumer keeps the records of a key in order, with ${CONCURRENCY} concurrent handlers that wait ${HANDLER_MS} ms. ` +
+      `The limit is therefore ${RATE_LIMIT.toLocaleString("en")} records/s. Records have 1 KiB and 100,000 possible keys. ` +
+      "A run fails if the records of a key overlap, or are reordered, repeated or skipped.\n",
+    '- **Naru** is a listener with `ordering: "key"` and its defaults. Its second column raises `maxBufferedBytes`.',
+    "- **KafkaJS** runs [`eachBatch`, grouped by key](src/load/parallel/run.ts), on all partitions concurrently. " +
+      "Tuned, it fetches 16 MiB at a time.",
+    "- **Parallel Consumer** is Confluent's Java library, with key order and a heap of 256 MB. " +
+      "Tuned, it buffers 16 MiB of values and commits every second. " +
+      "Naru's 16 MiB also cover its fetches and the overhead of each record, so they hold fewer records.\n",
+    `The rates are those of a backlog on 3 partitions, from second ${RATE_PERIOD.fromMs / 1_000} to ${RATE_PERIOD.toMs / 1_000}. ` +
+      "The most frequent Zipf key has 6% of the records, so an endless backlog would slow every consumer to that key's pace.\n",
+    "The hot key has 20% of one partition's records. In the failing rows, 2% of one partition's records always fail. " +
+      `Both loads run until the rate has been below ${STALL.rate} records/s for ${STALL.durationMs / 1_000} s. ` +
+      "Naru has then reached [its memory bound or its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure).\n",
+    `Live traffic is ${LIVE_RATE} records/s, with Pareto-distributed handler times from 20 ms to 3 s. ` +
+      "The wait lasts from the send to the handler call. The kill comes after 5 to 10 s of a uniform backlog.",
+  ].join("\n"),
   columns: [
     column("Naru's listener", "naru"),
-    column("KafkaJS", "kafkajs"),
-    column("Confluent", "confluent"),
-    variant("Limit", "limit"),
+    variant("Naru with 64 MiB", "naru, 64 MiB"),
+    column("KafkaJS `eachBatch`", "kafkajs"),
+    column("KafkaJS `eachBatch`, tuned", "kafkajs, tuned"),
+    column("Parallel Consumer", "parallel consumer"),
+    column("Parallel Consumer, tuned", "parallel consumer, tuned"),
   ],
   rows: [
-    higherIsBetter(
-      `Partition order, concurrency ${CONCURRENCIES.partition}, records/s`,
-      "partition order",
-    ),
-    higherIsBetter(`Key order, concurrency ${CONCURRENCIES.key}, records/s`, "key order"),
+    higherIsBetter("Uniform keys, records/s", "uniform: records/s"),
+    higherIsBetter("Zipf keys, records/s", "zipf: records/s"),
+    higherIsBetter("Runs of 1,000 records per key, records/s", "runs: records/s"),
+    higherIsBetter("A hot key, records until a stall", "hot: records until a stall"),
+    higherIsBetter("A hot key, seconds until a stall", "hot: seconds until a stall"),
+    lowerIsBetter("A hot key, peak MB", "hot: peak MB"),
+    higherIsBetter("Failing records, records until a stall", "failing: records until a stall"),
+    higherIsBetter("Failing records, seconds until a stall", "failing: seconds until a stall"),
+    lowerIsBetter("Live traffic, p99 wait in ms", "live: p99 wait, ms"),
+    lowerIsBetter("Records repeated after `kill -9`", "kill: repeated records"),
   ],
 };
 
@@ -227,7 +239,13 @@ function serviceRows(task: Task): Row[] {
   );
 }
 
-const servicePeers = [column("KafkaJS", "kafkajs"), column("Confluent", "confluent")];
+const servicePeers = [
+  column("KafkaJS", "kafkajs"),
+  column("KafkaJS, batched", "kafkajs-batched"),
+  column("kafka-ts"),
+  column("Confluent", "confluent"),
+  column("Confluent's callback API", "confluent-callbacks"),
+];
 
 export const serviceSending: Section = {
   title: "An ordinary service: sending",
@@ -237,7 +255,8 @@ export const serviceSending: Section = {
     `for ${recordCounts.send.toLocaleString("en")} records. ` +
     "A record is a keyed JSON event of about 700 B with three headers. " +
     `The topic has ${PARTITION_COUNT} partitions, on a Naru broker that does not sync. ` +
-    "A stall is a period in which the event loop runs no timer. KafkaJS has no built-in lz4 or zstd. " +
+    "A stall is a period in which the event loop runs no timer. KafkaJS and kafka-ts have no built-in lz4 or zstd. " +
+    "For kafka-ts and batched KafkaJS, a few lines collect the sends of one event-loop iteration into one call. " +
     "Clients use their defaults, so Naru's producer is idempotent and the peers are not. " +
     "Confluent's client waits 5 ms for each batch (`linger.ms`), which limits its rate with a fixed number of callers.",
   columns: [
@@ -256,6 +275,7 @@ export const serviceConsuming: Section = {
     `of ${recordCounts.consume.toLocaleString("en")} of those events, one at a time. ` +
     "The handler parses the JSON and decodes one header. The figures include the handler and joining the group. " +
     "Confluent's client has `fetch.queue.backoff.ms=10`, because by default a full queue stops its fetches for a second. " +
+    "Batched KafkaJS, kafka-ts and Confluent's callback API deliver batches, over which the handler loops. " +
     "The last column compares Naru's consumer with the peers.",
   columns: [
     column("Naru's consumer", "naru"),

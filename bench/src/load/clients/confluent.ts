@@ -46,7 +46,7 @@ export function hasConfluent(report: Report): boolean {
 }
 
 /** Loads a file of Confluent's client. The client has native code, and is not a dependency. */
-function requireConfluent(file = "."): unknown {
+export function requireConfluent(file = "."): unknown {
   const directory = process.env[VARIABLE];
   if (!directory)
     throw new Error(`Confluent's client is unavailable, because ${VARIABLE} is not set. ${HINT}`);

@@ -1,81 +1,82 @@
-// Consumes a backlog with a handler that waits, and prints the rate: run.js KIND BOOTSTRAP TOPIC.
+// Consumes until it is killed: run.js CLIENT SETTINGS [BUFFER_BYTES].
+// A value is "INDEX HANDLER_MS" and padding.
+// Like ParallelConsumer.java, it prints "started INDEX" and "finished INDEX" for the Ledger.
+import { writeSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Kafka } from "@naru/client";
-import { KafkaListeners } from "@naru/listener";
-import kafkajs from "kafkajs";
-import { confluentConsumer } from "../clients/confluent.ts";
-import { KeyOrder } from "./key-order.ts";
-import {
-  CONCURRENCIES,
-  HANDLER_MS,
-  PARALLEL_PARTITION_COUNT,
-  type ParallelKind,
-  TRIAL_MS,
-  WARM_UP_MS,
-} from "./parallel-load.ts";
+import type { KafkaMessage } from "kafkajs";
+import { CONCURRENCY, type ConsumerSettings, FAILS } from "./parallel-load.ts";
 
-const [kind, bootstrap, topic] = process.argv.slice(2) as [ParallelKind, string, string];
-const groupId = `parallel-${process.pid}`;
-const order = new KeyOrder();
-const firstCall = Promise.withResolvers<void>();
-let finishedCount = 0;
-let violation: string | undefined;
+const RETRY_MS = 1_000;
+const HEARTBEAT_MS = 3_000;
 
-void consume();
-await firstCall.promise;
-await sleep(WARM_UP_MS);
+const [client, settings, buffer] = process.argv.slice(2) as [string, string, string?];
+const bufferBytes = buffer === undefined ? undefined : Number(buffer);
+const { bootstrap, topic, groupId, partitionCount } = JSON.parse(settings) as ConsumerSettings;
 
-finishedCount = 0;
-const startMs = performance.now();
-await sleep(TRIAL_MS);
+let freeSlotCount = CONCURRENCY;
+const slotWaiters: (() => void)[] = [];
 
-const rate = (1_000 * finishedCount) / (performance.now() - startMs);
-// The native threads of Confluent's client can block `process.exit`.
-process.stdout.write(`${violation ?? `records/s: ${rate}`}\n`, () =>
-  process.kill(process.pid, "SIGKILL"),
-);
+await (client === "naru" ? listen() : runEachBatch());
 
-async function handle(key: string, value: string): Promise<void> {
-  firstCall.resolve();
-  try {
-    order.markStarted(key, Number(value));
-  } catch (error) {
-    // A client would retry a thrown error.
-    violation ??= (error as Error).message;
-  }
+async function handle(value: string): Promise<void> {
+  const [index, handlerMs] = value.split(" ", 2).map(Number);
+  if (handlerMs === FAILS) throw new Error("This record always fails.");
 
-  await sleep(HANDLER_MS);
-  order.markFinished(key);
-  finishedCount += 1;
+  writeSync(1, `started ${index}\n`);
+  await sleep(handlerMs);
+  writeSync(1, `finished ${index}\n`);
 }
 
-function consume(): Promise<unknown> {
-  if (kind === "confluent") {
-    // The default cache holds the records of only one partition, so the other workers are idle.
-    const config = { "js.consumer.max.cache.size.per.worker.ms": 1_000_000 };
-    return eachMessage(confluentConsumer(bootstrap, groupId, config), {});
-  }
+async function listen(): Promise<void> {
+  const { Kafka } = await import("@naru/client");
+  const { KafkaListeners } = await import("@naru/listener");
 
-  if (kind === "kafkajs") {
-    const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.ERROR });
-    return eachMessage(kafka.consumer({ groupId }), { fromBeginning: true });
-  }
-
-  const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap }));
+  const logger = { debug() {}, info() {}, warn() {}, error() {} };
+  const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap, logger }));
   const consumer = { autoOffsetReset: "earliest" } as const;
-  const options = { groupId, consumer, ordering: kind, concurrency: CONCURRENCIES[kind] };
-  listeners.listen(topic, options, (value, { key }) => handle(String(key), value));
-  return listeners.start();
+  const options = { groupId, consumer, ordering: "key", concurrency: CONCURRENCY } as const;
+  listeners.listen(topic, { ...options, maxBufferedBytes: bufferBytes }, handle);
+  await listeners.start();
 }
 
-async function eachMessage(
-  consumer: kafkajs.Consumer,
-  subscription: { fromBeginning?: true },
-): Promise<void> {
-  await consumer.connect();
-  await consumer.subscribe({ topics: [topic], ...subscription });
+/** Groups each batch by key, and processes the keys concurrently. */
+async function runEachBatch(): Promise<void> {
+  const { default: kafkajs } = await import("kafkajs");
+  const sizes = bufferBytes !== undefined && {
+    maxBytes: bufferBytes,
+    maxBytesPerPartition: Math.floor(bufferBytes / partitionCount),
+  };
+
+  const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.NOTHING });
+  const consumer = kafka.consumer({ groupId, ...sizes });
+  await consumer.subscribe({ topics: [topic], fromBeginning: true });
   await consumer.run({
-    partitionsConsumedConcurrently: PARALLEL_PARTITION_COUNT,
-    eachMessage: ({ message }) => handle(String(message.key), String(message.value)),
+    partitionsConsumedConcurrently: partitionCount,
+    async eachBatch(payload) {
+      const heartbeats = setInterval(() => void payload.heartbeat(), HEARTBEAT_MS);
+      const messagesByKey = Map.groupBy(payload.batch.messages, ({ key }) => String(key));
+      await Promise.all([...messagesByKey.values()].map(handleInOrder));
+      clearInterval(heartbeats);
+    },
   });
+}
+
+async function handleInOrder(messages: readonly KafkaMessage[]): Promise<void> {
+  for (const message of messages) while (!(await attemptInSlot(message))) await sleep(RETRY_MS);
+}
+
+/** Waits for a free slot, and returns whether the handler succeeded. */
+async function attemptInSlot({ value }: KafkaMessage): Promise<boolean> {
+  freeSlotCount -= 1;
+  if (freeSlotCount < 0) await new Promise<void>((resolve) => void slotWaiters.push(resolve));
+
+  try {
+    await handle(String(value));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    freeSlotCount += 1;
+    slotWaiters.shift()?.();
+  }
 }

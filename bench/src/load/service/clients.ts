@@ -5,7 +5,9 @@ import type * as NaruClient from "@naru/client";
 import type * as NaruListener from "@naru/listener";
 import type * as KafkaJs from "kafkajs";
 import { confluentConsumer, confluentKafka } from "../clients/confluent.ts";
-import { createEvents, type handleEvent, type ServiceEvent } from "./events.ts";
+import { confluentCallbacks, kafkaJsBatched, kafkaTs } from "./batching-peers.ts";
+import { createEvents } from "./events.ts";
+import type { Handler, Send, ServiceClient } from "./service-client.ts";
 import type { ClientName, Trial } from "./service-load.ts";
 
 const RECORDS_PER_TICK = 100;
@@ -19,14 +21,6 @@ const require = createRequire(import.meta.url);
 const groupId = `service-${process.pid}`;
 const fromStart = { autoOffsetReset: "earliest" } as const;
 
-type Send = (event: ServiceEvent) => Promise<unknown>;
-type Handler = typeof handleEvent;
-
-interface ServiceClient {
-  connectProducer?(): Promise<Send>;
-  consume(handler: Handler): Promise<unknown>;
-}
-
 /** Each function loads only its own client, so that the others use no memory. */
 export const clients: Record<ClientName, (trial: Trial) => ServiceClient> = {
   naru,
@@ -35,7 +29,10 @@ export const clients: Record<ClientName, (trial: Trial) => ServiceClient> = {
     kafkaJs(trial, path.join(trial.repository, "packages/kafkajs/dist/bundle.js")),
   handler: handlerAlone,
   kafkajs: (trial) => kafkaJs(trial, "kafkajs"),
+  "kafkajs-batched": kafkaJsBatched,
+  "kafka-ts": kafkaTs,
   confluent,
+  "confluent-callbacks": confluentCallbacks,
 };
 
 function naruKafka({ repository, bootstrap }: Trial): NaruClient.Kafka {

@@ -14,7 +14,7 @@ const client = clients[trial.client](trial);
 const figures = await (trial.task === "send" ? measureSends() : measure(consume));
 // The native threads of Confluent's client can block `process.exit`.
 process.stdout.write(`${JSON.stringify(figures)}\n`, () => {
-  if (trial.client === "confluent") process.kill(process.pid, "SIGKILL");
+  if (trial.client.startsWith("confluent")) process.kill(process.pid, "SIGKILL");
   else process.exit(0);
 });
 

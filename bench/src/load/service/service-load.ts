@@ -17,7 +17,10 @@ export const clientNames = [
   "drop-in",
   "handler",
   "kafkajs",
+  "kafkajs-batched",
+  "kafka-ts",
   "confluent",
+  "confluent-callbacks",
 ] as const;
 export type ClientName = (typeof clientNames)[number];
 
@@ -41,10 +44,10 @@ export interface Trial {
   readonly repository: string;
 }
 
-/** Returns whether a client can run a task. KafkaJS needs other packages for lz4 and zstd. */
+/** Returns whether a client can run a task. KafkaJS and kafka-ts have no built-in lz4 or zstd. */
 export function supports(client: ClientName, task: Task, codec: Codec): boolean {
   const onlyConsumes = client === "listener" || client === "handler";
-  const lacksCodecs = client === "kafkajs" || client === "handler";
+  const lacksCodecs = ["kafkajs", "kafkajs-batched", "kafka-ts", "handler"].includes(client);
   return (task === "consume" || !onlyConsumes) && (codec === "uncompressed" || !lacksCodecs);
 }
 

@@ -1,0 +1,31 @@
+<!-- Downloads Confluent's Parallel Consumer and its dependencies. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>naru</groupId>
+  <artifactId>bench-parallel-consumer</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <properties>
+    <parallel-consumer.version>0.5.3.3</parallel-consumer.version>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>io.confluent.parallelconsumer</groupId>
+      <artifactId>parallel-consumer-core</artifactId>
+      <version>${parallel-consumer.version}</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.6.1</version>
+        <configuration>
+          <includeScope>runtime</includeScope>
+          <outputDirectory>${libraries}</outputDirectory>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
