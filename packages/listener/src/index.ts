@@ -23,7 +23,12 @@ export type { ListenerEvents } from "./events.ts";
 export { Hold, Reject } from "./hold-and-reject.ts";
 export { KafkaListeners } from "./kafka-listeners.ts";
 export type { Listener } from "./listener.ts";
-export type { ListenerState, StoppedPartition, StuckPartition } from "./listener-state.ts";
+export type {
+  LimitedPartition,
+  ListenerState,
+  StoppedPartition,
+  StuckPartition,
+} from "./listener-state.ts";
 export type {
   BatchHandler,
   Handler,
@@ -33,6 +38,7 @@ export type {
   RetryOptions,
 } from "./listener-options.ts";
 export type { Attempt, ListenerRecord, MessageOf } from "./listener-record.ts";
+export type { OrderingKey } from "./ordering-key.ts";
 export { RecordStream, type OpenRecord } from "./node/record-stream.ts";
 export type { RecordStreamOptions } from "./stream/stream-options.ts";
 export type {

@@ -1,8 +1,58 @@
-import type { Logger, LogLevel } from "@naru/runtime";
+import type { Clock, Logger, LogLevel, Timer } from "@naru/runtime";
+
+const PERIOD_MS = 60_000;
+/** The messages of one kind that are logged in each period. */
+const LOGGED_COUNT_MAX = 20;
+
+/** A logger that can summarize messages, because an outage can fail thousands of records. */
+export interface ListenerLogger extends Logger {
+  /** Logs the first messages of a kind in each minute, and then a summary of the others. */
+  summarized(level: LogLevel, kind: string, message: string): void;
+  /** Logs the pending summaries. */
+  flush(): void;
+}
+
+interface Repeats {
+  count: number;
+  level: LogLevel;
+  latest: string;
+}
 
 /** Returns a logger that appends a listener's id, because several listeners may read one topic. */
-export function listenerLogger(logger: Logger, id: string): Logger {
-  const logAt = (level: LogLevel) => (message: string) =>
+export function listenerLogger(logger: Logger, id: string, clock: Clock): ListenerLogger {
+  const log = (level: LogLevel, message: string): void =>
     logger[level](`${message} (listener ${id})`);
-  return { error: logAt("error"), warn: logAt("warn"), info: logAt("info"), debug: logAt("debug") };
+  const logAt = (level: LogLevel) => (message: string) => log(level, message);
+
+  const kinds = new Map<string, Repeats>();
+  let timer: Timer | undefined;
+
+  const summarized = (level: LogLevel, kind: string, message: string): void => {
+    timer ??= clock.schedule(PERIOD_MS, flush);
+
+    const count = (kinds.get(kind)?.count ?? 0) + 1;
+    kinds.set(kind, { count, level, latest: message });
+    if (count <= LOGGED_COUNT_MAX) log(level, `listener: ${message}`);
+  };
+
+  const flush = (): void => {
+    timer?.cancel();
+    timer = undefined;
+
+    for (const { count, level, latest } of kinds.values()) {
+      const omittedCount = count - LOGGED_COUNT_MAX;
+      const summary = `${omittedCount} similar messages were omitted in the last minute. The latest: `;
+      if (omittedCount > 0) log(level, `listener: ${omittedCount > 1 ? summary : ""}${latest}`);
+    }
+    kinds.clear();
+  };
+
+  return {
+    error: logAt("error"),
+    warn: logAt("warn"),
+    info: logAt("info"),
+    debug: logAt("debug"),
+    summarized,
+    flush,
+  };
 }

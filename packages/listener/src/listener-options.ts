@@ -3,6 +3,7 @@ import type { Backoff } from "./backoff.ts";
 import type { Ordering } from "./delivery/partition-worker.ts";
 import type { ListenerBatch } from "./batches/listener-batch.ts";
 import type { ListenerRecord, MessageOf } from "./listener-record.ts";
+import type { OrderingKey } from "./ordering-key.ts";
 import type { RetryableTopicOptions } from "./retry-topics/retryable-topic-options.ts";
 
 /** Called for each record. The record counts as processed when the returned promise resolves. */
@@ -47,10 +48,15 @@ export interface ListenerOptions {
    * one partition, without ordering or transactions. Default: "consumer".
    */
   readonly groupType?: "consumer" | "share" | undefined;
-  /** Maximum records processed concurrently in this process, across partitions. Default: 1. */
+  /** Maximum concurrent handler calls in this process, across partitions. Default: 1. */
   readonly concurrency?: number | undefined;
   /** The ordering guarantee: per partition, per key within a partition, or none. */
   readonly ordering?: Ordering | undefined;
+  /**
+   * Returns the key that orders a record, instead of its Kafka key. It must be synchronous, and
+   * requires `ordering: "key"`. If it throws, the record is treated like a poison pill.
+   */
+  readonly orderingKey?: OrderingKey | undefined;
   readonly retry?: RetryOptions | undefined;
   /** Non-blocking retries. Failed records go to retry topics while the partition continues. */
   readonly retryableTopic?: RetryableTopicOptions | undefined;
@@ -63,7 +69,10 @@ export interface ListenerOptions {
   readonly reply?: boolean | undefined;
   /** Writes replies as `JSON.stringify` does, even if that loses information. Requires `reply`. */
   readonly lossyJson?: boolean | undefined;
-  /** Calls the handler with batches of up to `maxPollRecords` records from one partition. */
+  /**
+   * Calls the handler with batches of up to `maxPollRecords` records from one partition. With
+   * `ordering: "key"`, batches of one partition run concurrently, and never share a key.
+   */
   readonly batch?: boolean | undefined;
   /**
    * Enables exactly-once processing. Records that the handler sends through a KafkaTemplate are

@@ -16,8 +16,27 @@ export interface StuckPartition extends TopicPartition {
   readonly durationMs: number;
 }
 
+/** A partition in which a bound prevents later records from starting. */
+export interface LimitedPartition extends TopicPartition {
+  /**
+   * With "memory", its incomplete records fill its share of `maxBufferedBytes`. With
+   * "offsetMetadata", a commit could not describe more completed records.
+   */
+  readonly bound: "memory" | "offsetMetadata";
+}
+
+/** The work that a listener has in progress. */
+export interface ListenerLoad {
+  /** The number of handler calls in progress. A batch counts once. */
+  readonly runningHandlers: number;
+  /** The number of queued records that wait for a handler, an earlier record or a retry. */
+  readonly waitingRecords: number;
+  /** Only with `ordering: "key"` or `"none"`. Excludes paused and stopped partitions. */
+  readonly limitedPartitions: readonly LimitedPartition[];
+}
+
 /** A snapshot of a listener, including the consumers of its retry and dead-letter topics. */
-export interface ListenerState {
+export interface ListenerState extends Partial<ListenerLoad> {
   readonly id: string;
   /** "failed" means that an error stopped the listener. Call `start` to restart it. */
   readonly status: "stopped" | "starting" | "running" | "failed";

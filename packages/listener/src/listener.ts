@@ -12,8 +12,9 @@ import { RetryInPlace } from "./delivery/retry-in-place.ts";
 import type { Call } from "./delivery/attempts.ts";
 import { nameOf } from "./delivery/partition-workers.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
-import { listenerLogger } from "./listener-logger.ts";
-import type { ListenerState } from "./listener-state.ts";
+import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
+import type { ListenerLoad, ListenerState } from "./listener-state.ts";
+import { withOrderingKeyErrors } from "./ordering-key.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
@@ -21,6 +22,7 @@ import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
+import { LoadMetrics } from "./telemetry/load-metrics.ts";
 import { withTracing } from "./telemetry/traced-call.ts";
 import type { PayloadOptions } from "./template/payload.ts";
 import { Replier } from "./template/replier.ts";
@@ -32,7 +34,9 @@ export class Listener {
   readonly settings: ListenerSettings;
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
+  readonly #logger: ListenerLogger;
   readonly #monitor: ListenerMonitor;
+  readonly #metrics: LoadMetrics;
   /** Set if the handler is a module that runs on worker threads. */
   readonly #module: ModuleHandler | undefined;
   readonly #source: ListenerContainer | ShareContainer;
@@ -50,15 +54,17 @@ export class Listener {
     handler: AnyHandler | URL,
     scope: HandlerScope,
   ) {
-    const { topics, consumer, groupId, batch: isBatch = false } = settings;
-    const logger = listenerLogger(kafka.logger, settings.id);
+    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
     const { clock } = kafka.runtime;
+    const logger = listenerLogger(kafka.logger, settings.id, clock);
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
 
     this.settings = settings;
     this.#kafka = kafka;
     this.#events = events;
+    this.#logger = logger;
     this.#scope = scope;
+    this.#metrics = new LoadMetrics(settings, () => this.#load());
     this.#processing = new RecordProcessing(kafka, settings, logger);
     this.#monitor = new ListenerMonitor({
       clock,
@@ -76,6 +82,7 @@ export class Listener {
       logger,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
       isBatch,
+      orderingKey,
       transactions: this.#processing.transactions,
       events,
     };
@@ -93,7 +100,8 @@ export class Listener {
           withTracing(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
         ),
       );
-    const call = instrument((delivery) => handlerCall.call(delivery));
+    const handle: Call = (delivery) => handlerCall.call(delivery);
+    const call = instrument(orderingKey === undefined ? handle : withOrderingKeyErrors(handle));
 
     this.#retries =
       settings.retryableTopic === undefined
@@ -151,6 +159,7 @@ export class Listener {
         })
         .concat(containers.flatMap((each) => each.blockedPartitions ?? [])),
       stuckPartitions: this.#monitor.stuckPartitions().filter((each) => !paused.has(nameOf(each))),
+      ...this.#load(),
     };
   }
 
@@ -210,6 +219,7 @@ export class Listener {
     throwIfStopped();
 
     this.#monitor.start();
+    this.#metrics.start();
     if (this.#retries === undefined) return this.#source.start();
     await this.#retries.start(this.#source, () => this.#stopCount !== stopCount);
     throwIfStopped();
@@ -227,6 +237,8 @@ export class Listener {
 
     await Promise.all(this.#containers.map((each) => each.close(options)));
     this.#monitor.stop();
+    this.#metrics.stop();
+    this.#logger.flush();
     await Promise.all([this.#module?.close(), this.#processing.close()]);
   }
 
@@ -279,6 +291,15 @@ export class Listener {
 
   *#unprocessed(): Iterable<Delivery> {
     for (const container of this.#containers) yield* container.unprocessed();
+  }
+
+  #load(): ListenerLoad {
+    const loads = this.#containers.map((each) => each.load());
+    return {
+      runningHandlers: loads.reduce((sum, each) => sum + each.runningHandlers, 0),
+      waitingRecords: loads.reduce((sum, each) => sum + each.waitingRecords, 0),
+      limitedPartitions: loads.flatMap((each) => each.limitedPartitions),
+    };
   }
 
   async #prepareRetries(): Promise<void> {

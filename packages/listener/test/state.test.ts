@@ -32,6 +32,9 @@ test("state() reflects a start, a rejected record, a resume and a stop", () =>
         pausedPartitions: [second],
         stoppedPartitions: [{ ...first, offset: 1, reason: "no such order" }],
         stuckPartitions: [],
+        runningHandlers: 0,
+        waitingRecords: 1,
+        limitedPartitions: [],
       },
     ]);
     isFixed = true;
@@ -89,3 +92,56 @@ test("state() lists a partition as stuck after stuckAfterMs, unless it is paused
     listener.resume();
     assert.deepEqual(await stuckAfter(2_000), []);
   }));
+
+for (const [options, load] of [
+  [{}, { runningHandlers: 1, waitingRecords: 9 }],
+  [{ ordering: "key" }, { runningHandlers: 2, waitingRecords: 8 }],
+  [{ batch: true }, { runningHandlers: 1, waitingRecords: 6 }],
+  [
+    { batch: true, ordering: "key" },
+    { runningHandlers: 1, waitingRecords: 6 },
+  ],
+] as const) {
+  test(`state() counts running handlers and waiting records with ${JSON.stringify(options)}`, () =>
+    withSimulatedBroker(1, async (sim, kafka) => {
+      const all = { groupId: "g", concurrency: 5, consumer: { maxPollRecords: 4 }, ...options };
+      const listener = new KafkaListeners(kafka).listen("t", all, () => sim.clock.after(5_000));
+      await listener.start();
+
+      await kafka.producer().send([..."ababababab"].map((key) => ({ topic: "t", key, value: "" })));
+      await sim.clock.after(1_000);
+      assert.partialDeepStrictEqual(listener.state(), load);
+      assert.deepEqual(listener.state().limitedPartitions, []);
+
+      await listener.stop();
+      assert.partialDeepStrictEqual(listener.state(), { runningHandlers: 0, waitingRecords: 0 });
+    }));
+}
+
+for (const [bound, maxBufferedBytes, recordCount] of [
+  ["memory", 100_000, 1_000],
+  ["offsetMetadata", 64 * 2 ** 20, 26_000],
+] as const) {
+  test(`state() names the ${bound} bound while it holds a partition back`, () =>
+    withSimulatedBroker(1, async (sim, kafka) => {
+      let isFixed = false;
+      const options = { groupId: "g", ordering: "key", concurrency: 5, maxBufferedBytes } as const;
+      const listener = new KafkaListeners(kafka).listen("t", options, (message) => {
+        if (message === "0" && !isFixed) throw new Error("the account is locked");
+      });
+      await listener.start();
+
+      const values = Array.from({ length: recordCount }, (_, index) => String(index % 4));
+      await kafka.producer().send(values.map((value) => ({ topic: "t", key: value, value })));
+      await sim.clock.after(5_000);
+      assert.deepEqual(listener.state().limitedPartitions, [{ topic: "t", partition: 0, bound }]);
+
+      listener.pause();
+      assert.deepEqual(listener.state().limitedPartitions, []);
+
+      isFixed = true;
+      listener.resume();
+      await sim.clock.after(30_000);
+      assert.deepEqual(listener.state().limitedPartitions, []);
+    }));
+}

@@ -147,3 +147,44 @@ test("a batch's span counts only the records that the handler receives", async (
     .map(({ attributes }) => attributes["messaging.batch.message_count"] ?? 1);
   assert.deepEqual(counts, sizes);
 });
+
+test("gauges report a listener's load without keys, and zero after it has stopped", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const gauges = async (): Promise<string[]> => {
+      await reader.forceFlush();
+      const found = measured
+        .getMetrics()
+        .at(-1)!
+        .scopeMetrics.flatMap((scope) => scope.metrics);
+      return found.flatMap(({ descriptor, dataPoints }) =>
+        dataPoints
+          .filter(({ attributes }) => attributes["naru.listener.id"] === "busy")
+          .map(({ attributes, value }) =>
+            [descriptor.name, ...Object.values(attributes), value].join(" "),
+          ),
+      );
+    };
+    const options = {
+      groupId: "busy",
+      ordering: "key",
+      concurrency: 5,
+      maxBufferedBytes: 10_000,
+    } as const;
+    const listener = new KafkaListeners(kafka).listen("hot", options, () => sim.clock.after(5_000));
+    await listener.start();
+
+    await kafka
+      .producer()
+      .send(Array.from({ length: 100 }, () => ({ topic: "hot", key: "k", value: "" })));
+    await sim.clock.after(1_000);
+    const expected = (running: number, waiting: unknown, limited: number) => [
+      `naru.listener.running.handlers kafka busy busy ${running}`,
+      `naru.listener.waiting.records kafka busy busy ${String(waiting)}`,
+      `naru.listener.limited.partitions kafka busy busy memory ${limited}`,
+      "naru.listener.limited.partitions kafka busy busy offsetMetadata 0",
+    ];
+    assert.deepEqual(await gauges(), expected(1, listener.state().waitingRecords, 1));
+
+    await listener.stop();
+    assert.deepEqual(await gauges(), expected(0, 0, 0));
+  }));

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { bySize } from "@naru/harness/test-size";
-import { KafkaListeners, type Listener } from "@naru/listener";
+import { KafkaListeners, type Listener, type OrderingKey } from "@naru/listener";
 import type { Random } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { PartitionWorker } from "../src/delivery/partition-worker.ts";
@@ -69,8 +69,9 @@ class Model {
         .findLast((each) => each.partition === partition)!;
   }
 
-  join(consumer: (typeof consumers)[number]): void {
+  join(consumer: (typeof consumers)[number], orderingKey: OrderingKey | undefined): void {
     const options = {
+      orderingKey,
       groupId: "g",
       ordering: "key",
       concurrency: SLOTS,
@@ -155,6 +156,8 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 120 }); seed +=
     const sim = simulatedRuntime({ seed, isFast: true });
     const logs = randomLogs(sim.random, [1, 3, 2, 6][seed % 4]!);
     const model = new Model(context, sim, logs);
+    const orderingKey: OrderingKey | undefined =
+      seed % 5 === 2 ? ({ partition, offset }) => logs[partition]![offset]!.key : undefined;
 
     return sim.run(async () => {
       await startBrokerOn(sim.node(BROKER), { "offsets.topic.num.partitions": 1 });
@@ -163,10 +166,19 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 120 }); seed +=
       await kafka.admin().createTopic({ name: "t", numPartitions: logs.length });
       await kafka
         .producer({ batchSize: 16_384 })
-        .send(logs.flat().map(({ key, partition }) => ({ topic: "t", key, partition, value })));
+        .send(
+          logs
+            .flat()
+            .map(({ key, partition }) => ({
+              topic: "t",
+              key: orderingKey ? "tenant" : key,
+              partition,
+              value,
+            })),
+        );
 
       for (let round = 0; round < 3; round += 1) {
-        model.join(consumers[seed % 3]!);
+        model.join(consumers[seed % 3]!, orderingKey);
         await model.checkFor(3_000 + sim.random.integer(6_000));
         if (round > 0) await model.members.shift()!.listener.stop();
       }

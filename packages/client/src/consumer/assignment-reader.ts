@@ -86,6 +86,10 @@ export class AssignmentReader implements MetadataFollower {
     cluster.updates.follow(this);
   }
 
+  get settings(): ConsumerSettings {
+    return this.#options.settings;
+  }
+
   /** The topics being read, including those passed to `assign`. */
   get followedTopics(): Iterable<string> {
     return Array.from(this.assignment.partitions, ({ topic }) => topic);

@@ -1,6 +1,6 @@
 import type { Topic } from "@naru/client";
 import { advise, type Logger, type WarningOwner } from "@naru/runtime";
-import { recordsOf, splitByRecord, type Delivery } from "../delivery/delivery.ts";
+import { recordsOf, splitByRecord, type Delivery, type Lane } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
 import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
@@ -27,12 +27,18 @@ export class BatchCall {
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
-    const { transaction } = delivery;
+    const { transaction, members } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
     const serdeFailures: { readonly offset: number; readonly thrown: unknown }[] = [];
     const messages: unknown[] = [];
     const records: HandledRecord[] = [];
-    for (const raw of recordsOf(delivery)) {
+    const failedLanes = new Set<Lane>();
+
+    for (const [index, raw] of recordsOf(delivery).entries()) {
+      // In a key-ordered batch, a record must not overtake one that cannot be deserialized.
+      const lane = members?.[index]!.lane;
+      if (lane !== undefined && failedLanes.has(lane)) continue;
+
       try {
         const record =
           topic === undefined
@@ -46,6 +52,7 @@ export class BatchCall {
         // The whole batch is retried, so that later records do not overtake this one.
         if (isSerdeUnavailable(thrown)) throw thrown;
         serdeFailures.push({ offset: raw.offset, thrown });
+        if (lane !== undefined) failedLanes.add(lane);
       }
     }
     const batch = new HandledBatch(delivery, records, messages);

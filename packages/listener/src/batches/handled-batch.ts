@@ -10,6 +10,7 @@ export class HandledBatch implements ListenerBatch {
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
   readonly #delivery: Delivery;
+  readonly #attempt: number;
   /** The handler can modify its arrays, so their original contents are kept. */
   readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
@@ -22,6 +23,7 @@ export class HandledBatch implements ListenerBatch {
     this.partition = delivery.record.partition;
     this.records = [...records] as unknown as ListenerBatch["records"];
     this.#delivery = delivery;
+    this.#attempt = records[0]?.attempt ?? delivery.attempt;
     this.#recordCount = records.length;
     this.#arrays = [
       { exposed: messages, original: [...messages] },
@@ -30,7 +32,8 @@ export class HandledBatch implements ListenerBatch {
   }
 
   get signal(): AbortSignal {
-    return this.#delivery.signal;
+    // A later attempt has its own signal.
+    return this.#attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
   }
 
   fail(index: number, error: unknown): void {

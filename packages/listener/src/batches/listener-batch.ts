@@ -13,6 +13,7 @@ export interface ListenerBatch<T extends string | Topic = string> extends TopicP
    * Marks only the message at this index as failed, so that it alone is retried or forwarded to the
    * next topic. `error` is the error that a single-record handler would throw. If the handler
    * modifies `messages` or `records` in place, the index is ambiguous and the whole batch fails.
+   * With `ordering: "key"`, the later messages of the same key are delivered again.
    */
   fail(index: number, error: unknown): void;
 }

@@ -1,6 +1,7 @@
 import type { ConsumerOptions, Kafka } from "@naru/client";
-import type { Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
+import type { OrderingKey } from "../ordering-key.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
 import type { Ordering } from "./partition-worker.ts";
 import type { Process } from "./work-queue.ts";
@@ -11,11 +12,12 @@ export interface ContainerOptions {
   readonly name: string;
   readonly kafka: Kafka;
   /** Appends the listener's id. Use it for each message that does not contain `name`. */
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly consumer: ConsumerOptions;
   readonly concurrency: number;
   readonly ordering: Ordering;
-  /** Whether a whole batch is processed as one delivery. */
+  readonly orderingKey?: OrderingKey | undefined;
+  /** Whether the handler receives batches. */
   readonly isBatch: boolean;
   /** Whether the application may need more records before it completes any, as with a stream. */
   readonly hasOpenRecords?: boolean | undefined;

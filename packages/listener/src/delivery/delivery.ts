@@ -45,8 +45,8 @@ export interface BatchMemory {
 }
 
 /**
- * The processing state of a record, from its arrival until it is done. A batch listener has one
- * delivery for all records of a batch.
+ * The processing state of a record, from its arrival until it is done. A batch listener without key
+ * ordering has one delivery for all records of a batch.
  */
 export class Delivery {
   /** The record, or the first record of a batch. */
@@ -74,6 +74,12 @@ export class Delivery {
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
+  /** Set on the first delivery of a running key-ordered batch: all of them, in offset order. */
+  members: readonly Delivery[] | undefined;
+  /** Whether the record must not share a key-ordered batch. */
+  runsAlone = false;
+  /** The failure of every attempt, if `orderingKey` failed for the record. */
+  orderingKeyError: Error | undefined;
   /** undefined if the record has its own buffer. */
   memory: BatchMemory | undefined;
   /** Links in the partition's list of unprocessed deliveries, sorted by offset. */
@@ -112,13 +118,16 @@ export class Delivery {
 }
 
 /** Returns the records of a delivery. Only a batch listener's deliveries have more than one. */
-export function recordsOf({ record, batch, nextOffset }: Delivery): readonly RawRecord[] {
+export function recordsOf({ record, batch, nextOffset, members }: Delivery): readonly RawRecord[] {
+  if (members !== undefined) return members.map((each) => each.record);
   if (nextOffset === record.offset + 1) return [record];
   return batch.records.filter(({ offset }) => offset >= record.offset && offset < nextOffset);
 }
 
 /** Splits a batch into one delivery per record, keeping the attempt count. */
 export function splitByRecord(delivery: Delivery): readonly Delivery[] {
+  if (delivery.members !== undefined) return delivery.members;
+
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];
 
@@ -129,4 +138,10 @@ export function splitByRecord(delivery: Delivery): readonly Delivery[] {
     [previousEnd, previousEpoch] = [single.nextOffset, record.leaderEpoch];
     return single;
   });
+}
+
+/** Returns one delivery for each handler call. A key-ordered batch counts as its first member. */
+export function callsOf(inProgress: readonly Delivery[]): Delivery[] {
+  const followers = new Set(inProgress.flatMap(({ members }) => members?.slice(1) ?? []));
+  return inProgress.filter((each) => !followers.has(each));
 }

@@ -1,6 +1,7 @@
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import { splitByRecord, type Delivery } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
+import { inheritTimeout } from "./handler-timeout.ts";
 import type { Outcome, Verdict } from "./work-queue.ts";
 
 /** A record whose attempt failed, as a single-record delivery. */
@@ -41,7 +42,9 @@ export function failAllRecords(delivery: Delivery, thrown: unknown): readonly Fa
 /** Copies an error into a plain Error, so that it no longer counts as non-retriable. */
 function asRetriable(thrown: unknown): Error {
   const { name, message, stack } = failureOf(thrown);
-  return Object.assign(new Error(message, { cause: thrown }), { name, stack });
+  const copy = Object.assign(new Error(message, { cause: thrown }), { name, stack });
+  inheritTimeout(copy, thrown);
+  return copy;
 }
 
 /** Returns the outcome of a delivery from the verdicts on its failed records. */

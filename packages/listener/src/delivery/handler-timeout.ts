@@ -2,6 +2,8 @@ import { TimeoutError } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 import type { Call } from "./attempts.ts";
 
+const timeouts = new WeakSet<object>();
+
 /**
  * Wraps a handler call so that it fails after `timeoutMs`. The handler's signal aborts, and its
  * result is ignored.
@@ -14,6 +16,7 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
         const error = new TimeoutError(
           `the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`,
         );
+        timeouts.add(error);
         delivery.abortAttempt(error);
         reject(error);
       });
@@ -22,4 +25,15 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
         .then(resolve, reject)
         .finally(() => timer.cancel());
     });
+}
+
+/** Returns the sentence that the log adds to a timeout's message, or "" for any other failure. */
+export function timeoutNotice(thrown: unknown): string {
+  if (!timeouts.has(thrown as object)) return "";
+  return " If the handler ignores its signal, it can still overwrite the result of a newer record.";
+}
+
+/** Marks the copy of an error as a timeout if the original is one. */
+export function inheritTimeout(copy: Error, original: unknown): void {
+  if (timeouts.has(original as object)) timeouts.add(copy);
 }

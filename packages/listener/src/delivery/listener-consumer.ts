@@ -26,7 +26,7 @@ import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import type { RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import type { PartitionWorker } from "./partition-worker.ts";
+import type { PartitionWorker, WorkerOptions } from "./partition-worker.ts";
 import { queuedRecords } from "./queued-batch.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
 import { WorkQueue } from "./work-queue.ts";
@@ -58,6 +58,8 @@ export class ListenerConsumer {
   readonly #options: ContainerOptions;
   readonly #name: string;
   readonly #hasGroup: boolean;
+  /** Whether each polled batch is one delivery. Key-ordered batches are formed from the queue. */
+  readonly #deliversPolledBatches: boolean;
   readonly #logger: Logger;
   readonly #outages: OutageLog;
   readonly #clock: Clock;
@@ -73,12 +75,13 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
-    const { kafka, logger, events, ordering, hasOpenRecords = false } = options;
+    const { kafka, logger, events, ordering } = options;
     const { clock } = kafka.runtime;
     const { testHooks, metadata } = clusterBehind(kafka);
 
     this.#options = options;
     this.#name = `listener ${options.name}`;
+    this.#deliversPolledBatches = options.isBatch && ordering === "partition";
     this.#logger = kafka.logger;
     this.#outages = new OutageLog(kafka.logger);
     this.#clock = clock;
@@ -114,7 +117,7 @@ export class ListenerConsumer {
       queue: this.#queue,
       events,
       ordering,
-      hasOpenRecords,
+      workerOptions: this.#workerOptions(),
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onDraining: options.onDraining,
@@ -139,8 +142,15 @@ export class ListenerConsumer {
     this.#started.promise.catch(() => {});
   }
 
+  #workerOptions(): WorkerOptions {
+    const { hasOpenRecords, orderingKey, isBatch, ordering, concurrency } = this.#options;
+    const recordCountMax = readerBehind(this.#consumer).settings.maxPollRecords;
+    const keyBatches = isBatch && ordering === "key" ? { recordCountMax, concurrency } : undefined;
+    return { hasOpenRecords, orderingKey, keyBatches };
+  }
+
   #createQueue(): WorkQueue {
-    const { concurrency, process, isBatch } = this.#options;
+    const { concurrency, process } = this.#options;
     return new WorkQueue({
       limitsRetries: this.#options.ordering !== "partition",
       clock: this.#clock,
@@ -149,7 +159,9 @@ export class ListenerConsumer {
       isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
-      onSlotFree: isBatch ? () => readerBehind(this.#consumer).changed() : undefined,
+      onSlotFree: this.#deliversPolledBatches
+        ? () => readerBehind(this.#consumer).changed()
+        : undefined,
       onInternalError: (worker, { message }) =>
         this.#options.logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
@@ -158,12 +170,12 @@ export class ListenerConsumer {
   }
 
   #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
-    const { concurrency, isBatch, hasOpenRecords, maxBufferedBytes } = this.#options;
+    const { concurrency, hasOpenRecords, maxBufferedBytes } = this.#options;
     const configuredBytes = Math.max(maxBufferedBytes, fetchMaxBytes);
     return {
       budgetBytes: configuredBytes * (hasOpenRecords ? STREAM_BUDGET_RATIO : 1),
       recordOverheadBytes: DELIVERY_BYTES,
-      batchConcurrency: isBatch ? concurrency : undefined,
+      batchConcurrency: this.#deliversPolledBatches ? concurrency : undefined,
       openRecordBytes: hasOpenRecords ? configuredBytes : undefined,
       hasBacklog: () => this.#queue.hasBacklog,
       onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
@@ -309,8 +321,8 @@ export class ListenerConsumer {
 
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
-    if (this.#options.isBatch) worker.add(worker.batchDeliveries(batch));
-    else if (worker.isDone) worker.enqueue(queuedRecords(batch));
+    if (this.#deliversPolledBatches) worker.add(worker.batchDeliveries(batch));
+    else if (worker.isDone || this.#options.isBatch) worker.enqueue(queuedRecords(batch));
     else worker.enqueue(queuedRecords(batch, readerBehind(this.#consumer).pack));
 
     this.#failureCount = 0;

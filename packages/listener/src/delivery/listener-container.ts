@@ -1,9 +1,9 @@
 import type { TopicPartition } from "@naru/client";
 import type { Lease } from "@naru/client/parts";
-import type { StoppedPartition } from "../listener-state.ts";
+import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import { nameOf } from "./partition-workers.ts";
 import type { ContainerOptions } from "./container-options.ts";
-import type { Delivery } from "./delivery.ts";
+import { callsOf, recordsOf, type Delivery } from "./delivery.ts";
 import { ListenerConsumer } from "./listener-consumer.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
@@ -19,7 +19,7 @@ export type PartitionState = Pick<
 /** The source of a listener's records: a consumer group or a share group. */
 export interface Container extends Pick<
   ListenerContainer,
-  "start" | "pause" | "resume" | "unprocessed" | "close" | "failure"
+  "start" | "pause" | "resume" | "unprocessed" | "load" | "close" | "failure"
 > {
   readonly workers: Iterable<PartitionState>;
   readonly hasLostSession?: boolean;
@@ -76,6 +76,22 @@ export class ListenerContainer {
 
   *unprocessed(): Iterable<Delivery> {
     for (const worker of this.workers) yield* worker.unprocessed();
+  }
+
+  load(): ListenerLoad {
+    const inProgress: Delivery[] = [];
+    let waitingRecords = 0;
+
+    for (const worker of this.workers) {
+      if (!worker.isClosed) waitingRecords += worker.queuedCount;
+      for (const delivery of worker.unprocessed()) {
+        if (delivery.isInProgress) inProgress.push(delivery);
+        else if (!worker.isClosed) waitingRecords += recordsOf(delivery).length;
+      }
+    }
+
+    const limitedPartitions = this.#consumer?.workers.limitedPartitions() ?? [];
+    return { runningHandlers: callsOf(inProgress).length, waitingRecords, limitedPartitions };
   }
 
   /**

@@ -1,14 +1,15 @@
 import { recordHeaders, type Kafka } from "@naru/client";
-import type { Clock, Logger, Random } from "@naru/runtime";
+import type { Clock, Random } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Emitter, type ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
 
 /** The surroundings of one part of a listener: virtual time, and its logs and events as text. */
 export class ListenerScene {
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
   readonly #logs: string[] = [];
   readonly #emitted: object[] = [];
@@ -17,7 +18,14 @@ export class ListenerScene {
     const at = (level: string) => (line: string) => void this.#logs.push(`${level} ${line}`);
     this.clock = clock;
     this.random = random;
-    this.logger = { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") };
+    this.logger = {
+      error: at("error"),
+      warn: at("warn"),
+      info: at("info"),
+      debug: at("debug"),
+      summarized: (level, _, line) => at(level)(`listener: ${line}`),
+      flush: () => {},
+    };
     this.events = new Emitter(this.logger);
     for (const name of ["failed", "retried", "dead", "lastDelivery"] as const) {
       this.events.on(name, ({ record, ...rest }) => {

@@ -1,8 +1,12 @@
 import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
-import { Delivery, recordsOf, type BatchMemory, type Lane, type RawRecord } from "./delivery.ts";
+import { keysPerBatch, startKeyBatch, type KeyBatchLimits } from "../batches/key-batch.ts";
+import type { OrderingKey } from "../ordering-key.ts";
+import { Delivery, recordsOf, type BatchMemory, type RawRecord } from "./delivery.ts";
+import { Lanes, type Ordering } from "./lanes.ts";
 import { MetadataBudget } from "./metadata-budget.ts";
 import { encodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "./offset-metadata.ts";
+import { processedRangesAfter, type Progress } from "./progress.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 import {
@@ -13,17 +17,14 @@ import {
   RecordMemory,
 } from "./record-memory.ts";
 
-/** The order in which the records of one partition are processed. */
-export type Ordering = "partition" | "key" | "none";
+export type { Ordering, Progress };
 
-/** The progress of a partition, as it is committed. */
-export interface Progress {
-  /** All records before this offset are processed. */
-  readonly offset: number;
-  /** The leader epoch of the record before `offset`, or -1 if it is unknown. */
-  readonly leaderEpoch: number;
-  /** The encoded processed ranges beyond `offset`, or "" if there are none. */
-  readonly metadata: string;
+export interface WorkerOptions {
+  /** Whether the application may need more records before it completes any, as with a stream. */
+  readonly hasOpenRecords?: boolean | undefined;
+  readonly orderingKey?: OrderingKey | undefined;
+  /** Set if `take` starts key-ordered batches. */
+  readonly keyBatches?: KeyBatchLimits | undefined;
 }
 
 /** Where a listener starts to read a partition. */
@@ -41,7 +42,8 @@ export interface StartPosition {
  *   unprocessed      2     5 6            progress: offset 2, with metadata for 3-4 and 7-9
  *
  * Only unprocessed deliveries are stored, sorted by offset. All offsets between them are processed.
- * Later records stay in their queued batches until they could be the next to start.
+ * Later records stay in their queued batches until they could be the next to start, except with
+ * key-ordered batches, whose selection depends on all queued keys.
  *
  * Invariants:
  *   - a delivery is ready only when the previous one in its lane is processed
@@ -68,13 +70,13 @@ export class PartitionWorker implements TopicPartition {
   onDrained = (): void => {};
   readonly #ordering: Ordering;
   readonly #hasOpenRecords: boolean;
+  readonly #keyBatches: KeyBatchLimits | undefined;
   readonly #memory: RecordMemory;
   readonly #queued = new Fifo<QueuedBatch>();
   readonly #ready = new ReadyDeliveries();
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
   readonly #readyRetries = new ReadyDeliveries();
-  /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */
-  readonly #lanes = new Map<string, Lane>();
+  readonly #lanes: Lanes;
   /** The ranges that the position has not passed, with the nearest last. */
   #doneByPreviousOwner: OffsetRange[] = [];
   #metadataBudget: MetadataBudget | undefined;
@@ -83,6 +85,7 @@ export class PartitionWorker implements TopicPartition {
   /** The offset after the last record that left the queue, and its leader epoch. */
   #position = -1;
   #positionEpoch = -1;
+  #deliveryCount = 0;
   #inProgress = 0;
   #isClosed = false;
   /** Callers of `close` that wait for the deliveries in progress. */
@@ -91,12 +94,14 @@ export class PartitionWorker implements TopicPartition {
   constructor(
     { topic, partition }: TopicPartition,
     ordering: Ordering,
-    { hasOpenRecords = false } = {},
+    { hasOpenRecords = false, orderingKey, keyBatches }: WorkerOptions = {},
   ) {
     this.topic = topic;
     this.partition = partition;
     this.#ordering = ordering;
     this.#hasOpenRecords = hasOpenRecords;
+    this.#keyBatches = keyBatches;
+    this.#lanes = new Lanes(ordering, orderingKey);
     // The number of open records that fit must not depend on how they were fetched.
     this.#memory = new RecordMemory(hasOpenRecords ? 0 : OWN_BUFFER_BYTES);
   }
@@ -125,7 +130,18 @@ export class PartitionWorker implements TopicPartition {
 
   /** Whether all records have left the queue, although later ones could start before them. */
   get isDrained(): boolean {
+    if (this.#keyBatches !== undefined) return this.#ready.size === 0;
     return this.#ordering !== "partition" && this.#queued.size === 0;
+  }
+
+  /** Whether the next first attempt waits for space in the offset metadata. */
+  get isLimitedByMetadata(): boolean {
+    return this.#ready.size > 0 && !this.#mayStart(this.#ready.peek()!);
+  }
+
+  /** The number of records that have no delivery yet. */
+  get queuedCount(): number {
+    return [...this.#queued].reduce((sum, { remainingCount }) => sum + remainingCount, 0);
   }
 
   /** The number of deliveries that a handler is processing. */
@@ -193,19 +209,19 @@ export class PartitionWorker implements TopicPartition {
     this.#readAhead();
   }
 
-  /** Returns the next ready delivery, and marks it as in progress. */
+  /** Returns the next ready delivery, and marks it and any members of its batch as in progress. */
   take(): Delivery | undefined {
-    const delivery = this.#nextReady()?.shift();
+    const ready = this.#nextReady();
+    const delivery = ready?.shift();
     if (delivery === undefined) return undefined;
 
-    this.#metadataBudget?.reserve(delivery.previousEnd, delivery.nextOffset);
-    delivery.isInProgress = true;
-    this.#inProgress += 1;
+    this.#start(delivery);
+    if (this.#keyBatches !== undefined) {
+      if (ready === this.#ready && !delivery.runsAlone) this.#startMembers(delivery);
+    } else if (this.#queued.size > 0) this.#readAhead();
+    else return delivery;
 
-    if (this.#queued.size > 0) {
-      this.#readAhead();
-      if (this.isDrained) this.onDrained();
-    }
+    if (this.isDrained) this.onDrained();
     return delivery;
   }
 
@@ -226,7 +242,9 @@ export class PartitionWorker implements TopicPartition {
     dropCopiesOf(delivery.record);
     this.#memory.release(delivery);
 
-    if (delivery.lane !== undefined) this.#advanceLane(delivery.lane);
+    const next = delivery.lane && this.#lanes.advance(delivery.lane);
+    // A member of the same batch is finished or parked next.
+    if (next?.isInProgress === false) this.#ready.push(next);
     this.#remove(delivery);
     this.#readAhead();
     this.#endInProgress(delivery);
@@ -249,6 +267,7 @@ export class PartitionWorker implements TopicPartition {
     }
     this.#link(before, next);
     memory!.deliveryCount += remaining.length - 1;
+    this.#deliveryCount += remaining.length - 1;
 
     const [first, ...others] = remaining;
     first!.isInProgress = true;
@@ -293,6 +312,28 @@ export class PartitionWorker implements TopicPartition {
     return inProgress;
   }
 
+  #start(delivery: Delivery): true {
+    this.#metadataBudget?.reserve(delivery.previousEnd, delivery.nextOffset);
+    delivery.isInProgress = true;
+    this.#inProgress += 1;
+    return true;
+  }
+
+  #startMembers(first: Delivery): void {
+    const limits = this.#keyBatches!;
+    const mayOvertake = ({ nextOffset }: Delivery): boolean =>
+      this.#metadataBudget!.hasSpareSpace(nextOffset, this.#first!.record.offset);
+    const counts = { recordCount: this.#deliveryCount, keyCount: this.#lanes.size };
+
+    const members = startKeyBatch(first, limits.recordCountMax, {
+      ready: this.#ready,
+      keyCountMax: mayOvertake(first) ? keysPerBatch(counts, limits) : Infinity,
+      mayOvertake,
+      tryStart: (each) => this.#mayStart(each) && this.#start(each),
+    });
+    if (members.length > 1) first.members = members;
+  }
+
   /** Takes deliveries from the queue until no later one could be the next to start. */
   #readAhead(): void {
     while (this.#queued.size > 0 && this.#needsDelivery()) {
@@ -310,7 +351,7 @@ export class PartitionWorker implements TopicPartition {
 
   #needsDelivery(): boolean {
     // Records that the previous member processed must free their memory immediately.
-    if (this.#doneByPreviousOwner.length > 0) return true;
+    if (this.#doneByPreviousOwner.length > 0 || this.#keyBatches !== undefined) return true;
     return this.#ordering === "partition" ? this.#first === undefined : this.#ready.size === 0;
   }
 
@@ -332,23 +373,14 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #append(delivery: Delivery): void {
-    const last = this.#last;
-    delivery.previous = last;
-    if (last === undefined) this.#first = delivery;
-    else last.next = delivery;
+    this.#link(this.#last, delivery);
     this.#last = delivery;
+    this.#deliveryCount += 1;
 
-    const lane = this.#laneOf(delivery);
-    delivery.lane = lane;
-    if (lane?.isBusy === true) {
-      // The copy of the key retains a block of Node's buffer pool.
-      dropCopiesOf(delivery.record);
-      lane.waiting.push(delivery);
-      return;
-    }
-
-    if (lane !== undefined) lane.isBusy = true;
-    this.#ready.push(delivery);
+    const isReady = this.#lanes.add(delivery);
+    if (isReady) this.#ready.push(delivery);
+    // The copy of the key retains a block of Node's buffer pool.
+    if (!isReady || this.#keyBatches !== undefined) dropCopiesOf(delivery.record);
   }
 
   #remove(delivery: Delivery): void {
@@ -357,6 +389,7 @@ export class PartitionWorker implements TopicPartition {
     // Unlink, so that a retained delivery does not keep its neighbours in memory.
     delivery.previous = undefined;
     delivery.next = undefined;
+    this.#deliveryCount -= 1;
 
     this.#metadataBudget?.release(previous?.nextOffset, next?.previousEnd ?? this.#position);
     this.#memory.compact(previous?.memory === delivery.memory ? previous : next);
@@ -369,15 +402,6 @@ export class PartitionWorker implements TopicPartition {
     else next.previous = previous;
   }
 
-  #advanceLane(lane: Lane): void {
-    const next = lane.waiting.shift();
-    if (next !== undefined) this.#ready.push(next);
-    else {
-      lane.isBusy = false;
-      if (this.#ordering === "key") this.#lanes.delete(lane.name);
-    }
-  }
-
   #endInProgress(delivery: Delivery): void {
     delivery.isInProgress = false;
     this.#inProgress -= 1;
@@ -385,20 +409,6 @@ export class PartitionWorker implements TopicPartition {
 
     for (const resolve of this.#closeWaiters) resolve();
     this.#closeWaiters = [];
-  }
-
-  #laneOf({ record }: Delivery): Lane | undefined {
-    if (this.#ordering === "none") return undefined;
-    // Records without a key have no ordering constraint.
-    if (this.#ordering === "key" && record.serializedKeySize < 0) return undefined;
-
-    const name = this.#ordering === "key" ? (record.key?.toString("latin1") ?? "") : "";
-    let lane = this.#lanes.get(name);
-    if (lane === undefined) {
-      lane = { name, isBusy: false, waiting: new Fifo() };
-      this.#lanes.set(name, lane);
-    }
-    return lane;
   }
 
   /** Returns the heap with the lowest offset that may start now. */
@@ -435,29 +445,16 @@ export class PartitionWorker implements TopicPartition {
     const [first] = unprocessed;
     const offset = first?.record.offset ?? Math.max(position, this.#position);
     const lastEpoch = offset > this.#position ? -1 : this.#positionEpoch;
-    const ranges = this.#processedRangesAfter(offset, unprocessed);
+    const inherited = this.#doneByPreviousOwner.toReversed();
+    const ranges = processedRangesAfter(offset, {
+      unprocessed,
+      position: this.#position,
+      inherited,
+    });
     return {
       offset,
       leaderEpoch: first?.previousEpoch ?? lastEpoch,
       metadata: encodeOffsetMetadata(offset, ranges, metadataLengthMax),
     };
-  }
-
-  #processedRangesAfter(offset: number, unprocessed: readonly Delivery[]): OffsetRange[] {
-    const ranges: { from: number; to: number }[] = [];
-    for (const [index, { nextOffset: from }] of unprocessed.entries()) {
-      const to = unprocessed[index + 1]?.previousEnd ?? this.#position;
-      if (to > from) ranges.push({ from, to });
-    }
-
-    for (const { from, to } of this.#doneByPreviousOwner.toReversed()) {
-      const begin = Math.max(from, offset, this.#position);
-      const last = ranges.at(-1);
-      if (to <= begin) continue;
-      if (last?.to === begin) last.to = to;
-      else ranges.push({ from: begin, to });
-    }
-
-    return ranges;
   }
 }

@@ -8,9 +8,10 @@ import {
 } from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { LimitedPartition } from "../listener-state.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
-import { PartitionWorker, type Ordering } from "./partition-worker.ts";
+import { PartitionWorker, type Ordering, type WorkerOptions } from "./partition-worker.ts";
 import type { WorkQueue } from "./work-queue.ts";
 
 export interface PartitionWorkersOptions {
@@ -22,7 +23,7 @@ export interface PartitionWorkersOptions {
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  readonly hasOpenRecords: boolean;
+  readonly workerOptions: WorkerOptions;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -87,6 +88,18 @@ export class PartitionWorkers {
   /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
   assignedOf(worker: PartitionWorker): AssignedPartition | undefined {
     return this.#assigned.get(worker);
+  }
+
+  /** Returns the partitions in which a bound prevents later records from starting. */
+  limitedPartitions(): LimitedPartition[] {
+    return [...this.#assigned].flatMap(([worker, { isQueueFull }]): LimitedPartition[] => {
+      const { topic, partition } = worker;
+      if (worker.isPaused || worker.isClosed) return [];
+      if (worker.isLimitedByMetadata) return [{ topic, partition, bound: "offsetMetadata" }];
+
+      const needsRecords = worker.isDrained && !worker.hasReady;
+      return isQueueFull && needsRecords ? [{ topic, partition, bound: "memory" }] : [];
+    });
   }
 
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
@@ -180,8 +193,8 @@ export class PartitionWorkers {
   }
 
   #add(partition: TopicPartition): PartitionWorker {
-    const { ordering, hasOpenRecords } = this.#options;
-    const worker = new PartitionWorker(partition, ordering, { hasOpenRecords });
+    const { ordering, workerOptions } = this.#options;
+    const worker = new PartitionWorker(partition, ordering, workerOptions);
     worker.onDrained = () => this.applyBackpressure(worker);
     worker.mayHaveMoved = () =>
       !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();

@@ -7,6 +7,8 @@ export interface QueuedBatch {
   /** The offset after its last record. */
   readonly nextOffset: number;
   readonly memory: BatchMemory;
+  /** The number of records that have no delivery yet. */
+  remainingCount: number;
   /** Returns the next delivery, or undefined after the last. */
   next(): Delivery | undefined;
 }
@@ -25,11 +27,19 @@ export function queuedRecords(
   const memory = batchMemoryOf(records, records.length);
 
   const nextRecord = store(records);
-  const next = (): Delivery | undefined => {
-    const record = nextRecord();
-    return record && new Delivery(record, batch, record.offset + 1);
+  const queued: QueuedBatch = {
+    nextOffset,
+    memory,
+    remainingCount: records.length,
+    next: () => {
+      const record = nextRecord();
+      if (record === undefined) return undefined;
+
+      queued.remainingCount -= 1;
+      return new Delivery(record, batch, record.offset + 1);
+    },
   };
-  return { nextOffset, memory, next };
+  return queued;
 }
 
 function storeUnpacked(records: RawRecord[]): () => RawRecord | undefined {

@@ -1,10 +1,12 @@
-import { type Clock, type Logger, type Random } from "@naru/runtime";
+import type { Clock, Random } from "@naru/runtime";
 import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
 import { isHold, isReject } from "../hold-and-reject.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { Delivery } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
+import { timeoutNotice } from "./handler-timeout.ts";
 import type { FailurePolicy } from "./attempts.ts";
 import type { Verdict } from "./work-queue.ts";
 
@@ -13,7 +15,7 @@ const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 }
 export interface RetryInPlaceOptions extends RetryOptions {
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
 }
 
@@ -32,7 +34,7 @@ export class RetryInPlace implements FailurePolicy {
     const { attempts, backoff = DEFAULT_BACKOFF, clock, random, logger, events } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
-    const { message } = error;
+    const message = error.message + timeoutNotice(thrown);
 
     delivery.failure = error;
     events.emit("failed", { record, attempt, error });
@@ -51,7 +53,8 @@ export class RetryInPlace implements FailurePolicy {
 
     const delayMs = withJitter(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
-      logger.warn(`listener: ${location} failed and will be retried in ${delayMs} ms: ${message}`);
+      const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
+      logger.summarized("warn", `retry after ${error.name}`, text);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return { retryAtMs: clock.monotonicMs() + delayMs };

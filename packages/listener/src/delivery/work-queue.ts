@@ -1,6 +1,7 @@
 import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
-import type { Delivery } from "./delivery.ts";
+import { firstOfEachKey } from "../batches/key-batch.ts";
+import { callsOf, type Delivery } from "./delivery.ts";
 import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
@@ -20,7 +21,10 @@ export interface PartlyDone {
   readonly verdict: Exclude<Verdict, "done">;
 }
 
-export type Outcome = Verdict | PartlyDone;
+/** The verdicts on the members of a key-ordered batch. A member without one is delivered again. */
+export type KeyBatchOutcome = Map<Delivery, Verdict>;
+
+export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
 
 /** An attempt whose handler returned a promise. Awaiting that directly saves one per record. */
 export class RunningAttempt {
@@ -111,7 +115,7 @@ export class WorkQueue {
    */
   abandon(worker: PartitionWorker, reason: string): void {
     const abandoned = worker.abandon();
-    this.#usedSlotCount -= abandoned.length;
+    this.#usedSlotCount -= callsOf(abandoned).length;
     for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
 
     this.#options.onSlotFree?.();
@@ -177,12 +181,41 @@ export class WorkQueue {
   }
 
   #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
-    if (typeof outcome === "object" && "remaining" in outcome) {
+    if (delivery.members !== undefined) {
+      this.#applyToMembers(worker, delivery, outcome as Verdict | KeyBatchOutcome);
+    } else if (typeof outcome === "object" && "remaining" in outcome) {
       worker.split(delivery, outcome.remaining);
       this.#options.onDone(worker);
       this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
     } else {
-      this.#applyVerdict(worker, delivery, outcome);
+      this.#applyVerdict(worker, delivery, outcome as Verdict);
+    }
+  }
+
+  #applyToMembers(
+    worker: PartitionWorker,
+    batch: Delivery,
+    outcome: Verdict | KeyBatchOutcome,
+  ): void {
+    const members = batch.members!;
+    batch.members = undefined;
+
+    if (outcome === "done") {
+      for (const member of members) worker.finish(member);
+      this.#options.onDone(worker);
+      this.#enqueue(worker);
+      return;
+    }
+
+    const verdicts =
+      outcome instanceof Map
+        ? outcome
+        : new Map(firstOfEachKey(members).map((each) => [each, outcome]));
+    // These stay in their lanes, and must be parked before the records ahead of them finish.
+    for (const member of members) if (!verdicts.has(member)) worker.park(member);
+    for (const member of members) {
+      const verdict = verdicts.get(member);
+      if (verdict !== undefined) this.#applyVerdict(worker, member, verdict);
     }
   }
 

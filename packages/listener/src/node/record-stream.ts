@@ -64,7 +64,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     const { pattern, names } = settings.topics;
     const { pauseWithoutSession = true } = settings.consumer ?? {};
     const { clock } = kafka.runtime;
-    const logger = listenerLogger(kafka.logger, id);
+    const logger = listenerLogger(kafka.logger, id, clock);
 
     this.#settings = settings;
     this.#clock = clock;

@@ -1,4 +1,4 @@
-import { type Clock, type Logger } from "@naru/runtime";
+import type { Clock } from "@naru/runtime";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -6,13 +6,14 @@ import type { FailurePolicy } from "../delivery/attempts.ts";
 import type { Verdict } from "../delivery/work-queue.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isReject } from "../hold-and-reject.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 const BACKOFF = { delay: 1_000, multiplier: 2, maxDelay: 60_000 };
 
 export interface DeadLetterRetriesOptions {
   readonly clock: Clock;
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
   readonly dltStrategy: RetryableTopicOptions["dltStrategy"];
 }
@@ -42,9 +43,8 @@ export class DeadLetterRetries implements FailurePolicy {
       return "done";
     }
     const delayMs = delayBefore(attempt + 1, BACKOFF);
-    logger.error(
-      `listener: dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`,
-    );
+    const text = `dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`;
+    logger.summarized("error", `dltHandler retry after ${error.name}`, text);
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
 }

@@ -1,10 +1,11 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
-import type { Logger } from "@naru/runtime";
 import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
+import { timeoutNotice } from "../delivery/handler-timeout.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isHold } from "../hold-and-reject.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import { firstWrittenMs, headersOfCopy } from "./retry-headers.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import { route, type FailedAttempt } from "./routing.ts";
@@ -12,7 +13,7 @@ import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 
 export interface RetryTopicsOptions {
   readonly kafka: Kafka;
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
   /** The group of the source topic. The chain's groups append their topic's suffix to it. */
   readonly groupId: string;
@@ -91,9 +92,10 @@ export class RetryTopics {
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    logger[level](
-      `listener: ${location} failed on attempt ${attempt} and ${action}. ${failure.message}`,
-    );
+    const reason = failure.message + timeoutNotice(thrown);
+    const text = `${location} failed on attempt ${attempt} and ${action}. ${reason}`;
+    if (isDead) logger[level](`listener: ${text}`);
+    else logger.summarized(level, `retry after ${failure.name}`, text);
 
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });

@@ -88,11 +88,19 @@ const conflictChecks: readonly ConflictCheck[] = [
   },
 
   ({ batch, transactional, ordering, groupType }) => {
-    if (groupType === "share") return undefined;
-    if ((batch !== true && transactional !== true) || ordering === "partition") return undefined;
-    const cause = batch === true ? "batch" : "transactional";
-    const problem = `ordering is '${ordering}', but ${cause} requires 'partition'.`;
-    return { key: "ordering", problem };
+    if (groupType === "share" || ordering === "partition") return undefined;
+
+    const problem = `ordering is '${ordering}', but`;
+    if (transactional === true)
+      return { key: "ordering", problem: `${problem} transactional requires 'partition'.` };
+    if (batch !== true || ordering === "key") return undefined;
+    return { key: "ordering", problem: `${problem} batch requires 'partition' or 'key'.` };
+  },
+
+  ({ orderingKey, ordering }) => {
+    if (orderingKey === undefined || ordering === "key") return undefined;
+    const problem = `ordering is '${ordering}', but orderingKey requires 'key'.`;
+    return { key: "orderingKey", problem };
   },
 
   ({ batch, reply }) =>

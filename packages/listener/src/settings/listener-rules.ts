@@ -80,6 +80,7 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   groupType: oneOf("consumer", "share"),
   concurrency: wholeNumber(1),
   ordering: oneOf("partition", "key", "none"),
+  orderingKey: callback,
   retry: optionsOf<RetryOptions>({ attempts: wholeNumber(1), backoff: optionsOf(backoffRules) }),
   retryableTopic: optionsOf(retryableTopicRules),
   dltHandler: callback,

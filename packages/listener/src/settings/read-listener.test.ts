@@ -150,6 +150,19 @@ test("spring.kafka.retry.topic enables retry topics for every listener that supp
   assert.equal(inPlace.settings.retryableTopic, undefined);
 });
 
+test("batch needs an order, and orderingKey needs key ordering", () => {
+  const { listeners } = listenersOf();
+  const orderingKey = () => "k";
+
+  for (const [options, message] of [
+    [{ batch: true, ordering: "none" }, /'none', but batch requires 'partition' or 'key'/],
+    [{ orderingKey }, /'partition', but orderingKey requires 'key'/],
+    [{ orderingKey, groupType: "share" }, /'none', but orderingKey requires 'key'/],
+    [{ orderingKey: "id" as never, ordering: "key" }, /orderingKey .* a function/],
+  ] as const)
+    assert.throws(() => listeners.listen("orders", { groupId: "g", ...options }, handler), message);
+});
+
 test("batch and transactional reject incompatible options, including key ordering", () => {
   const { listeners } = listenersOf();
   const wrong = {
@@ -162,7 +175,7 @@ test("batch and transactional reject incompatible options, including key orderin
   assert.throws(() => listeners.listen("orders", { groupId: "g", ...wrong }, handler), {
     message: [
       "configuration: found 3 problems.",
-      "  listener 'g': ordering is 'key', but batch requires 'partition'.",
+      "  listener 'g': ordering is 'key', but transactional requires 'partition'.",
       "  listener 'g': batch cannot be used with reply, because each request needs its own reply.",
       "  listener 'g': consumer: isolationLevel is 'read_uncommitted', but " +
         "'read_committed' is required with transactional.",

@@ -6,7 +6,7 @@ import {
   type Container,
   type PartitionState,
 } from "../delivery/listener-container.ts";
-import type { StoppedPartition } from "../listener-state.ts";
+import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import type { ShareContainerOptions } from "./share-deliveries.ts";
 import { prepareShareGroup } from "./share-group-setup.ts";
 import { ShareListenerConsumer } from "./share-listener-consumer.ts";
@@ -82,6 +82,16 @@ export class ShareContainer implements Container {
 
   *unprocessed(): Iterable<Delivery> {
     for (const { delivery } of this.#consumer?.deliveries.jobs ?? []) yield delivery;
+  }
+
+  load(): ListenerLoad {
+    const jobs = [...(this.#consumer?.deliveries.jobs ?? [])];
+    const waiting = jobs.filter(({ isRunning }) => !isRunning);
+    return {
+      runningHandlers: jobs.length - waiting.length,
+      waitingRecords: waiting.reduce((sum, { records }) => sum + records.length, 0),
+      limitedPartitions: [],
+    };
   }
 
   async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {

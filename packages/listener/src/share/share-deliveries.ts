@@ -162,7 +162,7 @@ export class ShareDeliveries {
         job,
         job.records.filter((record) => !failed.has(record)),
       );
-    } else this.#applyVerdict(job, outcome);
+    } else this.#applyVerdict(job, outcome as Verdict);
     this.advance();
   }
 

@@ -1,13 +1,14 @@
-import type { Clock, Logger, Timer } from "@naru/runtime";
+import type { Clock, Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Call } from "../delivery/attempts.ts";
 import { nameOf } from "../delivery/partition-workers.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import type { StuckPartition } from "../listener-state.ts";
 
 export interface ListenerMonitorOptions {
   readonly clock: Clock;
-  readonly logger: Logger;
+  readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
   readonly idleAfterMs: number;
   readonly stuckAfterMs: number;
@@ -91,10 +92,9 @@ export class ListenerMonitor {
     const durationMs = nowMs - beganMs;
     this.#nextReportMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    this.#options.logger.warn(
-      `listener: ${location} is still being processed after ${Math.round(durationMs / 1_000)} ` +
-        `s, on attempt ${attempt}.`,
-    );
+    const seconds = Math.round(durationMs / 1_000);
+    const text = `${location} is still being processed after ${seconds} s, on attempt ${attempt}.`;
+    this.#options.logger.summarized("warn", "stuck", text);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
 }

@@ -42,8 +42,8 @@ function withSpans(
   const consumed = meter.createCounter("messaging.client.consumed.messages", {
     unit: "{message}",
   });
-  /** Ensures that a retried delivery is counted once. */
-  const counted = new WeakSet<Delivery>();
+  /** Ensures that a retried record is counted once. */
+  const counted = new WeakSet<RawRecord>();
 
   return (delivery) => {
     const records = recordsOf(delivery);
@@ -64,8 +64,9 @@ function withSpans(
     const options = { kind: SpanKind.CONSUMER, attributes: spanAttributes, links };
     const span = tracer.startSpan(`process ${topic}`, options, parent);
     const beganMs = clock.monotonicMs();
-    if (!counted.has(delivery)) consumed.add(records.length, attributes);
-    counted.add(delivery);
+    const uncounted = records.filter((each) => !counted.has(each));
+    if (uncounted.length > 0) consumed.add(uncounted.length, attributes);
+    for (const each of uncounted) counted.add(each);
 
     const end = (outcome: Attributes = {}): void => {
       span.setAttributes(outcome);

@@ -6,6 +6,7 @@ import { failureOf } from "../delivery/failure.ts";
 import { RetryInPlace } from "../delivery/retry-in-place.ts";
 import type { Call, FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
 import { currentTransaction } from "../transactions/handler-transaction.ts";
 import { payloadOf, type PayloadOptions } from "./payload.ts";
 import { replyHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
@@ -26,7 +27,7 @@ export class Replier implements FailurePolicy {
   readonly #noReplyPolicy: FailurePolicy;
   #producer: Producer | undefined;
 
-  constructor(kafka: Kafka, logger: Logger, events: Emitter<ListenerEvents>) {
+  constructor(kafka: Kafka, logger: ListenerLogger, events: Emitter<ListenerEvents>) {
     const { clock, random } = kafka.runtime;
     this.#kafka = kafka;
     this.#logger = logger;

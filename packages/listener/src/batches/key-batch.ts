@@ -1,0 +1,82 @@
+// Selects the records of a key-ordered batch. Each record keeps its own delivery and lane.
+//
+//   offsets   0 1 2 3 4 5 6 7      a batch of 4 records and at most 2 keys
+//   keys      a b c a c b a b
+//   batch     x x   x   x          key c is left for another batch
+//
+// The first member stands for the batch during the handler call: it has the attempt and the signal.
+// A member that follows another of its key stays in its lane until that one is processed.
+import type { Delivery, Lane } from "../delivery/delivery.ts";
+import { ReadyDeliveries } from "../delivery/ready-deliveries.ts";
+
+export interface KeyBatchLimits {
+  readonly recordCountMax: number;
+  readonly concurrency: number;
+}
+
+/** The partition that a batch is taken from. */
+export interface KeyBatchSource {
+  readonly ready: ReadyDeliveries;
+  readonly keyCountMax: number;
+  /** Returns whether a record may start before a ready one with a lower offset. */
+  readonly mayOvertake: (delivery: Delivery) => boolean;
+  /** Marks a delivery as in progress. Returns false if the offset metadata has no space for it. */
+  readonly tryStart: (delivery: Delivery) => boolean;
+}
+
+/**
+ * Returns how many keys a batch may hold. If one batch of a backlog had every key, no other batch
+ * could run. Records that fit in one batch are not divided.
+ */
+export function keysPerBatch(
+  { recordCount, keyCount }: { readonly recordCount: number; readonly keyCount: number },
+  { recordCountMax, concurrency }: KeyBatchLimits,
+): number {
+  const batchCount = Math.min(concurrency, Math.ceil(recordCount / recordCountMax));
+  return Math.ceil(keyCount / batchCount);
+}
+
+/** Starts the deliveries that join `first` in a batch. Returns all members in offset order. */
+export function startKeyBatch(
+  first: Delivery,
+  recordCountMax: number,
+  { ready, keyCountMax, mayOvertake, tryStart }: KeyBatchSource,
+): Delivery[] {
+  const members: Delivery[] = [];
+  const lanes = new Map<Lane, Iterator<Delivery, undefined>>();
+  /** The next delivery of each lane in the batch. */
+  const followers = new ReadyDeliveries();
+
+  const nextSource = (): ReadyDeliveries | undefined => {
+    const [other, follower] = [ready.peek(), followers.peek()];
+    if (other === undefined) return follower && followers;
+    if (follower !== undefined && follower.nextOffset < other.nextOffset) return followers;
+
+    const mayJoin = !other.runsAlone && (other.lane === undefined || lanes.size < keyCountMax);
+    if (mayJoin) return ready;
+    return follower !== undefined && mayOvertake(follower) ? followers : undefined;
+  };
+
+  for (let member = first; ;) {
+    members.push(member);
+
+    const { lane } = member;
+    if (lane !== undefined) {
+      if (!lanes.has(lane)) lanes.set(lane, lane.waiting[Symbol.iterator]());
+      const follower = lanes.get(lane)!.next().value;
+      if (follower?.runsAlone === false) followers.push(follower);
+    }
+
+    const source = members.length < recordCountMax ? nextSource() : undefined;
+    if (source === undefined || !tryStart(source.peek()!)) return members;
+    member = source.shift()!;
+  }
+}
+
+/** Returns the deliveries that follow no other of the same key. They must be in offset order. */
+export function firstOfEachKey(deliveries: readonly Delivery[]): Delivery[] {
+  const lanes = new Set<Lane>();
+  return deliveries.filter(
+    ({ lane }) => lane === undefined || (!lanes.has(lane) && lanes.add(lane)),
+  );
+}

@@ -1,0 +1,51 @@
+import { ConsumedRecord } from "@naru/client/parts";
+import type { Call } from "./delivery/attempts.ts";
+import type { RawRecord } from "./delivery/delivery.ts";
+import { failureOf } from "./delivery/failure.ts";
+import { Reject } from "./hold-and-reject.ts";
+
+/**
+ * Returns the key that orders a record within its partition. `null` means that the record is
+ * unordered, and `undefined` selects its Kafka key. The record's key and value are bytes.
+ */
+export type OrderingKey = (
+  record: RawRecord,
+) => string | number | bigint | Uint8Array | null | undefined;
+
+/**
+ * Returns the bytes of a record's ordering key, so that `7`, `"7"` and the Kafka key `7` are equal.
+ * Returns a `Reject` if the function fails.
+ */
+export function orderingKeyOf(record: RawRecord, orderingKey: OrderingKey): Buffer | null | Reject {
+  try {
+    const key: unknown = orderingKey(new ConsumedRecord(record) as RawRecord);
+    return key === undefined ? record.raw.key : bytesOf(key);
+  } catch (cause) {
+    const { topic, partition, offset } = record;
+    const { name, message } = failureOf(cause);
+    const text = `${topic}-${partition} at offset ${offset}: orderingKey failed. ${name}: ${message}`;
+    return new Reject(text, { cause });
+  }
+}
+
+/** Wraps a handler call so that it fails for a record whose `orderingKey` failed. */
+export function withOrderingKeyErrors(call: Call): Call {
+  return (delivery) => {
+    if (delivery.orderingKeyError !== undefined) throw delivery.orderingKeyError;
+    return call(delivery);
+  };
+}
+
+function bytesOf(key: unknown): Buffer | null {
+  if (key === null) return null;
+  if (ArrayBuffer.isView(key)) return Buffer.from(key.buffer, key.byteOffset, key.byteLength);
+  if (typeof key === "string" || typeof key === "number" || typeof key === "bigint")
+    return Buffer.from(String(key));
+
+  if (!(key instanceof Promise)) {
+    const expected = "a string, number, bigint, Uint8Array, null or undefined";
+    throw new TypeError(`it returned a value of type ${typeof key}, expected ${expected}.`);
+  }
+  key.catch(() => {});
+  throw new TypeError("it returned a promise, but must be synchronous.");
+}

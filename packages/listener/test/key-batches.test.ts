@@ -1,0 +1,156 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic, type Kafka } from "@naru/client";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners, Reject, type BatchHandler, type ListenerOptions } from "@naru/listener";
+
+/** Sends messages such as "a1", whose key is the part before the last digits. */
+async function send(kafka: Kafka, messages: readonly string[]): Promise<void> {
+  const records = messages.map((value) => ({ topic: "t", key: value.replace(/\d+$/, ""), value }));
+  await kafka.producer().send(records);
+}
+
+function listen(kafka: Kafka, options: ListenerOptions, handler: BatchHandler) {
+  const consumer = { autoOffsetReset: "earliest", ...options.consumer } as const;
+  const all = { groupId: "g", ordering: "key", ...options, consumer, batch: true } as const;
+  return new KafkaListeners(kafka).listen("t", all, handler);
+}
+
+/** Returns the calls for a1 b1 a2 a3 b2, with each message's attempt after the first. */
+async function callsOf(options: ListenerOptions, handler: BatchHandler): Promise<string[]> {
+  const calls: string[] = [];
+  await withSimulatedBroker(1, async (sim, kafka) => {
+    await send(kafka, ["a1", "b1", "a2", "a3", "b2"]);
+    await listen(kafka, options, (messages, batch) => {
+      const suffixes = batch.records.map(({ attempt }) => (attempt > 1 ? `#${attempt}` : ""));
+      calls.push(messages.map((each, index) => each + suffixes[index]).join(" "));
+      return handler(messages, batch);
+    }).start();
+    await sim.clock.after(10_000);
+  });
+  return calls;
+}
+
+const failA1Once: BatchHandler = (messages, batch) => {
+  if (messages[0] === "a1" && batch.records[0]!.attempt === 1) batch.fail(0, new Error("deadlock"));
+};
+
+for (const [outcome, options, calls] of [
+  ["retried", {}, ["a1#2", "a2 a3"]],
+  ["skipped", { retry: { attempts: 1 } }, ["a2 a3"]],
+  ["forwarded", { retryableTopic: {} }, ["a2 a3", "a1#2"]],
+] as const) {
+  test(`when a record is ${outcome}, its key's later records are delivered again`, async () => {
+    assert.deepEqual(await callsOf(options, failA1Once), ["a1 b1 a2 a3 b2", ...calls]);
+  });
+}
+
+test("only the first failed record of a key uses an attempt", async () => {
+  const calls = await callsOf({ retry: { attempts: 1 } }, (messages, batch) => {
+    if (messages.length === 5) for (const index of [3, 2]) batch.fail(index, new Error("deadlock"));
+  });
+
+  assert.deepEqual(calls, ["a1 b1 a2 a3 b2", "a3"]);
+});
+
+test("after a handler throws, the records of its batch are delivered one at a time", async () => {
+  const calls = await callsOf({ retry: { attempts: 2 } }, (messages) => {
+    if (messages.includes("a2")) throw new Reject("no such account");
+  });
+
+  assert.deepEqual(
+    calls.slice(1).filter((each) => each.startsWith("a")),
+    ["a1#2", "a2", "a3"],
+  );
+  assert.deepEqual(
+    calls.slice(1).filter((each) => each.startsWith("b")),
+    ["b1#2", "b2"],
+  );
+});
+
+test("a timeout aborts the batch's signal, also if the handler reads it late", async () => {
+  const aborted: boolean[] = [];
+  await withSimulatedBroker(1, async (sim, kafka) => {
+    await send(kafka, ["a1", "b1"]);
+    await listen(kafka, { handlerTimeoutMs: 1_000 }, async (messages, batch) => {
+      if (messages.length === 2) await sim.clock.after(3_000);
+      aborted.push(batch.signal.aborted);
+    }).start();
+    await sim.clock.after(10_000);
+  });
+
+  assert.deepEqual(aborted, [false, false, true]);
+});
+
+test("no record overtakes one of its key that cannot be deserialized", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const deserialize = (bytes: Uint8Array) =>
+      String(bytes) === "a2" ? assert.fail("not JSON") : String(bytes);
+    const typed = topic("t", {
+      value: { serialize: (text: string) => Buffer.from(text), deserialize },
+    });
+    const consumer = { autoOffsetReset: "earliest" } as const;
+    const calls: string[] = [];
+    const listener = new KafkaListeners(kafka).listen(
+      typed,
+      { groupId: "g", ordering: "key", batch: true, consumer },
+      (messages) => void calls.push(messages.join(" ")),
+    );
+
+    await send(kafka, ["a1", "a2", "b1", "a3"]);
+    await listener.start();
+    await sim.clock.after(5_000);
+
+    assert.deepEqual(calls, ["a1 b1"]);
+    assert.partialDeepStrictEqual(listener.state().stoppedPartitions, [{ offset: 1 }]);
+  }));
+
+for (const keyCount of [8, 50, 1_000]) {
+  test(`a backlog of ${keyCount} keys keeps eight full batches running`, () =>
+    withSimulatedBroker(1, async (sim, kafka) => {
+      const [recordCount, handlerMs] = [16_000, 1_000];
+      let processedCount = 0;
+      const options = { concurrency: 8, consumer: { maxPollRecords: 100 } };
+      const listener = listen(kafka, options, async (messages) => {
+        await sim.clock.after(handlerMs);
+        processedCount += messages.length;
+      });
+
+      const keyOf = () => `${sim.random.integer(keyCount)}-`;
+      await send(
+        kafka,
+        Array.from({ length: recordCount }, (_, index) => keyOf() + index),
+      );
+      await listener.start();
+      await sim.clock.after(2.5 * handlerMs);
+      processedCount = 0;
+      await sim.clock.after(10 * handlerMs);
+
+      assert.ok(processedCount >= 7_000, `${processedCount} of 8,000 records`);
+    }));
+}
+
+test("a lost partition frees one slot for each of its batches", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const options = { concurrency: 2, consumer: { maxPollRecords: 4, metadataMaxAgeMs: 1_000 } };
+    const signals: AbortSignal[] = [];
+    const listener = listen(kafka, options, (_, { signal }) => {
+      signals.push(signal);
+      return new Promise(() => {});
+    });
+    const messages = Array.from({ length: 40 }, (_, index) => `${index}-1`);
+
+    await send(kafka, messages);
+    await listener.start();
+    await sim.clock.after(1_000);
+    await kafka.admin().deleteTopic("t");
+    await kafka.admin().createTopic({ name: "t" });
+    await send(kafka, messages);
+    await sim.clock.after(30_000);
+
+    assert.deepEqual(
+      signals.map(({ aborted }) => aborted),
+      [true, true, false, false],
+    );
+    assert.partialDeepStrictEqual(listener.state(), { runningHandlers: 2, waitingRecords: 32 });
+  }));
