@@ -3,6 +3,7 @@ import { emailSend } from "./applications/examples/email-send.suite.ts";
 import { flights } from "./applications/examples/flights.suite.ts";
 import { losingABroker } from "./applications/examples/losing-a-broker.suite.ts";
 import { ordersAndPayments } from "./applications/examples/orders-and-payments.suite.ts";
+import { keyOrder } from "./applications/listener/key-order.suite.ts";
 import { listener } from "./applications/listener/listener.suite.ts";
 import { nestjs } from "./applications/listener/nestjs.suite.ts";
 import { requestAndReply } from "./applications/listener/request-and-reply.suite.ts";
@@ -257,6 +258,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     springBootSettings,
     requestAndReply,
     listener,
+    keyOrder,
     monitor,
     monitorExporters,
     brokerAlerts,

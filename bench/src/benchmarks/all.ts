@@ -1,4 +1,5 @@
 import type { Benchmark } from "../benchmark.ts";
+import { batchesBenchmark } from "./batches.ts";
 import { consumerTestBenchmark } from "./consumer-test.ts";
 import { growthBenchmark } from "./growth.ts";
 import { idleClusterBenchmark, idlePartitionsBenchmark } from "./idle-partitions.ts";
@@ -29,6 +30,7 @@ export const benchmarks: readonly Benchmark[] = [
   kafkajsBenchmark,
   listenerBenchmark,
   parallelBenchmark,
+  batchesBenchmark,
   monitorBenchmark,
   streamsRestartBenchmark,
   streamsRestoreBenchmark,

@@ -108,7 +108,14 @@ class Model {
     });
     listener.on("dead", ({ record }) => {
       const entry = this.#entryOf(record);
-      this.#check(entry.failureCount >= ATTEMPTS || member.hasCrashed, entry, "had attempts left");
+      // After a timeout, the handler counts its failure later in this tick.
+      this.#sim.clock.schedule(0, () =>
+        this.#check(
+          entry.failureCount >= ATTEMPTS || member.hasCrashed,
+          entry,
+          "had attempts left",
+        ),
+      );
       entry.isSettled = true;
       if (record.topic === "t") this.#pass(member, entry);
     });

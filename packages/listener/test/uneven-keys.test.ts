@@ -164,18 +164,14 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 120 }); seed +=
       const kafka = clientOn(sim.node("operator"));
       const value = Buffer.alloc(VALUE_BYTES);
       await kafka.admin().createTopic({ name: "t", numPartitions: logs.length });
-      await kafka
-        .producer({ batchSize: 16_384 })
-        .send(
-          logs
-            .flat()
-            .map(({ key, partition }) => ({
-              topic: "t",
-              key: orderingKey ? "tenant" : key,
-              partition,
-              value,
-            })),
-        );
+      await kafka.producer({ batchSize: 16_384 }).send(
+        logs.flat().map(({ key, partition }) => ({
+          topic: "t",
+          key: orderingKey ? "tenant" : key,
+          partition,
+          value,
+        })),
+      );
 
       for (let round = 0; round < 3; round += 1) {
         model.join(consumers[seed % 3]!, orderingKey);

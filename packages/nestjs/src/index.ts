@@ -10,8 +10,10 @@ export {
 } from "@naru/listener";
 export type {
   KafkaListenerOptions,
+  ListenerBatch,
   ListenerRecord,
   ListenerState,
+  OrderingKey,
   RetryableTopicOptions,
   TransactionTemplate,
 } from "@naru/listener";

@@ -68,6 +68,19 @@ async function run(plan: Plan, values: (string | null)[] = ['{"id":1}', '{"id":2
   return result;
 }
 
+test("a method receives key-ordered batches with a custom ordering key", async () => {
+  const options = {
+    batch: true,
+    ordering: "key",
+    orderingKey: ({ value }) => JSON.parse(String(value)).id,
+    json: true,
+  } satisfies Partial<NestListenerOptions>;
+  const { saved, dead } = await run({ options, type: Array }, ['{"id":1}', '{"id":1}', "x"]);
+
+  assert.deepEqual(saved, [[{ id: 1 }, { id: 1 }]]);
+  assert.match(dead.join(), /^x: t-0 at offset 2: orderingKey failed/);
+});
+
 for (const batch of [false, true]) {
   test(`json parses messages, and dead-letters only invalid ones (batch: ${batch})`, async () => {
     const { saved, dead } = await run({ options: { json: true, batch } }, ['{"id":1}', "x", null]);

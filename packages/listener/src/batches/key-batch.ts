@@ -20,8 +20,9 @@ export interface KeyBatchSource {
   readonly keyCountMax: number;
   /** Returns whether a record may start before a ready one with a lower offset. */
   readonly mayOvertake: (delivery: Delivery) => boolean;
-  /** Marks a delivery as in progress. Returns false if the offset metadata has no space for it. */
-  readonly tryStart: (delivery: Delivery) => boolean;
+  /** Returns whether the offset metadata has space for a record. */
+  readonly mayStart: (delivery: Delivery) => boolean;
+  readonly start: (delivery: Delivery) => void;
 }
 
 /**
@@ -40,7 +41,7 @@ export function keysPerBatch(
 export function startKeyBatch(
   first: Delivery,
   recordCountMax: number,
-  { ready, keyCountMax, mayOvertake, tryStart }: KeyBatchSource,
+  { ready, keyCountMax, mayOvertake, mayStart, start }: KeyBatchSource,
 ): Delivery[] {
   const members: Delivery[] = [];
   const lanes = new Map<Lane, Iterator<Delivery, undefined>>();
@@ -68,8 +69,9 @@ export function startKeyBatch(
     }
 
     const source = members.length < recordCountMax ? nextSource() : undefined;
-    if (source === undefined || !tryStart(source.peek()!)) return members;
+    if (source === undefined || !mayStart(source.peek()!)) return members;
     member = source.shift()!;
+    start(member);
   }
 }
 

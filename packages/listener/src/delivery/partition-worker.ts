@@ -312,11 +312,10 @@ export class PartitionWorker implements TopicPartition {
     return inProgress;
   }
 
-  #start(delivery: Delivery): true {
+  #start(delivery: Delivery): void {
     this.#metadataBudget?.reserve(delivery.previousEnd, delivery.nextOffset);
     delivery.isInProgress = true;
     this.#inProgress += 1;
-    return true;
   }
 
   #startMembers(first: Delivery): void {
@@ -329,7 +328,8 @@ export class PartitionWorker implements TopicPartition {
       ready: this.#ready,
       keyCountMax: mayOvertake(first) ? keysPerBatch(counts, limits) : Infinity,
       mayOvertake,
-      tryStart: (each) => this.#mayStart(each) && this.#start(each),
+      mayStart: (each) => this.#mayStart(each),
+      start: (each) => this.#start(each),
     });
     if (members.length > 1) first.members = members;
   }

@@ -122,7 +122,7 @@ export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unkno
 };
 
 export class Batched {
-  @KafkaListener({ ...email, batch: true })
+  @KafkaListener({ ...email, batch: true, ordering: "key", orderingKey: ({ value }) => value })
   consume(messages: readonly string[]): number {
     return messages.length;
   }
