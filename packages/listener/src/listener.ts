@@ -89,19 +89,13 @@ export class Listener {
 
     this.#typedTopics = typedTopics(settings);
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
-    const callOptions = {
-      handler: this.#module?.handle ?? (handler as AnyHandler),
-      topics: this.#typedTopics,
-    };
-    const handlerCall = isBatch ? new BatchCall(callOptions, logger) : new HandlerCall(callOptions);
     const instrument = (call: Call): Call =>
       this.#monitor.trackCalls(
         scope.wrap(
           withTracing(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
         ),
       );
-    const handle: Call = (delivery) => handlerCall.call(delivery);
-    const call = instrument(orderingKey === undefined ? handle : withOrderingKeyErrors(handle));
+    const call = instrument(this.#createCall(this.#module?.handle ?? (handler as AnyHandler)));
 
     this.#retries =
       settings.retryableTopic === undefined
@@ -261,6 +255,15 @@ export class Listener {
     const { concurrency, reply } = this.settings;
     const { workers } = this.#kafka.runtime;
     return new ModuleHandler({ url, concurrency, workers, reply, topics: this.#typedTopics });
+  }
+
+  #createCall(handler: AnyHandler): Call {
+    const { batch, orderingKey } = this.settings;
+    const options = { handler, topics: this.#typedTopics };
+    const target = batch === true ? new BatchCall(options, this.#logger) : new HandlerCall(options);
+
+    const call: Call = (delivery) => target.call(delivery);
+    return orderingKey === undefined ? call : withOrderingKeyErrors(call);
   }
 
   #createSource(

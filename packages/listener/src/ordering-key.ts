@@ -1,6 +1,5 @@
 import { ConsumedRecord } from "@naru/client/parts";
-import type { Call } from "./delivery/attempts.ts";
-import type { RawRecord } from "./delivery/delivery.ts";
+import type { Delivery, RawRecord } from "./delivery/delivery.ts";
 import { failureOf } from "./delivery/failure.ts";
 import { Reject } from "./hold-and-reject.ts";
 
@@ -29,7 +28,7 @@ export function orderingKeyOf(record: RawRecord, orderingKey: OrderingKey): Buff
 }
 
 /** Wraps a handler call so that it fails for a record whose `orderingKey` failed. */
-export function withOrderingKeyErrors(call: Call): Call {
+export function withOrderingKeyErrors(call: (delivery: Delivery) => unknown): typeof call {
   return (delivery) => {
     if (delivery.orderingKeyError !== undefined) throw delivery.orderingKeyError;
     return call(delivery);

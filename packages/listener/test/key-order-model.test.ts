@@ -1,11 +1,9 @@
 // Goal: with key-ordered batches and with `orderingKey`, a key's records are delivered in order and
-// never in two calls at once. None is lost, only a crash repeats any, and only failures use attempts.
+// never in two calls at once. None is lost, only crashes repeat any, only failures use attempts.
 // Method: members join, leave and crash while their handlers fail records, throw and time out.
 // The model knows each key's first incomplete record, and checks every call against it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Kafka } from "@naru/client";
-import { clusterBehind } from "@naru/client/parts";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { bySize } from "@naru/harness/test-size";
 import {
@@ -53,7 +51,7 @@ interface Lane {
 }
 
 interface Member {
-  readonly kafka: Kafka;
+  readonly kill: () => void;
   readonly listener: Listener;
   runningCount: number;
   hasCrashed: boolean;
@@ -66,6 +64,7 @@ class Model {
   readonly entries: Entry[];
   readonly #sim: SimulatedRuntime;
   readonly #options: ListenerOptions;
+  #joinCount = 0;
 
   constructor(sim: SimulatedRuntime, partitionCount: number, options: ListenerOptions) {
     const { random } = sim;
@@ -90,8 +89,9 @@ class Model {
   }
 
   join(): void {
-    const kafka = clientOn(this.#sim.node("app"));
-    const listener = new KafkaListeners(kafka).listen(
+    this.#joinCount += 1;
+    const node = this.#sim.node(`app-${this.#joinCount}`);
+    const listener = new KafkaListeners(clientOn(node)).listen(
       "t",
       this.#options as { batch: true },
       (_, batch) =>
@@ -101,7 +101,12 @@ class Model {
               assert.fail("deadlock"),
             ),
     );
-    const member: Member = { kafka, listener, runningCount: 0, hasCrashed: false };
+    const member: Member = {
+      kill: () => node.kill(),
+      listener,
+      runningCount: 0,
+      hasCrashed: false,
+    };
 
     listener.on("retried", ({ record, topic }) => {
       if (record.topic === "t" && topic !== undefined) this.#pass(member, this.#entryOf(record));
@@ -127,7 +132,7 @@ class Model {
   crash(): void {
     const member = this.members.shift()!;
     member.hasCrashed = true;
-    clusterBehind(member.kafka).close();
+    member.kill();
   }
 
   async #handle(
@@ -155,19 +160,24 @@ class Model {
 
     const failsAll = isTimedOut || draw < 4;
     const failed = entries.filter(() => failsAll || random.integer(100) < 8);
-    for (const [lane, delivered] of lanes) {
-      if (isSource) lane.runningOn = undefined;
-      const firstFailed = delivered.find((each) => failed.includes(each));
-      if (firstFailed !== undefined) firstFailed.failureCount += 1;
-
-      for (const entry of delivered.slice(0, firstFailed && delivered.indexOf(firstFailed))) {
-        entry.isSettled = true;
-        if (isSource) this.#pass(member, entry);
-      }
-    }
+    for (const delivered of lanes.values()) this.#complete(isSource && member, delivered, failed);
 
     if (failsAll) throw new Error("the database is down");
     for (const entry of failed) fail(entries.indexOf(entry));
+  }
+
+  /** Applies a call's result to one key's records. Retry topics have no `owner`, and no order. */
+  #complete(owner: Member | false, delivered: readonly Entry[], failed: readonly Entry[]): void {
+    if (owner) delivered[0]!.lane.runningOn = undefined;
+
+    for (const entry of delivered) {
+      if (failed.includes(entry)) {
+        entry.failureCount += 1;
+        return;
+      }
+      entry.isSettled = true;
+      if (owner) this.#pass(owner, entry);
+    }
   }
 
   #checkCall(member: Member, records: readonly ListenerRecord[], lanes: Map<Lane, Entry[]>): void {

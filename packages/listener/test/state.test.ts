@@ -108,7 +108,8 @@ for (const [options, load] of [
       const listener = new KafkaListeners(kafka).listen("t", all, () => sim.clock.after(5_000));
       await listener.start();
 
-      await kafka.producer().send([..."ababababab"].map((key) => ({ topic: "t", key, value: "" })));
+      const keys = "ababababab".split("");
+      await kafka.producer().send(keys.map((key) => ({ topic: "t", key, value: "" })));
       await sim.clock.after(1_000);
       assert.partialDeepStrictEqual(listener.state(), load);
       assert.deepEqual(listener.state().limitedPartitions, []);

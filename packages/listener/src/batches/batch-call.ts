@@ -10,6 +10,17 @@ import type { ListenerBatch } from "./listener-batch.ts";
 
 type AnyBatchHandler = (messages: readonly unknown[], batch: ListenerBatch) => unknown;
 
+interface OffsetFailure {
+  readonly offset: number;
+  readonly thrown: unknown;
+}
+
+interface BatchContents {
+  readonly records: readonly HandledRecord[];
+  readonly messages: readonly unknown[];
+  readonly serdeFailures: readonly OffsetFailure[];
+}
+
 /** Calls the user's function once for all records of a batch. */
 export class BatchCall {
   readonly #topics: ReadonlyMap<string, Topic>;
@@ -27,35 +38,13 @@ export class BatchCall {
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
-    const { transaction, members } = delivery;
+    const { transaction } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
-    const serdeFailures: { readonly offset: number; readonly thrown: unknown }[] = [];
-    const messages: unknown[] = [];
-    const records: HandledRecord[] = [];
-    const failedLanes = new Set<Lane>();
+    const { records, messages, serdeFailures } =
+      topic === undefined ? readAsText(delivery) : await deserialize(delivery, topic);
 
-    for (const [index, raw] of recordsOf(delivery).entries()) {
-      // In a key-ordered batch, a record must not overtake one that cannot be deserialized.
-      const lane = members?.[index]!.lane;
-      if (lane !== undefined && failedLanes.has(lane)) continue;
-
-      try {
-        const record =
-          topic === undefined
-            ? new HandledRecord(delivery, raw)
-            : await HandledRecord.of(delivery, raw, topic);
-        messages.push(topic === undefined ? (raw.value?.toString() ?? "") : record.value);
-        records.push(record);
-        transaction?.attachTo(record);
-      } catch (error) {
-        const thrown = serdeFailure(raw, error);
-        // The whole batch is retried, so that later records do not overtake this one.
-        if (isSerdeUnavailable(thrown)) throw thrown;
-        serdeFailures.push({ offset: raw.offset, thrown });
-        if (lane !== undefined) failedLanes.add(lane);
-      }
-    }
     const batch = new HandledBatch(delivery, records, messages);
+    for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
     if (messages.length > 0) await this.#handler(messages, batch);
     batch.end();
@@ -82,9 +71,43 @@ export class BatchCall {
   }
 }
 
+function readAsText(delivery: Delivery): BatchContents {
+  const raws = recordsOf(delivery);
+  return {
+    records: raws.map((raw) => new HandledRecord(delivery, raw)),
+    messages: raws.map(({ value }) => value?.toString() ?? ""),
+    serdeFailures: [],
+  };
+}
+
+async function deserialize(delivery: Delivery, topic: Topic): Promise<BatchContents> {
+  const { members } = delivery;
+  const records: HandledRecord[] = [];
+  const serdeFailures: OffsetFailure[] = [];
+  const failedLanes = new Set<Lane>();
+
+  for (const [index, raw] of recordsOf(delivery).entries()) {
+    // In a key-ordered batch, a record must not overtake one that cannot be deserialized.
+    const lane = members?.[index]!.lane;
+    if (lane !== undefined && failedLanes.has(lane)) continue;
+
+    try {
+      records.push(await HandledRecord.of(delivery, raw, topic));
+    } catch (error) {
+      const thrown = serdeFailure(raw, error);
+      // The whole batch is retried, so that later records do not overtake this one.
+      if (isSerdeUnavailable(thrown)) throw thrown;
+      serdeFailures.push({ offset: raw.offset, thrown });
+      if (lane !== undefined) failedLanes.add(lane);
+    }
+  }
+
+  return { records, messages: records.map(({ value }) => value), serdeFailures };
+}
+
 function failedRecords(
   delivery: Delivery,
-  failures: readonly { readonly offset: number; readonly thrown: unknown }[],
+  failures: readonly OffsetFailure[],
 ): readonly FailedRecord[] {
   if (failures.length === 0) return [];
   const thrown = new Map(failures.map((each) => [each.offset, each.thrown]));

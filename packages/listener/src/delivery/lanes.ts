@@ -56,7 +56,7 @@ export class Lanes {
     if (this.#orderingKey === undefined) return delivery.record.key?.toString("latin1");
 
     const key = orderingKeyOf(delivery.record, this.#orderingKey);
-    if (!(key instanceof Error)) return key?.toString("latin1");
+    if (key === null || Buffer.isBuffer(key)) return key?.toString("latin1");
 
     delivery.orderingKeyError = key;
     delivery.runsAlone = true;
