@@ -3,11 +3,13 @@ import type { Clock, Logger, LogLevel, Timer } from "@naru/runtime";
 const PERIOD_MS = 60_000;
 /** The messages of one kind that are logged in each period. */
 const LOGGED_COUNT_MAX = 20;
+/** Further kinds count as one, because an error can quote the text of each record. */
+const KIND_COUNT_MAX = 20;
 
 /** A logger that can summarize messages, because an outage can fail thousands of records. */
 export interface ListenerLogger extends Logger {
-  /** Logs the first messages of a kind in each minute, and then a summary of the others. */
-  summarized(level: LogLevel, kind: string, message: string): void;
+  /** Logs the first similar messages in each minute, and then a summary of the others. */
+  summarized(level: LogLevel, message: string): void;
   /** Logs the pending summaries. */
   flush(): void;
 }
@@ -27,9 +29,11 @@ export function listenerLogger(logger: Logger, id: string, clock: Clock): Listen
   const kinds = new Map<string, Repeats>();
   let timer: Timer | undefined;
 
-  const summarized = (level: LogLevel, kind: string, message: string): void => {
+  const summarized = (level: LogLevel, message: string): void => {
     timer ??= clock.schedule(PERIOD_MS, flush);
 
+    const ownKind = kindOf(message);
+    const kind = kinds.has(ownKind) || kinds.size < KIND_COUNT_MAX ? ownKind : level;
     const count = (kinds.get(kind)?.count ?? 0) + 1;
     kinds.set(kind, { count, level, latest: message });
     if (count <= LOGGED_COUNT_MAX) log(level, `listener: ${message}`);
@@ -55,4 +59,12 @@ export function listenerLogger(logger: Logger, id: string, clock: Clock): Listen
     summarized,
     flush,
   };
+}
+
+/** Omits the words with digits, such as offsets, delays and IDs. */
+function kindOf(message: string): string {
+  return message
+    .split(/\s+/)
+    .filter((word) => !/\d/.test(word))
+    .join(" ");
 }

@@ -53,12 +53,20 @@ test("an outage logs 20 failures a minute and a summary, and emits every event",
   assert.match(lines[20]!, /^listener: 1980 similar messages were omitted in the last minute. The/);
 });
 
-test("an error with another name is logged during an outage", async () => {
+test("an error with another message is logged during an outage", async () => {
   const { lines } = await run({}, (message) =>
-    message === "150" ? assert.fail(new RangeError("no such order")) : failAll(),
+    message === "150" ? assert.fail(new Error("no such order")) : failAll(),
   );
 
   assert.match(lines[20]!, /offset 150 failed .* 100 ms: no such order/);
+});
+
+test("errors that differ in IDs or quote their records do not flood the log", async () => {
+  const withId = await run({}, (id) => assert.fail(new Error(`order a${String(id)}f is locked`)));
+  const quoting = await run({}, (id) => assert.fail(new Error("x".repeat(Number(id) + 1))));
+
+  assert.equal(withId.lines.length, 2 * 21);
+  assert.equal(quoting.lines.length, 20 * 10 + 21 + (20 + 21));
 });
 
 for (const [text, options] of [

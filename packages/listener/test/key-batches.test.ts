@@ -130,6 +130,69 @@ for (const keyCount of [8, 50, 1_000]) {
     }));
 }
 
+test("an outage turns only the running batches into single records", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    let isDown = true;
+    const sizes: number[] = [];
+    const listener = listen(
+      kafka,
+      { concurrency: 2, consumer: { maxPollRecords: 10 } },
+      async (messages) => {
+        await sim.clock.after(20);
+        if (isDown) throw new Error("the database is down");
+        sizes.push(messages.length);
+      },
+    );
+
+    await send(
+      kafka,
+      Array.from({ length: 1_000 }, (_, index) => `${index}-1`),
+    );
+    await listener.start();
+    await sim.clock.after(2_100);
+    isDown = false;
+    await sim.clock.after(30_000);
+
+    assert.equal(
+      sizes.reduce((sum, size) => sum + size),
+      1_000,
+    );
+    assert.ok(sizes.filter((size) => size === 1).length <= 2 * 10 + 2_200 / 200);
+  }));
+
+test("other keys are batched again while the only key of a failed batch keeps failing", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const calls: string[] = [];
+    const listener = listen(kafka, { consumer: { maxPollRecords: 3 } }, (messages) => {
+      if (messages.includes("a1")) throw new Error("the account is locked");
+      calls.push(messages.join(" "));
+    });
+
+    await send(kafka, ["a1", "a2", "a3", "b1", "c1", "d1", "e1"]);
+    await listener.start();
+    await sim.clock.after(500);
+
+    assert.deepEqual(calls, ["b1", "c1 d1 e1"]);
+  }));
+
+test("other keys do not wait until a failed record is forwarded", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const steps: string[] = [];
+    const options = { retryableTopic: { attempts: 1 }, consumer: { maxPollRecords: 2 } };
+    const listener = listen(kafka, { ...options, concurrency: 2 }, async (messages, batch) => {
+      steps.push(messages.join(" "));
+      await sim.clock.after(100);
+      if (messages[0] === "a1") batch.fail(0, new Error("deadlock"));
+    });
+    listener.on("dead", () => steps.push("forwarded"));
+
+    await send(kafka, ["a1", "b1", "b2"]);
+    await listener.start();
+    await sim.clock.after(5_000);
+
+    assert.deepEqual(steps, ["a1 b1", "b2", "forwarded"]);
+  }));
+
 test("a lost partition frees one slot for each of its batches", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
     const options = { concurrency: 2, consumer: { maxPollRecords: 4, metadataMaxAgeMs: 1_000 } };

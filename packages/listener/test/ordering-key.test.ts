@@ -58,7 +58,12 @@ for (const batch of [false, true]) {
     const keys = [() => "a", () => assert.fail(new SyntaxError("not JSON")), () => "a"];
     const reason = `${prefix} SyntaxError: not JSON`;
 
-    assert.deepEqual((await run(keys, { batch })).stopped, [reason]);
+    assert.deepEqual(await run(keys, { batch }), {
+      startSeconds: [0],
+      dead: [],
+      stopped: [reason],
+    });
+
     const { startSeconds, dead } = await run(keys, { batch, retryableTopic: {} });
     assert.deepEqual([Object.keys(startSeconds), dead], [["0", "2"], [`Reject: ${reason}`]]);
   });

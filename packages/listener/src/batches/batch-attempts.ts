@@ -28,7 +28,7 @@ export function createBatchProcessor(
     if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
 
     delivery.beginAttempt();
-    if (delivery.members !== undefined) return attemptKeyBatch(delivery, call, decide);
+    if (delivery.members !== undefined) return attemptKeyBatch(delivery, call, policy);
 
     const failed = await callAndCollectFailures(call, delivery);
     if (delivery.isAbandoned) return "stop";
@@ -44,7 +44,7 @@ export function createBatchProcessor(
 async function attemptKeyBatch(
   batch: Delivery,
   call: RecordsCall,
-  decide: (failed: FailedRecord) => Promise<Verdict>,
+  policy: FailurePolicy,
 ): Promise<Outcome> {
   const { attempt } = batch;
   const members = batch.members!;
@@ -72,8 +72,20 @@ async function attemptKeyBatch(
       failedLanes.add(member.lane);
       Object.assign(member, { attempt, beganMs: batch.beganMs });
     }
-    verdicts.set(member, failure === undefined ? "done" : await decide(failure));
+    verdicts.set(member, failure === undefined ? "done" : await verdictOnMember(failure, policy));
   });
   await Promise.all(decisions);
   return verdicts;
+}
+
+/** A copy is written as the record's next attempt, so that the other keys do not wait for it. */
+async function verdictOnMember(
+  { delivery, thrown }: FailedRecord,
+  policy: FailurePolicy,
+): Promise<Verdict> {
+  const outcome = await policy.failed(delivery, thrown);
+  if (!isCopy(outcome)) return outcome;
+
+  delivery.failureOutcome = outcome;
+  return { retryAtMs: 0 };
 }

@@ -18,8 +18,6 @@ export interface KeyBatchLimits {
 export interface KeyBatchSource {
   readonly ready: ReadyDeliveries;
   readonly keyCountMax: number;
-  /** Returns whether a record may start before a ready one with a lower offset. */
-  readonly mayOvertake: (delivery: Delivery) => boolean;
   /** Returns whether the offset metadata has space for a record. */
   readonly mayStart: (delivery: Delivery) => boolean;
   readonly start: (delivery: Delivery) => void;
@@ -41,7 +39,7 @@ export function keysPerBatch(
 export function startKeyBatch(
   first: Delivery,
   recordCountMax: number,
-  { ready, keyCountMax, mayOvertake, mayStart, start }: KeyBatchSource,
+  { ready, keyCountMax, mayStart, start }: KeyBatchSource,
 ): Delivery[] {
   const members: Delivery[] = [];
   const lanes = new Map<Lane, Iterator<Delivery, undefined>>();
@@ -50,12 +48,11 @@ export function startKeyBatch(
 
   const nextSource = (): ReadyDeliveries | undefined => {
     const [other, follower] = [ready.peek(), followers.peek()];
-    if (other === undefined) return follower && followers;
-    if (follower !== undefined && follower.nextOffset < other.nextOffset) return followers;
+    const mayJoin =
+      other?.runsAlone === false && (other.lane === undefined || lanes.size < keyCountMax);
 
-    const mayJoin = !other.runsAlone && (other.lane === undefined || lanes.size < keyCountMax);
-    if (mayJoin) return ready;
-    return follower !== undefined && mayOvertake(follower) ? followers : undefined;
+    if (mayJoin && other.nextOffset < (follower?.nextOffset ?? Infinity)) return ready;
+    return follower && followers;
   };
 
   for (let member = first; ;) {

@@ -46,15 +46,6 @@ export class MetadataBudget {
     return addedBytes <= 0 || this.#bytes + addedBytes <= bytesMax;
   }
 
-  /**
-   * Returns whether a record may start before earlier ones that are ready. Such records must not
-   * use up the space, because the earlier ones could then never close the gaps between them.
-   */
-  hasSpareSpace(to: number, firstOffset: number): boolean {
-    const end = Math.max(to, this.#boundaries.at(-1)!);
-    return this.#bytes <= METADATA_BYTES / 2 || end - firstOffset <= METADATA_SPAN;
-  }
-
   /** Reserves space for a range that may be processed. */
   reserve(from: number, to: number): void {
     this.#insert(from);

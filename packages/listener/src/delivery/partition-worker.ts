@@ -62,6 +62,8 @@ export class PartitionWorker implements TopicPartition {
   fetchError: string | undefined;
   /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
+  /** After a whole key-ordered batch has failed, new records start singly until one is done. */
+  firstAttempts: "all" | "one" | "none" = "all";
   /** The group's last commit, as far as this member knows. */
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
   /** Returns whether another member may own the partition by now. */
@@ -130,7 +132,7 @@ export class PartitionWorker implements TopicPartition {
 
   /** Whether all records have left the queue, although later ones could start before them. */
   get isDrained(): boolean {
-    if (this.#keyBatches !== undefined) return this.#ready.size === 0;
+    if (this.#keyBatches !== undefined && this.#ready.size > 0) return false;
     return this.#ordering !== "partition" && this.#queued.size === 0;
   }
 
@@ -217,7 +219,8 @@ export class PartitionWorker implements TopicPartition {
 
     this.#start(delivery);
     if (this.#keyBatches !== undefined) {
-      if (ready === this.#ready && !delivery.runsAlone) this.#startMembers(delivery);
+      const isBatched = ready === this.#ready && this.firstAttempts === "all";
+      if (isBatched && !delivery.runsAlone) this.#startMembers(delivery);
     } else if (this.#queued.size > 0) this.#readAhead();
     else return delivery;
 
@@ -241,6 +244,7 @@ export class PartitionWorker implements TopicPartition {
     // The batch may retain this record, whose copies would survive each garbage collection.
     dropCopiesOf(delivery.record);
     this.#memory.release(delivery);
+    this.firstAttempts = "all";
 
     const next = delivery.lane && this.#lanes.advance(delivery.lane);
     // A member of the same batch is finished or parked next.
@@ -320,14 +324,11 @@ export class PartitionWorker implements TopicPartition {
 
   #startMembers(first: Delivery): void {
     const limits = this.#keyBatches!;
-    const mayOvertake = ({ nextOffset }: Delivery): boolean =>
-      this.#metadataBudget!.hasSpareSpace(nextOffset, this.#first!.record.offset);
     const counts = { recordCount: this.#deliveryCount, keyCount: this.#lanes.size };
 
     const members = startKeyBatch(first, limits.recordCountMax, {
       ready: this.#ready,
-      keyCountMax: mayOvertake(first) ? keysPerBatch(counts, limits) : Infinity,
-      mayOvertake,
+      keyCountMax: keysPerBatch(counts, limits),
       mayStart: (each) => this.#mayStart(each),
       start: (each) => this.#start(each),
     });
@@ -350,6 +351,8 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #needsDelivery(): boolean {
+    // Any later record may have the key that could not be determined.
+    if (this.#last?.orderingKeyError !== undefined) return false;
     // Records that the previous member processed must free their memory immediately.
     if (this.#doneByPreviousOwner.length > 0 || this.#keyBatches !== undefined) return true;
     return this.#ordering === "partition" ? this.#first === undefined : this.#ready.size === 0;
@@ -415,7 +418,7 @@ export class PartitionWorker implements TopicPartition {
   #nextReady(): ReadyDeliveries | undefined {
     if (this.isPaused || this.#isClosed) return undefined;
 
-    const next = this.#ready.peek();
+    const next = this.firstAttempts === "none" ? undefined : this.#ready.peek();
     const retry = this.#readyRetries.peek();
     const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
     return isNextLowest && this.#mayStart(next) ? this.#ready : retry && this.#readyRetries;

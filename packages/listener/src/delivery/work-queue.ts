@@ -6,6 +6,9 @@ import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
 
+/** The delay between new records of a partition after a whole key-ordered batch has failed. */
+const PROBE_INTERVAL_MS = 200;
+
 /** The result of an attempt. */
 export type Verdict =
   /** Processed. The committed offset may pass the delivery. */
@@ -139,6 +142,7 @@ export class WorkQueue {
       worker = this.#dequeue()
     ) {
       const delivery = worker.take()!;
+      if (worker.firstAttempts === "one" && delivery.beganMs < 0) this.#delayFirstAttempts(worker);
       this.#enqueue(worker);
       this.#pacer.deliveryStarted();
 
@@ -211,12 +215,25 @@ export class WorkQueue {
       outcome instanceof Map
         ? outcome
         : new Map(firstOfEachKey(members).map((each) => [each, outcome]));
+    // In an outage, each further batch would fail too, and add its records to the single retries.
+    if (batch.runsAlone) this.#delayFirstAttempts(worker);
+
     // These stay in their lanes, and must be parked before the records ahead of them finish.
     for (const member of members) if (!verdicts.has(member)) worker.park(member);
     for (const member of members) {
       const verdict = verdicts.get(member);
       if (verdict !== undefined) this.#applyVerdict(worker, member, verdict);
     }
+  }
+
+  #delayFirstAttempts(worker: PartitionWorker): void {
+    if (worker.firstAttempts === "none") return;
+
+    worker.firstAttempts = "none";
+    this.#options.clock.schedule(PROBE_INTERVAL_MS, () => {
+      if (worker.firstAttempts === "none") worker.firstAttempts = "one";
+      this.wake(worker);
+    });
   }
 
   #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
