@@ -130,34 +130,29 @@ for (const keyCount of [8, 50, 1_000]) {
     }));
 }
 
-test("an outage turns only the running batches into single records", () =>
+test("an outage turns only the first failed batches into single records", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
-    let isDown = true;
     const sizes: number[] = [];
-    const listener = listen(
-      kafka,
-      { concurrency: 2, consumer: { maxPollRecords: 10 } },
-      async (messages) => {
-        await sim.clock.after(20);
-        if (isDown) throw new Error("the database is down");
-        sizes.push(messages.length);
-      },
-    );
+    let outageEndMs = 0;
+    const options = { concurrency: 8, consumer: { maxPollRecords: 10 } };
+    const listener = listen(kafka, options, async (messages) => {
+      if (sim.clock.monotonicMs() < outageEndMs) throw new Error("the database is down");
+      await sim.clock.after(20);
+      if (sizes.push(messages.length) === 1) outageEndMs = sim.clock.monotonicMs() + 2_000;
+    });
 
     await send(
       kafka,
       Array.from({ length: 1_000 }, (_, index) => `${index}-1`),
     );
     await listener.start();
-    await sim.clock.after(2_100);
-    isDown = false;
     await sim.clock.after(30_000);
 
     assert.equal(
       sizes.reduce((sum, size) => sum + size),
       1_000,
     );
-    assert.ok(sizes.filter((size) => size === 1).length <= 2 * 10 + 2_200 / 200);
+    assert.ok(sizes.filter((size) => size === 1).length <= 8 * 10 + 2_000 / 200);
   }));
 
 test("other keys are batched again while the only key of a failed batch keeps failing", () =>

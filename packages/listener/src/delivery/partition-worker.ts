@@ -244,7 +244,6 @@ export class PartitionWorker implements TopicPartition {
     // The batch may retain this record, whose copies would survive each garbage collection.
     dropCopiesOf(delivery.record);
     this.#memory.release(delivery);
-    this.firstAttempts = "all";
 
     const next = delivery.lane && this.#lanes.advance(delivery.lane);
     // A member of the same batch is finished or parked next.

@@ -238,6 +238,8 @@ export class WorkQueue {
 
   #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
+      // A whole batch that succeeds does not end the delay, as it began before the failure.
+      worker.firstAttempts = "all";
       worker.finish(delivery);
       this.#options.onDone(worker);
     } else if (verdict === "stop") {
