@@ -3,13 +3,13 @@ import type { Clock, Logger, LogLevel, Timer } from "@naru/runtime";
 const PERIOD_MS = 60_000;
 /** The messages of one kind that are logged in each period. */
 const LOGGED_COUNT_MAX = 20;
-/** Further kinds count as one, because an error can quote the text of each record. */
+/** Further kinds count by category, because an error can quote the text of each record. */
 const KIND_COUNT_MAX = 20;
 
 /** A logger that can summarize messages, because an outage can fail thousands of records. */
 export interface ListenerLogger extends Logger {
   /** Logs the first similar messages in each minute, and then a summary of the others. */
-  summarized(level: LogLevel, message: string): void;
+  summarized(level: LogLevel, category: string, message: string): void;
   /** Logs the pending summaries. */
   flush(): void;
 }
@@ -29,11 +29,11 @@ export function listenerLogger(logger: Logger, id: string, clock: Clock): Listen
   const kinds = new Map<string, Repeats>();
   let timer: Timer | undefined;
 
-  const summarized = (level: LogLevel, message: string): void => {
+  const summarized = (level: LogLevel, category: string, message: string): void => {
     timer ??= clock.schedule(PERIOD_MS, flush);
 
     const ownKind = kindOf(message);
-    const kind = kinds.has(ownKind) || kinds.size < KIND_COUNT_MAX ? ownKind : level;
+    const kind = kinds.has(ownKind) || kinds.size < KIND_COUNT_MAX ? ownKind : category;
     const count = (kinds.get(kind)?.count ?? 0) + 1;
     kinds.set(kind, { count, level, latest: message });
     if (count <= LOGGED_COUNT_MAX) log(level, `listener: ${message}`);

@@ -63,10 +63,13 @@ test("an error with another message is logged during an outage", async () => {
 
 test("errors that differ in IDs or quote their records do not flood the log", async () => {
   const withId = await run({}, (id) => assert.fail(new Error(`order a${String(id)}f is locked`)));
-  const quoting = await run({}, (id) => assert.fail(new Error("x".repeat(Number(id) + 1))));
+  const quoting = await run({}, (id) =>
+    assert.fail(id === "150" ? new TypeError("a bug") : new Error("x".repeat(Number(id) + 1))),
+  );
 
   assert.equal(withId.lines.length, 2 * 21);
-  assert.equal(quoting.lines.length, 20 * 10 + 21 + (20 + 21));
+  assert.ok(quoting.lines.length < 300, `${quoting.lines.length} lines for 2,200 failures`);
+  assert.equal(countOf(quoting.lines, "a bug"), 11);
 });
 
 for (const [text, options] of [

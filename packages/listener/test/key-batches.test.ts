@@ -130,44 +130,78 @@ for (const keyCount of [8, 50, 1_000]) {
     }));
 }
 
-test("an outage turns only the first failed batches into single records", () =>
+for (const failsAfterMs of [0, 20]) {
+  test(`after an outage whose calls take ${failsAfterMs} ms, retries share batches`, () =>
+    withSimulatedBroker(1, async (sim, kafka) => {
+      const sizes: number[] = [];
+      let isDown = true;
+      const options = { concurrency: 8, consumer: { maxPollRecords: 100 } };
+      const listener = listen(kafka, options, async (messages) => {
+        await sim.clock.after(isDown ? failsAfterMs : 20);
+        if (isDown) throw new Error("the database is down");
+        sizes.push(messages.length);
+      });
+
+      await send(
+        kafka,
+        Array.from({ length: 2_000 }, (_, index) => `${index}-1`),
+      );
+      await listener.start();
+      await sim.clock.after(2_000);
+      isDown = false;
+      await sim.clock.after(30_000);
+
+      assert.equal(
+        sizes.reduce((sum, size) => sum + size),
+        2_000,
+      );
+      assert.ok(sizes.length < 100, `${sizes.length} calls`);
+    }));
+}
+
+test("a failed batch of retries uses no attempts", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
-    const sizes: number[] = [];
-    let outageEndMs = 0;
-    const options = { concurrency: 8, consumer: { maxPollRecords: 10 } };
-    const listener = listen(kafka, options, async (messages) => {
-      if (sim.clock.monotonicMs() < outageEndMs) throw new Error("the database is down");
+    const callsWithBadRecord: string[] = [];
+    const skipped: string[] = [];
+    const listener = listen(kafka, { retry: { attempts: 2 } }, async (messages, { records }) => {
       await sim.clock.after(20);
-      if (sizes.push(messages.length) === 1) outageEndMs = sim.clock.monotonicMs() + 2_000;
+      if (!messages.includes("7-1")) return;
+
+      callsWithBadRecord.push(`${messages.length} records, attempt ${records.at(-1)!.attempt}`);
+      throw new Error("no such account");
     });
+    listener.on("dead", ({ record }) => skipped.push(String(record.value)));
 
     await send(
       kafka,
-      Array.from({ length: 1_000 }, (_, index) => `${index}-1`),
+      Array.from({ length: 20 }, (_, index) => `${index}-1`),
     );
     await listener.start();
-    await sim.clock.after(30_000);
+    await sim.clock.after(5_000);
 
-    assert.equal(
-      sizes.reduce((sum, size) => sum + size),
-      1_000,
-    );
-    assert.ok(sizes.filter((size) => size === 1).length <= 8 * 10 + 2_000 / 200);
+    assert.deepEqual(skipped, ["7-1"]);
+    assert.deepEqual(callsWithBadRecord, [
+      "20 records, attempt 1",
+      "19 records, attempt 2",
+      "1 records, attempt 2",
+    ]);
   }));
 
-test("other keys are batched again while the only key of a failed batch keeps failing", () =>
+test("closing waits until the failed records of a batch are forwarded", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
-    const calls: string[] = [];
-    const listener = listen(kafka, { consumer: { maxPollRecords: 3 } }, (messages) => {
-      if (messages.includes("a1")) throw new Error("the account is locked");
-      calls.push(messages.join(" "));
+    const listener = listen(kafka, { retryableTopic: { attempts: 1 } }, async (_, batch) => {
+      await sim.clock.after(1_000);
+      for (const index of [0, 1]) batch.fail(index, new Error("deadlock"));
     });
 
-    await send(kafka, ["a1", "a2", "a3", "b1", "c1", "d1", "e1"]);
+    await send(kafka, ["a1", "b1", "c1"]);
     await listener.start();
     await sim.clock.after(500);
+    await listener.stop();
 
-    assert.deepEqual(calls, ["b1", "c1 d1 e1"]);
+    assert.partialDeepStrictEqual(await kafka.admin().listConsumerGroupOffsets("g"), [
+      { offset: 3 },
+    ]);
   }));
 
 test("other keys do not wait until a failed record is forwarded", () =>

@@ -9,8 +9,7 @@ export class HandledBatch implements ListenerBatch {
   readonly records: ListenerBatch["records"];
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
-  readonly #delivery: Delivery;
-  readonly #attempt: number;
+  readonly #readSignal: () => AbortSignal;
   /** The handler can modify its arrays, so their original contents are kept. */
   readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
@@ -22,8 +21,7 @@ export class HandledBatch implements ListenerBatch {
     this.topic = delivery.record.topic;
     this.partition = delivery.record.partition;
     this.records = [...records] as unknown as ListenerBatch["records"];
-    this.#delivery = delivery;
-    this.#attempt = records[0]?.attempt ?? delivery.attempt;
+    this.#readSignal = () => (records[0] ?? delivery).signal;
     this.#recordCount = records.length;
     this.#arrays = [
       { exposed: messages, original: [...messages] },
@@ -32,8 +30,7 @@ export class HandledBatch implements ListenerBatch {
   }
 
   get signal(): AbortSignal {
-    // A later attempt has its own signal.
-    return this.#attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
+    return this.#readSignal();
   }
 
   fail(index: number, error: unknown): void {

@@ -6,6 +6,7 @@
 //
 // The first member stands for the batch during the handler call: it has the attempt and the signal.
 // A member that follows another of its key stays in its lane until that one is processed.
+import type { Fifo } from "@naru/runtime";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
 import { ReadyDeliveries } from "../delivery/ready-deliveries.ts";
 
@@ -70,6 +71,26 @@ export function startKeyBatch(
     member = source.shift()!;
     start(member);
   }
+}
+
+/**
+ * Takes the next due retries that failed alike, and returns their first member. After an outage,
+ * the whole buffer would otherwise be retried one record at a time.
+ */
+export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery {
+  const { attempt, failure } = due.peek()!;
+  const mayJoin = (each: Delivery | undefined): boolean =>
+    each?.runsAlone === false &&
+    each.failureOutcome === undefined &&
+    each.attempt === attempt &&
+    each.failure?.message === failure?.message;
+
+  const members: Delivery[] = [];
+  while (members.length < recordCountMax && mayJoin(due.peek())) members.push(due.shift()!);
+  if (members.length < 2) return members[0] ?? due.shift()!;
+
+  members.sort((one, other) => one.nextOffset - other.nextOffset);
+  return Object.assign(members[0]!, { members });
 }
 
 /** Returns the deliveries that follow no other of the same key. They must be in offset order. */

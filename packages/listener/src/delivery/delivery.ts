@@ -55,8 +55,10 @@ export class Delivery {
   batch: DeliveredBatch;
   /** The offset after its last record. */
   readonly nextOffset: number;
-  /** The number of handler calls so far, including the current one. */
+  /** The number of attempts so far, including the current one. */
   attempt = 0;
+  /** Identifies the current handler call. It also counts the calls that use no attempt. */
+  callCount = 0;
   failure: Failure | undefined;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   failureOutcome: ForwardedCopy | "done" | undefined;
@@ -67,6 +69,8 @@ export class Delivery {
   /** The start time of the first attempt, in monotonic milliseconds. */
   beganMs = -1;
   isInProgress = false;
+  /** Whether it occupies a concurrency slot. Only the first member of a key-ordered batch does. */
+  hasSlot = false;
   /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;
   /** The end offset and leader epoch of the preceding record in the log. */
@@ -74,7 +78,7 @@ export class Delivery {
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
-  /** Set on the first delivery of a running key-ordered batch: all of them, in offset order. */
+  /** Set on the first delivery of a key-ordered batch: all of them, in offset order. */
   members: readonly Delivery[] | undefined;
   /** Whether the record must not share a key-ordered batch. */
   runsAlone = false;
@@ -103,9 +107,15 @@ export class Delivery {
     return this.#abort.signal;
   }
 
+  /** Returns the signal of a handler call. That of an earlier call is aborted. */
+  signalOf(callCount: number): AbortSignal {
+    return callCount === this.callCount ? this.signal : AbortSignal.abort();
+  }
+
   /** Starts a new attempt, with a new signal. */
   beginAttempt(): void {
     this.attempt += 1;
+    this.callCount += 1;
     this.#abort = undefined;
     this.#abortReason = undefined;
   }
@@ -138,10 +148,4 @@ export function splitByRecord(delivery: Delivery): readonly Delivery[] {
     [previousEnd, previousEpoch] = [single.nextOffset, record.leaderEpoch];
     return single;
   });
-}
-
-/** Returns one delivery for each handler call. A key-ordered batch counts as its first member. */
-export function callsOf(inProgress: readonly Delivery[]): Delivery[] {
-  const followers = new Set(inProgress.flatMap(({ members }) => members?.slice(1) ?? []));
-  return inProgress.filter((each) => !followers.has(each));
 }

@@ -1,4 +1,5 @@
 import { Fifo } from "@naru/runtime";
+import { takeRetryBatch } from "../batches/key-batch.ts";
 import type { Delivery } from "./delivery.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
@@ -16,6 +17,8 @@ export class DueRetries {
   readonly #waiting = new Map<PartitionWorker, Fifo<Delivery>>();
   /** The retries that are ready or in progress. */
   readonly #admitted = new Map<Delivery, PartitionWorker>();
+  /** The partitions whose last retry succeeded. Their retries may share key-ordered batches. */
+  readonly #recovering = new WeakSet<PartitionWorker>();
 
   constructor(limit: number, onReady: (worker: PartitionWorker) => void) {
     this.#limit = limit;
@@ -28,8 +31,13 @@ export class DueRetries {
     this.#waiting.set(worker, queue);
   }
 
-  onAttemptEnded(delivery: Delivery): void {
-    if (this.#admitted.size > 0) this.#admitted.delete(delivery);
+  onAttemptEnded(delivery: Delivery, isDone: boolean): void {
+    const worker = this.#admitted.size > 0 ? this.#admitted.get(delivery) : undefined;
+    if (worker === undefined) return;
+
+    this.#admitted.delete(delivery);
+    if (isDone) this.#recovering.add(worker);
+    else this.#recovering.delete(worker);
   }
 
   /** Makes the next retries ready. Those that cannot start do not count. */
@@ -41,7 +49,8 @@ export class DueRetries {
 
     while (this.#waiting.size > 0 && this.#admitted.size < this.#limit) {
       const [worker, queue] = this.#waiting.entries().next().value!;
-      const delivery = queue.shift()!;
+      const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
+      const delivery = limits ? takeRetryBatch(queue, limits.recordCountMax) : queue.shift()!;
       this.#waiting.delete(worker);
       if (queue.size > 0) this.#waiting.set(worker, queue);
 

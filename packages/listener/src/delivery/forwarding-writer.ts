@@ -16,7 +16,6 @@ export class ForwardingWriter {
   readonly #logger: Logger;
   readonly #outages: OutageLog;
   readonly #producer: ForwardingProducer;
-  readonly #failedCopies = new WeakSet<ForwardedCopy>();
 
   constructor(kafka: Kafka, logger: Logger) {
     this.#kafka = kafka;
@@ -32,15 +31,15 @@ export class ForwardingWriter {
     const { runtime } = this.#kafka;
     const { topic } = copy.record;
     const subject = `listener: writing to ${topic}`;
+    const isRetry = delivery.failureOutcome === copy;
     delivery.failureOutcome = copy;
 
     try {
       copy.written(await this.#producer.send([copy, ...(copy.smaller ?? [])]));
       // A topic may accept other records while it rejects a large one.
-      if (this.#failedCopies.has(copy)) this.#outages.recovered(subject);
+      if (isRetry) this.#outages.recovered(subject);
       return "done";
     } catch (error) {
-      this.#failedCopies.add(copy);
       const nowMs = runtime.clock.monotonicMs();
       if (!hasCode(error, "CLOSED") && this.#outages.isNew(subject, error)) {
         const advice = isTooLarge(error) ? tooLargeAdvice(topic) : "";

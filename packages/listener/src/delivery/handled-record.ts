@@ -11,11 +11,11 @@ export class HandledRecord extends RecordData implements Attempt {
   declare readonly signal: AbortSignal;
   readonly #timestamp: number;
   readonly #delivery: Delivery;
+  #callCount: number;
 
   /** An accessor, because an AbortSignal is expensive to create. */
   static readonly #signal = function (this: HandledRecord): AbortSignal {
-    // A later attempt has its own signal.
-    return this.attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
+    return this.#delivery.signalOf(this.#callCount);
   };
 
   static {
@@ -25,7 +25,7 @@ export class HandledRecord extends RecordData implements Attempt {
 
   /** Deserializes a record. Rejects if the value's serde or an asynchronous key serde fails. */
   static async of(delivery: Delivery, record: RawRecord, topic: Topic): Promise<HandledRecord> {
-    const { attempt, failure } = delivery;
+    const { attempt, failure, callCount } = delivery;
     const read = (part: "key" | "value"): unknown => {
       const context = { topic: record.topic, headers: record.headers, isKey: part === "key" };
       return record[part] === null ? null : topic[part].deserialize(record[part], context);
@@ -38,8 +38,11 @@ export class HandledRecord extends RecordData implements Attempt {
         return isKeyAsync ? key : read("key");
       },
     };
+
     // The attempt may have timed out while a serde was running.
-    return Object.assign(new HandledRecord(delivery, record, parts), { attempt, failure });
+    const handled = new HandledRecord(delivery, record, parts);
+    handled.#callCount = callCount;
+    return Object.assign(handled, { attempt, failure });
   }
 
   constructor(delivery: Delivery, record: RawRecord, parts?: RecordParts) {
@@ -49,6 +52,7 @@ export class HandledRecord extends RecordData implements Attempt {
     this.failure = delivery.failure;
     this.#timestamp = record.timestamp;
     this.#delivery = delivery;
+    this.#callCount = delivery.callCount;
     // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
     this.__defineGetter__("signal", HandledRecord.#signal);
   }

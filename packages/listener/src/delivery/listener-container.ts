@@ -3,7 +3,7 @@ import type { Lease } from "@naru/client/parts";
 import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import { nameOf } from "./partition-workers.ts";
 import type { ContainerOptions } from "./container-options.ts";
-import { callsOf, recordsOf, type Delivery } from "./delivery.ts";
+import { recordsOf, type Delivery } from "./delivery.ts";
 import { ListenerConsumer } from "./listener-consumer.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
@@ -79,19 +79,19 @@ export class ListenerContainer {
   }
 
   load(): ListenerLoad {
-    const inProgress: Delivery[] = [];
-    let waitingRecords = 0;
+    let [runningHandlers, waitingRecords] = [0, 0];
 
     for (const worker of this.workers) {
       if (!worker.isClosed) waitingRecords += worker.queuedCount;
       for (const delivery of worker.unprocessed()) {
-        if (delivery.isInProgress) inProgress.push(delivery);
-        else if (!worker.isClosed) waitingRecords += recordsOf(delivery).length;
+        if (delivery.isInProgress) runningHandlers += Number(delivery.hasSlot);
+        else if (!worker.isClosed)
+          waitingRecords += delivery.members ? 1 : recordsOf(delivery).length;
       }
     }
 
     const limitedPartitions = this.#consumer?.workers.limitedPartitions() ?? [];
-    return { runningHandlers: callsOf(inProgress).length, waitingRecords, limitedPartitions };
+    return { runningHandlers, waitingRecords, limitedPartitions };
   }
 
   /**

@@ -23,7 +23,7 @@ export class ListenerScene {
       warn: at("warn"),
       info: at("info"),
       debug: at("debug"),
-      summarized: (level, line) => at(level)(`listener: ${line}`),
+      summarized: (level, _, line) => at(level)(`listener: ${line}`),
       flush: () => {},
     };
     this.events = new Emitter(this.logger);

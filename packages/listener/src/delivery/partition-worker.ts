@@ -54,6 +54,7 @@ export interface StartPosition {
 export class PartitionWorker implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
+  readonly keyBatches: KeyBatchLimits | undefined;
   /** While true, no delivery is started. */
   isPaused = false;
   /** The record that stopped the partition, until the partition is resumed. */
@@ -62,8 +63,6 @@ export class PartitionWorker implements TopicPartition {
   fetchError: string | undefined;
   /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
-  /** After a whole key-ordered batch has failed, new records start singly until one is done. */
-  firstAttempts: "all" | "one" | "none" = "all";
   /** The group's last commit, as far as this member knows. */
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
   /** Returns whether another member may own the partition by now. */
@@ -72,7 +71,6 @@ export class PartitionWorker implements TopicPartition {
   onDrained = (): void => {};
   readonly #ordering: Ordering;
   readonly #hasOpenRecords: boolean;
-  readonly #keyBatches: KeyBatchLimits | undefined;
   readonly #memory: RecordMemory;
   readonly #queued = new Fifo<QueuedBatch>();
   readonly #ready = new ReadyDeliveries();
@@ -102,7 +100,7 @@ export class PartitionWorker implements TopicPartition {
     this.partition = partition;
     this.#ordering = ordering;
     this.#hasOpenRecords = hasOpenRecords;
-    this.#keyBatches = keyBatches;
+    this.keyBatches = keyBatches;
     this.#lanes = new Lanes(ordering, orderingKey);
     // The number of open records that fit must not depend on how they were fetched.
     this.#memory = new RecordMemory(hasOpenRecords ? 0 : OWN_BUFFER_BYTES);
@@ -132,7 +130,7 @@ export class PartitionWorker implements TopicPartition {
 
   /** Whether all records have left the queue, although later ones could start before them. */
   get isDrained(): boolean {
-    if (this.#keyBatches !== undefined && this.#ready.size > 0) return false;
+    if (this.keyBatches !== undefined && this.#ready.size > 0) return false;
     return this.#ordering !== "partition" && this.#queued.size === 0;
   }
 
@@ -218,9 +216,9 @@ export class PartitionWorker implements TopicPartition {
     if (delivery === undefined) return undefined;
 
     this.#start(delivery);
-    if (this.#keyBatches !== undefined) {
-      const isBatched = ready === this.#ready && this.firstAttempts === "all";
-      if (isBatched && !delivery.runsAlone) this.#startMembers(delivery);
+    if (this.keyBatches !== undefined) {
+      if (ready === this.#ready && !delivery.runsAlone) this.#startMembers(delivery);
+      else for (const member of delivery.members?.slice(1) ?? []) this.#start(member);
     } else if (this.#queued.size > 0) this.#readAhead();
     else return delivery;
 
@@ -322,7 +320,7 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #startMembers(first: Delivery): void {
-    const limits = this.#keyBatches!;
+    const limits = this.keyBatches!;
     const counts = { recordCount: this.#deliveryCount, keyCount: this.#lanes.size };
 
     const members = startKeyBatch(first, limits.recordCountMax, {
@@ -353,7 +351,7 @@ export class PartitionWorker implements TopicPartition {
     // Any later record may have the key that could not be determined.
     if (this.#last?.orderingKeyError !== undefined) return false;
     // Records that the previous member processed must free their memory immediately.
-    if (this.#doneByPreviousOwner.length > 0 || this.#keyBatches !== undefined) return true;
+    if (this.#doneByPreviousOwner.length > 0 || this.keyBatches !== undefined) return true;
     return this.#ordering === "partition" ? this.#first === undefined : this.#ready.size === 0;
   }
 
@@ -382,7 +380,7 @@ export class PartitionWorker implements TopicPartition {
     const isReady = this.#lanes.add(delivery);
     if (isReady) this.#ready.push(delivery);
     // The copy of the key retains a block of Node's buffer pool.
-    if (!isReady || this.#keyBatches !== undefined) dropCopiesOf(delivery.record);
+    if (!isReady || this.keyBatches !== undefined) dropCopiesOf(delivery.record);
   }
 
   #remove(delivery: Delivery): void {
@@ -417,7 +415,7 @@ export class PartitionWorker implements TopicPartition {
   #nextReady(): ReadyDeliveries | undefined {
     if (this.isPaused || this.#isClosed) return undefined;
 
-    const next = this.firstAttempts === "none" ? undefined : this.#ready.peek();
+    const next = this.#ready.peek();
     const retry = this.#readyRetries.peek();
     const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
     return isNextLowest && this.#mayStart(next) ? this.#ready : retry && this.#readyRetries;

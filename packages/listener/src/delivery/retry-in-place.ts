@@ -54,7 +54,7 @@ export class RetryInPlace implements FailurePolicy {
     const delayMs = withJitter(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
       const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
-      logger.summarized("warn", text);
+      logger.summarized("warn", `retry after ${error.name}`, text);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return { retryAtMs: clock.monotonicMs() + delayMs };

@@ -1,13 +1,10 @@
 import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
 import { firstOfEachKey } from "../batches/key-batch.ts";
-import { callsOf, type Delivery } from "./delivery.ts";
+import type { Delivery } from "./delivery.ts";
 import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
-
-/** The delay between new records of a partition after a whole key-ordered batch has failed. */
-const PROBE_INTERVAL_MS = 200;
 
 /** The result of an attempt. */
 export type Verdict =
@@ -24,8 +21,11 @@ export interface PartlyDone {
   readonly verdict: Exclude<Verdict, "done">;
 }
 
-/** The verdicts on the members of a key-ordered batch. A member without one is delivered again. */
-export type KeyBatchOutcome = Map<Delivery, Verdict>;
+/**
+ * The verdicts on the members of a key-ordered batch. A member without one is delivered again. The
+ * verdict is pending while a member is forwarded, so that other keys do not wait for the write.
+ */
+export type KeyBatchOutcome = Map<Delivery, Verdict | Promise<Verdict>>;
 
 export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
 
@@ -118,7 +118,7 @@ export class WorkQueue {
    */
   abandon(worker: PartitionWorker, reason: string): void {
     const abandoned = worker.abandon();
-    this.#usedSlotCount -= callsOf(abandoned).length;
+    this.#usedSlotCount -= abandoned.filter(({ hasSlot }) => hasSlot).length;
     for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
 
     this.#options.onSlotFree?.();
@@ -142,7 +142,7 @@ export class WorkQueue {
       worker = this.#dequeue()
     ) {
       const delivery = worker.take()!;
-      if (worker.firstAttempts === "one" && delivery.beganMs < 0) this.#delayFirstAttempts(worker);
+      delivery.hasSlot = true;
       this.#enqueue(worker);
       this.#pacer.deliveryStarted();
 
@@ -161,7 +161,8 @@ export class WorkQueue {
         outcome = "stop";
         if (!delivery.isAbandoned) this.#reportInternalError(worker, delivery, toError(error));
       }
-      this.#dueRetries?.onAttemptEnded(delivery);
+      delivery.hasSlot = false;
+      this.#dueRetries?.onAttemptEnded(delivery, outcome === "done");
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
 
@@ -215,31 +216,30 @@ export class WorkQueue {
       outcome instanceof Map
         ? outcome
         : new Map(firstOfEachKey(members).map((each) => [each, outcome]));
-    // In an outage, each further batch would fail too, and add its records to the single retries.
-    if (batch.runsAlone) this.#delayFirstAttempts(worker);
-
     // These stay in their lanes, and must be parked before the records ahead of them finish.
     for (const member of members) if (!verdicts.has(member)) worker.park(member);
     for (const member of members) {
       const verdict = verdicts.get(member);
-      if (verdict !== undefined) this.#applyVerdict(worker, member, verdict);
+      if (verdict instanceof Promise) void this.#applyLater(worker, member, verdict);
+      else if (verdict !== undefined) this.#applyVerdict(worker, member, verdict);
     }
   }
 
-  #delayFirstAttempts(worker: PartitionWorker): void {
-    if (worker.firstAttempts === "none") return;
+  /** The member stays in progress without a slot, so that closing its partition waits for it. */
+  async #applyLater(
+    worker: PartitionWorker,
+    member: Delivery,
+    pending: Promise<Verdict>,
+  ): Promise<void> {
+    const verdict = await pending;
+    if (member.isAbandoned) return;
 
-    worker.firstAttempts = "none";
-    this.#options.clock.schedule(PROBE_INTERVAL_MS, () => {
-      if (worker.firstAttempts === "none") worker.firstAttempts = "one";
-      this.wake(worker);
-    });
+    this.#applyVerdict(worker, member, verdict);
+    this.#fillSlots();
   }
 
   #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
-      // A whole batch that succeeds does not end the delay, as it began before the failure.
-      worker.firstAttempts = "all";
       worker.finish(delivery);
       this.#options.onDone(worker);
     } else if (verdict === "stop") {
@@ -263,7 +263,8 @@ export class WorkQueue {
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.
-      if (this.#dueRetries === undefined || delivery.attempt === 0) worker.requeue(delivery);
+      const isFirstAttempt = delivery.callCount === 0 && delivery.beganMs < 0;
+      if (this.#dueRetries === undefined || isFirstAttempt) worker.requeue(delivery);
       else this.#dueRetries.add(delivery, worker);
       this.wake(worker);
     });

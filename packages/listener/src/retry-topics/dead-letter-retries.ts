@@ -44,7 +44,7 @@ export class DeadLetterRetries implements FailurePolicy {
     }
     const delayMs = delayBefore(attempt + 1, BACKOFF);
     const text = `dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`;
-    logger.summarized("error", text);
+    logger.summarized("error", `dltHandler retry after ${error.name}`, text);
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
 }

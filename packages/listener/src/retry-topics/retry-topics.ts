@@ -95,7 +95,7 @@ export class RetryTopics {
     const reason = failure.message + timeoutNotice(thrown);
     const text = `${location} failed on attempt ${attempt} and ${action}. ${reason}`;
     if (isDead) logger[level](`listener: ${text}`);
-    else logger.summarized(level, text);
+    else logger.summarized(level, `retry after ${failure.name}`, text);
 
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });

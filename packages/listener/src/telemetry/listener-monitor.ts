@@ -94,7 +94,7 @@ export class ListenerMonitor {
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     const seconds = Math.round(durationMs / 1_000);
     const text = `${location} is still being processed after ${seconds} s, on attempt ${attempt}.`;
-    this.#options.logger.summarized("warn", text);
+    this.#options.logger.summarized("warn", "stuck", text);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
 }
