@@ -1,11 +1,11 @@
 import type { Kafka } from "@naru/client";
-import type { Logger } from "@naru/runtime";
 import { createBatchProcessor } from "./batches/batch-attempts.ts";
 import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
 import { createRecordProcessor, type Call, type FailurePolicy } from "./delivery/attempts.ts";
 import { withSerdeOutages } from "./delivery/serde-outages.ts";
 import type { PlainProcess, Process } from "./delivery/work-queue.ts";
+import type { ListenerLogger } from "./listener-logger.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
 import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";
@@ -23,10 +23,10 @@ export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
   readonly #kafka: Kafka;
-  readonly #logger: Logger;
+  readonly #logger: ListenerLogger;
   readonly #forwarder: ForwardingWriter;
 
-  constructor(kafka: Kafka, settings: ListenerSettings, logger: Logger) {
+  constructor(kafka: Kafka, settings: ListenerSettings, logger: ListenerLogger) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
     this.#logger = logger;
@@ -61,7 +61,12 @@ export class RecordProcessing {
   createNonTransactional(spec: HandlerSpec): PlainProcess {
     const { call, policy } = withSerdeOutages(spec, this.#kafka, this.#logger);
     return spec.isBatch
-      ? createBatchProcessor(call as RecordsCall, policy, this.#forwarder)
+      ? createBatchProcessor({
+          call: call as RecordsCall,
+          policy,
+          forwarder: this.#forwarder,
+          logger: this.#logger,
+        })
       : createRecordProcessor(call, policy, this.#forwarder);
   }
 

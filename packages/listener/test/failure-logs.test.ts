@@ -3,12 +3,12 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, type ListenerOptions } from "@naru/listener";
-import { silentLogger } from "@naru/runtime";
+import { silentLogger, type Clock } from "@naru/runtime";
 
 const RECORD_COUNT = 200;
 
 /** Runs a listener on records without keys for 90 s. Returns its log and its failure count. */
-async function run(options: ListenerOptions, handler: (message: unknown) => unknown) {
+async function run(options: ListenerOptions, handler: (message: unknown, clock: Clock) => unknown) {
   const result = { lines: [] as string[], failureCount: 0 };
   await withSimulatedBroker(1, async (sim, operator) => {
     const log = (line: string): void => void result.lines.push(line);
@@ -20,7 +20,9 @@ async function run(options: ListenerOptions, handler: (message: unknown) => unkn
     });
     const consumer = { autoOffsetReset: "earliest" } as const;
     const all = { groupId: "g", ordering: "key", concurrency: 100, consumer, ...options } as const;
-    const listener = new KafkaListeners(kafka).listen("t", all, handler);
+    const listener = new KafkaListeners(kafka).listen("t", all, (message) =>
+      handler(message, sim.clock),
+    );
     listener.on("failed", () => (result.failureCount += 1));
 
     const values = Array.from({ length: RECORD_COUNT }, (_, index) => String(index));
@@ -84,6 +86,22 @@ for (const [text, options] of [
     assert.equal(countOf(lines, "will be retried"), 2 * RECORD_COUNT);
   });
 }
+
+test("a batch that fails without using attempts is logged", async () => {
+  const { lines, failureCount } = await run(
+    { batch: true, concurrency: 1 },
+    async (messages, clock) => {
+      await clock.after(20);
+      if ((messages as string[]).length > 1) throw new Error("deadlock");
+    },
+  );
+
+  assert.equal(failureCount, RECORD_COUNT);
+  assert.match(
+    lines.join(),
+    /a batch of t-0 from offset \d+ failed, and its records will be retried one/,
+  );
+});
 
 test("stuck records and failures of a dltHandler are summarized", async () => {
   const options = { retryableTopic: { attempts: 1 }, dltHandler: failAll, stuckAfterMs: 50_000 };

@@ -53,14 +53,14 @@ test("only the first failed record of a key uses an attempt", async () => {
   assert.deepEqual(calls, ["a1 b1 a2 a3 b2", "a3"]);
 });
 
-test("after a handler throws, the records of its batch are delivered one at a time", async () => {
+test("after a handler throws, only the bad record is skipped", async () => {
   const calls = await callsOf({ retry: { attempts: 2 } }, (messages) => {
     if (messages.includes("a2")) throw new Reject("no such account");
   });
 
   assert.deepEqual(
     calls.slice(1).filter((each) => each.startsWith("a")),
-    ["a1#2", "a2", "a3"],
+    ["a1#2", "a2 a3", "a2", "a3"],
   );
   assert.deepEqual(
     calls.slice(1).filter((each) => each.startsWith("b")),
@@ -130,32 +130,43 @@ for (const keyCount of [8, 50, 1_000]) {
     }));
 }
 
-for (const failsAfterMs of [0, 20]) {
-  test(`after an outage whose calls take ${failsAfterMs} ms, retries share batches`, () =>
+for (const [name, { failsAfterMs = 20, recordsPerKey = 1, pauses = false }] of Object.entries({
+  "with slow failures": {},
+  "with immediate failures": { failsAfterMs: 0 },
+  "with adjacent records of a key": { recordsPerKey: 5 },
+  "with a pause": { pauses: true },
+} as Record<string, { failsAfterMs?: number; recordsPerKey?: number; pauses?: boolean }>)) {
+  test(`after an outage ${name}, records share batches again`, () =>
     withSimulatedBroker(1, async (sim, kafka) => {
       const sizes: number[] = [];
-      let isDown = true;
+      const errors = new Map<number, string>();
+      let [isDown, callCount, wrongFailureCount] = [true, 0, 0];
       const options = { concurrency: 8, consumer: { maxPollRecords: 100 } };
-      const listener = listen(kafka, options, async (messages) => {
+      const listener = listen(kafka, options, async (messages, { records }) => {
+        wrongFailureCount += records.filter(
+          ({ offset, failure }) => failure?.message !== errors.get(offset),
+        ).length;
         await sim.clock.after(isDown ? failsAfterMs : 20);
-        if (isDown) throw new Error("the database is down");
+        if (isDown) throw new Error(`request ${(callCount += 1)} failed`);
         sizes.push(messages.length);
       });
+      listener.on("failed", ({ record, error }) => errors.set(record.offset, error.message));
 
+      const keyOf = (index: number) => `${Math.floor(index / recordsPerKey)}-`;
       await send(
         kafka,
-        Array.from({ length: 2_000 }, (_, index) => `${index}-1`),
+        Array.from({ length: 2_000 }, (_, index) => keyOf(index) + index),
       );
       await listener.start();
-      await sim.clock.after(2_000);
+      await sim.clock.after(1_000);
+      if (pauses) listener.pause();
+      await sim.clock.after(1_000);
       isDown = false;
+      listener.resume();
       await sim.clock.after(30_000);
 
-      assert.equal(
-        sizes.reduce((sum, size) => sum + size),
-        2_000,
-      );
-      assert.ok(sizes.length < 100, `${sizes.length} calls`);
+      assert.deepEqual([sizes.reduce((sum, size) => sum + size), wrongFailureCount], [2_000, 0]);
+      assert.ok(sizes.length < 200, `${sizes.length} calls`);
     }));
 }
 

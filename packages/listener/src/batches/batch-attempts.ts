@@ -1,23 +1,18 @@
-import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
 import {
   callAndCollectFailures,
   combinedOutcome,
   type FailedRecord,
-  type RecordsCall,
 } from "../delivery/failed-records.ts";
-import { isCopy, type FailurePolicy } from "../delivery/attempts.ts";
+import { isCopy } from "../delivery/attempts.ts";
 import type { PlainProcess, Verdict } from "../delivery/work-queue.ts";
-import { attemptKeyBatch } from "./key-batch-attempt.ts";
+import { attemptKeyBatch, type BatchHandling } from "./key-batch-attempt.ts";
 
 /**
  * Processes a batch. After a full or partial failure, each failed record is handled separately.
  * Records that are retried in place are redelivered one at a time.
  */
-export function createBatchProcessor(
-  call: RecordsCall,
-  policy: FailurePolicy,
-  forwarder: ForwardingWriter,
-): PlainProcess {
+export function createBatchProcessor(handling: BatchHandling): PlainProcess {
+  const { call, policy, forwarder } = handling;
   const decide = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
     const failureOutcome = await policy.failed(delivery, thrown);
     return isCopy(failureOutcome) ? forwarder.write(delivery, failureOutcome) : failureOutcome;
@@ -27,8 +22,7 @@ export function createBatchProcessor(
     if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
 
     delivery.beginAttempt();
-    if (delivery.members !== undefined)
-      return attemptKeyBatch(delivery, { call, policy, forwarder });
+    if (delivery.members !== undefined) return attemptKeyBatch(delivery, handling);
 
     const failed = await callAndCollectFailures(call, delivery);
     if (delivery.isAbandoned) return "stop";

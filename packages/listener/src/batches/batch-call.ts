@@ -38,10 +38,12 @@ export class BatchCall {
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
-    const { transaction } = delivery;
+    const { transaction, members } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
     const { records, messages, serdeFailures } =
       topic === undefined ? readAsText(delivery) : await deserialize(delivery, topic);
+
+    if (members !== undefined) adoptFailures(records, members);
 
     const batch = new HandledBatch(delivery, records, messages);
     for (const record of records) transaction?.attachTo(record);
@@ -103,6 +105,14 @@ async function deserialize(delivery: Delivery, topic: Topic): Promise<BatchConte
   }
 
   return { records, messages: records.map(({ value }) => value), serdeFailures };
+}
+
+/** Gives each record of a key-ordered batch the error of its own previous attempt. */
+function adoptFailures(records: readonly HandledRecord[], members: readonly Delivery[]): void {
+  if (members[0]!.failure === undefined) return;
+
+  const failures = new Map(members.map(({ record, failure }) => [record.offset, failure]));
+  for (const record of records) Object.assign(record, { failure: failures.get(record.offset) });
 }
 
 function failedRecords(

@@ -83,7 +83,7 @@ export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Del
     each?.runsAlone === false &&
     each.failureOutcome === undefined &&
     each.attempt === attempt &&
-    each.failure?.message === failure?.message;
+    each.failure?.name === failure?.name;
 
   const members: Delivery[] = [];
   while (members.length < recordCountMax && mayJoin(due.peek())) members.push(due.shift()!);

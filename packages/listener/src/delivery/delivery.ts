@@ -80,6 +80,8 @@ export class Delivery {
   lane: Lane | undefined;
   /** Set on the first delivery of a key-ordered batch: all of them, in offset order. */
   members: readonly Delivery[] | undefined;
+  /** Whether the record was in a key-ordered batch that threw, and may be the cause. */
+  isSuspect = false;
   /** Whether the record must not share a key-ordered batch. */
   runsAlone = false;
   /** The failure of every attempt, if `orderingKey` failed for the record. */

@@ -47,8 +47,12 @@ export class DueRetries {
     for (const [delivery, worker] of this.#admitted)
       if (!delivery.isInProgress && !isActive(worker)) this.#admitted.delete(delivery);
 
-    while (this.#waiting.size > 0 && this.#admitted.size < this.#limit) {
-      const [worker, queue] = this.#waiting.entries().next().value!;
+    // The iteration also visits the queues that move to the end.
+    for (const [worker, queue] of this.#waiting) {
+      if (this.#admitted.size >= this.#limit) return;
+      // These retries can share batches only if they stay here during the pause.
+      if (worker.keyBatches !== undefined && worker.isPaused && !worker.isClosed) continue;
+
       const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
       const delivery = limits ? takeRetryBatch(queue, limits.recordCountMax) : queue.shift()!;
       this.#waiting.delete(worker);

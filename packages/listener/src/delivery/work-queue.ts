@@ -263,7 +263,7 @@ export class WorkQueue {
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.
-      const isFirstAttempt = delivery.callCount === 0 && delivery.beganMs < 0;
+      const isFirstAttempt = delivery.attempt === 0 && worker.keyBatches === undefined;
       if (this.#dueRetries === undefined || isFirstAttempt) worker.requeue(delivery);
       else this.#dueRetries.add(delivery, worker);
       this.wake(worker);
