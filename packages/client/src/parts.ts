@@ -48,6 +48,7 @@ export { commitInterrupted, type InterruptedMember } from "./consumer/group/inte
 export type { Lease } from "./consumer/group/lease.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
+export * from "./consumer/offset-metadata.ts";
 export { isCommittable } from "./consumer/topic-id.ts";
 export { warnWhileWaiting } from "./consumer/partition-wait.ts";
 export { stopDelivery } from "./consumer/stop-delivery.ts";

@@ -1,0 +1,155 @@
+// Encodes the processed offsets beyond a committed offset in the commit's offset metadata.
+//
+//   naru1r  alternating run lengths as varints: unprocessed, processed, unprocessed, ...
+//   naru1b  one bit per offset, lowest first: 1 is processed
+//
+// Both start at the committed offset and use base64url. The shorter one is written, followed by "="
+// and that base offset in decimal: naru1rCAE=1000. Tools such as MirrorMaker 2 move an offset and
+// keep its metadata, whose ranges then describe other records and are ignored.
+//
+// Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
+// offset is also omitted if only the ranges fit. Such metadata is not protected against a move.
+//
+// Metadata in any other format is ignored. A consumer that ignores the metadata processes some
+// records again, but never skips an unprocessed one.
+
+/** The offsets from `from` (inclusive) to `to` (exclusive). */
+export interface OffsetRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The broker's default `offset.metadata.max.bytes`, which counts characters. */
+export const METADATA_LENGTH_MAX = 4_096;
+
+const RUN_LENGTH_PREFIX = "naru1r";
+const BITMAP_PREFIX = "naru1b";
+const BASE_LENGTH_MAX = `=${Number.MAX_SAFE_INTEGER}`.length;
+
+/** The bytes of run lengths that fit beside any base offset. */
+export const METADATA_BYTES = bytesIn(METADATA_LENGTH_MAX - BASE_LENGTH_MAX);
+const METADATA_BYTES_WITHOUT_BASE = bytesIn(METADATA_LENGTH_MAX);
+/** The number of offsets that always fit, whichever of them are processed. */
+export const METADATA_SPAN = METADATA_BYTES * 8;
+export const METADATA_SPAN_WITHOUT_BASE = METADATA_BYTES_WITHOUT_BASE * 8;
+
+/**
+ * Encodes sorted, non-adjacent ranges that start at or after `offset`. Returns "" for no ranges.
+ * Trailing ranges that do not fit are omitted.
+ */
+export function encodeOffsetMetadata(
+  offset: number,
+  processedRanges: readonly OffsetRange[],
+  lengthMax = METADATA_LENGTH_MAX,
+): string {
+  if (processedRanges.length === 0) return "";
+
+  const base = `=${offset}`;
+  const all = encodeRanges(offset, processedRanges);
+  if (all.length <= lengthMax) return all.length + base.length <= lengthMax ? all + base : all;
+
+  let longest = "";
+  for (let low = 1, high = processedRanges.length; low < high;) {
+    const count = (low + high) >>> 1;
+    const metadata = encodeRanges(offset, processedRanges.slice(0, count)) + base;
+    if (metadata.length > lengthMax) high = count;
+    else [longest, low] = [metadata, count + 1];
+  }
+  return longest;
+}
+
+/** Decodes the processed ranges. Returns none for another format or another base offset. */
+export function decodeOffsetMetadata(
+  offset: number,
+  metadata: string | null | undefined,
+): OffsetRange[] {
+  const kind = metadata?.slice(0, RUN_LENGTH_PREFIX.length);
+  if (!metadata || (kind !== RUN_LENGTH_PREFIX && kind !== BITMAP_PREFIX)) return [];
+
+  const [ranges, base] = metadata.slice(kind.length).split("=");
+  if (base !== undefined && base !== String(offset)) return [];
+
+  const bytes = Buffer.from(ranges!, "base64url");
+  return kind === RUN_LENGTH_PREFIX ? decodeRuns(offset, bytes) : decodeBits(offset, bytes);
+}
+
+export function varintBytes(value: number): number {
+  let bytes = 1;
+  for (let limit = 0x80; value >= limit; limit *= 0x80) bytes += 1;
+  return bytes;
+}
+
+/** base64url has four characters for three bytes. */
+function bytesIn(metadataLength: number): number {
+  return Math.floor(((metadataLength - BITMAP_PREFIX.length) * 3) / 4);
+}
+
+function encodeRanges(offset: number, processedRanges: readonly OffsetRange[]): string {
+  const runs = encodeRuns(offset, processedRanges);
+  const bitsLength = Math.ceil((processedRanges.at(-1)!.to - offset) / 8);
+  return bitsLength < runs.length
+    ? BITMAP_PREFIX + encodeBits(offset, processedRanges).toString("base64url")
+    : RUN_LENGTH_PREFIX + runs.toString("base64url");
+}
+
+function encodeRuns(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
+  const bytes: number[] = [];
+  let at = offset;
+  for (const { from, to } of processedRanges) {
+    pushVarint(bytes, from - at);
+    pushVarint(bytes, to - from);
+    at = to;
+  }
+  return Buffer.from(bytes);
+}
+
+function decodeRuns(offset: number, bytes: Buffer): OffsetRange[] {
+  const lengths: number[] = [];
+  let [length, scale] = [0, 1];
+  for (const byte of bytes) {
+    length += (byte & 0x7f) * scale;
+    scale *= 128;
+    if (byte >= 0x80) continue;
+    lengths.push(length);
+    [length, scale] = [0, 1];
+  }
+  const ranges: OffsetRange[] = [];
+  let at = offset;
+  for (let index = 0; index + 1 < lengths.length; index += 2) {
+    const from = at + lengths[index]!;
+    at = from + lengths[index + 1]!;
+    if (Number.isSafeInteger(at) && at > from) ranges.push({ from, to: at });
+  }
+  return ranges;
+}
+
+function pushVarint(bytes: number[], value: number): void {
+  let rest = value;
+  while (rest >= 0x80) {
+    bytes.push((rest % 0x80) | 0x80);
+    rest = Math.floor(rest / 0x80);
+  }
+  bytes.push(rest);
+}
+
+function encodeBits(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
+  const bits = Buffer.alloc(Math.ceil((processedRanges.at(-1)!.to - offset) / 8));
+  for (const { from, to } of processedRanges) {
+    for (let bit = from - offset; bit < to - offset; bit += 1) bits[bit >> 3]! |= 1 << (bit & 7);
+  }
+  return bits;
+}
+
+function decodeBits(offset: number, bits: Buffer): OffsetRange[] {
+  const ranges: OffsetRange[] = [];
+  let from: number | undefined;
+  for (let bit = 0; bit <= bits.length * 8; bit += 1) {
+    const isDone = bit < bits.length * 8 && (bits[bit >> 3]! & (1 << (bit & 7))) !== 0;
+    if (isDone) from ??= offset + bit;
+    else if (from !== undefined) {
+      ranges.push({ from, to: offset + bit });
+      from = undefined;
+    }
+  }
+  return ranges;
+}
