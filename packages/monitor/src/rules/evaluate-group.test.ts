@@ -183,6 +183,20 @@ test("a member that renews its idle offsets rarely is still down two minutes aft
   assert.equal(model.simulate(3, GONE).health, "down");
 });
 
+test("a stuck consumer that repeats its offset every ten minutes keeps its alert", () => {
+  for (const members of [0, 1]) {
+    const model = new ModelledGroup();
+    const stuck = { in: 100, out: 0, commitEverySeconds: 600, members };
+    model.simulate(9, { ...KEEPING_UP, members });
+    model.simulate(1, { in: 0, out: 0, members });
+    model.simulate(9, stuck);
+    model.healths.clear();
+    model.simulate(40, stuck);
+    assert.ok(!model.healths.has("ok"));
+    assert.ok(model.alerts.length > 0 && model.alerts.every(({ change }) => change !== "over"));
+  }
+});
+
 test("a backlog without measured rates is not reported as keeping up", () => {
   const first = new ModelledGroup({ backlog: 400, members: 1 }).group.summary!;
   assert.deepEqual([first.health, first.recordsPerSecond], ["ok", null]);

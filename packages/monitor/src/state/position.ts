@@ -1,5 +1,5 @@
 import type { LagFigures, Member, PartitionLag } from "../findings.ts";
-import { SECOND_MS } from "../time-units.ts";
+import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
 import { Rows } from "./rows.ts";
 import type { PartitionState } from "./topic-state.ts";
 
@@ -191,7 +191,8 @@ export class Position {
       // A member may also repeat an idle offset, only so that it does not expire.
       const isCheckpoint = !isMove && this.member === null;
       const fromMs = Math.max(this.#gapFromMs, isCheckpoint ? 0 : this.caughtUpMs);
-      if (this.#gapFromMs > 0) this.#addGap(Math.max(0, timeMs - fromMs));
+      const gapMs = Math.max(0, timeMs - fromMs);
+      if (this.#gapFromMs > 0 && (isMove || !this.#isRareRepeat(gapMs))) this.#addGap(gapMs);
       this.#gapFromMs = timeMs;
     }
     this.committedMs = timeMs;
@@ -231,6 +232,11 @@ export class Position {
     }
 
     this.offset = offset;
+  }
+
+  /** A stuck consumer also repeats its offset, which must not excuse a longer standstill. */
+  #isRareRepeat(gapMs: number): boolean {
+    return (this.found.unread ?? 0) > 0 && gapMs > Math.max(this.usualGapMs, MINUTE_MS);
   }
 
   #endUncommitted(timeMs: number): void {
