@@ -138,7 +138,7 @@ export interface CauseFacts {
   otherTopics: { topic: string };
   openTransaction: { partition: string; offset: number; owner: string | null };
   rebalances: { count: number; withinMs: number };
-  /** `commits` is null if the monitor cannot read `__consumer_offsets`. */
+  /** `commits` is null without access to `__consumer_offsets`, and with `laterCompleted`. */
   standsStill: {
     partition: string;
     offset: number;
@@ -155,6 +155,8 @@ export interface CauseFacts {
     alsoStuck?: number;
     /** The number of rebalances since the partition got stuck, if there were several. */
     rebalances?: number;
+    /** The number of later offsets that a listener has completed out of order. */
+    laterCompleted?: number;
   };
   hotPartition: { partition: string; percent: number };
   slowMember: { member: string; out: number; othersOut: number };
@@ -188,6 +190,7 @@ export type Cause = {
  */
 export type Suspect =
   | "failingHandler"
+  | "longRecord"
   | "paused"
   | "slowBatch"
   | "timeout"

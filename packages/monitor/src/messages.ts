@@ -191,13 +191,15 @@ export const english: LagWords & {
 };
 
 function stallText(facts: CauseFacts["standsStill"]): string {
-  const { partition, offset, forMs, alsoStuck, rebalances } = facts;
+  const { partition, offset, forMs, alsoStuck, rebalances, laterCompleted } = facts;
   const state = facts.isUncommitted
     ? `has had records but no commit for at least ${durationText(forMs)}`
     : `has been stuck at offset ${offset} for ${durationText(forMs)}`;
 
   return [
     `${partition} ${state}${memberText(facts)}.`,
+    laterCompleted &&
+      `${countText(laterCompleted)} later ${laterCompleted === 1 ? "record is" : "records are"} complete.`,
     facts.isLastRecord && "Only the end of the partition is uncommitted.",
     facts.othersAdvance && "Its other partitions advance.",
     alsoStuck && `In all, ${alsoStuck + 1} partitions are stuck.`,

@@ -24,7 +24,7 @@ export interface Traffic {
   readonly commitEverySeconds?: number;
   /** Default: one per partition. */
   readonly members?: number;
-  readonly metadata?: (second: number) => string;
+  readonly metadata?: (second: number, offset: number) => string;
 }
 
 export class ModelledGroup {
@@ -98,7 +98,7 @@ export class ModelledGroup {
         truth.done = Math.min(truth.end, truth.done + rateOf(traffic.out, index));
         // The two-second offset keeps commits from coinciding with polls.
         if ((this.#second + 2) % commitEverySeconds === 0)
-          this.#commit(index, traffic.metadata?.(this.#second) ?? "");
+          this.#commit(index, traffic.metadata?.(this.#second, Math.floor(truth.done)) ?? "");
       }
       if (this.#second % 10 === 0) this.#poll();
     }

@@ -9,7 +9,8 @@ export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
   /** The optional suspects default to the English message. */
-  readonly each: Omit<SuspectTexts, "newPartitions" | "quota"> & Partial<SuspectTexts>;
+  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord"> &
+    Partial<SuspectTexts>;
 }
 
 const SPEED_UP_ADVICE =
@@ -27,6 +28,10 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
       step:
         "Check the consumer's log and the records around the committed offsets. If one record " +
         "fails, fix the handler or send the record to a dead-letter topic.",
+    },
+    longRecord: {
+      explanation: "the record at that offset takes a long time to process",
+      step: "If the record is still being processed, the offset advances when it is complete.",
     },
     paused: {
       explanation: "the application has paused the partition",

@@ -18,6 +18,10 @@ export const koreanSuspects: SuspectWords = {
         "컨슈머 로그와 커밋된 오프셋 주변의 레코드를 확인하세요. " +
         "특정 레코드가 실패하면 핸들러를 고치거나 데드 레터 토픽으로 보내세요.",
     },
+    longRecord: {
+      explanation: "해당 오프셋의 레코드를 처리하는 데 오래 걸림",
+      step: "아직 처리 중이라면 처리가 끝난 뒤 오프셋이 진행됩니다.",
+    },
     paused: {
       explanation: "애플리케이션이 파티션을 일시 중지함",
       step: "파티션이 일시 중지되어 있으면 재개하세요.",

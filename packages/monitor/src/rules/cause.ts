@@ -109,6 +109,25 @@ const rebalances: Rule = ({ group, nowMs }) => {
     : { kind: "rebalances", count, withinMs: REBALANCES_WITHIN_MS };
 };
 
+/** With key ordering, a listener completes later records while one record holds the offset. */
+const incompleteRecord: Rule = ({ nowMs }, worst) => {
+  const { log, found, offset, movedMs, offsetChangedMs, completedCount } = worst;
+  const forMs = Math.min(nowMs - offsetChangedMs, found.waitingMs!);
+  if (completedCount === 0 || movedMs <= offsetChangedMs) return undefined;
+  // The offset of a listener that is only slow also pauses, but for a small part of the wait.
+  if (forMs <= Math.min(MINUTE_MS, found.waitingMs! / 2)) return undefined;
+
+  return {
+    kind: "standsStill",
+    partition: log.name,
+    offset: offset!,
+    forMs,
+    member: found.member && nameOf(found.member),
+    commits: null,
+    laterCompleted: completedCount,
+  };
+};
+
 const stuckPartition: Rule = (context, worst) => {
   const { group, nowMs } = context;
   if (!isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
@@ -275,6 +294,7 @@ const rules = {
     unreadable,
     openTransaction,
     topicRecreated,
+    incompleteRecord,
     stuckPartition,
     rebalances,
     hotPartition,

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { encodeOffsetMetadata } from "@naru/client/parts";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { evaluateGroup } from "./evaluate-group.ts";
@@ -84,6 +85,33 @@ test("a commit that changes only its metadata counts as progress", () => {
       "behind",
     );
   }
+});
+
+/** Returns a listener's metadata, in which one more later record is complete each second. */
+function laterRecords(second: number, offset: number): string {
+  return encodeOffsetMetadata(offset, [{ from: offset + 1, to: offset + 1 + second }]);
+}
+
+test("a record that holds a listener's offset is named, and alerts like any other backlog", () => {
+  for (const isFollowed of [true, false]) {
+    const [listener, other] = [laterRecords, String].map((metadata) => {
+      const model = new ModelledGroup({ isFollowed });
+      model.simulate(1, KEEPING_UP);
+      model.simulate(15, { in: 100, out: 0, metadata });
+      return model;
+    });
+
+    const { reason, suspects, lag } = listener!.group.summary!;
+    assert.match(reason, /^orders-0 has been stuck at offset 6000 for 1\d min.* 958 later records/);
+    assert.deepEqual([suspects, lag], [["failingHandler", "longRecord"], 90_000]);
+    assert.deepEqual(listener!.alertLog, ["began behind"]);
+    assert.equal(listener!.alerts[0]!.minute, other!.alerts[0]!.minute);
+  }
+});
+
+test("a slow listener whose offset advances is not reported as stuck", () => {
+  const slow = new ModelledGroup().simulate(15, { in: 100, out: 50, metadata: laterRecords });
+  assert.deepEqual(slow.suspects, ["tooFewPartitions"]);
 });
 
 test("infrequent records do not inflate a group's typical commit interval", () => {

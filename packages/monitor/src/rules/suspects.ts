@@ -81,6 +81,8 @@ function stallSuspects(
   const { group, nowMs, positions } = context;
   const sinceMs = nowMs - stallDurationMs(worst, nowMs);
 
+  if (cause.laterCompleted !== undefined) return ["failingHandler", "longRecord"];
+
   if (cause.isLastRecord === true) {
     // A failing handler does not commit the record that it fails on, and seldom fails on several.
     const lastRecords = positions.filter(

@@ -1,3 +1,4 @@
+import { decodeOffsetMetadata } from "@naru/client/tools";
 import type { LagFigures, Member, PartitionLag } from "../findings.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
 import { Rows } from "./rows.ts";
@@ -85,6 +86,8 @@ export class Position {
   member: Member | null = null;
   /** When the offset or its metadata last changed. */
   movedMs = 0;
+  /** When the offset itself last changed. */
+  offsetChangedMs = 0;
   /** When the member last advanced another partition while this one waited for its turn. */
   progressMs = 0;
   /** How long the member needed for its last batch of late records, or 0. */
@@ -160,6 +163,13 @@ export class Position {
     return probe !== undefined && probe.offset <= offset
       ? Math.max(offset, probe.recordOffset)
       : offset;
+  }
+
+  /** The number of offsets above the committed one that a listener's metadata marks as complete. */
+  get completedCount(): number {
+    if (this.offset === null) return 0;
+    const ranges = decodeOffsetMetadata(this.offset, this.#metadata);
+    return ranges.reduce((count, { from, to }) => count + to - from, 0);
   }
 
   /** The last ten commits, oldest first. */
@@ -273,12 +283,9 @@ export class Position {
 
   #appendCommit({ offset, metadata, timeMs }: Commit, nowMs: number): void {
     const { endOffset } = this.log;
-    this.#commits.push(
-      timeMs,
-      offset,
-      endOffset === null ? -1 : Math.max(0, endOffset - offset),
-      nowMs,
-    );
+    const rows = this.#commits;
+    if (rows.length === 0 || rows.at(-1, OFFSET) !== offset) this.offsetChangedMs = timeMs;
+    rows.push(timeMs, offset, endOffset === null ? -1 : Math.max(0, endOffset - offset), nowMs);
     if (metadata !== this.#metadata) this.#metadata = metadata;
   }
 
