@@ -40,7 +40,7 @@ export interface LagFigures {
   readonly caughtUpInMs: number | null;
   /**
    * Estimated time until retention can delete an unconsumed record. Null unless the record is late
-   * and at risk.
+   * and at risk, and beyond six hours if the broker's size limit applies.
    */
   readonly firstLossInMs: number | null;
 }
@@ -86,6 +86,8 @@ export interface GroupSummary extends LagFigures {
   readonly cause: Cause;
   /** The explanations that fit `cause`, most likely first. Absent if it needs none. */
   readonly suspects?: readonly Suspect[];
+  /** A late topic from which the broker's size limit, `naru.retention.total.bytes`, can delete. */
+  readonly sizeLimitedTopic?: string;
   /** Present from the time an alert is due until it resolves, with the worst state that lasted. */
   readonly outage?: { readonly health: OutageHealth; readonly sinceMs: number };
   /** Number of records that this monitor observed being deleted before they were consumed. */

@@ -43,6 +43,8 @@ export interface LagWords {
   caughtUp(remainingMs: number): string;
   /** Default: the English message. */
   readonly groupLimit?: (warning: GroupLimitWarning) => string;
+  /** Returns the warning about the broker's size limit. Default: the English message. */
+  readonly sizeLimit?: (topic: string) => string;
 }
 
 /**
@@ -224,6 +226,10 @@ function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
   return `${problem} Delete unused groups, use --include-groups or --exclude-groups, or raise the heap size or --max-groups.`;
 }
 
+function englishSizeLimit(topic: string): string {
+  return `The broker's size limit (naru.retention.total.bytes) can delete unconsumed records of ${topic} at any time.`;
+}
+
 /** Returns the group limit warning, if there is one, followed by the message of each notice. */
 export function warningTexts(status: MonitorStatus, messages: LagWords = english): string[] {
   const { notices, groupLimit = englishGroupLimit } = messages;
@@ -231,7 +237,7 @@ export function warningTexts(status: MonitorStatus, messages: LagWords = english
   return status.groupLimit === undefined ? texts : [groupLimit(status.groupLimit), ...texts];
 }
 
-type Diagnosis = Pick<GroupSummary, "health" | "cause" | "suspects">;
+type Diagnosis = Pick<GroupSummary, "health" | "cause" | "suspects" | "sizeLimitedTopic">;
 
 /** Returns the suggested next step, or undefined if there is none. */
 export function nextStepText(
@@ -259,11 +265,19 @@ function suspectTexts(suspect: Suspect, messages: LagWords): { explanation: stri
 
 /** Returns the cause as a sentence, followed by the suspects and the forecast if there are any. */
 export function reasonText(lag: LagFigures & Diagnosis, messages: LagWords = english): string {
+  const { sizeLimit = englishSizeLimit } = messages;
+  return [
+    causeText(lag, messages),
+    forecastText(lag, messages),
+    lag.sizeLimitedTopic && sizeLimit(lag.sizeLimitedTopic),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function forecastText(lag: LagFigures & Diagnosis, messages: LagWords): string {
   const { cause, health, firstLossInMs, caughtUpInMs } = lag;
-  const reason = causeText(lag, messages);
-  if (cause.kind === "recordsLost") return reason;
-  if (firstLossInMs !== null) return `${reason} ${messages.firstLoss(firstLossInMs)}`;
-  return health === "catchingUp" && caughtUpInMs !== null
-    ? `${reason} ${messages.caughtUp(caughtUpInMs)}`
-    : reason;
+  if (cause.kind === "recordsLost") return "";
+  if (firstLossInMs !== null) return messages.firstLoss(firstLossInMs);
+  return health === "catchingUp" && caughtUpInMs !== null ? messages.caughtUp(caughtUpInMs) : "";
 }

@@ -7,6 +7,7 @@ import { LagFixture } from "./lag-fixture.ts";
 export async function withSimulatedFixture(
   program: (fixture: LagFixture, sim: SimulatedRuntime) => Promise<void>,
   imitation?: Imitation,
+  brokerConfig: Record<string, string | number> = {},
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   await sim.run(async () => {
@@ -16,6 +17,7 @@ export async function withSimulatedFixture(
         "offsets.topic.num.partitions": 2,
         "transaction.state.log.num.partitions": 1,
         "group.initial.rebalance.delay.ms": 0,
+        ...brokerConfig,
       },
       imitation,
     );

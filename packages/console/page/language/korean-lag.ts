@@ -116,6 +116,8 @@ export const koreanLagMessages: LagWords = {
     isReached
       ? `모니터가 그룹 한도(${limit})에 도달해 활동이 적은 그룹을 건너뜁니다. --exclude-groups를 사용하거나 힙 또는 --max-groups를 늘리세요.`
       : `모니터가 그룹 한도(${limit})에 가까워졌습니다. 사용하지 않는 그룹을 삭제하거나 --exclude-groups로 제외하세요.`,
+  sizeLimit: (topic) =>
+    `브로커의 용량 제한(naru.retention.total.bytes) 때문에 ${topic} 토픽의 읽지 않은 레코드가 언제든 삭제될 수 있습니다.`,
   firstLoss: (remainingMs) =>
     remainingMs < SECOND_MS
       ? "읽지 않은 레코드가 언제든 삭제될 수 있습니다."

@@ -19,6 +19,7 @@ import { readOpenTransactions } from "./open-transactions.ts";
 import { isUnprobed, probe } from "./probes.ts";
 import { readConsumerQuotas } from "./quotas.ts";
 import { readShareOffsets } from "./share-offsets.ts";
+import { readSizeLimits, type SizeLimits } from "./size-limits.ts";
 import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 
 /** Members, topics and configurations are fetched every minute or sixth poll, and on a change. */
@@ -46,6 +47,7 @@ export class Collector {
   readonly #denials = new Set<string>();
   readonly #unreadableTopics = new Set<string>();
   readonly #topicsWithConfig = new Set<TopicState>();
+  readonly #sizeLimits: SizeLimits = new Map();
   #quotas: readonly ClientQuota[] | undefined;
   #groupLimit: GroupLimitWarning | undefined;
   #pollCount = 0;
@@ -124,6 +126,7 @@ export class Collector {
   async #fullRefresh(poll: Poll): Promise<void> {
     for (const cache of [this.#denials, this.#unreadableTopics, this.#topicsWithConfig])
       cache.clear();
+    this.#sizeLimits.clear();
     this.#quotas = undefined;
     await readMetadata(poll);
     await listGroups(poll, this.#options.isIncluded);
@@ -142,7 +145,7 @@ export class Collector {
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */
   async #pollDetails(poll: Poll): Promise<void> {
-    const { topics, withoutAgeBounds, unprobed, stalled } = await neededLookups(poll);
+    const { topics, withoutAgeBounds, unprobed, stalled, late } = await neededLookups(poll);
     const unconfigured = [...topics].filter((topic) => !this.#topicsWithConfig.has(topic));
     for (const topic of unconfigured) this.#topicsWithConfig.add(topic);
     await readTopicLimits(poll, unconfigured);
@@ -156,6 +159,7 @@ export class Collector {
     for (const topic of await probe(poll, readable, fetchCount)) this.#unreadableTopics.add(topic);
     await readOpenTransactions(poll, stalled);
     await readRecordSizes(poll, unconfigured);
+    await readSizeLimits(poll, late, this.#sizeLimits);
     await this.#readQuotas(poll);
   }
 
@@ -195,6 +199,8 @@ interface Lookups {
   /** Positions that were never probed come first, so that none starves. Then the worst groups. */
   readonly unprobed: Position[];
   readonly stalled: Position[];
+  /** The partitions in which a record is late, or may soon be. */
+  readonly late: Set<PartitionState>;
 }
 
 async function neededLookups(poll: Poll): Promise<Lookups> {
@@ -203,6 +209,7 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
     withoutAgeBounds: new Map(),
     unprobed: [],
     stalled: [],
+    late: new Set(),
   };
   const groups = [...poll.clusterState.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
@@ -238,6 +245,7 @@ function addLookups(
   if (unread <= 0) return;
   const { ms, isLowerBound } = recordAge(position, nowMs);
   if (isLowerBound) addAgeLookup(lookups, log, offset);
+  if (isLowerBound || ms > lateAfterMs / 2) lookups.late.add(log);
 
   const isSuspect =
     isLowerBound || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));

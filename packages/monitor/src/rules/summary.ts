@@ -1,5 +1,5 @@
 import { groupBy } from "@naru/runtime";
-import { healths, worstFirst, type GroupSummary, type LagFigures } from "../findings.ts";
+import { healths, isTrouble, worstFirst, type GroupSummary, type LagFigures } from "../findings.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
 import { reasonText } from "../messages.ts";
@@ -20,7 +20,12 @@ export function summarize(
   const context = { group, figures, visible: positions, positions: relevant, worst, nowMs };
   const cause = causeOf(context);
   const suspects = suspectsOf(cause, context);
-  const diagnosis = { cause, ...(suspects.length > 0 && { suspects }) };
+  const sizeLimitedTopic = relevant.find(isLateUnderSizeLimit)?.found.topic;
+  const diagnosis = {
+    cause,
+    ...(suspects.length > 0 && { suspects }),
+    ...(sizeLimitedTopic !== undefined && { sizeLimitedTopic }),
+  };
   // The partition that blocks a group may have no commit, or belong to `__consumer_offsets`.
   const health = figures.health === "ok" && isBrokerSide(cause) ? "unknown" : figures.health;
 
@@ -42,6 +47,10 @@ export function summarize(
     recentLags: [],
     topics,
   };
+}
+
+function isLateUnderSizeLimit({ log, found: { health } }: Position): boolean {
+  return log.isSizeLimited && (isTrouble(health) || health === "catchingUp");
 }
 
 function worse(a: Position, b: Position): Position {
