@@ -88,6 +88,8 @@ export interface GroupSummary extends LagFigures {
   readonly suspects?: readonly Suspect[];
   /** A late topic from which the broker's size limit, `naru.retention.total.bytes`, can delete. */
   readonly sizeLimitedTopic?: string;
+  /** The group's limit from `alertAfter`. Absent if the automatic alert rules apply. */
+  readonly alertAfterMs?: number;
   /** Present from the time an alert is due until it resolves, with the worst state that lasted. */
   readonly outage?: { readonly health: OutageHealth; readonly sinceMs: number };
   /** Number of records that this monitor observed being deleted before they were consumed. */
@@ -98,12 +100,13 @@ export interface GroupSummary extends LagFigures {
 }
 
 /**
- * Whether a group alerts, or why it does not. See docs/operating/lag-monitoring.md.
+ * Whether a group alerts, or why it does not. See docs/reference/lag-alerts.md.
  * Later releases may add members.
  */
 export type AlertState =
   | "firing"
   | "pending"
+  | "withinLimit"
   | "service"
   | "muted"
   | "catchingUp"

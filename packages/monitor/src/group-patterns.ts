@@ -1,5 +1,3 @@
-import type { MonitorOptions } from "./monitor-options.ts";
-
 /** Returns a test for group IDs. In a pattern, only `*` is special, and matches any text. */
 export function matchingAny(patterns: readonly string[]): (groupId: string) => boolean {
   const expressions = patterns.map(
@@ -12,7 +10,10 @@ export function matchingAny(patterns: readonly string[]): (groupId: string) => b
 export function groupFilter({
   includeGroups = [],
   excludeGroups = [],
-}: Pick<MonitorOptions, "includeGroups" | "excludeGroups">): (groupId: string) => boolean {
+}: {
+  readonly includeGroups?: readonly string[] | undefined;
+  readonly excludeGroups?: readonly string[] | undefined;
+}): (groupId: string) => boolean {
   const isIncluded = matchingAny(includeGroups.length === 0 ? ["*"] : includeGroups);
   const isExcluded = matchingAny(excludeGroups);
   return (groupId) => isIncluded(groupId) && !isExcluded(groupId);

@@ -1,5 +1,6 @@
 // Shared fixture for the rule and alert tests. It models one group's traffic second by second,
 // without a broker. A simulated day takes a few milliseconds.
+import { alertLimitsOf, type AlertLimits } from "./alert-limits.ts";
 import { AlertRules, type Alert } from "./alerts/alert-rules.ts";
 import type { GroupSummary, Health } from "./findings.ts";
 import { evaluateGroup } from "./rules/evaluate-group.ts";
@@ -33,6 +34,7 @@ export class ModelledGroup {
   readonly alerts: (Alert & { readonly minute: number })[] = [];
   readonly healths = new Set<Health>();
   readonly #rules = new AlertRules();
+  readonly #alertLimits: AlertLimits;
   readonly #isFollowed: boolean;
   readonly #truths: { end: number; done: number; offset: number; metadata: string }[];
   #second = 0;
@@ -42,13 +44,16 @@ export class ModelledGroup {
     isFollowed = true,
     backlog = 0,
     members = 0,
+    alertAfter,
     ...limits
   }: Partial<TopicLimits> & {
     partitions?: number;
     isFollowed?: boolean;
     backlog?: number;
     members?: number;
+    alertAfter?: string[];
   } = {}) {
+    this.#alertLimits = alertLimitsOf(alertAfter);
     this.#isFollowed = isFollowed;
     this.topic = {
       name: "orders",
@@ -138,7 +143,7 @@ export class ModelledGroup {
       log.endOffset = Math.floor(end);
       log.ends.add({ timeMs: nowMs, offset: log.endOffset }, PACE.intervalMs / 2);
     }
-    evaluateGroup(group, { ...PACE, nowMs });
+    evaluateGroup(group, { ...PACE, nowMs, alertLimits: this.#alertLimits });
     this.healths.add(group.summary!.health);
     const alerts = this.#rules.evaluate(
       { groups: [{ summary: group.summary!, outage: group.outage }], isComplete: true },

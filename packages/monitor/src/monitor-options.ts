@@ -1,5 +1,6 @@
 import { ConfigError, nearestKey, type ConfigProblem } from "@naru/config";
 import type { Logger } from "@naru/runtime";
+import { parseAlertLimit } from "./alert-limits.ts";
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
 /** Monitor options. They correspond to the flags of `naru monitor`. */
@@ -29,11 +30,18 @@ export interface MonitorOptions {
   readonly otlp?: string | undefined;
   /** Alert receivers: `slack:URL`, `webhook:URL` or `exec:PROGRAM`. */
   readonly alert?: readonly string[] | undefined;
+  /**
+   * Limits on how long a record may wait before its group alerts, each as `[PATTERN=]TIME`, such as
+   * `["15m", "report-*=26h"]`. The first matching pattern wins. A bare time covers the other
+   * groups, except console consumers, groups without commits and groups that were already
+   * abandoned. Default: the automatic alert rules.
+   */
+  readonly alertAfter?: readonly string[] | undefined;
   /** Groups for which alerts are suppressed. `*` is a wildcard. */
   readonly mute?: readonly string[] | undefined;
   /**
    * Groups that should always run and keep up, whatever the monitor has seen of them. `*` is a
-   * wildcard. `mute` takes precedence.
+   * wildcard. `mute` and `alertAfter` take precedence.
    */
   readonly alwaysAlert?: readonly string[] | undefined;
   /** Groups to monitor. `*` is a wildcard. Default: all groups. */
@@ -111,6 +119,19 @@ const checkDuration = checkThat(
 const checkUrl: Check = (value) =>
   isHttpUrl(String(value)) ? [] : ["must be a URL that starts with http:// or https://."];
 
+function checkAlertLimits(value: unknown): string[] {
+  if (!isStringList(value)) return ['must be a list of strings, such as ["15m", "report-*=26h"].'];
+
+  const checkLimit = checkThat(
+    "a positive duration or PATTERN=duration, such as 15m or report-*=26h",
+    (text) => parseAlertLimit(String(text)) !== undefined,
+  );
+  const problems = value.flatMap(checkLimit);
+  if (problems.length === 0 && value.filter((text) => !text.includes("=")).length > 1)
+    return ["has more than one time without a pattern. Keep one, or add patterns."];
+  return problems;
+}
+
 const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   intervalMs: checkThat(
     "100 ms to an hour",
@@ -138,6 +159,7 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   logger: () => [],
   otlp: checkUrl,
   publicUrl: checkUrl,
+  alertAfter: checkAlertLimits,
   mute: checkThat("a list of names", isStringList),
   alwaysAlert: checkThat("a list of names", isStringList),
   includeGroups: checkThat("a list of names", isStringList),

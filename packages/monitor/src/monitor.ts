@@ -1,6 +1,7 @@
 import { OutageLog, type Cluster } from "@naru/client/tools";
 import { isConnectionError } from "@naru/protocol";
 import { advise, deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
+import { alertLimitsOf, type AlertLimits } from "./alert-limits.ts";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { AlertStatus, GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
 import { groupFilter, matchingAny } from "./group-patterns.ts";
@@ -44,6 +45,7 @@ export class Monitor implements AsyncDisposable {
   readonly #clusterState = new ClusterState();
   readonly #collector: Collector;
   readonly #alerting: Alerting;
+  readonly #alertLimits: AlertLimits;
   readonly #outages: OutageLog;
   readonly #closing = new AbortController();
   readonly #loggedNotices = new Set<string>();
@@ -61,6 +63,7 @@ export class Monitor implements AsyncDisposable {
     this.settings = settings;
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
+    this.#alertLimits = alertLimitsOf(settings.alertAfter);
     this.#outages = new OutageLog(this.logger);
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
 
@@ -145,7 +148,9 @@ export class Monitor implements AsyncDisposable {
     if (group === undefined) return;
     for (const position of group.positions.values())
       position.isForgotten ||= (topic ?? position.found.topic) === position.found.topic;
-    evaluateGroup(group, { ...this.settings, nowMs: this.#status.updatedMs ?? 0 });
+
+    const nowMs = this.#status.updatedMs ?? 0;
+    evaluateGroup(group, { ...this.settings, nowMs, alertLimits: this.#alertLimits });
   }
 
   /** Stops polling and closes the history. A client supplied by the caller is not closed. */
@@ -208,7 +213,7 @@ export class Monitor implements AsyncDisposable {
   }
 
   async #evaluate(poll: Poll): Promise<number> {
-    const context = { ...poll.context, isFirstPoll: poll.isFirst };
+    const context = { ...poll.context, isFirstPoll: poll.isFirst, alertLimits: this.#alertLimits };
     const isDeclaredService = matchingAny(this.settings.alwaysAlert ?? []);
     const { nowMs } = context;
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));

@@ -15,7 +15,7 @@ const speeds: Record<string, number> = { run: Infinity, console: Infinity, slow:
 /**
  * Plays steps such as "run 10", with a duration in minutes. "restart" stops the monitor for that
  * time, and "rewind" moves the group back by over 1,000 records. "idle" is a "stop" without
- * new records.
+ * new records. In "hang", the member commits nothing.
  */
 async function play(script: string, options?: MonitorOptions) {
   const sim = simulatedRuntime({ seed: 1 });
@@ -88,6 +88,7 @@ async function play(script: string, options?: MonitorOptions) {
 }
 
 const DECLARED = { alwaysAlert: ["sh*"] };
+const LIMITED = { alertAfter: ["5m"] };
 const cases: [script: string, alertCount: number, state: AlertState, options?: MonitorOptions][] = [
   ["run 1", 0, "service"],
   ["run 1, stop 4", 0, "pending"],
@@ -119,6 +120,11 @@ const cases: [script: string, alertCount: number, state: AlertState, options?: M
   ["stop 8, restart 5000, stop 1", 2, "firing", DECLARED],
   ["rewind, slow 15", 1, "firing", DECLARED],
   ["stop 8", 0, "muted", { ...DECLARED, mute: ["shop"] }],
+  ["run 1, hang 9", 1, "firing", { lateAfterMs: 1_800_000 }],
+  ["run 1, hang 9", 0, "withinLimit", { ...DECLARED, alertAfter: ["30m"] }],
+  ["run 6, rewind, slow 4", 0, "pending", LIMITED],
+  ["run 6, rewind, slow 7", 1, "firing", LIMITED],
+  ["stop 7", 0, "muted", { ...LIMITED, mute: ["shop"] }],
 ];
 
 for (const [script, alertCount, state, options] of cases) {

@@ -93,11 +93,12 @@ test("lag fails after ten seconds without a broker, and reports the address", as
 test("monitor reports all invalid flags together, without printing secrets", async () => {
   const rig = await CommandRig.start();
   const { code, err } = await rig.line(
-    "monitor --interval soon --detail topik --alert slacc:https://h/SECRET --listen 0.0.0.0:1 --history h --no-history",
+    "monitor --interval soon --detail topik --alert slacc:https://h/SECRET --listen 0.0.0.0:1 --history h --no-history --alert-after 15",
   );
   assert.equal(code, 1);
   for (const part of [
-    "found 5 problems",
+    "found 6 problems",
+    '--alert-after is "15", expected',
     "--interval is 'soon'",
     "mean 'topic'",
     "mean 'slack'",

@@ -85,6 +85,15 @@ const options = [
       "line, which keeps URLs out of the process list. May be repeated.",
   },
   {
+    name: "alert-after",
+    kind: "list",
+    value: "[PATTERN=]TIME",
+    doc:
+      "Alert when a record has waited longer than this, such as 15m or 'report-*=26h'. The first " +
+      "matching pattern wins, and a bare time covers the other groups. May be repeated. Default: " +
+      "automatic rules.",
+  },
+  {
     name: "mute",
     kind: "list",
     value: "PATTERN",
@@ -113,8 +122,8 @@ export const monitorDeclaration = {
   options,
   examples: [
     {
-      line: "naru monitor --alert @alerts.txt",
-      doc: "Send lag alerts and serve /metrics on port 8092.",
+      line: "naru monitor --alert @alerts.txt --alert-after 15m",
+      doc: "Alert when a record has waited 15 minutes, and serve /metrics on port 8092.",
     },
     {
       line: "naru monitor --listen 0.0.0.0:8092 --token-file token.txt",

@@ -96,6 +96,7 @@ async function readFlags(
       datadog,
       otlp,
       alert,
+      alertAfter: values.alertAfter,
       mute,
       alwaysAlert: values.alwaysAlert,
       publicUrl,

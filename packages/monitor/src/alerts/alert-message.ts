@@ -84,7 +84,8 @@ function groupText(
   const state = change === "over" ? resolvedState(summary) : firingState(summary);
   const lagText = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
   const title = `${groupId} is ${adverb}${state}`;
-  const explanation = health === "unknown" ? reason : reason + lagText + lateTopicsText(summary);
+  const diagnosis = health === "unknown" ? reason : reason + lagText + lateTopicsText(summary);
+  const explanation = diagnosis + limitText(summary);
 
   if (change === "over") return { health, title, why: explanation, firstStep: "" };
   if (health === "catchingUp" && !isBrokerSide(summary.cause))
@@ -92,6 +93,10 @@ function groupText(
 
   const firstStep = nextStepText(summary) ?? "";
   return { health: isTrouble(health) ? health : "unknown", title, why: explanation, firstStep };
+}
+
+function limitText({ alertAfterMs }: GroupSummary): string {
+  return alertAfterMs === undefined ? "" : ` Alert limit: ${durationText(alertAfterMs)}.`;
 }
 
 function lateTopicsText({ topics }: GroupSummary): string {

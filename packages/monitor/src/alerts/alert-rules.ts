@@ -1,5 +1,6 @@
 /**
- * Decides which notifications to send for the outages that `rules/outage-timer.ts` tracks:
+ * Decides which notifications to send for the outages that `rules/limit-outage.ts` and
+ * `rules/outage-timer.ts` track:
  *
  *   (no alert) ── due ──> began ── a worse state is due ──> worse
  *                           │ ── four hours ──> reminder, once

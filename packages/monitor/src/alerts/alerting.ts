@@ -66,7 +66,7 @@ export class Alerting {
   /** Restores the alert state of an earlier run from a history, and stores future state there. */
   attachHistory(history: History | undefined): void {
     this.#history = history;
-    this.#stored = new StoredGroups(history?.kept("lives"));
+    this.#stored = new StoredGroups(history);
     const sent = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, SentAlert][];
     for (const [groupId, each] of sent) this.#rules.sent.set(groupId, each);
   }
@@ -79,7 +79,7 @@ export class Alerting {
   /** Stores the groups for the next run. */
   storeGroups(clusterState: ClusterState): void {
     this.#storedMs = this.#options.clock.nowMs();
-    this.#history?.keep("lives", this.#stored.serialize(clusterState));
+    this.#stored.store(clusterState);
   }
 
   /** Evaluates the alert rules after a poll. Does not wait for receivers. */
@@ -122,8 +122,10 @@ export class Alerting {
     // An alert that is batched with another one is sent before it is due.
     const isSent = outage !== undefined && hasReceivers && this.#rules.sent.has(groupId);
     if (isSent || outage?.alertedAs !== undefined) return { state: "firing", hasReceivers };
-    if (outage?.pending === undefined) return { state: noAlertReason(group), hasReceivers };
-    return { state: "pending", dueMs: outage.pending.dueMs, hasReceivers };
+
+    const dueMs = outage?.pending?.dueMs ?? limitDueMs(group, this.#options.clock.nowMs());
+    if (dueMs === undefined) return { state: noAlertReason(group), hasReceivers };
+    return { state: "pending", dueMs, hasReceivers };
   }
 
   /** Waits briefly for pending messages. Undelivered alerts are sent again after a restart. */
@@ -171,4 +173,11 @@ export class Alerting {
     }
     return false;
   }
+}
+
+/** Uncommitted records are normal, so an alert is pending only in the second half of the limit. */
+function limitDueMs(group: GroupState, nowMs: number): number | undefined {
+  const dueMs = group.limitTimers?.dueMs;
+  if (dueMs === undefined || group.summary!.health === "ok") return undefined;
+  return dueMs - nowMs <= group.alertAfterMs! / 2 ? dueMs : undefined;
 }

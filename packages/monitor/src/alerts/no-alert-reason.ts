@@ -5,6 +5,7 @@ import type { GroupState } from "../state/group-state.ts";
 export function noAlertReason(group: GroupState): AlertState {
   const { lifespan, isDeclaredService } = group;
   const { health, cause } = group.summary!;
+  if (group.alertAfterMs !== undefined) return "withinLimit";
   if (health === "abandoned") return "abandoned";
   if (cause.kind === "noCommit") return "noCommits";
   if (health === "catchingUp")

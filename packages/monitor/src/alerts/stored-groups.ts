@@ -1,3 +1,5 @@
+import { groupBy } from "@naru/runtime";
+import type { History } from "../history.ts";
 import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
 import type { GroupState } from "../state/group-state.ts";
 import type { Lifespan } from "../state/lifespan.ts";
@@ -6,13 +8,17 @@ import { MINUTE_MS } from "../time-units.ts";
 /** After a longer time without a monitor, a late group may be in a different outage. */
 const OUTAGE_MAX_AGE_MS = 10 * MINUTE_MS;
 
+const ACTIVE_KEY = "lives";
+/** For groups that have a limit, but no active period. Releases up to 0.7.0 require that period. */
+const NEVER_ACTIVE_KEY = "limits";
+
 type StoredGroupState = Pick<
   GroupState,
-  "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage"
+  "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage" | "limitTimers"
 >;
 
 /** Releases up to 0.5.0 store only the active period and `usualGapMs`. */
-interface StoredGroup extends Lifespan {
+interface StoredGroup extends Partial<Lifespan> {
   /** The longest typical commit interval of the group's partitions. */
   readonly usualGapMs: number;
   readonly facts?: StoredGroupState;
@@ -22,10 +28,16 @@ interface StoredGroup extends Lifespan {
 export class StoredGroups {
   /** The groups of an earlier run, until their offsets are read or they turn out to be deleted. */
   readonly #pendingRestore: Map<string, StoredGroup>;
+  readonly #history: History | undefined;
   #isFirstPoll = true;
 
-  constructor(json = "[]") {
-    this.#pendingRestore = new Map(JSON.parse(json) as [string, StoredGroup][]);
+  constructor(history?: History) {
+    this.#history = history;
+    this.#pendingRestore = new Map(
+      [NEVER_ACTIVE_KEY, ACTIVE_KEY].flatMap(
+        (key) => JSON.parse(history?.kept(key) ?? "[]") as [string, StoredGroup][],
+      ),
+    );
   }
 
   restore(
@@ -46,6 +58,7 @@ export class StoredGroups {
         if (group.hasFetchedOffsets) this.#pendingRestore.delete(groupId);
       } else if (skipped !== undefined) {
         skipped.lifespan ??= lifespanOf(stored);
+        skipped.limitTimers ??= stored.facts?.limitTimers;
       } else if (!mayBeUnlisted || !isIncluded(groupId)) {
         this.#pendingRestore.delete(groupId);
       } else {
@@ -54,19 +67,26 @@ export class StoredGroups {
     }
   }
 
-  /** Returns the JSON for the next run. It has only the groups that were seen active. */
-  serialize({ groups }: ClusterState): string {
+  /** Stores the groups that were seen active or have a limit, for the next run. */
+  store({ groups }: ClusterState): void {
+    if (this.#history === undefined) return;
+
     const all = new Map(this.#pendingRestore);
     for (const group of groups.values()) {
-      const { groupId, lifespan, state, type, subscribedTopics, coveredTopics, startsMs, outage } =
-        group;
-      if (lifespan === undefined) continue;
+      const { groupId, lifespan, limitTimers } = group;
+      if (lifespan === undefined && limitTimers === undefined) continue;
 
+      const { state, type, subscribedTopics, coveredTopics, startsMs, outage } = group;
       const usualGapMs = all.get(groupId)?.usualGapMs ?? group.usualGapMs;
-      const facts = { state, type, subscribedTopics, coveredTopics, startsMs, outage };
+      const facts = { state, type, subscribedTopics, coveredTopics, startsMs, outage, limitTimers };
       all.set(groupId, { ...lifespan, usualGapMs, facts });
     }
-    return JSON.stringify([...all]);
+
+    const byKey = groupBy(all, ([, { fromMs }]) =>
+      fromMs === undefined ? NEVER_ACTIVE_KEY : ACTIVE_KEY,
+    );
+    for (const key of [ACTIVE_KEY, NEVER_ACTIVE_KEY] as const)
+      this.#history.keep(key, JSON.stringify(byKey.get(key) ?? []));
   }
 }
 
@@ -76,7 +96,9 @@ function mayHideCoordinator({ topics, logs, brokers }: ClusterState): boolean {
   return !topics.has(OFFSETS_TOPIC) && logs.some(({ view }) => view.replicas.some(isDown));
 }
 
-function lifespanOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Lifespan {
+function lifespanOf(stored: StoredGroup): Lifespan | undefined {
+  const { fromMs, untilMs, recoveredMs, kind, hasKeptUp } = stored;
+  if (fromMs === undefined || untilMs === undefined) return undefined;
   return { fromMs, untilMs, recoveredMs, kind, hasKeptUp };
 }
 
@@ -89,14 +111,18 @@ function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): vo
   group.coveredTopics = facts.coveredTopics;
   group.startsMs = facts.startsMs;
   if (group.subscribedTopics.length === 0) group.subscribedTopics = facts.subscribedTopics;
-  if (nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_MAX_AGE_MS) group.outage = facts.outage;
+  group.limitTimers = facts.limitTimers;
+
+  const isRecent = nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_MAX_AGE_MS;
+  if (isRecent || facts.limitTimers !== undefined) group.outage = facts.outage;
 }
 
 /** No broker lists a group whose coordinator is offline, but the group must still alert. */
 function addUnlisted({ skipped }: ClusterState, groupId: string, stored: StoredGroup): void {
   if (stored.facts === undefined) return;
 
-  const { state, type } = stored.facts;
+  const { state, type, limitTimers } = stored.facts;
   const unlisted = { coordinatorId: undefined, isSimple: false, missedCount: 1, sizeBytes: 0 };
-  skipped.set(groupId, { groupId, state, type, lifespan: lifespanOf(stored), ...unlisted });
+  const lifespan = lifespanOf(stored);
+  skipped.set(groupId, { groupId, state, type, lifespan, limitTimers, ...unlisted });
 }

@@ -34,6 +34,7 @@ export async function readAssumedOffsets(poll: Poll): Promise<void> {
       const { startOffset, endOffset } = position.log;
       if (position.offset !== null || endOffset === null) continue;
 
+      if (poll.isFirst) restoreUncommitted(position, group);
       const uncommitted = updateUncommitted(position, group, poll.isFirst ? nowMs : 0);
       const timestamp = Math.ceil(assignedMs(group, nowMs) / RESOLUTION_MS) * RESOLUTION_MS;
       const mayBeEarlier = timestamp < uncommitted.assignedByMs;
@@ -59,6 +60,17 @@ async function lookUpOffsets(poll: Poll, lookups: readonly Lookup[]): Promise<vo
   }
 }
 
+/** Keeps the backlog of a group with a limit across a restart of the monitor. */
+function restoreUncommitted(position: Position, { limitTimers }: GroupState): void {
+  const offset = limitTimers?.backlogs[position.log.name]?.offset;
+  if (offset !== undefined)
+    position.uncommitted = { assignedByMs: 0, endOffset: offset, offset, isUnassigned: false };
+}
+
+function isExpectedToCommit({ hasCommitted, limitTimers }: GroupState): boolean {
+  return hasCommitted || limitTimers !== undefined;
+}
+
 function updateUncommitted(
   position: Position,
   group: GroupState,
@@ -71,7 +83,7 @@ function updateUncommitted(
   const offset = isUnassigned ? log.startOffset : log.endOffset!;
   position.uncommitted ??= { assignedByMs, endOffset: offset, offset, isUnassigned };
 
-  if (member === null && (found.unread === 0 || !group.hasCommitted))
+  if (member === null && (found.unread === 0 || !isExpectedToCommit(group)))
     position.uncommitted.isUnassigned = true;
   return position.uncommitted;
 }

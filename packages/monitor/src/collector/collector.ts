@@ -1,7 +1,7 @@
 import type { ClientQuota } from "@naru/client";
 import { worstFirst, type GroupLimitWarning, type Notice } from "../findings.ts";
 import { ABANDONED_AFTER_MS, STALLED_AFTER_MS } from "../rules/health.ts";
-import { oldestUnreadOffset, recordAge, timeLag } from "../rules/time-lag.ts";
+import { oldestUnreadOffset, recordAge, timeLag, type Age } from "../rules/time-lag.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
@@ -215,14 +215,16 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
 
-  for (const { positions, offsetsLog } of groups) {
+  for (const { positions, offsetsLog, alertAfterMs = Infinity, limitTimers } of groups) {
     const { context } = poll;
+    // A limit must not expire on metadata that is a minute old.
+    if (Object.keys(limitTimers?.unreadableSinceMs ?? {}).length > 0) poll.isMetadataStale = true;
     if (offsetsLog !== undefined && offsetsLog.view.isr.length < offsetsLog.view.replicas.length)
       lookups.topics.add(offsetsLog.topic);
     for (const position of positions.values()) {
       lookups.topics.add(position.log.topic);
       if (position.consumedOffset !== null && position.log.endOffset !== null)
-        addLookups(lookups, position, context);
+        addLookups(lookups, position, context, alertAfterMs);
     }
     await poll.yieldIfBusy(positions.size);
   }
@@ -238,22 +240,35 @@ function addLookups(
   lookups: Lookups,
   position: Position,
   { nowMs, lateAfterMs }: Poll["context"],
+  alertAfterMs: number,
 ): void {
-  const { log, found } = position;
+  const { log } = position;
   const offset = oldestUnreadOffset(position);
   const unread = log.endOffset! - offset;
   if (unread <= 0) return;
-  const { ms, isLowerBound } = recordAge(position, nowMs);
-  if (isLowerBound) addAgeLookup(lookups, log, offset);
-  if (isLowerBound || ms > lateAfterMs / 2) lookups.late.add(log);
 
-  const isSuspect =
-    isLowerBound || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));
-  const isStalled = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
+  const age = recordAge(position, nowMs);
+  const { ms, isLowerBound } = age;
+  if (isLowerBound) addAgeLookup(lookups, log, offset);
+  if (mayBeLate(age, Math.min(lateAfterMs, alertAfterMs))) lookups.late.add(log);
+
+  // A marker, or a retry that is not due, must be found before an alert limit is reached.
+  const isUrgent = mayBeLate(age, alertAfterMs);
+  const isSuspect = isUrgent || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));
+  const isStalled = isSuspect && isUnmoved(position);
   if (isStalled) lookups.stalled.push(position);
 
-  const needsRecord = isStalled || isLowerBound || mayAwaitBackoff(log, ms / lateAfterMs);
+  const needsRecord = isStalled || isUrgent || mayAwaitBackoff(log, ms / lateAfterMs);
   if (needsRecord && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
+}
+
+/** Whether a record has used up half of a limit, or its age is unknown. */
+function mayBeLate({ ms, isLowerBound }: Age, limitMs: number): boolean {
+  return isLowerBound || ms > limitMs / 2;
+}
+
+function isUnmoved({ found, offset }: Position): boolean {
+  return (found.committedOffset ?? offset) === offset;
 }
 
 function addAgeLookup({ withoutAgeBounds }: Lookups, log: PartitionState, offset: number): void {

@@ -75,9 +75,8 @@ export async function selectGroups(
  */
 function priorityOf(group: Candidate, nowMs: number): number {
   if (hasMembersIn(group.state)) return 0;
-  if (group.lifespan === undefined) return 3;
-  if (nowMs - group.lifespan.untilMs <= RECENT_MS) return 1;
-  return isService(group.lifespan) ? 2 : 3;
+  if (nowMs - (group.lifespan?.untilMs ?? -Infinity) <= RECENT_MS) return 1;
+  return group.limitTimers !== undefined || isService(group.lifespan) ? 2 : 3;
 }
 
 /** Returns how many candidates fit in `maxBytes`, taken in order. */
@@ -139,10 +138,11 @@ function startMonitoring(
     type,
     isSimple,
     lifespan,
+    limitTimers,
     sizeBytes: reservedBytes = 0,
   } = group;
   if (!skipped.delete(groupId)) return;
-  const known = { coordinatorId, state, type, isSimple, lifespan, reservedBytes };
+  const known = { coordinatorId, state, type, isSimple, lifespan, limitTimers, reservedBytes };
   groups.set(groupId, Object.assign(new GroupState(groupId, nowMs), known));
 }
 
@@ -156,6 +156,7 @@ function stopMonitoring({ groups, skipped }: ClusterState, group: GroupState): v
     type,
     isSimple,
     lifespan,
+    limitTimers: group.limitTimers,
     missedCount,
     sizeBytes: monitoredBytes(group),
   });

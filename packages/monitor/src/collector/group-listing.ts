@@ -61,7 +61,8 @@ async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
 
   // Without access to `__consumer_offsets`, an offline coordinator's groups look deleted.
   const missing = [...clusterState.groups.values(), ...clusterState.skipped.values()].filter(
-    ({ coordinatorId, lifespan }) => coordinatorId === undefined && lifespan !== undefined,
+    ({ coordinatorId, lifespan, limitTimers }) =>
+      coordinatorId === undefined && (lifespan ?? limitTimers) !== undefined,
   );
 
   for (const { groupId } of missing.slice(0, COORDINATOR_LOOKUPS_MAX)) {

@@ -1,6 +1,7 @@
 import { groupBy } from "@naru/runtime";
 import { isTrouble, type Cause, type CauseFacts, type Member } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
+import type { GroupState } from "../state/group-state.ts";
 import type { Position } from "../state/position.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { crashLoopStarts } from "./crash-loop.ts";
@@ -60,7 +61,8 @@ const noMembers: Rule = (context, worst) => {
   const { group, nowMs } = context;
   if (group.hasMembers || isRejoining(worst, group, nowMs)) return undefined;
   if (isMissedByGroup(worst, group, nowMs)) return undefined;
-  return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(context, worst) : undefined;
+  const pauseMs = Math.min(pauseMsMax(worst), limitedPauseMs(group));
+  return nowMs - worst.committedMs > pauseMs ? emptyGroup(context, worst) : undefined;
 };
 
 function emptyGroup({ group, figures, nowMs }: DiagnosisContext, worst: Position): Cause {
@@ -130,7 +132,8 @@ const incompleteRecord: Rule = ({ nowMs }, worst) => {
 
 const stuckPartition: Rule = (context, worst) => {
   const { group, nowMs } = context;
-  if (!isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
+  const isPauseTooLong = stallDurationMs(worst, nowMs) > limitedPauseMs(group);
+  if (!isPauseTooLong && !isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
 
   const recentMs = nowMs - stallDurationMs(worst, nowMs) / 2;
   return {
@@ -327,6 +330,11 @@ function pauseMsMax(position: Position): number {
   const { found, progressMs, movedMs } = position;
   const isIdle = found.recordsPerSecond?.out === 0 && progressMs <= movedMs;
   return graceMs(position, isIdle ? 0 : MINUTE_MS);
+}
+
+/** A short limit alerts before the rates show a standstill, so a shorter pause is its cause. */
+function limitedPauseMs({ alertAfterMs = Infinity }: GroupState): number {
+  return alertAfterMs / 2;
 }
 
 function sum(positions: readonly Position[], rate: "in" | "out"): number {

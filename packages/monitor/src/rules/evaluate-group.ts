@@ -4,6 +4,8 @@ import type { GroupState } from "../state/group-state.ts";
 import { evaluatePosition, measurePosition, lostRecordsOf } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { correctEventTimes } from "./event-time.ts";
+import { assignLimit, knownLimitMs } from "./limit-assignment.ts";
+import { updateLimitOutage, updateLimitTimers } from "./limit-outage.ts";
 import { trackMembers } from "./member-progress.ts";
 import { updateOutage } from "./outage-timer.ts";
 import { summarize } from "./summary.ts";
@@ -19,12 +21,15 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   const positions = [...group.positions.values()].filter(({ isForgotten }) => !isForgotten);
   const progress: Progress = new Map();
   if (positions.length === 0 && group.positions.size > 0) {
-    group.summary = group.outage = undefined;
+    group.summary = group.outage = group.limitTimers = undefined;
     return progress;
   }
   trackLifespan(group, positions, context);
 
-  const isKnown = group.hasFetchedOffsets && positions.some((each) => isCommittedTo(each, group));
+  group.alertAfterMs = knownLimitMs(group, context);
+  const isKnown =
+    group.hasFetchedOffsets &&
+    (group.alertAfterMs !== undefined || positions.some((each) => isCommittedTo(each, group)));
   for (const position of positions) {
     addProgress(progress, position);
     if (isKnown) measurePosition(position, context);
@@ -32,6 +37,8 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   }
 
   correctEventTimes(positions, context);
+  assignLimit(group, positions, context);
+  const waitMs = group.limitTimers && updateLimitTimers(group, positions, context);
   evaluatePositions(group, positions, context);
 
   const summary = summarize(group, positions, context.nowMs);
@@ -40,7 +47,8 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
     summary.lag === null ? before : [...before.slice(1 - RECENT_LAGS), summary.lag];
 
   trackKeepingUp(group, summary, context);
-  updateOutage({ ...context, group, positions, summary });
+  if (group.limitTimers === undefined) updateOutage({ ...context, group, positions, summary });
+  else updateLimitOutage({ group, positions, summary, waitMs, nowMs: context.nowMs });
   group.summary = { ...summary, recentLags, ...alertedOutageOf(group) };
   return progress;
 }

@@ -1,3 +1,4 @@
+import type { AlertLimits } from "../alert-limits.ts";
 import type { LagFigures } from "../findings.ts";
 import type { GroupState } from "../state/group-state.ts";
 import type { Position } from "../state/position.ts";
@@ -20,6 +21,7 @@ export interface EvaluationContext {
   readonly intervalMs: number;
   readonly lateAfterMs: number;
   readonly isFirstPoll?: boolean;
+  readonly alertLimits?: AlertLimits;
 }
 
 /** Returns the length of a trend step: six polls, which is a minute by default. */

@@ -164,6 +164,7 @@ function isLate(
 ): boolean {
   const waitingMs = position.found.waitingMs!;
   if (waitingMs > graceMs(position, context.lateAfterMs)) return true;
+  if (waitingMs >= (group.alertAfterMs ?? Infinity)) return true;
 
   const hasSeenCommit = position.advancedMs > 0;
   const isSteady = rates !== null && Math.abs(rates.in - rates.out) <= STEADY_SHARE * rates.in;
@@ -188,8 +189,15 @@ export function stallOf(
   return isActive || isRejoining(position, group, nowMs) ? "stalled" : "down";
 }
 
-function isAbandoned(position: Position, group: GroupState, nowMs: number): boolean {
+function hasBacklog(position: Position): boolean {
+  return position.found.unread! > 0 || lostRecordsOf(position) > 0;
+}
+
+/** Whether a measured position is no longer needed. Under a limit, a backlog always counts. */
+export function isAbandoned(position: Position, group: GroupState, nowMs: number): boolean {
   const { unread, waitingMs } = position.found;
+  if (group.alertAfterMs !== undefined && hasBacklog(position)) return false;
+
   const firstWaitMs = Math.min(group.firstSeenMs, nowMs - waitingMs!);
   if (isUnsubscribed(position, group, nowMs))
     return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;

@@ -1,11 +1,14 @@
 /**
- * The rule for alerts: a partition that a group should read has waited, or been unreadable, for too
- * long. Each group has one timer, which runs across changes of its health state and never depends
- * on the cause. The timer ends when no partition is late or unreadable.
+ * The automatic alert rules, for a group without a limit: a partition that the group should read
+ * has waited, or been unreadable, for too long. Each group has one timer, which runs across changes
+ * of its health state and never depends on the cause. The timer ends when no partition is late or
+ * unreadable.
+ *
+ * These rules are frozen. A group that they misjudge needs a limit (`limit-outage.ts`).
  */
-import { isTrouble, type GroupSummary, type OutageHealth } from "../findings.ts";
+import { isTrouble, type GroupSummary } from "../findings.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { outageRanks, type Outage, type PendingAlert } from "../state/outage.ts";
+import { newOutage, worseOutageHealth, type Outage, type PendingAlert } from "../state/outage.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { crashLoopStarts } from "./crash-loop.ts";
@@ -51,7 +54,7 @@ export function updateOutage(polled: PolledGroup): void {
     return;
   }
 
-  const outage = (group.outage ??= newOutage(polled));
+  const outage = (group.outage ??= newOutage(summary, nowMs));
   advanceTimer(outage, polled);
   outage.unreadableSinceMs = isUnreadable ? (outage.unreadableSinceMs ?? nowMs) : undefined;
 
@@ -59,11 +62,6 @@ export function updateOutage(polled: PolledGroup): void {
   const problems = problemsOf(outage, polled, isCrashLoop);
   if (problems.length === 0) pauseTimer(outage, polled);
   else scheduleAlert(outage, problems.reduce(combine), { isCrashLoop, nowMs });
-}
-
-function newOutage({ summary, nowMs }: PolledGroup): Outage {
-  const lowestUnread = summary.unread ?? 0;
-  return { sinceMs: nowMs, updatedMs: nowMs, lateMs: 0, stoppedMs: 0, lowestUnread, improvedMs: 0 };
 }
 
 /** Counts the time since the previous poll, and tracks the lowest backlog. */
@@ -171,14 +169,10 @@ function isBeingRead(
 
 function combine(a: Problem, b: Problem): Problem {
   return {
-    health: worse(a.health, b.health),
+    health: worseOutageHealth(a.health, b.health),
     isStopped: a.isStopped || b.isStopped,
     hasLostRecords: a.hasLostRecords || b.hasLostRecords,
   };
-}
-
-function worse(a: OutageHealth, b: OutageHealth): OutageHealth {
-  return outageRanks[b] < outageRanks[a] ? b : a;
 }
 
 /** Pauses the timer. It restarts from zero for a job's next run, and after a net gain. */
@@ -210,7 +204,7 @@ function scheduleAlert(
   const dueMs = hasLostRecords ? nowMs : alertedAs === undefined ? firstMs : nextMs;
 
   outage.pending = { ...problem, healthSinceMs, dueMs };
-  if (dueMs <= nowMs) outage.alertedAs = worse(alertedAs ?? health, health);
+  if (dueMs <= nowMs) outage.alertedAs = worseOutageHealth(alertedAs ?? health, health);
 }
 
 function timeLeftMs({ lateMs, stoppedMs }: Outage, isStopped: boolean): number {

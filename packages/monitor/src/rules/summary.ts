@@ -43,6 +43,7 @@ export function summarize(
     sinceMs: group.summary?.health === health ? group.summary.sinceMs : nowMs,
     state: group.state,
     memberCount: group.members.length,
+    ...(group.alertAfterMs !== undefined && { alertAfterMs: group.alertAfterMs }),
     lostRecords: group.lostRecords,
     recentLags: [],
     topics,

@@ -1,6 +1,6 @@
 import type { Position } from "../state/position.ts";
 
-interface Age {
+export interface Age {
   readonly ms: number;
   /** Whether `ms` is only a lower bound. */
   readonly isLowerBound: boolean;

@@ -12,6 +12,7 @@ export interface SkippedGroup extends Pick<
   GroupState,
   "groupId" | "coordinatorId" | "state" | "type" | "isSimple" | "lifespan" | "missedCount"
 > {
+  limitTimers?: GroupState["limitTimers"];
   /** The estimated heap that monitoring the group would need, once it is known. */
   sizeBytes: number | undefined;
 }

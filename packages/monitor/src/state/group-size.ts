@@ -7,6 +7,9 @@ export const sizeBytes = {
   position: 640,
   member: 300,
   outage: 300,
+  limitTimers: 300,
+  backlog: 220,
+  checkpoint: 80,
   /** Per listed group, even a skipped one. */
   listing: 400,
 } as const;
@@ -31,6 +34,16 @@ export function monitoredBytes(group: GroupState): number {
     partitionCount: group.positions.size,
   };
   const outageBytes = group.outage === undefined ? 0 : sizeBytes.outage;
-  const bytes = groupBytes(counts) + outageBytes + group.members.length * sizeBytes.member;
+  const bytes =
+    groupBytes(counts) + outageBytes + timerBytes(group) + group.members.length * sizeBytes.member;
   return group.hasFetchedOffsets ? bytes : Math.max(bytes, group.reservedBytes);
+}
+
+function timerBytes({ limitTimers }: GroupState): number {
+  if (limitTimers === undefined) return 0;
+  return Object.values(limitTimers.backlogs).reduce<number>(
+    (bytes, { checkpoints }) =>
+      bytes + sizeBytes.backlog + checkpoints.length * sizeBytes.checkpoint,
+    sizeBytes.limitTimers,
+  );
 }

@@ -2,6 +2,7 @@ import type { ClientQuota } from "@naru/client";
 import type { GroupSummary, Member } from "../findings.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { extendLifespan, isService, type Lifespan } from "./lifespan.ts";
+import type { LimitTimers } from "./limit-timers.ts";
 import type { Outage } from "./outage.ts";
 import { Position } from "./position.ts";
 import type { PartitionState } from "./topic-state.ts";
@@ -78,6 +79,10 @@ export class GroupState {
   lifespan: Lifespan | undefined;
   /** Whether `alwaysAlert` matches the group. */
   isDeclaredService = false;
+  /** The group's limit from `alertAfter`. Without one, the automatic alert rules apply. */
+  alertAfterMs: number | undefined;
+  /** Present while the group has a limit. */
+  limitTimers: LimitTimers | undefined;
   lostRecords = 0;
   /** The heap that the group was expected to need when it was selected for monitoring. */
   reservedBytes = 0;

@@ -1,4 +1,4 @@
-import type { OutageHealth } from "../findings.ts";
+import type { GroupSummary, OutageHealth } from "../findings.ts";
 
 /** Lower is worse. The ranks are stored with the sent alerts. */
 export const outageRanks: Readonly<Record<OutageHealth, number>> = {
@@ -35,4 +35,13 @@ export interface PendingAlert {
   readonly hasLostRecords: boolean;
   readonly healthSinceMs: number;
   readonly dueMs: number;
+}
+
+export function newOutage(summary: GroupSummary, nowMs: number): Outage {
+  const lowestUnread = summary.unread ?? 0;
+  return { sinceMs: nowMs, updatedMs: nowMs, lateMs: 0, stoppedMs: 0, lowestUnread, improvedMs: 0 };
+}
+
+export function worseOutageHealth(a: OutageHealth, b: OutageHealth): OutageHealth {
+  return outageRanks[b] < outageRanks[a] ? b : a;
 }

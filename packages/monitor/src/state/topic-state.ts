@@ -46,7 +46,7 @@ export class PartitionState {
   readonly marks: { readonly timeMs: number; readonly offset: number }[] = [];
   /** The average record size on disk. */
   bytesPerRecord: number | undefined;
-  /** Whether the broker's size limit is known to apply. It is checked only while a group is late. */
+  /** Whether the broker's size limit is known to apply. Checked only while a group is late. */
   isSizeLimited = false;
   /** The first open transaction, if it blocks a group. */
   openTransaction: { readonly offset: number; readonly owner: string | null } | undefined;

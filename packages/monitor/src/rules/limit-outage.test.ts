@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
+import { MINUTE_MS } from "../time-units.ts";
+
+function limited(limit: string, retentionMs = Infinity): ModelledGroup {
+  const model = new ModelledGroup({ alertAfter: [limit], retentionMs });
+  model.simulate(1, KEEPING_UP);
+  return model;
+}
+
+function changesOf({ alerts }: ModelledGroup): string[] {
+  return alerts.map(({ change, minute }) => `${change} ${minute}`);
+}
+
+test("a job alerts only when a pause exceeds its limit, and does so every time", () => {
+  const model = limited("30m");
+  for (const pauseMinutes of [29, 32, 29, 32]) {
+    model.simulate(pauseMinutes, GONE);
+    model.simulate(9, { in: 100, out: 100_000 });
+  }
+  assert.deepEqual(changesOf(model), ["began 69", "over 72", "began 148", "over 151"]);
+});
+
+test("a wait that oscillates around the limit is one alert, until it stays below", () => {
+  const model = limited("10m");
+  model.simulate(9, { in: 100, out: 0 });
+  for (let round = 0; round < 6; round += 1) {
+    model.simulate(4, { in: 100, out: 50 });
+    model.simulate(4, { in: 100, out: 150 });
+  }
+  assert.deepEqual(model.alertLog, ["began behind"]);
+
+  model.simulate(10, { in: 100, out: 100 });
+  assert.equal(model.alerts.at(-1)!.change, "over");
+});
+
+test("deleted records alert at once, but a forecast of their loss does not", () => {
+  const model = limited("26h", 20 * MINUTE_MS);
+  assert.equal(model.simulate(15, GONE).health, "losing");
+  assert.deepEqual(model.alertLog, []);
+
+  model.topic.logs[0]!.startOffset = 9_000;
+  model.simulate(1 / 6, GONE);
+  assert.deepEqual(model.alertLog, ["began losing"]);
+});
+
+test("a limit below --late-after alerts with the right cause", () => {
+  const causes = [GONE, { in: 100, out: 0 }].map((traffic) => {
+    const model = limited("10s");
+    model.simulate(1 / 3, traffic);
+    assert.deepEqual(model.alertLog, ["began behind"]);
+    return model.alerts[0]!.summary!.cause.kind;
+  });
+  assert.deepEqual(causes, ["noMembers", "standsStill"]);
+});
+
+test("a long backlog keeps a bounded number of checkpoints", () => {
+  const model = limited("10m");
+  model.simulate(60, GONE);
+  assert.ok(model.group.limitTimers!.backlogs["orders-0"]!.checkpoints.length <= 32);
+});
