@@ -116,6 +116,17 @@ export class DiskReserve {
     return Math.max(0, this.#writableBytes - marginBytes);
   }
 
+  /**
+   * Measures the free space beyond twice the reserve, or twice the default if there is no reserve.
+   * Files that are due for deletion may be kept only while it is positive.
+   */
+  spareBytes(): number {
+    const space = diskSpace(this.#options.disk, this.#options.path);
+    if (space === undefined) return Infinity;
+
+    return space.usableBytes - 2 * (this.#bytes || this.#defaultBytes(space.totalBytes));
+  }
+
   /** Claims space for the cleaner's copy of a segment, or throws the error of a full disk. */
   claimCopy(path: string, bytes: number): void {
     this.measure();

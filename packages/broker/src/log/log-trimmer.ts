@@ -5,13 +5,19 @@ import { deleteOldest } from "./retention.ts";
 export interface TrimmableSegment {
   readonly endOffset: number;
   readonly sizeBytes: number;
+  /** Whether it was written before the size limit applied, and is well above the limit's cap. */
+  readonly isOversized: boolean;
   readonly modifiedMs: () => number;
 }
+
+const OVERSIZED_FACTOR = 2;
 
 /** The operations of the broker's size limit on one log. */
 export class LogTrimmer {
   readonly #core: LogCore;
   readonly #writer: LogWriter;
+  /** The log end offset when the cap was set. A later segment exceeds it only with one batch. */
+  #cappedFromOffset = 0;
 
   constructor(core: LogCore, writer: LogWriter) {
     this.#core = core;
@@ -24,12 +30,13 @@ export class LogTrimmer {
 
   /** Rolls segments at this size if `segment.bytes` is larger. */
   capSegments(bytes: number): void {
+    if (bytes < this.#core.segmentBytesCap) this.#cappedFromOffset = this.#core.logEndOffset;
     this.#core.segmentBytesCap = bytes;
   }
 
   /** Returns the segments whose records are all below `offset`, oldest first. */
   segmentsBelow(offset: number): TrimmableSegment[] {
-    const { segments, logEndOffset } = this.#core;
+    const { segments, logEndOffset, segmentBytesCap } = this.#core;
 
     return segments.all.flatMap((segment, index) => {
       const endOffset = segments.endOffset(index, logEndOffset);
@@ -39,6 +46,9 @@ export class LogTrimmer {
       return {
         endOffset,
         sizeBytes: segment.sizeBytes,
+        isOversized:
+          segment.baseOffset < this.#cappedFromOffset &&
+          segment.sizeBytes > OVERSIZED_FACTOR * segmentBytesCap,
         modifiedMs: () => (modifiedMs ??= segment.modifiedMs),
       };
     });

@@ -25,7 +25,9 @@ async function deletedCount({ topic = "orders", config, replicas = [1] }: Setup)
   assert.equal(partition.log.lastStableOffset, 1);
 
   const retention = new TotalRetention({
+    clock,
     disk,
+    reserve: undefined,
     logger: silentLogger,
     path: "/data",
     replicas: { all: () => [partition] },

@@ -1,4 +1,5 @@
-import type { Disk, Logger } from "@naru/runtime";
+import type { Clock, Disk, Logger } from "@naru/runtime";
+import type { DiskReserve } from "../log/disk-reserve.ts";
 import { diskSpace } from "../log/disk-space.ts";
 import type { TrimmableSegment } from "../log/log-trimmer.ts";
 import type { Log } from "../log/log.ts";
@@ -9,13 +10,19 @@ import type { Partition } from "./partition.ts";
 const SEGMENTS_PER_LOG = 16;
 /** A smaller segment would take little more space than the blocks of its index files. */
 const ROLL_BYTES_MIN = 65_536;
+/** An oversized segment may have a topic's newest records, so consumers get time to read it. */
+const HOLD_MS = 3_600_000;
+/** A hold ends when the spare space would not last for this many more checks. */
+const HOLD_MARGIN_CHECKS = 2;
 const REASON = "the broker exceeds naru.retention.total.bytes";
 
 export interface TotalRetentionOptions {
+  readonly clock: Clock;
   readonly disk: Disk;
   readonly logger: Logger;
   /** The data directory. */
   readonly path: string;
+  readonly reserve: Pick<DiskReserve, "spareBytes"> | undefined;
   readonly replicas: { all(): Iterable<Partition> };
   /** `naru.retention.total.bytes` */
   readonly limitBytes: number;
@@ -24,9 +31,12 @@ export interface TotalRetentionOptions {
 }
 
 interface LimitedLog {
+  readonly name: string;
   readonly log: Log;
-  /** The segments below the last stable offset, oldest first. */
+  /** The segments below the last stable offset and before the held one, oldest first. */
   readonly deletable: TrimmableSegment[];
+  /** The first oversized segment that must not be deleted yet. */
+  readonly held: TrimmableSegment | undefined;
   readonly countedBytes: number;
   readonly rollBytes: number;
 }
@@ -37,6 +47,9 @@ export class TotalRetention {
   deletedSegmentCount = 0;
   deletedBytes = 0;
   readonly #options: TotalRetentionOptions;
+  readonly #reportedHolds = new WeakSet<Log>();
+  #spareBytes: number | undefined;
+  #mayHold = true;
 
   constructor(options: TotalRetentionOptions) {
     this.#options = options;
@@ -76,7 +89,9 @@ export class TotalRetention {
 
   /** Rolls large active segments, and deletes the oldest segments above the limit. */
   async enforce(): Promise<void> {
+    this.#measureSpareSpace();
     const logs = this.#limitedLogs();
+    this.#warnOfHolds(logs);
     for (const { log, rollBytes } of logs) if (log.trimmer.activeBytes >= rollBytes) log.roll();
 
     // No await precedes the deletions, so no partition can have become exempt.
@@ -94,6 +109,31 @@ export class TotalRetention {
     }
     this.deletedSegmentCount += deleted.length;
     this.deletedBytes += sizeOf(deleted);
+  }
+
+  #measureSpareSpace(): void {
+    const spareBytes = this.#options.reserve?.spareBytes() ?? Infinity;
+    const usedBytes = (this.#spareBytes ?? spareBytes) - spareBytes;
+
+    this.#spareBytes = spareBytes;
+    this.#mayHold = spareBytes > (usedBytes > 0 ? HOLD_MARGIN_CHECKS * usedBytes : 0);
+  }
+
+  #warnOfHolds(logs: readonly LimitedLog[]): void {
+    const unreported = logs.filter(({ log, held }) => held && !this.#reportedHolds.has(log));
+    if (unreported.length === 0 || sizeOf(logs.map(({ log }) => log)) <= this.limitBytes) return;
+
+    for (const { log } of unreported) this.#reportedHolds.add(log);
+    const sizes = unreported.map(({ name, held }) => `${name} (${held!.sizeBytes} bytes)`);
+    this.#options.logger.warn(
+      `naru.retention.total.bytes=${this.limitBytes} is exceeded, and these partitions have a large segment that can only be ` +
+        `deleted whole: ${sizes.join(", ")}. Each is kept until an hour after its last write, or until disk space is short. ` +
+        "To keep these records longer, raise the limit or set naru.retention.total.exclude.",
+    );
+  }
+
+  #isHeld({ isOversized, modifiedMs }: TrimmableSegment): boolean {
+    return isOversized && this.#mayHold && this.#options.clock.nowMs() - modifiedMs() < HOLD_MS;
   }
 
   #appliesTo({ topic, replicas, isLeader, log }: Partition): boolean {
@@ -114,16 +154,19 @@ export class TotalRetention {
     );
     const shareBytes = this.limitBytes / partitions.length;
 
-    return partitions.map(({ log }) => {
-      const deletable = log.trimmer.segmentsBelow(log.lastStableOffset);
-      const stableBytes = sizeOf(deletable);
+    return partitions.map(({ topic, index, log }) => {
+      const stable = log.trimmer.segmentsBelow(log.lastStableOffset);
+      const held = stable.find((segment) => this.#isHeld(segment));
+      const deletable = held === undefined ? stable : stable.slice(0, stable.indexOf(held));
+
+      const deletableBytes = sizeOf(deletable);
       const rollBytes = Math.max(
-        Math.max(stableBytes, shareBytes) / SEGMENTS_PER_LOG,
+        Math.max(deletableBytes, shareBytes) / SEGMENTS_PER_LOG,
         ROLL_BYTES_MIN,
       );
-      // A log grows without bound behind an open transaction, which must not empty the other logs.
-      const countedBytes = Math.min(log.sizeBytes, stableBytes + rollBytes);
-      return { log, deletable, countedBytes, rollBytes };
+      // A log that grows behind an open transaction or a held segment must not empty the others.
+      const countedBytes = Math.min(log.sizeBytes, deletableBytes + rollBytes);
+      return { name: `${topic}-${index}`, log, deletable, held, countedBytes, rollBytes };
     });
   }
 }

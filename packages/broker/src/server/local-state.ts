@@ -1,4 +1,4 @@
-import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
+import { advise, componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import { heapLimitBytes } from "@naru/runtime/node";
 import { isCombinedNode } from "../config/combined-node.ts";
 import { hasRemoteController } from "../config/config-checks.ts";
@@ -111,22 +111,33 @@ export function createLocalState(options: LocalStateOptions): LocalState {
     logPartitionChanges(delta, metadataLogger, nodeId);
   });
 
-  const totalRetention = createTotalRetention(options, replicas, publisher);
+  const totalRetention = createTotalRetention(options, { configs, logs, replicas, publisher });
   return { configs, logs, replicas, publisher, replication, totalRetention };
 }
 
 /** Returns undefined if `naru.retention.total.bytes` sets no limit. */
 function createTotalRetention(
   { runtime, logger, settings: { config }, data, metrics }: LocalStateOptions,
-  replicas: Replicas,
-  publisher: MetadataPublisher,
+  { configs, logs, replicas, publisher }: Omit<LocalState, "replication" | "totalRetention">,
 ): TotalRetention | undefined {
   if (config.naruRetentionTotalBytes === -1) return undefined;
 
+  const exemption = defaultExemptionOf(configs);
+  if (exemption !== undefined) {
+    advise(
+      { logger },
+      "NARU_CONFIGURATION",
+      `naru.retention.total.bytes does not limit topics with the default settings, because ${exemption}. ` +
+        "It applies only to topics with one replica, cleanup.policy=delete, and a retention.ms other than -1.",
+    );
+  }
+
   const retention = new TotalRetention({
+    clock: runtime.clock,
     disk: runtime.disk,
     logger: componentLogger(logger, "log"),
     path: data.directory.path,
+    reserve: logs.reserve,
     replicas,
     limitBytes: config.naruRetentionTotalBytes,
     exclude: topicPattern(config.naruRetentionTotalExclude)!,
@@ -134,6 +145,17 @@ function createTotalRetention(
   publisher.onPublished(() => retention.capSegments());
   if (metrics !== undefined) metrics.storage.totalRetention = retention;
   return retention;
+}
+
+/** Returns why the size limit does not apply to a topic without settings of its own. */
+function defaultExemptionOf({ broker }: ClusterConfigs): string | undefined {
+  const { logRetentionMs, logCleanupPolicy, defaultReplicationFactor } = broker;
+
+  if (logRetentionMs < 0) return "log.retention.ms is -1";
+  if (logCleanupPolicy.includes("compact")) return "log.cleanup.policy includes compact";
+  if (defaultReplicationFactor > 1)
+    return `default.replication.factor is ${defaultReplicationFactor}`;
+  return undefined;
 }
 
 function createLogs(
