@@ -22,7 +22,11 @@ export {
   metadataVersions,
 } from "./metadata/feature-levels.ts";
 export { BOOTSTRAP_CHECKPOINT, formatDirectory } from "./server/data-directory/format-directory.ts";
-export { METADATA_DIRECTORY } from "./server/data-directory/partition-directories.ts";
+export {
+  METADATA_DIRECTORY,
+  isSystemDirectory,
+  parsePartitionDirectory,
+} from "./server/data-directory/partition-directories.ts";
 export {
   handOverQuorum,
   readControllerSettings,
@@ -60,6 +64,23 @@ export {
   type ControllerSettings,
 } from "./config/controller-settings.ts";
 export { configResourceTypes } from "./metadata/configs-image.ts";
+export { listBackupFiles } from "./server/backup/backup-files.ts";
+export {
+  checkStandaloneDirectory,
+  checkStoppedSingleBroker,
+} from "./server/backup/check-single-broker.ts";
+export {
+  BACKUP_REQUEST,
+  cutPaths,
+  type BackupFile,
+  type Cut,
+  type CutPaths,
+} from "./server/backup/cut.ts";
+export { expiredTopics } from "./server/backup/expired-topics.ts";
+export { skipIssuedIds } from "./server/backup/skip-issued-ids.ts";
+export { LOCK, RESTORE_DIRECTORY, lockDirectory } from "./server/data-directory/data-directory.ts";
+export { META_PROPERTIES } from "./server/data-directory/meta-properties.ts";
+export { forEachConcurrently } from "./log/for-each-concurrently.ts";
 export { diskSpace } from "./log/disk-space.ts";
 export { untilSpaceForController } from "./server/combined-node/controller-space.ts";
 export {

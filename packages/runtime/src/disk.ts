@@ -32,8 +32,8 @@ export interface Disk {
    */
   renameWhenFree?(from: string, to: string, onRenamed?: () => void): Promise<void>;
   /**
-   * Creates a hard link to a file that never changes. Durable once the directory of `to` is synced.
-   * @deprecated Naru creates no hard links, because some backup tools do not preserve them.
+   * Creates a hard link. Durable once the directory of `to` is synced. Optional: without it, a
+   * running broker cannot be backed up.
    */
   link?(from: string, to: string): void;
   /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */

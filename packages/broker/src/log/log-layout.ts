@@ -3,7 +3,9 @@ import { RecordBatch } from "@naru/protocol";
 import { checkFileAtPath, checkNoLeadingHole } from "./changed-files.ts";
 import type { LogCore } from "./log-core.ts";
 import { locate } from "./log-reader.ts";
+import type { LogWriter } from "./log-writer.ts";
 import { walkHeaders } from "./segment-scan.ts";
+import type { Segment } from "./segment.ts";
 
 /** Offsets that are missing between two segments. `endOffset` is exclusive. */
 export interface Gap {
@@ -16,11 +18,18 @@ export interface Gap {
 /** Queries about the position of records in a log's segment files. */
 export class LogLayout {
   readonly #core: LogCore;
+  readonly #writer: LogWriter;
   #checkedEndOffset: number;
 
-  constructor(core: LogCore) {
+  constructor(core: LogCore, writer: LogWriter) {
     this.#core = core;
+    this.#writer = writer;
     this.#checkedEndOffset = core.writtenEndOffset;
+  }
+
+  /** The segment of the background write in flight. Its file may be longer than its size. */
+  get segmentInFlight(): Pick<Segment, "path" | "sizeBytes"> | undefined {
+    return this.#writer.backgroundWrite?.segment;
   }
 
   /** Whether the log was written since the last `checkFilesExist`. */

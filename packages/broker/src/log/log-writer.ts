@@ -146,6 +146,10 @@ export class LogWriter implements StagedLog {
     );
   }
 
+  get backgroundWrite(): BackgroundWrite | undefined {
+    return this.#backgroundWrite;
+  }
+
   /** Returns how long a background write has been in flight. */
   stalledMs(nowMs: number): number {
     return nowMs - (this.#backgroundWrite?.startedMs ?? nowMs);

@@ -77,7 +77,7 @@ export class Log {
     this.#core = core;
     this.#writer = new LogWriter(core, options.scheduler);
     this.recovery = recovery;
-    this.layout = new LogLayout(core);
+    this.layout = new LogLayout(core, this.#writer);
     this.trimmer = new LogTrimmer(core, this.#writer);
     this.transactions = new TransactionChecks(core.parts.producers, options.runtime.clock);
     this.#lastFlushMs = options.runtime.clock.monotonicMs();

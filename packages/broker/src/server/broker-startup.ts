@@ -428,7 +428,7 @@ export class BrokerStartup {
 
   #startHousekeeping(
     { directory, checkMetadataExists }: OpenedData,
-    { configs, logs, replicas, publisher, totalRetention }: LocalState,
+    { configs, logs, replicas, publisher, totalRetention, backups }: LocalState,
   ): Housekeeping {
     const { runtime, logger } = this.#options;
 
@@ -439,6 +439,7 @@ export class BrokerStartup {
       directory,
       publisher,
       totalRetention,
+      backups,
       config: () => configs.broker,
       checkFilesExist: () => {
         logs.checkFilesExist();

@@ -3,6 +3,7 @@ import type { Clock, Logger, Timer } from "@naru/runtime";
 import { LogCleaner } from "../log/cleaner/log-cleaner.ts";
 import { deferIfInUse } from "../log/defer-if-in-use.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
+import type { BackupRequests } from "./backup/backup-requests.ts";
 import type { DataDirectory } from "./data-directory/data-directory.ts";
 import { cleanerConfigOf } from "./log-settings.ts";
 import type { Logs } from "./logs.ts";
@@ -23,6 +24,7 @@ export interface HousekeepingOptions {
   directory: Pick<DataDirectory, "writePostponed">;
   publisher: MetadataPublisher;
   totalRetention: TotalRetention | undefined;
+  backups: BackupRequests | undefined;
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */
   outOfSyncLogs(): string[];
@@ -84,7 +86,7 @@ export class Housekeeping {
     );
     scheduleEvery(
       () => FILE_CHECK_MS,
-      () => options.checkFilesExist(),
+      () => checkFiles(options),
     );
     scheduleEvery(
       () => config().producerIdExpirationCheckIntervalMs,
@@ -169,6 +171,11 @@ export class Housekeeping {
 
     this.#timers.add(timer);
   }
+}
+
+function checkFiles(options: HousekeepingOptions): Promise<void> | undefined {
+  options.checkFilesExist();
+  return options.backups?.poll();
 }
 
 async function applyUrgentRetention({ totalRetention, logs }: HousekeepingOptions): Promise<void> {

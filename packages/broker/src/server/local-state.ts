@@ -12,6 +12,8 @@ import { WriteScheduler } from "../log/write-scheduler.ts";
 import { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import { FollowerTruncation } from "../replication/follower-truncation.ts";
+import { BackupRequests } from "./backup/backup-requests.ts";
+import { clusterNodeError, hasOtherBrokers } from "./backup/check-single-broker.ts";
 import { ClusterConfigs } from "./cluster-configs.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { Logs, nameOf } from "./logs.ts";
@@ -45,6 +47,7 @@ export interface LocalState {
   readonly publisher: MetadataPublisher;
   readonly replication: Replication;
   readonly totalRetention: TotalRetention | undefined;
+  readonly backups: BackupRequests | undefined;
 }
 
 /** Creates and wires the components, without opening any log. */
@@ -112,13 +115,39 @@ export function createLocalState(options: LocalStateOptions): LocalState {
   });
 
   const totalRetention = createTotalRetention(options, { configs, logs, replicas, publisher });
-  return { configs, logs, replicas, publisher, replication, totalRetention };
+  const backups = createBackupRequests(options, logs);
+  return { configs, logs, replicas, publisher, replication, totalRetention, backups };
+}
+
+/** Returns undefined for a broker in memory, which no command can reach. */
+function createBackupRequests(
+  { runtime, logger, settings, data, isInMemory }: LocalStateOptions,
+  logs: Logs,
+): BackupRequests | undefined {
+  if (isInMemory) return undefined;
+
+  const { path, nodeId } = data.directory;
+  return new BackupRequests({
+    runtime,
+    logger: componentLogger(logger, "log"),
+    path,
+    logs,
+    checkIsSingleBroker() {
+      if (hasRemoteController(settings.config) || hasOtherBrokers(data.controller.image, nodeId))
+        throw clusterNodeError(path);
+    },
+  });
 }
 
 /** Returns undefined if `naru.retention.total.bytes` sets no limit. */
 function createTotalRetention(
   { runtime, logger, settings: { config }, data, metrics }: LocalStateOptions,
-  { configs, logs, replicas, publisher }: Omit<LocalState, "replication" | "totalRetention">,
+  {
+    configs,
+    logs,
+    replicas,
+    publisher,
+  }: Pick<LocalState, "configs" | "logs" | "replicas" | "publisher">,
 ): TotalRetention | undefined {
   if (config.naruRetentionTotalBytes === -1) return undefined;
 

@@ -245,6 +245,7 @@ export class RunningBroker implements Broker {
   async #release(): Promise<void> {
     const { runtime, ownsRuntime, metricsEndpoint } = this.#environment;
 
+    await this.#components.state.backups?.close();
     this.#components.data.directory.release();
     this.#isDirectoryReleased = true;
 

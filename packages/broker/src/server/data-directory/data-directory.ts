@@ -74,7 +74,9 @@ export interface FoundPartition extends PartitionDirectory {
   readonly topicId: string | undefined;
 }
 
-const LOCK = ".lock";
+export const LOCK = ".lock";
+/** `naru restore` extracts into this subdirectory. Its name also stops Kafka and older releases. */
+export const RESTORE_DIRECTORY = "naru-restore-incomplete";
 const CHECKPOINT_SUFFIX = "-offset-checkpoint";
 const PROBE = "naru-probe.tmp";
 /** About the largest batch that a topic accepts by default. */
@@ -266,6 +268,8 @@ async function removeLoneMarker(disk: Disk, path: string, logger: Logger): Promi
  */
 export function readMeta(options: DataDirectoryOptions): MetaProperties | undefined {
   const { runtime, path, nodeId, clusterId } = options;
+  checkRestoreComplete(runtime.disk, path);
+
   const metaPath = `${path}/${META_PROPERTIES}`;
   if (runtime.disk.stat(metaPath) === undefined) {
     checkSafeToFormat(options);
@@ -291,6 +295,16 @@ export function readMeta(options: DataDirectoryOptions): MetaProperties | undefi
   }
 
   return meta;
+}
+
+function checkRestoreComplete(disk: Disk, path: string): void {
+  if (disk.stat(`${path}/${RESTORE_DIRECTORY}`) === undefined) return;
+
+  throw new DataFolderError(
+    "DAMAGED",
+    `${path}: found ${RESTORE_DIRECTORY}, so a restore is in progress or has failed. ` +
+      "Run 'naru restore' again, or choose another data directory.",
+  );
 }
 
 /**

@@ -18,7 +18,7 @@ const MISSED_MAX = 1_000_000;
 /**
  * Producer IDs are allocated in blocks of this size. Offsets, which are broker epochs, use it too.
  */
-const BLOCK_SIZE = 1_000;
+export const BLOCK_SIZE = 1_000;
 /** 2026-01-01. Epochs have 31 bits, so the clock counts from here and stops at half their range. */
 const CLOCK_START_MS = 1_767_225_600_000;
 const CLOCK_SECONDS_MAX = 2 ** 30;
@@ -34,10 +34,6 @@ export function rebuiltImage(
   copy: MetadataImage,
   { removedIds, nowMs }: RebuiltImageOptions,
 ): MetadataImage {
-  const seconds = Math.min(Math.floor((nowMs - CLOCK_START_MS) / 1_000), CLOCK_SECONDS_MAX);
-  const skipAhead = (value: number, step = 1): number =>
-    Math.max(value + MISSED_MAX * step, seconds * step);
-
   let { brokers, topics } = copy;
   for (const [id, broker] of copy.brokers) {
     const fenced = { ...broker, fenced: true, inControlledShutdown: false };
@@ -48,8 +44,8 @@ export function rebuiltImage(
     for (const [index, partition] of partitions) {
       topics = topics.withPartition(id, index, {
         ...withoutEligibleReplicas(partition),
-        leaderEpoch: skipAhead(partition.leaderEpoch),
-        partitionEpoch: skipAhead(partition.partitionEpoch),
+        leaderEpoch: skipAhead(partition.leaderEpoch, nowMs),
+        partitionEpoch: skipAhead(partition.partitionEpoch, nowMs),
       });
     }
   }
@@ -58,11 +54,17 @@ export function rebuiltImage(
     ...copy,
     brokers,
     topics,
-    offset: skipAhead(copy.offset, BLOCK_SIZE),
-    epoch: skipAhead(copy.epoch),
-    nextProducerId: skipAhead(copy.nextProducerId, BLOCK_SIZE),
+    offset: skipAhead(copy.offset, nowMs, BLOCK_SIZE),
+    epoch: skipAhead(copy.epoch, nowMs),
+    nextProducerId: skipAhead(copy.nextProducerId, nowMs, BLOCK_SIZE),
     preserved: { ...copy.preserved, controllers: SortedMap.empty() },
   };
+}
+
+/** Returns a value above all those that may have been issued since a counter was copied. */
+export function skipAhead(value: number, nowMs: number, step = 1): number {
+  const seconds = Math.min(Math.floor((nowMs - CLOCK_START_MS) / 1_000), CLOCK_SECONDS_MAX);
+  return Math.max(value + MISSED_MAX * step, seconds * step);
 }
 
 function withoutEligibleReplicas(partition: PartitionImage): PartitionImage {
