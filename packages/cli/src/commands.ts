@@ -1,5 +1,6 @@
 import * as broker from "./broker/broker-options.ts";
 import * as acl from "./acl/acl-options.ts";
+import { backupDeclaration, restoreDeclaration } from "./backup/backup-options.ts";
 import { command, type Command } from "./command.ts";
 import { consumeDeclaration } from "./consume/consume-options.ts";
 import { demoDeclaration } from "./demo/demo-options.ts";
@@ -35,6 +36,8 @@ export const commands: readonly Command[] = [
   command(devDeclaration, async () => (await import("./start/dev.ts")).dev),
   command(demoDeclaration, async () => (await import("./demo/demo.ts")).demo),
   command(healthDeclaration, async () => (await import("./health/health.ts")).health),
+  command(backupDeclaration, async () => (await import("./backup/backup.ts")).backup),
+  command(restoreDeclaration, async () => (await import("./backup/restore.ts")).restore),
   command(freeSpaceDeclaration, async () => (await import("./free-space/free-space.ts")).freeSpace),
   command(createDeclaration, async () => (await import("./topic/create-topics.ts")).createTopics),
   command(listDeclaration, async () => (await import("./topic/list-topics.ts")).listTopics),

@@ -42,7 +42,7 @@ export function ownerWarning(dataDir: string): string | undefined {
   );
 }
 
-function isRoot(): boolean {
+export function isRoot(): boolean {
   try {
     return process.geteuid?.() === 0;
   } catch {

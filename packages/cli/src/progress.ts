@@ -2,7 +2,7 @@ import type { Clock } from "@naru/runtime";
 import { countText } from "@naru/monitor/words";
 import type { Io } from "./io.ts";
 
-const REPORT_INTERVAL_MS = 250;
+export const REPORT_INTERVAL_MS = 250;
 /** Number of records between clock reads. */
 const RECORDS_PER_CLOCK_READ = 256;
 

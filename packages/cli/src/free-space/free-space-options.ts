@@ -2,7 +2,7 @@ import type { CommandDeclaration, OptionsOf } from "../command.ts";
 
 export const freeSpaceDeclaration = {
   name: "free-space",
-  summary: "Free disk space in the data directory of a broker that cannot start.",
+  summary: "Free disk space for a broker that cannot start.",
   details:
     "Removes the files of topics and segments that were already deleted, and lists the topics " +
     "and stray directories by size. With --topic, it also deletes the oldest segments of that topic, after a " +

@@ -2,7 +2,7 @@ import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../comm
 
 export const healthDeclaration = {
   name: "health",
-  summary: "Check that a broker or controller responds to Kafka requests.",
+  summary: "Check that a broker or controller responds.",
   details:
     "Exits with 0 if every given address responds, and otherwise with 1. It makes one attempt and " +
     "never connects to advertised addresses, so the result does not depend on other nodes.",

@@ -1,0 +1,84 @@
+import * as fs from "node:fs";
+import { resolve } from "node:path";
+import { dateAt } from "@naru/runtime/node";
+import type { Io } from "../io.ts";
+import { isRoot } from "../preserve-file-owner.ts";
+import type { Services } from "../services.ts";
+import { readArchive, type ArchiveContents, type Chunks } from "./archive.ts";
+import type { RestoreOptions } from "./backup-options.ts";
+import { CHUNK_BYTES } from "./backup-source.ts";
+import { CopyProgress, describeFiles } from "./copy-progress.ts";
+import { RestoredDirectory } from "./restored-directory.ts";
+import { withCleanup } from "./with-cleanup.ts";
+
+const DAY_MS = 86_400_000;
+
+/** Runs `restore`, which verifies an archive and extracts it into an empty data directory. */
+export async function restore(
+  options: RestoreOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const { runtime } = services;
+  const path = resolve(options.dataDir);
+  const directory = options.check ? undefined : new RestoredDirectory(runtime, path);
+  const input = openInput(options.file, io);
+
+  return await withCleanup(services.stop, async (cleanup) => {
+    let progress: CopyProgress;
+    const contents = await readArchive(input, {
+      async onContents({ files }) {
+        progress = new CopyProgress(io, runtime.clock, files);
+        await directory?.begin(cleanup);
+      },
+      async onFile(file, chunks) {
+        if (directory !== undefined) await directory.write(file, progress.count(chunks));
+        else for await (const _ of progress.count(chunks));
+      },
+    });
+
+    if (directory === undefined) {
+      io.err(`The archive is intact: ${describeContents(contents)}.`);
+      return 0;
+    }
+
+    const expired = await directory.complete(contents);
+    io.err(`Restored ${describeContents(contents)} into ${path}.`);
+    printAdvice(path, expired, io);
+    return 0;
+  });
+}
+
+function openInput(file: string, io: Io): Chunks {
+  if (file !== "-") {
+    if (fs.statSync(file).isDirectory())
+      throw new Error(`${file} is a directory. Name an archive of 'naru backup'.`);
+    return fs.createReadStream(file, { fd: fs.openSync(file, "r"), highWaterMark: CHUNK_BYTES });
+  }
+
+  if (io.isInteractive)
+    throw new Error("Standard input is a terminal. Redirect it, or name the archive's file.");
+  return io.input;
+}
+
+function describeContents({ createdMs, files }: ArchiveContents): string {
+  return `${describeFiles(files)} from ${dateAt(createdMs).toISOString()}`;
+}
+
+function printAdvice(path: string, expired: readonly string[], io: Io): void {
+  io.err(
+    "Restart all clients, because offsets and schema IDs that were issued after the backup will be reused. " +
+      "Passwords and ACLs are those of the backup. Restore any secure directory separately.",
+  );
+  if (isRoot() && fs.statSync(path).uid === 0)
+    io.err("The files belong to root. If the broker runs as another user, run chown -R on them.");
+  if (expired.length === 0) return;
+
+  io.err(
+    `Warning: retention will delete records of these topics soon after the start: ${expired.join(", ")}. ` +
+      "This assumes the default log.retention and log.cleanup.policy settings.\n" +
+      `To keep the records, start the broker with --set log.initial.task.delay.ms=${DAY_MS} ` +
+      `--set log.retention.check.interval.ms=${DAY_MS}, which postpones retention for a day. ` +
+      "Then run: naru topic alter NAME --config retention.ms=-1",
+  );
+}

@@ -1,0 +1,334 @@
+// Runs the commands in this process, on real files. The conformance suites `backup-ledger` and
+// `backup-faults` add load, killed processes and full disks.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { Readable } from "node:stream";
+import { after, describe, test } from "node:test";
+import * as zlib from "node:zlib";
+import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
+import { readImage } from "@naru/broker/tools";
+import { Kafka } from "@naru/client";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+import { deferred, silentLogger, type Clock } from "@naru/runtime";
+import { nodeRuntime } from "@naru/runtime/node";
+import { backup } from "../src/backup/backup.ts";
+import { restore } from "../src/backup/restore.ts";
+import type { Io } from "../src/io.ts";
+import type { Services } from "../src/services.ts";
+
+const runtime = nodeRuntime();
+const MIB = 1_048_576;
+
+after(removeAllDirectories);
+// Commands run concurrently, and each adds a listener.
+process.setMaxListeners(50);
+
+/** With a higher `speed`, the command's timeouts pass sooner. */
+function servicesOf(speed: number): Services {
+  const clock = {
+    nowMs: () => runtime.clock.nowMs(),
+    monotonicMs: () => speed * runtime.clock.monotonicMs(),
+    schedule: (ms, callback) => runtime.clock.schedule(ms, callback),
+    after: (ms) => runtime.clock.after(ms),
+  } as Clock;
+  return { runtime: { ...runtime, clock }, stop: new AbortController().signal } as Services;
+}
+
+function ioOf(lines: string[], overrides: Partial<Io>): Io {
+  const print = (line: string): void => void lines.push(line);
+  const { signal: outputEnded } = new AbortController();
+  return { err: print, progress: print, outputEnded, ...overrides } as Io;
+}
+
+/** Returns the path of a new archive. */
+async function backUp(dataDir: string, { speed = 1 } = {}): Promise<string> {
+  const file = `${newDirectory("archive")}/naru.tar`;
+  await backup({ file, dataDir }, servicesOf(speed), ioOf([], {}));
+  return file;
+}
+
+/** Backs up to standard output, and calls `interrupt` while the first write is blocked. */
+function backUpWith(dataDir: string, speed: number, interrupt: () => unknown): Promise<number> {
+  let interruption: Promise<unknown> | undefined;
+  const write = async (): Promise<void> => {
+    interruption ??= Promise.resolve(interrupt());
+    await interruption;
+  };
+  return backup({ file: "-", dataDir }, servicesOf(speed), ioOf([], { write }));
+}
+
+async function restoreFrom(
+  archive: string | Uint8Array,
+  { dataDir = `${newDirectory("restored")}/data`, check = false } = {},
+): Promise<{ dataDir: string; output: string }> {
+  const lines: string[] = [];
+  const file = typeof archive === "string" ? archive : "-";
+  const io = ioOf(lines, { input: Readable.from([archive]) });
+  await restore({ file, dataDir, check }, servicesOf(1), io);
+  return { dataDir, output: lines.join("\n") };
+}
+
+function start(dataDir = newDirectory("data"), options: BrokerOptions = {}): Promise<Broker> {
+  return startBroker({ dataDir, port: 0, logger: silentLogger, ...options });
+}
+
+function connect({ bootstrapServers }: Broker): Kafka {
+  return new Kafka({ bootstrapServers, logger: silentLogger });
+}
+
+async function send(broker: Broker, values: readonly (string | Uint8Array)[]): Promise<void> {
+  await using kafka = connect(broker);
+  const producer = kafka.producer({ compressionType: "none" });
+  for (const value of values) await producer.send({ topic: "orders", value });
+}
+
+/** The archive's buffer holds 8 MiB, so a blocked backup has not read all of these records. */
+const largeValues = Array.from({ length: 24 }, () => new Uint8Array(MIB / 2));
+
+async function valuesOf(broker: Broker, topic = "orders"): Promise<string[]> {
+  await using kafka = connect(broker);
+  const consumer = kafka.consumer({
+    topics: [topic],
+    autoOffsetReset: "earliest",
+    isolationLevel: "read_committed",
+  });
+  const values: string[] = [];
+  for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
+  return values;
+}
+
+async function stoppedDirectory(values: readonly (string | Uint8Array)[]): Promise<string> {
+  await using broker = await start();
+  await send(broker, values);
+  return broker.dataDir!;
+}
+
+const leftoversIn = (dataDir: string): string[] =>
+  fs.readdirSync(dataDir).filter((name) => name.startsWith("naru-backup"));
+const fixture = (): Buffer =>
+  zlib.gunzipSync(fs.readFileSync(new URL("testdata/backup-format-11.tar.gz", import.meta.url)));
+
+describe("a running broker", { concurrency: true }, () => {
+  test("two backups at once restore its records, and leave no files behind", async () => {
+    await using broker = await start();
+    const source = broker.dataDir!;
+    await send(broker, ["a", "b"]);
+
+    const files = await Promise.all([
+      backUp(source, { speed: 0.2 }),
+      backUp(source, { speed: 0.2 }),
+    ]);
+
+    for (const file of files) {
+      if (process.platform !== "win32") assert.equal(fs.statSync(file).mode & 0o777, 0o600);
+      const { dataDir, output } = await restoreFrom(file);
+      assert.match(output, /bytes of .*Restored \d+ files.*Restart all clients/s);
+      assert.doesNotMatch(output, /Warning/);
+
+      const modifiedMs = (path: string): number | undefined =>
+        runtime.disk.stat(`${path}/orders-0/${"0".repeat(20)}.log`)?.modifiedMs;
+      assert.equal(modifiedMs(dataDir), modifiedMs(source));
+      await using restored = await start(dataDir);
+      assert.deepEqual(await valuesOf(restored), ["a", "b"]);
+    }
+    await until("the cleanup", 30_000, () => leftoversIn(source).length === 0 || undefined);
+  });
+
+  test("a producer that survives two restores of one archive loses no later record", async () => {
+    let broker = await start();
+    const { port } = broker.endpoints[0]!;
+    const restart = async (dataDir: string): Promise<void> => {
+      await broker.close();
+      broker = await start(dataDir, { port });
+    };
+    await send(broker, ["before"]);
+    const file = await backUp(broker.dataDir!);
+    await restart(broker.dataDir!);
+
+    await using kafka = connect(broker);
+    const producers = [kafka.producer()];
+    await producers[0]!.send({ topic: "orders", value: "lost" });
+    for (let round = 0; round < 2; round += 1) {
+      await restart((await restoreFrom(file)).dataDir);
+      producers.unshift(kafka.producer());
+
+      const acknowledged = ["before"];
+      for (let index = 0; index < 4; index += 1) {
+        for (const producer of producers) {
+          const value = `${round} ${acknowledged.length}`;
+          await producer.send({ topic: "orders", value });
+          acknowledged.push(value);
+        }
+      }
+      assert.deepEqual(await valuesOf(broker), acknowledged);
+    }
+    await broker.close();
+  });
+
+  const changes = {
+    truncated: (path: string) => fs.truncateSync(path, 1),
+    rewritten: (path: string) => fs.writeFileSync(path, "x", { flag: "r+" }),
+  };
+  for (const [name, change] of Object.entries(changes)) {
+    test(`a file that is ${name} during the copy fails the backup`, async () => {
+      await using broker = await start();
+      await send(broker, largeValues);
+
+      const path = `${broker.dataDir}/orders-0/partition.metadata`;
+      await assert.rejects(
+        backUpWith(broker.dataDir!, 1, () => change(path)),
+        /orders-0\/partition.metadata was truncated or rewritten/,
+      );
+    });
+  }
+
+  test("a shutdown fails the backup, and removes its links", async () => {
+    const broker = await start();
+    await send(broker, largeValues);
+
+    await assert.rejects(
+      backUpWith(broker.dataDir!, 1, () => broker.close()),
+      /stopped or restarted/,
+    );
+    assert.deepEqual(leftoversIn(broker.dataDir!), []);
+  });
+
+  test("a broker whose lock appears to be free is still asked for a cut", async () => {
+    const disk = Object.assign(Object.create(runtime.disk), { lock: () => ({ release() {} }) });
+    await using broker = await start(undefined, { runtime: { ...runtime, disk } });
+    await send(broker, largeValues);
+
+    await backUpWith(broker.dataDir!, 0.2, () => send(broker, ["during"]));
+  });
+});
+
+describe("a stopped broker", { concurrency: true }, () => {
+  test("the backup includes the journal", async () => {
+    const source = await stoppedDirectory(["a"]);
+    fs.writeFileSync(`${source}/naru-journal`, "frames");
+
+    const { dataDir } = await restoreFrom(await backUp(source, { speed: 100 }));
+
+    assert.equal(fs.readFileSync(`${dataDir}/naru-journal`, "utf8"), "frames");
+    assert.deepEqual(leftoversIn(source), []);
+  });
+
+  test("no broker starts during the backup, and the archive restores", async () => {
+    const source = await stoppedDirectory(largeValues);
+
+    await backUpWith(source, 100, () => assert.rejects(start(source), /locked/));
+
+    await using restored = await start(
+      (await restoreFrom(await backUp(source, { speed: 100 }))).dataDir,
+    );
+    assert.equal((await valuesOf(restored)).length, largeValues.length);
+  });
+
+  test("any change during the copy fails the backup", async () => {
+    const source = await stoppedDirectory(largeValues);
+
+    await assert.rejects(
+      backUpWith(source, 100, () => fs.appendFileSync(`${source}/meta.properties`, "\n")),
+      /changed during the backup/,
+    );
+  });
+
+  test("unsupported directories and targets are rejected, and no archive is replaced", async () => {
+    const dataDir = await stoppedDirectory(["a"]);
+    const directory = newDirectory("archive");
+    const earlier = `${directory}/naru.tar`;
+    fs.writeFileSync(earlier, "earlier");
+    const assertRejects = (message: RegExp, options = {}): Promise<void> =>
+      assert.rejects(
+        backup({ file: earlier, dataDir, ...options }, servicesOf(100), ioOf([], {})),
+        message,
+      );
+
+    await assertRejects(/not a regular file/, { file: directory });
+    await assertRejects(/inside the data directory/, { file: `${dataDir}/naru.tar` });
+    await assertRejects(/meta.properties is missing/, { dataDir: `${directory}/mistyped` });
+
+    const lock = runtime.disk.lock(`${dataDir}/.lock`);
+    await assertRejects(/no broker responded.*Stop such a broker/);
+    lock.release();
+
+    fs.writeFileSync(`${dataDir}/naru-controllers`, "a:9093\n");
+    await assertRejects(/node of a cluster.*quorum-recovery/);
+
+    fs.symlinkSync(directory, `${dataDir}/linked-0`, "junction");
+    await assertRejects(/linked-0 is a symbolic link.*cp -aL/);
+
+    assert.deepEqual(fs.readdirSync(directory), ["naru.tar"]);
+    assert.equal(fs.readFileSync(earlier, "utf8"), "earlier");
+  });
+});
+
+describe("a restore", { concurrency: true }, () => {
+  // Never regenerate this archive. Every later release must restore it.
+  test("an archive of format 11 keeps its records, offsets, schemas, users and ACLs", async () => {
+    const { dataDir } = await restoreFrom(fixture());
+    const { acls } = await readImage(runtime, dataDir);
+    await using broker = await start(dataDir);
+    await using kafka = connect(broker);
+    const admin = kafka.admin();
+
+    assert.deepEqual(await valuesOf(broker), ["committed"]);
+    assert.match((await valuesOf(broker, "_schemas")).join(), /"subject":"orders-value"/);
+    assert.equal((await admin.listConsumerGroupOffsets("billing"))[0]!.offset, 1);
+    assert.equal((await admin.describeUserScramCredentials())[0]!.user, "alice");
+    assert.equal(acls.size, 1);
+  });
+
+  test("the output names the topics with expired records", async () => {
+    const { output } = await restoreFrom(fixture());
+
+    assert.match(output, /soon after the start: clicks\./);
+  });
+
+  test("each restore raises the leader epochs and issues other producer IDs", async () => {
+    const imageOf = async () => await readImage(runtime, (await restoreFrom(fixture())).dataDir);
+    const [first, second] = await Promise.all([imageOf(), imageOf()]);
+
+    assert.notEqual(first.nextProducerId, second.nextProducerId);
+    assert.ok(first.topics.byName("orders")!.partitions.get(0)!.leaderEpoch >= 1_000_000);
+  });
+
+  test("--check writes nothing", async () => {
+    const { dataDir, output } = await restoreFrom(fixture(), { check: true });
+
+    assert.match(output, /intact/);
+    assert.ok(!fs.existsSync(dataDir));
+    await assert.rejects(restoreFrom(fixture().subarray(0, -1), { check: true }), /truncated/);
+  });
+
+  test("a directory with any file is rejected", async () => {
+    const dataDir = newDirectory("data");
+    fs.mkdirSync(`${dataDir}/lost+found`);
+    fs.writeFileSync(`${dataDir}/.kafka_cleanshutdown`, "");
+
+    await assert.rejects(restoreFrom(fixture(), { dataDir }), /found \.kafka_cleanshutdown\. /);
+  });
+
+  test("no broker starts during or after a failed restore, which can be repeated", async () => {
+    const dataDir = newDirectory("data");
+    const archive = fixture();
+    const resumed = deferred<void>();
+    async function* input(): AsyncGenerator<Uint8Array> {
+      yield archive.subarray(0, -2_048);
+      await resumed.promise;
+    }
+
+    const io = ioOf([], { input: input() });
+    const restoring = restore({ file: "-", dataDir, check: false }, servicesOf(1), io);
+    await until("the restore", 30_000, () => fs.readdirSync(dataDir).length > 1 || undefined);
+    await assert.rejects(start(dataDir), /locked/);
+    resumed.resolve();
+    await assert.rejects(restoring, /truncated/);
+    await assert.rejects(start(dataDir), /restore is in progress or has failed/);
+
+    await restoreFrom(archive, { dataDir });
+    await using broker = await start(dataDir);
+    assert.deepEqual(await valuesOf(broker), ["committed"]);
+  });
+});
