@@ -109,6 +109,8 @@ import { securityResponses } from "./security/security-answers.suite.ts";
 import { securityClients } from "./security/security-clients.suite.ts";
 import { securityDecisions } from "./security/security-decisions.suite.ts";
 import { securityNodes } from "./security/security-nodes.suite.ts";
+import { backupFaults } from "./storage/backup-faults.suite.ts";
+import { backupLedger } from "./storage/backup-ledger.suite.ts";
 import { cleanStop } from "./storage/clean-stop.suite.ts";
 import { compaction } from "./storage/compaction.suite.ts";
 import { diskFull } from "./storage/disk-full.suite.ts";
@@ -239,6 +241,8 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     groupSwap,
     transactionSwap,
     retention,
+    backupLedger,
+    backupFaults,
     diskFull,
     cleanStop,
     kill,
