@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
-import { decodeOffsetMetadata } from "../src/delivery/offset-metadata.ts";
 import type { CommittedOffset } from "./guarantees.ts";
 
 /** Returns every offset commit of every group, read from `__consumer_offsets`. */

@@ -3,11 +3,11 @@
 // Method: the first record of a long backlog never completes, and batches complete in random order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "../delivery/delivery.ts";
 import { queuedBatchOf } from "../delivery/example-deliveries.fixture.ts";
-import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { PartitionWorker } from "../delivery/partition-worker.ts";
 
 for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 1) {

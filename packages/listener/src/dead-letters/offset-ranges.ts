@@ -1,8 +1,4 @@
-import {
-  decodeOffsetMetadata,
-  encodeOffsetMetadata,
-  type OffsetRange,
-} from "../delivery/offset-metadata.ts";
+import { decodeOffsetMetadata, encodeOffsetMetadata, type OffsetRange } from "@naru/client/parts";
 
 /** The redrive progress of a partition, in the form in which it is committed. */
 export interface Progress {

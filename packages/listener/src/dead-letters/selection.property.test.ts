@@ -4,8 +4,8 @@
 // commit as the next redrive would, and compare it with the expected states.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
-import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { Selection } from "./selection.ts";
 import { progressOf, RangeCursor } from "./offset-ranges.ts";
 

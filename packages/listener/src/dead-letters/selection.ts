@@ -1,4 +1,4 @@
-import { METADATA_SPAN_WITHOUT_BASE, type OffsetRange } from "../delivery/offset-metadata.ts";
+import { METADATA_SPAN_WITHOUT_BASE, type OffsetRange } from "@naru/client/parts";
 import { rangesBelow, progressOf, unionOf, type Progress } from "./offset-ranges.ts";
 import type { UnhandledPartition } from "./unhandled-partitions.ts";
 

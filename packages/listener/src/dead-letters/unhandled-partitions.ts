@@ -1,5 +1,5 @@
 import type { Kafka, TopicPartition } from "@naru/client";
-import { decodeOffsetMetadata, type OffsetRange } from "../delivery/offset-metadata.ts";
+import { decodeOffsetMetadata, type OffsetRange } from "@naru/client/parts";
 
 /** A partition of a dead-letter topic, and which of its records were redriven or discarded. */
 export interface UnhandledPartition extends TopicPartition {

@@ -12,7 +12,7 @@ import {
   METADATA_SPAN_WITHOUT_BASE,
   varintBytes,
   type OffsetRange,
-} from "./offset-metadata.ts";
+} from "@naru/client/parts";
 
 /** Two new boundaries add at most two varints. */
 const START_BYTES_MAX = 2 * varintBytes(Number.MAX_SAFE_INTEGER);

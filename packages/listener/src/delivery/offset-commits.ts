@@ -1,12 +1,12 @@
 import type { Consumer, GroupMetadata, OffsetToCommit } from "@naru/client";
 import {
   ErrorReporter,
+  METADATA_LENGTH_MAX,
   type AssignedPartition,
   type OwnedCommitOptions,
   type TestHooks,
 } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
-import { METADATA_LENGTH_MAX } from "./offset-metadata.ts";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
 export interface OffsetCommitsOptions {

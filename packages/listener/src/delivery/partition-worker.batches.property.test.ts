@@ -4,9 +4,9 @@
 // from the first member's offset metadata.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import { splitByRecord, type Delivery } from "./delivery.ts";
-import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { deliveriesOf } from "./example-deliveries.fixture.ts";
 

@@ -1,11 +1,11 @@
 // Goal: a partition starts records as long as its offset metadata is certain to fit, and no longer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata, type OffsetRange } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "./delivery.ts";
 import { queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
-import { decodeOffsetMetadata, type OffsetRange } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 function workerOf(log: LogRecord[], offset = 0, done: OffsetRange[] = [], options = {}) {

@@ -3,9 +3,9 @@
 // Method: random steps, checked against the list of offsets and the set of processed ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import type { Delivery } from "./delivery.ts";
-import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
 import { epochAt, queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
 

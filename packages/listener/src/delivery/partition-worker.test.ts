@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "@naru/client/parts";
 import { splitByRecord, type Delivery } from "./delivery.ts";
-import { decodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "./offset-metadata.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";

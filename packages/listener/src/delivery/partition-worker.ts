@@ -1,11 +1,11 @@
 import type { TopicPartition } from "@naru/client";
+import { encodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "@naru/client/parts";
 import { assert, Fifo } from "@naru/runtime";
 import { keysPerBatch, startKeyBatch, type KeyBatchLimits } from "../batches/key-batch.ts";
 import type { OrderingKey } from "../ordering-key.ts";
 import { Delivery, recordsOf, type BatchMemory, type RawRecord } from "./delivery.ts";
 import { Lanes, type Ordering } from "./lanes.ts";
 import { MetadataBudget } from "./metadata-budget.ts";
-import { encodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "./offset-metadata.ts";
 import { processedRangesAfter, type Progress } from "./progress.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";

@@ -1,15 +1,15 @@
 import type { TopicPartition } from "@naru/client";
 import {
+  decodeOffsetMetadata,
   isCommittable,
   OutageLog,
-  type Cluster,
   type AssignedPartition,
   type AssignmentReader,
+  type Cluster,
 } from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { LimitedPartition } from "../listener-state.ts";
-import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 import { PartitionWorker, type Ordering, type WorkerOptions } from "./partition-worker.ts";
 import type { WorkQueue } from "./work-queue.ts";

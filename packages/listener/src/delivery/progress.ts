@@ -1,5 +1,5 @@
+import type { OffsetRange } from "@naru/client/parts";
 import type { Delivery } from "./delivery.ts";
-import type { OffsetRange } from "./offset-metadata.ts";
 
 /** The progress of a partition, as it is committed. */
 export interface Progress {

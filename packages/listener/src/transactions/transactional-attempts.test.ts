@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { GroupMetadata, OffsetToCommit, ProducerRecord } from "@naru/client";
+import { decodeOffsetMetadata } from "@naru/client/parts";
 import { deferred } from "@naru/runtime";
 import type { FailureOutcome } from "../delivery/attempts.ts";
 import { splitByRecord, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import { errorWithCode, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
-import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { PartitionWorker } from "../delivery/partition-worker.ts";
 import type { PartlyDone } from "../delivery/work-queue.ts";
 import { currentTransaction } from "./handler-transaction.ts";
