@@ -53,8 +53,7 @@ export class DueRetries {
       // These retries can share batches only if they stay here during the pause.
       if (worker.keyBatches !== undefined && worker.isPaused && !worker.isClosed) continue;
 
-      const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
-      const delivery = limits ? takeRetryBatch(queue, limits.recordCountMax) : queue.shift()!;
+      const delivery = this.#takeNext(worker, queue);
       this.#waiting.delete(worker);
       if (queue.size > 0) this.#waiting.set(worker, queue);
 
@@ -62,6 +61,11 @@ export class DueRetries {
       worker.requeue(delivery);
       this.#onReady(worker);
     }
+  }
+
+  #takeNext(worker: PartitionWorker, queue: Fifo<Delivery>): Delivery {
+    const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
+    return limits === undefined ? queue.shift()! : takeRetryBatch(queue, limits.recordCountMax);
   }
 }
 
