@@ -225,6 +225,15 @@ test("a stuck consumer that repeats its offset every ten minutes keeps its alert
   }
 });
 
+test("a consumer that repeats its offset and advances every ten minutes does not alert", () => {
+  const model = new ModelledGroup();
+  for (let round = 0; round < 4; round += 1) {
+    model.simulate(9, { in: 100, out: 0, commitEverySeconds: 120 });
+    model.simulate(1, { in: 100, out: 100_000, commitEverySeconds: 120 });
+  }
+  assert.deepEqual(model.alertLog, []);
+});
+
 test("a backlog without measured rates is not reported as keeping up", () => {
   const first = new ModelledGroup({ backlog: 400, members: 1 }).group.summary!;
   assert.deepEqual([first.health, first.recordsPerSecond], ["ok", null]);

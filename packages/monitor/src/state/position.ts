@@ -14,6 +14,11 @@ const OBSERVED = 3;
 export const WINDOW_COMMITS = 10;
 /** The number of steps that a trend covers. */
 export const TREND_STEPS = 10;
+/**
+ * A longer standstill is not a commit pattern. Naru's client repeats a stuck offset every ten
+ * minutes, and its second repeat would change the median interval.
+ */
+const LEARNED_STANDSTILL_MS_MAX = 12 * MINUTE_MS;
 const MOVES_SHAPE = { columns: 2, capacity: TREND_STEPS + 2 };
 const COMMITS_SHAPE = { columns: 4, capacity: WINDOW_COMMITS };
 
@@ -201,8 +206,9 @@ export class Position {
       // A member may also repeat an idle offset, only so that it does not expire.
       const isCheckpoint = !isMove && this.member === null;
       const fromMs = Math.max(this.#gapFromMs, isCheckpoint ? 0 : this.caughtUpMs);
-      const gapMs = Math.max(0, timeMs - fromMs);
-      if (this.#gapFromMs > 0 && (isMove || !this.#isRareRepeat(gapMs))) this.#addGap(gapMs);
+      const standstillMs = Math.min(this.found.waitingMs ?? 0, timeMs - this.movedMs);
+      if (this.#gapFromMs > 0 && standstillMs <= LEARNED_STANDSTILL_MS_MAX)
+        this.#addGap(Math.max(0, timeMs - fromMs));
       this.#gapFromMs = timeMs;
     }
     this.committedMs = timeMs;
@@ -242,11 +248,6 @@ export class Position {
     }
 
     this.offset = offset;
-  }
-
-  /** A stuck consumer also repeats its offset, which must not excuse a longer standstill. */
-  #isRareRepeat(gapMs: number): boolean {
-    return (this.found.unread ?? 0) > 0 && gapMs > Math.max(this.usualGapMs, MINUTE_MS);
   }
 
   #endUncommitted(timeMs: number): void {
