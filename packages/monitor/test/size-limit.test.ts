@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import type { GroupLag } from "@naru/monitor";
-import { HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
 import { withSimulatedFixture } from "./simulated-fixture.ts";
 
 const LIMITED = { "naru.retention.total.bytes": 2 ** 25 };
@@ -44,10 +44,12 @@ test("a forecast within six hours is kept under the size limit", async () => {
   assert.match(reason, /records in 5\d min.* size limit/);
 });
 
+function isSizeLimitRequest({ api, body }: Parameters<Imitation>[0]): boolean {
+  return api === "DescribeConfigs" && JSON.stringify(body).includes("naru.retention");
+}
+
 const denyBrokerConfigs: Imitation = (request) =>
-  request.api === "DescribeConfigs" && JSON.stringify(request.body).includes("naru.retention")
-    ? request.fail("CLUSTER_AUTHORIZATION_FAILED")
-    : request.handle();
+  isSizeLimitRequest(request) ? request.fail("CLUSTER_AUTHORIZATION_FAILED") : request.handle();
 
 const unaffected: Record<string, Setup> = {
   "without a size limit": { broker: {} },
@@ -61,3 +63,34 @@ for (const [name, setup] of Object.entries(unaffected)) {
     assert.match((await stoppedGroup(setup)).reason, /deleting unconsumed records in 6 d 23 h\.$/);
   });
 }
+
+/** Returns the number of requests for the size limit in the five minutes after the first poll. */
+async function laterRequestCount(ageMs: number, imitation: Imitation): Promise<number> {
+  let count = 0;
+  await withSimulatedFixture(
+    async (fixture, { clock }) => {
+      await fixture.create(1, { "retention.ms": `${7 * DAY_MS}` });
+      await fixture.commit(0);
+      await clock.after(11 * MINUTE_MS);
+      await fixture.write(1, { ageMs });
+      await fixture.watch();
+      count = 0;
+      await clock.after(5 * MINUTE_MS);
+    },
+    (request) => {
+      if (isSizeLimitRequest(request)) count += 1;
+      return imitation(request);
+    },
+    LIMITED,
+  );
+  return count;
+}
+
+test("a denied request for the size limit is not repeated at each refresh", async () => {
+  assert.equal(await laterRequestCount(HOUR_MS, denyBrokerConfigs), 0);
+});
+
+test("the size limit is refreshed for a stopped group, but not for an abandoned one", async () => {
+  assert.ok((await laterRequestCount(HOUR_MS, (request) => request.handle())) > 0);
+  assert.equal(await laterRequestCount(4 * DAY_MS, (request) => request.handle()), 0);
+});

@@ -126,7 +126,6 @@ export class Collector {
   async #fullRefresh(poll: Poll): Promise<void> {
     for (const cache of [this.#denials, this.#unreadableTopics, this.#topicsWithConfig])
       cache.clear();
-    this.#sizeLimits.clear();
     this.#quotas = undefined;
     await readMetadata(poll);
     await listGroups(poll, this.#options.isIncluded);
@@ -250,7 +249,8 @@ function addLookups(
   const age = recordAge(position, nowMs);
   const { ms, isLowerBound } = age;
   if (isLowerBound) addAgeLookup(lookups, log, offset);
-  if (mayBeLate(age, Math.min(lateAfterMs, alertAfterMs))) lookups.late.add(log);
+  if (position.found.health !== "abandoned" && mayBeLate(age, Math.min(lateAfterMs, alertAfterMs)))
+    lookups.late.add(log);
 
   // A marker, or a retry that is not due, must be found before an alert limit is reached.
   const isUrgent = mayBeLate(age, alertAfterMs);
