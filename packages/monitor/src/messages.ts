@@ -201,7 +201,7 @@ function stallText(facts: CauseFacts["standsStill"]): string {
   return [
     `${partition} ${state}${memberText(facts)}.`,
     laterCompleted &&
-      `${countText(laterCompleted)} later ${laterCompleted === 1 ? "record is" : "records are"} complete.`,
+      `${countText(laterCompleted)} later ${laterCompleted === 1 ? "offset is" : "offsets are"} complete.`,
     facts.isLastRecord && "Only the end of the partition is uncommitted.",
     facts.othersAdvance && "Its other partitions advance.",
     alsoStuck && `In all, ${alsoStuck + 1} partitions are stuck.`,

@@ -39,7 +39,7 @@ export const koreanLagMessages: LagWords = {
       return [
         `${partition} 파티션이 ${location} ${koreanDuration(forMs)}째 멈춰 있습니다.${commitText}${memberLabel}`,
         rest.laterCompleted &&
-          `이후 레코드 ${countText(rest.laterCompleted)}건은 처리가 끝났습니다.`,
+          `이후 오프셋 ${countText(rest.laterCompleted)}개는 처리가 끝났습니다.`,
         rest.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
         rest.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
         rest.alsoStuck && `멈춘 파티션은 모두 ${rest.alsoStuck + 1}개입니다.`,

@@ -117,7 +117,7 @@ const incompleteRecord: Rule = ({ nowMs }, worst) => {
   const forMs = Math.min(nowMs - offsetChangedMs, found.waitingMs!);
   if (completedCount === 0 || movedMs <= offsetChangedMs) return undefined;
   // The offset of a listener that is only slow also pauses, but for a small part of the wait.
-  if (forMs <= Math.min(MINUTE_MS, found.waitingMs! / 2)) return undefined;
+  if (forMs <= Math.min(5 * MINUTE_MS, found.waitingMs! / 2)) return undefined;
 
   return {
     kind: "standsStill",

@@ -102,7 +102,7 @@ test("a record that holds a listener's offset is named, and alerts like any othe
     });
 
     const { reason, suspects, lag } = listener!.group.summary!;
-    assert.match(reason, /^orders-0 has been stuck at offset 6000 for 1\d min.* 958 later records/);
+    assert.match(reason, /^orders-0 has been stuck at offset 6000 for 1\d min.* 958 later offsets/);
     assert.deepEqual([suspects, lag], [["failingHandler", "longRecord"], 90_000]);
     assert.deepEqual(listener!.alertLog, ["began behind"]);
     assert.equal(listener!.alerts[0]!.minute, other!.alerts[0]!.minute);
@@ -112,6 +112,13 @@ test("a record that holds a listener's offset is named, and alerts like any othe
 test("a slow listener whose offset advances is not reported as stuck", () => {
   const slow = new ModelledGroup().simulate(15, { in: 100, out: 50, metadata: laterRecords });
   assert.deepEqual(slow.suspects, ["tooFewPartitions"]);
+});
+
+test("a slow listener with a long backlog is not stuck while one record takes three minutes", () => {
+  const model = new ModelledGroup();
+  model.simulate(30, { in: 100, out: 50, metadata: laterRecords });
+  const { suspects } = model.simulate(3, { in: 100, out: 0, metadata: laterRecords });
+  assert.ok(!suspects?.includes("longRecord"));
 });
 
 test("infrequent records do not inflate a group's typical commit interval", () => {
