@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
@@ -24,12 +25,15 @@ async function watch({ kafka }: LagFixture, alertAfter: string[], notes?: Map<st
 }
 
 /** Runs a test with an empty topic, and a stopped group that has committed its start. */
-function withStoppedGroup(program: Parameters<typeof withSimulatedFixture>[0]): Promise<void> {
+function withStoppedGroup(
+  program: Parameters<typeof withSimulatedFixture>[0],
+  imitation?: Imitation,
+): Promise<void> {
   return withSimulatedFixture(async (fixture, sim) => {
     await fixture.create();
     await fixture.commit(0);
     await program(fixture, sim);
-  });
+  }, imitation);
 }
 
 test("a stopped group alerts with its diagnosis, in the status and in the summary", () =>
@@ -153,4 +157,167 @@ test("an abandoned group needs a pattern, and a group with a limit is never aban
       ["down", 1],
       ["down", 1],
     ]);
+  }));
+
+test("a never-active group whose records are already deleted needs a pattern", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    await fixture.write(5);
+    await fixture.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 5 }]);
+    await clock.after(11 * MINUTE_MS);
+
+    await using bare = await watch(fixture, ["15m"]);
+    await using named = await watch(fixture, ["orders=15m"]);
+    await clock.after(2 * MINUTE_MS);
+    assert.deepEqual([bare.alerts.length, named.alerts.length], [0, 1]);
+  }));
+
+for (const groupProtocol of ["classic", "consumer"] as const) {
+  test(`a console consumer that runs between two polls gets no default limit (${groupProtocol})`, () =>
+    withSimulatedFixture(async (fixture, sim) => {
+      await fixture.create();
+      await fixture.commit(0, { groupId: "other" });
+      await using watched = await watch(fixture, ["1m"]);
+
+      const limitsMs = [];
+      for (const clientId of ["console-consumer", "shop"]) {
+        const runtime = sim.node(clientId);
+        const kafka = new Kafka({ bootstrapServers: `${BROKER}:9092`, runtime, clientId });
+        await using terminal = new LagFixture(kafka, "orders");
+        await (await terminal.join({ groupProtocol })).close();
+        await fixture.commit(0);
+        await sim.clock.after(MINUTE_MS);
+        limitsMs.push(watched.monitor.group("orders")!.alertAfterMs);
+      }
+      assert.deepEqual(limitsMs, [undefined, MINUTE_MS]);
+    }));
+}
+
+test("a running group's old event timestamps do not alert at the monitor's first start", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    await fixture.join({ ...IDLE, heartbeatIntervalMs: 15_000, maxPollIntervalMs: HOUR_MS });
+    await fixture.write(1, { ageMs: 2 * HOUR_MS });
+    await clock.after(11 * MINUTE_MS);
+
+    await using watched = await watch(fixture, ["12m"]);
+    await clock.after(MINUTE_MS);
+    assert.equal(watched.alerts.length, 0);
+
+    await clock.after(2 * MINUTE_MS);
+    assert.equal(watched.alerts.length, 1);
+  }));
+
+test("a change of only the offset metadata does not restart a wait that predates the monitor", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    const commitEachMinute = async (minutes: number): Promise<void> => {
+      for (let minute = 0; minute < minutes; minute += 1) {
+        const offset = { topic: "orders", partition: 0, offset: 0, metadata: `${clock.nowMs()}` };
+        await fixture.admin.alterConsumerGroupOffsets("orders", [offset]);
+        await clock.after(MINUTE_MS);
+      }
+    };
+    await fixture.write(1);
+    await commitEachMinute(9);
+
+    await using watched = await watch(fixture, ["8m"]);
+    await commitEachMinute(1);
+    assert.equal(watched.alerts.length, 1);
+  }));
+
+test("denied offsets are neither an outage nor a wait, and cause no extra refresh", () => {
+  let isDenied = false;
+  let refreshCount = 0;
+  return withStoppedGroup(
+    async (fixture, { clock }) => {
+      await using watched = await watch(fixture, ["1m"]);
+      await fixture.write(1);
+      [isDenied, refreshCount] = [true, 0];
+      await clock.after(4 * MINUTE_MS);
+      assert.equal(watched.alerts.length, 0);
+      assert.ok(refreshCount <= 4, `${refreshCount} refreshes`);
+    },
+    (request) => {
+      if (request.api === "DescribeConfigs" && JSON.stringify(request.body).includes("orders"))
+        refreshCount += 1;
+      return isDenied && request.api === "OffsetFetch"
+        ? request.fail("GROUP_AUTHORIZATION_FAILED")
+        : request.handle();
+    },
+  );
+});
+
+/** Writes an aborted transaction with one batch for each record. */
+async function abort({ kafka }: LagFixture, { count, bytes }: { count: number; bytes: number }) {
+  const value = new Uint8Array(bytes);
+  const transaction = kafka.producer({ transactionalId: "t" }).transaction(async (each) => {
+    for (let index = 0; index < count; index += 1) await each.send({ topic: "orders", value });
+    throw new Error("abort");
+  });
+  await assert.rejects(transaction, /abort/);
+}
+
+test("one poll skips an aborted transaction of many batches", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    await abort(fixture, { count: 100, bytes: 1_200 });
+    await clock.after(MINUTE_MS);
+    await using watched = await watch(fixture, ["10s"]);
+    assert.equal(watched.monitor.group("orders")!.unread, 0);
+  }));
+
+test("aborted batches that take several polls to skip do not alert, but a record after them does", async () => {
+  for (const recordCount of [0, 1]) {
+    await withStoppedGroup(async (fixture, { clock }) => {
+      await using watched = await watch(fixture, ["10s"]);
+      await abort(fixture, { count: 20, bytes: 600_000 });
+      await fixture.write(recordCount);
+      await clock.after(4 * MINUTE_MS);
+      assert.equal(watched.alerts.length > 0, recordCount > 0);
+    });
+  }
+});
+
+test("a topic that the group no longer consumes alerts until its offsets are deleted", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    await fixture.admin.createTopic({ name: "payments" });
+    await fixture.join(
+      { ...IDLE, heartbeatIntervalMs: 15_000, maxPollIntervalMs: HOUR_MS },
+      "payments",
+    );
+    await using watched = await watch(fixture, ["1m"]);
+    await fixture.write(1);
+    await clock.after(3 * MINUTE_MS);
+    assert.deepEqual(
+      watched.alerts.map(({ isOver }) => isOver),
+      [false],
+    );
+
+    await fixture.admin.deleteConsumerGroupOffsets("orders", [{ topic: "orders", partition: 0 }]);
+    await clock.after(2 * MINUTE_MS);
+    assert.equal(watched.alerts.at(-1)!.isOver, true);
+  }));
+
+test("a share group alerts after its limit, until it accepts the record", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    const { admin, kafka } = fixture;
+    await fixture.create();
+    await admin.alterShareGroupOffsets("orders", [
+      { topic: "orders", partition: 0, startOffset: 0 },
+    ]);
+    await using watched = await watch(fixture, ["2m"]);
+    await fixture.write(1);
+    await clock.after(2 * MINUTE_MS);
+    assert.equal(watched.alerts.length, 0);
+
+    await clock.after(MINUTE_MS);
+    const member = kafka.shareConsumer({
+      groupId: "orders",
+      topics: ["orders"],
+      shareAcknowledgementMode: "explicit",
+    });
+    await member.accept(await member.poll());
+    await member.close();
+    await clock.after(2 * MINUTE_MS);
+    assert.deepEqual(
+      watched.alerts.map(({ isOver }) => isOver),
+      [false, true],
+    );
   }));

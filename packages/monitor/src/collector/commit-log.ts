@@ -167,6 +167,7 @@ function replayMembership(watched: ClusterState, record: GroupRecord, timeMs: nu
     const group = watched.groups.get(record.key.group);
     applyEpoch(group, { epoch: generation, timeMs, memberCount: members.length });
     if (group === undefined || members.length === 0) return;
+    group.lastClientId = members[0]!.clientId;
     applySubscription(group, subscribedTopicsIn(members[0]!.subscription));
     group.timeoutMs = members.reduce(
       (shortest, member) => Math.min(shortest, member.sessionTimeout, member.rebalanceTimeout),
@@ -175,13 +176,16 @@ function replayMembership(watched: ClusterState, record: GroupRecord, timeMs: nu
   } else if (record.type === "ConsumerGroupMetadata") {
     applyEpoch(watched.groups.get(record.key.groupId), { epoch: record.value!.epoch, timeMs });
   } else if (record.type === "ConsumerGroupMemberMetadata") {
-    applySubscription(watched.groups.get(record.key.groupId), record.value!.subscribedTopicNames);
+    const group = watched.groups.get(record.key.groupId);
+    if (group === undefined) return;
+    group.lastClientId = record.value!.clientId;
+    applySubscription(group, record.value!.subscribedTopicNames);
   }
 }
 
 /** Finds the topics of a new service whose members exit before any poll can describe them. */
-function applySubscription(group: GroupState | undefined, topics: readonly string[]): void {
-  if (group?.summary === undefined || group.hasCommitted) return;
+function applySubscription(group: GroupState, topics: readonly string[]): void {
+  if (group.summary === undefined || group.hasCommitted) return;
   if (group.subscribedTopics.length === 0) group.subscribedTopics = topics;
 }
 

@@ -1,4 +1,5 @@
 import { requestGroupOffsets, type FetchedGroup } from "@naru/client/tools";
+import { codeOf } from "@naru/protocol";
 import { trendStepMs } from "../rules/evaluation-context.ts";
 import type { Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
@@ -21,6 +22,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
 
     for (const group of brokerGroups) {
       const described = response?.get(group.groupId);
+      group.isDenied = described?.errorCode === codeOf("GROUP_AUTHORIZATION_FAILED");
       group.hasFetchedOffsets =
         described !== undefined &&
         poll.checkSuccess(described.errorCode, "DESCRIBE on group", group.groupId);

@@ -10,6 +10,8 @@ import type { Poll } from "./poll.ts";
 
 /** Enough for a dozen markers. Only the first partition of a Fetch may return more (KIP-74). */
 const PARTITION_BYTES = 1_024;
+/** Applies after a probe has ended within aborted batches. */
+const ABORTED_PARTITION_BYTES = 1_048_576;
 const PARTITIONS_PER_FETCH = 200;
 const BACKOFF_MS_MAX = 7 * DAY_MS;
 const COMPACTED_REPROBE_MS = 300_000;
@@ -84,10 +86,11 @@ async function fetchAt(
         partition: log.view.index,
         offset: oldestUnreadOffset(waiting.get(log)![0]!),
       }));
+      const isSkipping = logs.some((log) => waiting.get(log)![0]!.probe?.skippedMs !== undefined);
       const request = {
         places: fetchPositions,
         isCommitted,
-        partitionMaxBytes: PARTITION_BYTES,
+        partitionMaxBytes: isSkipping ? ABORTED_PARTITION_BYTES : PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,
       };
 
@@ -131,7 +134,7 @@ function applyFetch(
 
   const validForMs = log.topic.limits.compacts ? COMPACTED_REPROBE_MS : Infinity;
   const goodUntilMs = nowMs + (isCommitted ? validForMs : UNSTABLE_RETRY_POLLS * intervalMs);
-  const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
+  const found = { ...firstRecord(log, offset, fetched, nowMs), goodUntilMs };
 
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
@@ -151,10 +154,15 @@ function firstRecord(
   log: PartitionState,
   offset: number,
   { batches, aborted, lastStableOffset }: FetchedBatches,
+  nowMs: number,
 ): Omit<Probe, "offset"> {
   const batch = batches.find((each) => !each.isControl && each.count > 0 && !aborted.has(each));
-  if (batch === undefined)
-    return { recordOffset: batches.at(-1)?.nextOffset ?? lastStableOffset, timestampMs: undefined };
+  if (batch === undefined) {
+    const recordOffset = batches.at(-1)?.nextOffset ?? lastStableOffset;
+    const isSkipping = aborted.size > 0 && recordOffset < lastStableOffset;
+    return { recordOffset, timestampMs: undefined, skippedMs: isSkipping ? nowMs : undefined };
+  }
+
   // A fallback, because managed clusters do not report log sizes.
   log.bytesPerRecord ??= batch.lengthBytes / batch.count;
 

@@ -3,6 +3,7 @@
 // that the group would have reached if it had completed its records in order. Only the age of the
 // oldest unfinished record comes from the start offset.
 import { describeShareGroupOffsetsCall } from "@naru/client/tools";
+import { codeOf } from "@naru/protocol";
 import type { DescribeShareGroupOffsetsResponse } from "@naru/protocol/messages/describe-share-group-offsets";
 import { trendStepMs } from "../rules/evaluation-context.ts";
 import type { GroupState } from "../state/group-state.ts";
@@ -26,6 +27,7 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
     const response = await poll.send(nodeId, describeShareGroupOffsetsCall, { groups });
     for (const group of brokerGroups) {
       const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
+      group.isDenied = described?.errorCode === codeOf("GROUP_AUTHORIZATION_FAILED");
       group.hasFetchedOffsets =
         described !== undefined &&
         poll.checkSuccess(described.errorCode, "DESCRIBE on group", group.groupId) &&

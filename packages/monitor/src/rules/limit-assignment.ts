@@ -2,7 +2,7 @@ import type { GroupState } from "../state/group-state.ts";
 import { newLimitTimers } from "../state/limit-timers.ts";
 import type { Position } from "../state/position.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
-import { isAbandoned } from "./health.ts";
+import { isAbandoned, lostRecordsOf } from "./health.ts";
 
 /** Kafka's console consumer generates such a group id. */
 const CONSOLE_GROUP_ID = /^console-consumer-\d+$/;
@@ -47,6 +47,9 @@ function isExempt(group: GroupState, measured: readonly Position[], nowMs: numbe
   if (!group.hasCommitted) return true;
   if (group.lifespan?.kind === "consoleConsumer" || CONSOLE_GROUP_ID.test(group.groupId))
     return true;
+
+  // Deleted records have no timestamp that could show how long the group has been down.
+  if (group.lifespan === undefined && measured.some((each) => lostRecordsOf(each) > 0)) return true;
 
   return !group.hasMembers && measured.some((each) => isAbandoned(each, group, nowMs));
 }

@@ -35,6 +35,16 @@ test("a wait that oscillates around the limit is one alert, until it stays below
   assert.equal(model.alerts.at(-1)!.change, "over");
 });
 
+test("an alert for a broker outage resolves after a minute if the wait stayed within the limit", () => {
+  const model = limited("30m");
+  model.simulate(16, GONE);
+  model.group.hasFetchedOffsets = false;
+  model.simulate(7, GONE);
+  model.group.hasFetchedOffsets = true;
+  model.simulate(3, GONE);
+  assert.deepEqual(changesOf(model), ["began 22", "over 25"]);
+});
+
 test("deleted records alert at once, but a forecast of their loss does not", () => {
   const model = limited("26h", 20 * MINUTE_MS);
   assert.equal(model.simulate(15, GONE).health, "losing");

@@ -29,10 +29,13 @@ export function updateLimitTimers(
     ...polled,
     limitMs: group.alertAfterMs!,
     timers: group.limitTimers!,
+    hasMembers: group.hasMembers,
     isFiring: group.outage?.alertedAs !== undefined,
   };
   updateBacklogs(group, positions, context);
   updateUnreadable(group, positions, context);
+  // The group may still be committing, so its last known offsets do not show a wait.
+  if (group.isDenied) return undefined;
 
   let longestMs: number | undefined;
   for (const position of positions) {
@@ -54,7 +57,8 @@ function updateUnreadable(
   const names = positions
     .filter((each) => each.log.isUnreadable && !isUnsubscribed(each, group, nowMs))
     .map(({ log }) => log.name);
-  if (!group.hasFetchedOffsets || group.offsetsLog?.hasFewInSync) names.push(COORDINATOR);
+  const isOffline = !group.hasFetchedOffsets && !group.isDenied;
+  if (isOffline || group.offsetsLog?.hasFewInSync) names.push(COORDINATOR);
 
   const previous = timers.unreadableSinceMs;
   timers.unreadableSinceMs = Object.fromEntries(
@@ -73,7 +77,7 @@ interface PolledGroup {
 
 /** Starts, advances or ends the outage of a group with a limit. */
 export function updateLimitOutage(polled: PolledGroup): void {
-  const { group, positions, summary, nowMs } = polled;
+  const { group, positions, summary, waitMs = 0, nowMs } = polled;
   const timers = group.limitTimers!;
   const hasLostRecords =
     group.hasFetchedOffsets && positions.some((each) => lostRecordsOf(each) > 0);
@@ -86,6 +90,7 @@ export function updateLimitOutage(polled: PolledGroup): void {
   }
 
   timers.exceededMs = nowMs;
+  if (waitMs >= group.alertAfterMs!) timers.waitExceededMs = nowMs;
   const health = outageHealthOf(summary);
   const outage = (group.outage ??= newOutage(summary, nowMs));
   outage.updatedMs = nowMs;
@@ -102,13 +107,14 @@ function dueMsOf({ group, waitMs, nowMs }: PolledGroup): number | undefined {
   return dueMs === Infinity ? undefined : dueMs;
 }
 
-/** A wait that is only just below the limit must stay there, so that the alert does not flap. */
+/** A wait that has fallen just below the limit must stay there, so that the alert does not flap. */
 function hasRecovered({ group, waitMs = 0, nowMs }: PolledGroup): boolean {
   const limitMs = group.alertAfterMs!;
-  const { unreadableSinceMs, exceededMs } = group.limitTimers!;
+  const { unreadableSinceMs, exceededMs, waitExceededMs = -Infinity } = group.limitTimers!;
   if (Object.keys(unreadableSinceMs).length > 0) return false;
+  if (waitMs > limitMs / 2 && nowMs - waitExceededMs < limitMs) return false;
 
-  return nowMs - exceededMs >= (waitMs > limitMs / 2 ? limitMs : Math.min(limitMs, MINUTE_MS));
+  return nowMs - exceededMs >= Math.min(limitMs, MINUTE_MS);
 }
 
 function outageHealthOf({ health }: GroupSummary): OutageHealth {

@@ -18,6 +18,7 @@ const STANDSTILL_MS = 5 * MINUTE_MS;
 export interface LimitContext extends EvaluationContext {
   readonly limitMs: number;
   readonly timers: LimitTimers;
+  readonly hasMembers: boolean;
   readonly isFiring: boolean;
 }
 
@@ -77,9 +78,13 @@ function isCheckpointDue(
 
 /** Returns how long the oldest uncommitted record has waited, or undefined if there is none. */
 export function waitMsOf(position: Position, context: LimitContext): number | undefined {
-  const { nowMs, timers } = context;
+  const { nowMs, intervalMs, timers, isFiring } = context;
   const oldest = timers.backlogs[position.log.name]?.checkpoints[0];
   if (oldest === undefined) return undefined;
+
+  // While the probe advances through aborted batches, the backlog may contain no record.
+  const isSkipping = nowMs - (position.probe?.skippedMs ?? -Infinity) < 2 * intervalMs;
+  if (isSkipping && !isFiring) return undefined;
 
   const waitMs = nowMs - Math.min(oldest.timeMs, unobservedArrivalMs(position, oldest, context));
   return position.log.topic.backoffMs ? Math.min(waitMs, timeLag(position, nowMs).ms) : waitMs;
@@ -92,7 +97,7 @@ export function waitMsOf(position: Position, context: LimitContext): number | un
 function unobservedArrivalMs(
   position: Position,
   { unobservedSinceMs }: Checkpoint,
-  { nowMs, limitMs, isFiring }: LimitContext,
+  { nowMs, limitMs, hasMembers, isFiring }: LimitContext,
 ): number {
   if (unobservedSinceMs === undefined) return Infinity;
 
@@ -105,6 +110,8 @@ function unobservedArrivalMs(
 
   // A commit must not resolve an alert while the next records are as old.
   if (isFiring) return timestampMs;
-  const standsStill = nowMs - position.movedMs >= Math.min(STANDSTILL_MS, limitMs);
-  return standsStill ? Math.max(timestampMs, position.advancedMs) : Infinity;
+
+  const { offsetChangedMs, committedMs } = position;
+  if (nowMs - offsetChangedMs < Math.min(STANDSTILL_MS, limitMs)) return Infinity;
+  return hasMembers || committedMs > 0 ? Math.max(timestampMs, offsetChangedMs) : timestampMs;
 }

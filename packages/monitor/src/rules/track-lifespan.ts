@@ -61,19 +61,31 @@ function trackActivity(
 }
 
 function kindOf(
-  { members, lifespan, summary: previous }: GroupState,
+  group: GroupState,
   before: Lifespan | undefined,
   { isFirstPoll }: EvaluationContext,
 ): Lifespan["kind"] {
-  // Records that waited this long for the first observed run show a pause between two runs.
-  if (before === undefined && (previous?.waitingMs ?? 0) >= HOUR_MS) return "job";
-  if (members.length === 0) return lifespan!.kind;
+  const { members, lifespan } = group;
+  if (before === undefined && followsPause(group)) return "job";
 
-  if (members.every(({ clientId }) => CONSOLE_CLIENT_IDS.has(clientId)))
+  const clientIds = recentClientIds(group);
+  if (clientIds.length === 0) return lifespan!.kind;
+
+  if (clientIds.every((clientId) => CONSOLE_CLIENT_IDS.has(clientId)))
     return isService(lifespan) ? lifespan!.kind : "consoleConsumer";
   if (before?.kind === "consoleConsumer") return "new";
-  if (!isFirstPoll) return lifespan!.kind;
+  if (!isFirstPoll || members.length === 0) return lifespan!.kind;
 
   // The time without a monitor is no evidence that the group has paused.
   return before === undefined ? "preexisting" : before.kind;
+}
+
+/** Records that waited this long for the first observed run show a pause between two runs. */
+function followsPause({ summary: previous }: GroupState): boolean {
+  return (previous?.waitingMs ?? 0) >= HOUR_MS;
+}
+
+function recentClientIds({ members, lastClientId }: GroupState): string[] {
+  if (members.length === 0 && lastClientId !== undefined) return [lastClientId];
+  return members.map(({ clientId }) => clientId);
 }

@@ -37,6 +37,8 @@ export class GroupState {
   isSimple = false;
   state = "";
   members: readonly Member[] = [];
+  /** The client ID of a recent member, from `__consumer_offsets`. No poll may have seen it. */
+  lastClientId: string | undefined;
   /** The topics that the current members, or else the last ones, subscribed to. */
   subscribedTopics: readonly string[] = EMPTY_LIST;
   /** The topics in which the group has had a committed offset for every partition. */
@@ -59,6 +61,8 @@ export class GroupState {
   isAssigned = false;
   /** Whether the last poll returned the group's offsets. */
   hasFetchedOffsets = false;
+  /** Whether the last poll was not authorized to fetch the group's offsets. */
+  isDenied = false;
   /** Since when all commits are read from `__consumer_offsets`, or undefined if they are not. */
   followedSinceMs: number | undefined;
   /** The number of consecutive complete listings that lacked the group. */

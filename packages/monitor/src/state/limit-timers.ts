@@ -11,6 +11,8 @@ export interface LimitTimers {
   dueMs?: number | undefined;
   /** The last poll at which the limit was exceeded, or 0. */
   exceededMs: number;
+  /** The last poll at which a record had waited for the limit, if there was one. */
+  waitExceededMs?: number;
 }
 
 /** The uncommitted records of one partition. */

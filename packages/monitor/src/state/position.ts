@@ -46,6 +46,8 @@ export interface Probe {
   readonly timestampMs: number | undefined;
   /** When a record in a retry topic is due. */
   readonly dueMs?: number | undefined;
+  /** When the Fetch ended within aborted batches, before the end of the log. */
+  readonly skippedMs?: number | undefined;
   /** When to probe again, because compaction or an abort may remove the record. */
   readonly goodUntilMs?: number;
 }
