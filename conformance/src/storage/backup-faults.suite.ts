@@ -79,6 +79,9 @@ const scenarios: Record<string, (directory: string) => Promise<void>> = {
     await using broker = await startFilled(`${volume.path}/data`, settings);
     const from = ["--data-dir", broker.directory];
     await assertFails(["backup", `${volume.path}/naru.tar`, ...from], /to another volume/);
+    const script = '"$0" backup - --data-dir "$1" > "$1.tar"';
+    const redirected = await run("sh", ["-c", script, naruCommand, broker.directory]);
+    assert.match(redirected.stderr, /to another volume/);
 
     const stalled = await stalledBackup(broker);
     await using kafka = connect(broker);

@@ -80,6 +80,8 @@ export { expiredTopics } from "./server/backup/expired-topics.ts";
 export { skipIssuedIds } from "./server/backup/skip-issued-ids.ts";
 export { LOCK, RESTORE_DIRECTORY, lockDirectory } from "./server/data-directory/data-directory.ts";
 export { META_PROPERTIES } from "./server/data-directory/meta-properties.ts";
+export { CLEAN_SHUTDOWN } from "./server/data-directory/clean-shutdown.ts";
+export { deletedDirectoryName } from "./log/file-names.ts";
 export { forEachConcurrently } from "./log/for-each-concurrently.ts";
 export { diskSpace } from "./log/disk-space.ts";
 export { untilSpaceForController } from "./server/combined-node/controller-space.ts";

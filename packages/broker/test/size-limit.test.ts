@@ -83,6 +83,16 @@ test("a large segment is deleted before a producer is rejected", async () => {
   assert.doesNotMatch(rig.warnings.join("\n"), /KAFKA_STORAGE_ERROR/);
 });
 
+test("a large segment is not kept without space for a burst", async () => {
+  const rig = new Rig(60 * MIB);
+  await rig.run({}, (kafka) => rig.send(kafka, "orders", 35));
+
+  await rig.run({ ...limit, "naru.disk.reserve.bytes": MIB }, async (kafka) => {
+    await rig.sim.clock.after(2_000);
+    assert.equal(await startOffsetOf(kafka, "orders"), 35);
+  });
+});
+
 test("a large segment below the limit causes no warning", async () => {
   const rig = new Rig();
   await rig.run({}, (kafka) => rig.send(kafka, "orders", 6));

@@ -2,6 +2,7 @@
 // `backup-faults` add load, killed processes and full disks.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
+import { sep } from "node:path";
 import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
 import * as zlib from "node:zlib";
@@ -225,6 +226,26 @@ describe("a stopped broker", { concurrency: true }, () => {
     assert.equal((await valuesOf(restored)).length, largeValues.length);
   });
 
+  test("a second backup waits for the first", async () => {
+    const source = await stoppedDirectory(["a"]);
+    const lock = runtime.disk.lock(`${source}/.lock`);
+    let lockCount = 0;
+    const lockLater = (path: string) => {
+      if ((lockCount += 1) === 2) lock.release();
+      return runtime.disk.lock(path);
+    };
+    const disk = Object.assign(Object.create(runtime.disk), { lock: lockLater });
+    const services = servicesOf(100);
+    const options = { file: `${newDirectory("archive")}/naru.tar`, dataDir: source };
+
+    const code = await backup(
+      options,
+      { ...services, runtime: { ...services.runtime, disk } },
+      ioOf([], {}),
+    );
+    assert.equal(code, 0);
+  });
+
   test("any change during the copy fails the backup", async () => {
     const source = await stoppedDirectory(largeValues);
 
@@ -246,6 +267,8 @@ describe("a stopped broker", { concurrency: true }, () => {
       );
 
     await assertRejects(/not a regular file/, { file: directory });
+    await assertRejects(/not a regular file/, { file: `${directory}/new${sep}` });
+    await assertRejects(/does not exist/, { file: `${directory}/new/naru.tar` });
     await assertRejects(/inside the data directory/, { file: `${dataDir}/naru.tar` });
     await assertRejects(/meta.properties is missing/, { dataDir: `${directory}/mistyped` });
 
@@ -302,12 +325,47 @@ describe("a restore", { concurrency: true }, () => {
     await assert.rejects(restoreFrom(fixture().subarray(0, -1), { check: true }), /truncated/);
   });
 
-  test("a directory with any file is rejected", async () => {
+  test("a directory must be empty, apart from what 'rm -rf data/*' leaves", async () => {
     const dataDir = newDirectory("data");
     fs.mkdirSync(`${dataDir}/lost+found`);
-    fs.writeFileSync(`${dataDir}/.kafka_cleanshutdown`, "");
+    for (const name of [".kafka_cleanshutdown", ".notes"])
+      fs.writeFileSync(`${dataDir}/${name}`, "");
+    await assert.rejects(restoreFrom(fixture(), { dataDir }), /found \.notes\. /);
 
-    await assert.rejects(restoreFrom(fixture(), { dataDir }), /found \.kafka_cleanshutdown\. /);
+    fs.rmSync(`${dataDir}/.notes`);
+    await restoreFrom(fixture(), { dataDir });
+    assert.ok(!fs.existsSync(`${dataDir}/.kafka_cleanshutdown`));
+  });
+
+  test("no broker starts after a restore of a compressed or missing file", async () => {
+    for (const archive of [zlib.gzipSync(fixture()), "mistyped.tar"]) {
+      const dataDir = newDirectory("data");
+      await assert.rejects(restoreFrom(archive, { dataDir }), /decompress it|does not exist/);
+      await assert.rejects(start(dataDir), /restore is in progress or has failed/);
+    }
+  });
+
+  test("a restore that ends while it moves its files can be repeated", async () => {
+    const [failed, killed] = [newDirectory("data"), newDirectory("data")];
+    const renameWhenFree = async (from: string, to: string): Promise<void> => {
+      if (to !== `${failed}/meta.properties`) return fs.renameSync(from, to);
+      fs.cpSync(failed, killed, { recursive: true });
+      throw new Error("EIO");
+    };
+    const disk = Object.assign(Object.create(runtime.disk), { renameWhenFree });
+    const services = { ...servicesOf(1), runtime: { ...runtime, disk } };
+    const io = ioOf([], { input: Readable.from([fixture()]) });
+    await assert.rejects(
+      restore({ file: "-", dataDir: failed, check: false }, services, io),
+      /EIO/,
+    );
+
+    for (const dataDir of [failed, killed]) {
+      await assert.rejects(start(dataDir), /restore is in progress or has failed/);
+      await restoreFrom(fixture(), { dataDir });
+      await using broker = await start(dataDir);
+      assert.deepEqual(await valuesOf(broker), ["committed"]);
+    }
   });
 
   test("no broker starts during or after a failed restore, which can be repeated", async () => {

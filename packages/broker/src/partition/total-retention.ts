@@ -14,6 +14,8 @@ const ROLL_BYTES_MIN = 65_536;
 const HOLD_MS = 3_600_000;
 /** A hold ends when the spare space would not last for this many more checks. */
 const HOLD_MARGIN_CHECKS = 2;
+/** It also ends without space for a sudden burst of this size, or of the limit if that is less. */
+const BURST_BYTES = 2 ** 30;
 const REASON = "the broker exceeds naru.retention.total.bytes";
 
 export interface TotalRetentionOptions {
@@ -116,7 +118,8 @@ export class TotalRetention {
     const usedBytes = (this.#spareBytes ?? spareBytes) - spareBytes;
 
     this.#spareBytes = spareBytes;
-    this.#mayHold = spareBytes > (usedBytes > 0 ? HOLD_MARGIN_CHECKS * usedBytes : 0);
+    const burstBytes = Math.min(BURST_BYTES, this.limitBytes);
+    this.#mayHold = spareBytes > Math.max(burstBytes, HOLD_MARGIN_CHECKS * usedBytes || 0);
   }
 
   #warnOfHolds(logs: readonly LimitedLog[]): void {

@@ -32,7 +32,7 @@ export interface ArchiveContents {
 
 /** Receives an archive before it is verified. */
 export interface ArchiveVisitor {
-  onContents(contents: ArchiveContents): void | Promise<void>;
+  onContents(contents: ArchiveContents): void;
   /** Must read `chunks` to the end. */
   onFile(file: BackupFile, chunks: Chunks): Promise<void>;
 }
@@ -87,7 +87,7 @@ export async function readArchive(
   try {
     const json = await textOf(await next(CONTENTS, (bytes) => bytes <= CONTENTS_BYTES_MAX));
     const contents = parseContents(json);
-    await visitor.onContents(contents);
+    visitor.onContents(contents);
     for (const file of contents.files)
       await visitor.onFile(file, await next(DATA + file.name, (bytes) => bytes === file.bytes));
 

@@ -42,21 +42,22 @@ export async function openSource(
   // The request comes first, because the lock of a broker in another container appears to be free.
   const request = new CutRequest(runtime, path);
   cleanup(() => request.release());
-  let cut = await request.wait(STOPPED_AFTER_MS);
 
-  const lock = cut === undefined && !request.isAccepted ? tryLock(runtime.disk, path) : undefined;
-  if (lock !== undefined) {
+  for (let waitedMs = 0; waitedMs < RESPONSE_TIMEOUT_MS; waitedMs += STOPPED_AFTER_MS) {
+    const cut = await request.wait(STOPPED_AFTER_MS);
+    if (cut !== undefined) return runningSource(request, cut);
+
+    const lock = request.isAccepted ? undefined : tryLock(runtime.disk, path);
+    if (lock === undefined) continue;
+
     cleanup(() => lock.release());
     request.release();
     return await stoppedSource(runtime.disk, path);
   }
 
-  cut ??= await request.wait(RESPONSE_TIMEOUT_MS - STOPPED_AFTER_MS);
-  if (cut !== undefined) return runningSource(request, cut);
-
   throw new Error(
     `${path} is in use, but no broker responded within ${RESPONSE_TIMEOUT_MS / 1_000} s. If the broker is starting ` +
-      "or its disk is full, see its log and try again. Naru before 0.8.0 and Apache Kafka do not respond. " +
+      "or its disk is full, or another backup is in progress, try again later. Naru before 0.8.0 and Apache Kafka do not respond. " +
       "Stop such a broker for the backup, or take a snapshot of its volume.",
   );
 }

@@ -12,6 +12,8 @@ import { CHUNK_BYTES, openSource, type BackupSource } from "./backup-source.ts";
 import { CopyProgress, describeFiles, sizeOf } from "./copy-progress.ts";
 import { withCleanup, type Cleanup } from "./with-cleanup.ts";
 
+const STDOUT = 1;
+
 /** Runs `backup`, which writes the data directory of a single broker to an archive. */
 export async function backup(options: BackupOptions, services: Services, io: Io): Promise<number> {
   const { runtime } = services;
@@ -24,7 +26,7 @@ export async function backup(options: BackupOptions, services: Services, io: Io)
     const source = await openSource(preserveFileOwner(runtime, path), path, cleanup);
     if (source.isStopped)
       io.err(`No broker responded. ${path} is locked, so none can start until the backup ends.`);
-    if (target !== undefined) checkSpace(source, { path, target });
+    checkSpace(source, { path, target });
 
     const { files } = source;
     const progress = new CopyProgress(io, runtime.clock, files);
@@ -41,8 +43,10 @@ export async function backup(options: BackupOptions, services: Services, io: Io)
 
 /** Returns the real path of the archive, which a rename will replace. */
 function targetOf(file: string, dataPath: string): string {
-  if (fs.statSync(file, { throwIfNoEntry: false })?.isFile() === false)
+  if (file.endsWith(sep) || fs.statSync(file, { throwIfNoEntry: false })?.isFile() === false)
     throw new Error(`${file} is not a regular file. Name a file, or use - for standard output.`);
+  if (!fs.existsSync(dirname(file)))
+    throw new Error(`The directory ${dirname(file)} does not exist. Create it first.`);
 
   const target = fs.existsSync(file)
     ? fs.realpathSync(file)
@@ -56,10 +60,12 @@ function targetOf(file: string, dataPath: string): string {
 /** Throws if the archive would take space that the running broker needs. */
 function checkSpace(
   { files, spareBytes }: BackupSource,
-  { path, target }: { readonly path: string; readonly target: string },
+  { path, target }: { readonly path: string; readonly target: string | undefined },
 ): void {
   if (spareBytes === null || sizeOf(files) < spareBytes) return;
-  if (fs.statSync(path).dev !== fs.statSync(dirname(target)).dev) return;
+
+  const output = target === undefined ? fs.fstatSync(STDOUT) : fs.statSync(dirname(target));
+  if (output.dev !== fs.statSync(path).dev || output.isFIFO()) return;
 
   throw new Error(
     `The archive needs ${formatBinaryBytes(sizeOf(files))}, but the broker can spare only ` +

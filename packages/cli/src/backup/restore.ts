@@ -22,14 +22,15 @@ export async function restore(
   const { runtime } = services;
   const path = resolve(options.dataDir);
   const directory = options.check ? undefined : new RestoredDirectory(runtime, path);
-  const input = openInput(options.file, io);
 
   return await withCleanup(services.stop, async (cleanup) => {
+    // A wrong file must not leave a directory in which a broker starts as a new, empty cluster.
+    await directory?.begin(cleanup);
+
     let progress: CopyProgress;
-    const contents = await readArchive(input, {
-      async onContents({ files }) {
+    const contents = await readArchive(openInput(options.file, io), {
+      onContents({ files }) {
         progress = new CopyProgress(io, runtime.clock, files);
-        await directory?.begin(cleanup);
       },
       async onFile(file, chunks) {
         if (directory !== undefined) await directory.write(file, progress.count(chunks));
@@ -51,6 +52,7 @@ export async function restore(
 
 function openInput(file: string, io: Io): Chunks {
   if (file !== "-") {
+    if (!fs.existsSync(file)) throw new Error(`The archive ${file} does not exist.`);
     if (fs.statSync(file).isDirectory())
       throw new Error(`${file} is a directory. Name an archive of 'naru backup'.`);
     return fs.createReadStream(file, { fd: fs.openSync(file, "r"), highWaterMark: CHUNK_BYTES });

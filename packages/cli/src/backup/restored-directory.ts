@@ -3,19 +3,23 @@
  *
  *   1. Extract the files into the subdirectory.
  *   2. Once the archive is verified, sync them, and skip the IDs that were issued after the backup.
- *   3. Move them up, with meta.properties last, and remove the subdirectory.
+ *   3. List their names, so that a repeated restore can remove them, and move them up.
+ *   4. Remove the subdirectory.
  *
  * The subdirectory stays after a failure. Otherwise a broker would start as a new, empty cluster.
  */
 import * as fs from "node:fs";
 import { dirname } from "node:path";
 import {
+  CLEAN_SHUTDOWN,
+  deletedDirectoryName,
   expiredTopics,
   forEachConcurrently,
   isSystemDirectory,
   LOCK,
   lockDirectory,
   META_PROPERTIES,
+  replaceFile,
   RESTORE_DIRECTORY,
   skipIssuedIds,
   type BackupFile,
@@ -26,6 +30,8 @@ import type { ArchiveContents, Chunks } from "./archive.ts";
 import type { Cleanup } from "./with-cleanup.ts";
 
 const SYNC_CONCURRENCY = 16;
+/** A file in the subdirectory that lists the entries that are being moved up. */
+const MOVED_NAMES = "naru-moved-names";
 
 export class RestoredDirectory {
   readonly #runtime: Runtime;
@@ -51,8 +57,10 @@ export class RestoredDirectory {
     await disk.syncFolder(this.#path);
     if (!fs.lstatSync(this.#staging).isDirectory())
       throw new Error(`${this.#staging} is not a directory. Choose another --data-dir.`);
-    this.#emptyStaging();
-    cleanup(() => this.#emptyStaging());
+
+    fs.rmSync(`${this.#path}/${CLEAN_SHUTDOWN}`, { force: true });
+    this.#removeExtracted();
+    cleanup(() => this.#removeExtracted());
   }
 
   async write({ name }: BackupFile, chunks: Chunks): Promise<void> {
@@ -70,7 +78,6 @@ export class RestoredDirectory {
 
   /** Makes the directory startable. Returns the topics that have expired records. */
   async complete({ createdMs, files }: ArchiveContents): Promise<string[]> {
-    const { disk } = this.#runtime;
     const staging = this.#staging;
 
     for (const { name, modifiedMs } of files) {
@@ -86,21 +93,35 @@ export class RestoredDirectory {
     this.#assignToOwner(paths);
     await forEachConcurrently(paths, SYNC_CONCURRENCY, (path) => this.#sync(path));
 
-    const moveUp = (name: string): Promise<void> =>
-      renameWhenFree(disk, `${staging}/${name}`, `${this.#path}/${name}`);
-    for (const name of fs.readdirSync(staging)) if (name !== META_PROPERTIES) await moveUp(name);
-    await disk.syncFolder(this.#path);
-    await moveUp(META_PROPERTIES);
-    fs.rmdirSync(staging);
-    await disk.syncFolder(this.#path);
-
+    await this.#moveUp();
     return expired;
+  }
+
+  async #moveUp(): Promise<void> {
+    const { disk } = this.#runtime;
+    const [path, staging] = [this.#path, this.#staging];
+
+    const others = fs.readdirSync(staging).filter((name) => name !== META_PROPERTIES);
+    const list = Buffer.from([...others, META_PROPERTIES].join("\n"));
+    await replaceFile(disk, `${staging}/${MOVED_NAMES}`, list);
+
+    for (const name of others) await renameWhenFree(disk, `${staging}/${name}`, `${path}/${name}`);
+    await disk.syncFolder(path);
+    await renameWhenFree(disk, `${staging}/${META_PROPERTIES}`, `${path}/${META_PROPERTIES}`);
+
+    // One rename ends the restore. A broker removes a directory with this name.
+    const deleted = `${path}/${deletedDirectoryName("naru-restore", 0, "0".repeat(32))}`;
+    await renameWhenFree(disk, staging, deleted);
+    await disk.syncFolder(path);
+    fs.rmSync(deleted, { recursive: true });
   }
 
   #checkEmpty(): void {
     const path = this.#path;
+    // `rm -rf data/*` leaves the hidden marker of a clean shutdown.
+    const ignored = new Set([LOCK, RESTORE_DIRECTORY, CLEAN_SHUTDOWN, ...this.#movedNames()]);
     const names = (fs.existsSync(path) ? fs.readdirSync(path) : [])
-      .filter((name) => name !== LOCK && name !== RESTORE_DIRECTORY)
+      .filter((name) => !ignored.has(name))
       .filter((name) => !isSystemDirectory(this.#runtime.disk, `${path}/${name}`));
     if (names.length === 0) return;
 
@@ -110,7 +131,17 @@ export class RestoredDirectory {
     );
   }
 
-  #emptyStaging(): void {
+  /** Returns the entries that an unfinished restore has moved up. */
+  #movedNames(): string[] {
+    const list = `${this.#staging}/${MOVED_NAMES}`;
+    if (!fs.existsSync(list)) return [];
+
+    const listed = new Set(fs.readFileSync(list, "utf8").split("\n"));
+    return fs.readdirSync(this.#path).filter((name) => listed.has(name));
+  }
+
+  #removeExtracted(): void {
+    for (const name of this.#movedNames()) fs.rmSync(`${this.#path}/${name}`, { recursive: true });
     for (const name of fs.existsSync(this.#staging) ? fs.readdirSync(this.#staging) : [])
       fs.rmSync(`${this.#staging}/${name}`, { recursive: true, force: true });
   }

@@ -16,15 +16,16 @@ export async function withCleanup<Result>(
     for (const step of steps.splice(0).toReversed()) step();
   };
   const exit = (): void => exitOnSignal(stop.reason);
+  const exitOnHangup = (): void => process.exit(129);
 
   if (stop.aborted) exit();
   stop.addEventListener("abort", exit);
-  process.on("exit", cleanUp);
+  process.on("exit", cleanUp).on("SIGHUP", exitOnHangup);
   try {
     return await work((step) => void steps.push(step));
   } finally {
     stop.removeEventListener("abort", exit);
-    process.off("exit", cleanUp);
+    process.off("exit", cleanUp).off("SIGHUP", exitOnHangup);
     cleanUp();
   }
 }
