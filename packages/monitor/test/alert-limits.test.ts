@@ -171,6 +171,17 @@ test("a never-active group whose records are already deleted needs a pattern", (
     assert.deepEqual([bare.alerts.length, named.alerts.length], [0, 1]);
   }));
 
+test("a never-active group that has lost only some of its records gets the default limit", () =>
+  withStoppedGroup(async (fixture, { clock }) => {
+    await fixture.write(5);
+    await fixture.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 1 }]);
+    await clock.after(11 * MINUTE_MS);
+
+    await using watched = await watch(fixture, ["15m"]);
+    await clock.after(2 * MINUTE_MS);
+    assert.equal(watched.alerts.length, 1);
+  }));
+
 for (const groupProtocol of ["classic", "consumer"] as const) {
   test(`a console consumer that runs between two polls gets no default limit (${groupProtocol})`, () =>
     withSimulatedFixture(async (fixture, sim) => {

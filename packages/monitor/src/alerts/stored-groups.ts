@@ -14,7 +14,14 @@ const NEVER_ACTIVE_KEY = "limits";
 
 type StoredGroupState = Pick<
   GroupState,
-  "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage" | "limitTimers"
+  | "state"
+  | "type"
+  | "subscribedTopics"
+  | "coveredTopics"
+  | "startsMs"
+  | "outage"
+  | "limitTimers"
+  | "lastClientId"
 >;
 
 /** Releases up to 0.5.0 store only the active period and `usualGapMs`. */
@@ -73,12 +80,21 @@ export class StoredGroups {
 
     const all = new Map(this.#pendingRestore);
     for (const group of groups.values()) {
-      const { groupId, lifespan, limitTimers } = group;
+      const { groupId, lifespan, limitTimers, lastClientId } = group;
       if (lifespan === undefined && limitTimers === undefined) continue;
 
       const { state, type, subscribedTopics, coveredTopics, startsMs, outage } = group;
       const usualGapMs = all.get(groupId)?.usualGapMs ?? group.usualGapMs;
-      const facts = { state, type, subscribedTopics, coveredTopics, startsMs, outage, limitTimers };
+      const facts = {
+        state,
+        type,
+        subscribedTopics,
+        coveredTopics,
+        startsMs,
+        outage,
+        limitTimers,
+        lastClientId,
+      };
       all.set(groupId, { ...lifespan, usualGapMs, facts });
     }
 
@@ -112,6 +128,7 @@ function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): vo
   group.startsMs = facts.startsMs;
   if (group.subscribedTopics.length === 0) group.subscribedTopics = facts.subscribedTopics;
   group.limitTimers = facts.limitTimers;
+  group.lastClientId ??= facts.lastClientId;
 
   const isRecent = nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_MAX_AGE_MS;
   if (isRecent || facts.limitTimers !== undefined) group.outage = facts.outage;

@@ -241,6 +241,14 @@ test("a consumer that repeats its offset and advances every ten minutes does not
   assert.deepEqual(model.alertLog, []);
 });
 
+test("frequent repeats of a stuck offset shorten a long commit interval", () => {
+  const model = new ModelledGroup();
+  model.simulate(150, { in: 100, out: 100_000, commitEverySeconds: 1_800 });
+  model.simulate(20, { in: 100, out: 0, commitEverySeconds: 1_800 });
+  model.simulate(2, { in: 100, out: 0, commitEverySeconds: 15 });
+  assert.equal(model.group.usualGapMs, 15_000);
+});
+
 test("a backlog without measured rates is not reported as keeping up", () => {
   const first = new ModelledGroup({ backlog: 400, members: 1 }).group.summary!;
   assert.deepEqual([first.health, first.recordsPerSecond], ["ok", null]);

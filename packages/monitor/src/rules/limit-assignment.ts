@@ -3,6 +3,7 @@ import { newLimitTimers } from "../state/limit-timers.ts";
 import type { Position } from "../state/position.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { isAbandoned, lostRecordsOf } from "./health.ts";
+import { CONSOLE_CLIENT_IDS } from "./track-lifespan.ts";
 
 /** Kafka's console consumer generates such a group id. */
 const CONSOLE_GROUP_ID = /^console-consumer-\d+$/;
@@ -44,12 +45,24 @@ export function assignLimit(
 }
 
 function isExempt(group: GroupState, measured: readonly Position[], nowMs: number): boolean {
-  if (!group.hasCommitted) return true;
-  if (group.lifespan?.kind === "consoleConsumer" || CONSOLE_GROUP_ID.test(group.groupId))
-    return true;
-
-  // Deleted records have no timestamp that could show how long the group has been down.
-  if (group.lifespan === undefined && measured.some((each) => lostRecordsOf(each) > 0)) return true;
+  if (!group.hasCommitted || isConsoleConsumer(group)) return true;
+  if (group.lifespan === undefined && hasOnlyLostRecords(measured)) return true;
 
   return !group.hasMembers && measured.some((each) => isAbandoned(each, group, nowMs));
+}
+
+function isConsoleConsumer(group: GroupState): boolean {
+  const { groupId, lifespan, hasMembers, isService, lastClientId = "" } = group;
+  if (lifespan?.kind === "consoleConsumer" || CONSOLE_GROUP_ID.test(groupId)) return true;
+
+  // No poll sees the member of a short run.
+  return !hasMembers && !isService && CONSOLE_CLIENT_IDS.has(lastClientId);
+}
+
+/** Deleted records have no timestamp that could show how long the group has been down. */
+function hasOnlyLostRecords(measured: readonly Position[]): boolean {
+  return (
+    measured.some((each) => lostRecordsOf(each) > 0) &&
+    measured.every(({ found }) => found.unread === 0)
+  );
 }

@@ -45,6 +45,14 @@ test("an alert for a broker outage resolves after a minute if the wait stayed wi
   assert.deepEqual(changesOf(model), ["began 22", "over 25"]);
 });
 
+test("a missing ACL does not resolve an alert", () => {
+  const model = limited("10m");
+  model.simulate(12, GONE);
+  Object.assign(model.group, { hasFetchedOffsets: false, isDenied: true });
+  model.simulate(3, GONE);
+  assert.deepEqual(model.alertLog, ["began down"]);
+});
+
 test("deleted records alert at once, but a forecast of their loss does not", () => {
   const model = limited("26h", 20 * MINUTE_MS);
   assert.equal(model.simulate(15, GONE).health, "losing");

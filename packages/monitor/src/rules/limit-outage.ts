@@ -111,7 +111,7 @@ function dueMsOf({ group, waitMs, nowMs }: PolledGroup): number | undefined {
 function hasRecovered({ group, waitMs = 0, nowMs }: PolledGroup): boolean {
   const limitMs = group.alertAfterMs!;
   const { unreadableSinceMs, exceededMs, waitExceededMs = -Infinity } = group.limitTimers!;
-  if (Object.keys(unreadableSinceMs).length > 0) return false;
+  if (group.isDenied || Object.keys(unreadableSinceMs).length > 0) return false;
   if (waitMs > limitMs / 2 && nowMs - waitExceededMs < limitMs) return false;
 
   return nowMs - exceededMs >= Math.min(limitMs, MINUTE_MS);

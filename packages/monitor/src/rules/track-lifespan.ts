@@ -7,7 +7,11 @@ import type { EvaluationContext } from "./evaluation-context.ts";
 import { graceMs } from "./health.ts";
 
 /** The default client IDs of command-line consumers. kcat has the same one as all of librdkafka. */
-const CONSOLE_CLIENT_IDS = new Set(["console-consumer", "console-share-consumer", "naru-cli"]);
+export const CONSOLE_CLIENT_IDS = new Set([
+  "console-consumer",
+  "console-share-consumer",
+  "naru-cli",
+]);
 /** Added to `lateAfterMs`, because a backfill of fresh records is also `ok` at first. */
 const KEPT_UP_AFTER_MS = 4 * MINUTE_MS;
 
@@ -61,31 +65,19 @@ function trackActivity(
 }
 
 function kindOf(
-  group: GroupState,
+  { members, lifespan, summary: previous }: GroupState,
   before: Lifespan | undefined,
   { isFirstPoll }: EvaluationContext,
 ): Lifespan["kind"] {
-  const { members, lifespan } = group;
-  if (before === undefined && followsPause(group)) return "job";
+  // Records that waited this long for the first observed run show a pause between two runs.
+  if (before === undefined && (previous?.waitingMs ?? 0) >= HOUR_MS) return "job";
+  if (members.length === 0) return lifespan!.kind;
 
-  const clientIds = recentClientIds(group);
-  if (clientIds.length === 0) return lifespan!.kind;
-
-  if (clientIds.every((clientId) => CONSOLE_CLIENT_IDS.has(clientId)))
+  if (members.every(({ clientId }) => CONSOLE_CLIENT_IDS.has(clientId)))
     return isService(lifespan) ? lifespan!.kind : "consoleConsumer";
   if (before?.kind === "consoleConsumer") return "new";
-  if (!isFirstPoll || members.length === 0) return lifespan!.kind;
+  if (!isFirstPoll) return lifespan!.kind;
 
   // The time without a monitor is no evidence that the group has paused.
   return before === undefined ? "preexisting" : before.kind;
-}
-
-/** Records that waited this long for the first observed run show a pause between two runs. */
-function followsPause({ summary: previous }: GroupState): boolean {
-  return (previous?.waitingMs ?? 0) >= HOUR_MS;
-}
-
-function recentClientIds({ members, lastClientId }: GroupState): string[] {
-  if (members.length === 0 && lastClientId !== undefined) return [lastClientId];
-  return members.map(({ clientId }) => clientId);
 }

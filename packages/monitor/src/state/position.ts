@@ -209,8 +209,7 @@ export class Position {
       const isCheckpoint = !isMove && this.member === null;
       const fromMs = Math.max(this.#gapFromMs, isCheckpoint ? 0 : this.caughtUpMs);
       const standstillMs = Math.min(this.found.waitingMs ?? 0, timeMs - this.movedMs);
-      if (this.#gapFromMs > 0 && standstillMs <= LEARNED_STANDSTILL_MS_MAX)
-        this.#addGap(Math.max(0, timeMs - fromMs));
+      if (this.#gapFromMs > 0) this.#learnGap(Math.max(0, timeMs - fromMs), standstillMs);
       this.#gapFromMs = timeMs;
     }
     this.committedMs = timeMs;
@@ -250,6 +249,11 @@ export class Position {
     }
 
     this.offset = offset;
+  }
+
+  /** A long standstill can only shorten the usual interval. */
+  #learnGap(gapMs: number, standstillMs: number): void {
+    if (standstillMs <= LEARNED_STANDSTILL_MS_MAX || gapMs < this.usualGapMs) this.#addGap(gapMs);
   }
 
   #endUncommitted(timeMs: number): void {
