@@ -360,6 +360,14 @@ describe("a restore", { concurrency: true }, () => {
       /EIO/,
     );
 
+    const refilled = newDirectory("data");
+    fs.cpSync(killed, refilled, { recursive: true });
+    fs.writeFileSync(`${refilled}/meta.properties`, "the previous data was copied back");
+    await assert.rejects(restoreFrom(fixture(), { dataDir: refilled }), /is not empty/);
+    fs.rmSync(`${refilled}/naru-restore-incomplete/meta.properties`);
+    await assert.rejects(restoreFrom(fixture(), { dataDir: refilled }), /moved all its files/);
+    assert.ok(fs.existsSync(`${refilled}/orders-0`));
+
     for (const dataDir of [failed, killed]) {
       await assert.rejects(start(dataDir), /restore is in progress or has failed/);
       await restoreFrom(fixture(), { dataDir });

@@ -57,6 +57,7 @@ export class RestoredDirectory {
     await disk.syncFolder(this.#path);
     if (!fs.lstatSync(this.#staging).isDirectory())
       throw new Error(`${this.#staging} is not a directory. Choose another --data-dir.`);
+    this.#assignToOwner([this.#staging]);
 
     fs.rmSync(`${this.#path}/${CLEAN_SHUTDOWN}`, { force: true });
     this.#removeExtracted();
@@ -118,6 +119,13 @@ export class RestoredDirectory {
 
   #checkEmpty(): void {
     const path = this.#path;
+    if (this.#hasMovedAll()) {
+      throw new Error(
+        `An earlier restore into ${path} has moved all its files into place. ` +
+          `Remove the subdirectory ${RESTORE_DIRECTORY}, and start the broker.`,
+      );
+    }
+
     // `rm -rf data/*` leaves the hidden marker of a clean shutdown.
     const ignored = new Set([LOCK, RESTORE_DIRECTORY, CLEAN_SHUTDOWN, ...this.#movedNames()]);
     const names = (fs.existsSync(path) ? fs.readdirSync(path) : [])
@@ -131,16 +139,25 @@ export class RestoredDirectory {
     );
   }
 
-  /** Returns the entries that an unfinished restore has moved up. */
+  /** Returns whether a restore ended just before it removed its subdirectory. */
+  #hasMovedAll(): boolean {
+    return this.#movedNames().includes(META_PROPERTIES);
+  }
+
+  /** Returns the entries that a restore has moved up. It cannot have moved a staged one. */
   #movedNames(): string[] {
     const list = `${this.#staging}/${MOVED_NAMES}`;
     if (!fs.existsSync(list)) return [];
 
     const listed = new Set(fs.readFileSync(list, "utf8").split("\n"));
-    return fs.readdirSync(this.#path).filter((name) => listed.has(name));
+    return fs
+      .readdirSync(this.#path)
+      .filter((name) => listed.has(name) && !fs.existsSync(`${this.#staging}/${name}`));
   }
 
   #removeExtracted(): void {
+    if (this.#hasMovedAll()) return;
+
     for (const name of this.#movedNames()) fs.rmSync(`${this.#path}/${name}`, { recursive: true });
     for (const name of fs.existsSync(this.#staging) ? fs.readdirSync(this.#staging) : [])
       fs.rmSync(`${this.#staging}/${name}`, { recursive: true, force: true });

@@ -303,7 +303,7 @@ function checkRestoreComplete(disk: Disk, path: string): void {
   throw new DataFolderError(
     "DAMAGED",
     `${path}: found ${RESTORE_DIRECTORY}, so a restore is in progress or has failed. ` +
-      "Run 'naru restore' again, or choose another data directory.",
+      "Run 'naru restore' again. To abandon the restore, move this directory aside and use the previous one.",
   );
 }
 
