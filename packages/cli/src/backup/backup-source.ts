@@ -57,7 +57,8 @@ export async function openSource(
 
   throw new Error(
     `${path} is in use, but no broker responded within ${RESPONSE_TIMEOUT_MS / 1_000} s. If the broker is starting ` +
-      "or its disk is full, or another backup is in progress, try again later. Naru before 0.8.0 and Apache Kafka do not respond. " +
+      "or its disk is full, or another backup is in progress, try again later. " +
+      "Apache Kafka and releases of Naru without this command do not respond. " +
       "Stop such a broker for the backup, or take a snapshot of its volume.",
   );
 }
@@ -122,7 +123,7 @@ async function stoppedSource(disk: Disk, path: string): Promise<BackupSource> {
     if (isComplete && (!isLast || isDeepStrictEqual(listBackupFiles(disk, path), files))) return;
     throw new Error(
       `${path} changed during the backup, although no broker responded or held its lock. If a broker ` +
-        "runs in another container, it may be starting, or older than Naru 0.8.0. Try again, or stop it for the backup.",
+        "runs in another container, it may be starting, or too old to respond. Try again, or stop it for the backup.",
     );
   }
 
