@@ -1,4 +1,10 @@
 /** The contents of the results page: which measurements it shows, and what they mean. */
+import {
+  BATCH_CONCURRENCY,
+  BATCH_RATE_LIMIT,
+  BATCH_SIZE,
+  INSERT_MS,
+} from "../load/batches/batch-load.ts";
 import { CONCURRENCY, HANDLER_MS, RATE_LIMIT } from "../load/parallel/parallel-load.ts";
 import { LIVE_RATE, RATE_PERIOD, STALL } from "../load/parallel/scenarios.ts";
 import {
@@ -99,6 +105,27 @@ export const parallel: Section = {
     higherIsBetter("Failing records, seconds until a stall", "failing: seconds until a stall"),
     lowerIsBetter("Live traffic, p99 wait in ms", "live: p99 wait, ms"),
     lowerIsBetter("Records repeated after `kill -9`", "kill: repeated records"),
+  ],
+};
+
+const batches: Section = {
+  title: "Key-ordered batches",
+  run: "batches",
+  description:
+    `Each consumer reads a backlog of one partition, and calls an insert that takes ${INSERT_MS} ms for up to ${BATCH_SIZE} records. ` +
+    `With ${BATCH_CONCURRENCY} concurrent inserts, the limit is ${BATCH_RATE_LIMIT.toLocaleString("en")} records/s. ` +
+    "Records have 200 bytes. A run fails if the records of a key are reordered, repeated or skipped. " +
+    "KafkaJS [divides each fetch among the inserts by the hash of the key](src/load/batches/run.ts).",
+  columns: [
+    column("Naru, key order", "naru"),
+    variant("Naru, partition order", "naru, partition order"),
+    column("KafkaJS `eachBatch`", "kafkajs"),
+  ],
+  rows: [
+    higherIsBetter("100,000 uniform keys, records/s", "uniform: records/s"),
+    higherIsBetter("Zipf keys, records/s", "zipf: records/s"),
+    higherIsBetter("50 keys, records/s", "few: records/s"),
+    higherIsBetter("Runs of 1,000 records per key, records/s", "runs: records/s"),
   ],
 };
 
@@ -365,6 +392,7 @@ const dropIn: Section = {
 
 export const sections: readonly Section[] = [
   parallel,
+  batches,
   startup,
   consumerTest,
   broker,
