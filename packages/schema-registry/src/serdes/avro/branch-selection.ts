@@ -1,7 +1,13 @@
 // Union values are never wrapped, so that adding a branch does not change their shape. The branch
 // to write therefore follows from the value, or from the record name in its `$type` property.
-import type { AvroRecord, AvroType } from "../../formats/avro/avro-type.ts";
+import {
+  labelOf,
+  simpleNameOf,
+  type AvroRecord,
+  type AvroType,
+} from "../../formats/avro/avro-type.ts";
 import { isRecord } from "../codec.ts";
+import { InvalidValue } from "./invalid-value.ts";
 import { storedValue, conversionOf } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
 
@@ -16,17 +22,98 @@ export class BranchValue {
   }
 }
 
-/** Returns the union branch for a value. A sole candidate is validated later, by its writer. */
+/**
+ * Returns the union branch for a value. A sole candidate is validated later, by its writer. Throws
+ * rather than select a record that would drop the properties of another branch.
+ */
 export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   if (value === null) return branches.find(isNull);
-  if (branches.length === 2 && branches.some(isNull)) return branches[isNull(branches[0]!) ? 1 : 0];
+
+  const branch =
+    branches.length === 2 && branches.some(isNull)
+      ? branches[isNull(branches[0]!) ? 1 : 0]
+      : bestCandidate(branches, value);
+
+  if (branch?.kind !== "record" || !isRecord(value)) return branch;
+
+  const wrapped = unwrap(branches, value);
+  if (wrapped !== undefined && keptProperties(branch, value).length === 0)
+    throw wrapperError(value, wrapped.branch);
+  return branch;
+}
+
+/** Returns the content of an object whose sole property names a branch. */
+export function unwrap(branches: readonly AvroType[], value: unknown): BranchValue | undefined {
+  if (!isRecord(value)) return undefined;
+  const [name, other] = Object.keys(value);
+  if (name === undefined || other !== undefined) return undefined;
+
+  const branch =
+    branches.find((each) => labelOf(each) === name) ??
+    branches.find((each) => simpleNameOf(labelOf(each)) === name);
+  return branch && new BranchValue(branch, value[name]);
+}
+
+function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   const candidates = candidatesFor(branches, value).sort(
     (a, b) => rankOf(a, value) - rankOf(b, value),
   );
   if (candidates.length === 1) return candidates[0];
-  return (
-    candidates.find((type) => fits(type, value, { isExact: true })) ??
-    candidates.find((type) => fits(type, value))
+
+  const exact = candidates.find((type) => fits(type, value, { isExact: true }));
+  if (exact !== undefined || !isRecord(value)) return exact;
+
+  const inexact = candidates.filter((type) => fits(type, value));
+  const closerRecords = inexact.map((type) => closerRecord(type, branches, value));
+  const branch = inexact.find((_, index) => closerRecords[index] === undefined);
+  if (branch !== undefined) return branch;
+
+  const wrapped = unwrap(branches, value);
+  if (wrapped !== undefined) throw wrapperError(value, wrapped.branch);
+  if (inexact.length === 0) return undefined;
+  throw new InvalidValue(
+    value,
+    `but it is not a valid ${labelOf(closerRecords[0]!)}, and ${labelOf(inexact[0]!)} would ` +
+      "drop some of its fields. Correct the value, or set $type to the record's full name",
+  );
+}
+
+/** Returns another record that has its required fields, and keeps more of a value than `type`. */
+export function closerRecord(
+  type: AvroType,
+  branches: readonly AvroType[],
+  value: unknown,
+): AvroType | undefined {
+  if (type.kind !== "record" || !isRecord(value)) return undefined;
+
+  const kept = keptProperties(type, value);
+  return candidatesFor(branches, value).find(
+    (other) =>
+      other.kind === "record" &&
+      hasRequiredFields(other, value) &&
+      kept.every((name) => other.fields.has(name)) &&
+      keptProperties(other, value).length > kept.length,
+  );
+}
+
+function keptProperties({ fields }: AvroRecord, value: Record<string, unknown>): string[] {
+  return [...fields.keys()].filter((name) => propertyOf(value, name) !== undefined);
+}
+
+function hasRequiredFields({ fields }: AvroRecord, value: Record<string, unknown>): boolean {
+  return [...fields.values()].every(
+    (field) =>
+      propertyOf(value, field.name) !== undefined ||
+      field.default !== undefined ||
+      fits(field.type, null),
+  );
+}
+
+function wrapperError(value: unknown, branch: AvroType): InvalidValue {
+  const advice = branch.kind === "record" ? `, with $type: "${branch.name}"` : "";
+  return new InvalidValue(
+    value,
+    `but union values are not wrapped. Pass the ${labelOf(branch)} itself${advice}`,
   );
 }
 

@@ -7,9 +7,9 @@
 //
 // A document is plain unless it has a union wrapper that is not also a valid plain value.
 // Not detected: Avro's encoding of bytes in a document without such a wrapper.
-import { labelOf, simpleNameOf, type AvroType } from "../../formats/avro/avro-type.ts";
+import type { AvroType } from "../../formats/avro/avro-type.ts";
 import { fieldName, isRecord, type FieldCheck } from "../codec.ts";
-import { BranchValue, fits, selectBranch } from "./branch-selection.ts";
+import { BranchValue, closerRecord, fits, selectBranch, unwrap } from "./branch-selection.ts";
 import { conversionOf, logicalTypeOf } from "./logical-types.ts";
 
 type Encoding = "plain" | "avro";
@@ -34,19 +34,9 @@ function hasWrapper(type: AvroType, json: unknown): boolean {
   }
 
   const looksWrapped =
-    unwrap(type, json) !== undefined || type.branches.some((branch) => hasWrapper(branch, json));
+    unwrap(type.branches, json) !== undefined ||
+    type.branches.some((branch) => hasWrapper(branch, json));
   return looksWrapped && !fits(type, convert(type, json, "plain"), EXACT_FIT);
-}
-
-function unwrap({ branches }: Union, json: unknown): BranchValue | undefined {
-  if (!isRecord(json)) return undefined;
-  const [name, other] = Object.keys(json);
-  if (name === undefined || other !== undefined) return undefined;
-
-  const branch =
-    branches.find((each) => labelOf(each) === name) ??
-    branches.find((each) => simpleNameOf(labelOf(each)) === name);
-  return branch && new BranchValue(branch, json[name]);
 }
 
 function convert(type: AvroType, json: unknown, encoding: Encoding): unknown {
@@ -67,15 +57,24 @@ function convert(type: AvroType, json: unknown, encoding: Encoding): unknown {
 }
 
 function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
-  const unwrapped = outer === "avro" ? unwrap(type, json) : undefined;
+  const unwrapped = outer === "avro" ? unwrap(type.branches, json) : undefined;
   if (unwrapped)
     return new BranchValue(unwrapped.branch, convert(unwrapped.branch, unwrapped.value, outer));
 
   const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
-  if (encoding === "plain" && fits(type, json)) return json;
+  if (encoding === "plain" && fits(type, json, EXACT_FIT)) return json;
 
-  const values = type.branches.map((branch) => convert(branch, json, encoding));
-  return values.find((value) => value !== json && fits(type, value)) ?? json;
+  const branches = type.branches.filter((each) => !closerRecord(each, type.branches, json));
+  const values = branches
+    .map((branch) => convert(branch, json, encoding))
+    .filter((value) => value !== json);
+  if (encoding === "plain" && branches.some((branch) => fits(branch, json))) values.unshift(json);
+
+  return (
+    values.find((value) => fits(type, value, EXACT_FIT)) ??
+    values.find((value) => fits(type, value)) ??
+    json
+  );
 }
 
 function fromString(type: AvroType, text: string, encoding: Encoding): unknown {

@@ -1,0 +1,81 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { codecRig, record } from "../codec.fixture.ts";
+import { avroFormat } from "./avro-codec.ts";
+
+const cancelled = record("shop.Cancelled", { id: "string" });
+const paid = record("shop.Paid", { id: "string", amount: "double" });
+const noted = record("shop.Noted", { note: ["null", "string"] });
+
+function roundTrip(schema: object, value: unknown): unknown {
+  const { write, read } = codecRig(avroFormat, schema);
+  return read(write(value));
+}
+
+test("a value with an extra property is written as the record that keeps the most of it", () => {
+  for (const schema of [
+    [cancelled, paid],
+    [paid, cancelled],
+  ]) {
+    const payment = { id: "1", amount: 2 };
+    assert.deepEqual(roundTrip(schema, { ...payment, row: 7 }), { $type: "shop.Paid", ...payment });
+    for (const extra of [{ row: 7 }, { amount: undefined }])
+      assert.deepEqual(roundTrip(schema, { id: "1", ...extra }), {
+        $type: "shop.Cancelled",
+        id: "1",
+      });
+  }
+});
+
+test("a mistyped value fails instead of becoming another record, unless $type names that record", () => {
+  for (const amount of ["12.50", null]) {
+    assert.throws(
+      () => roundTrip(record("R", { event: [cancelled, paid] }), { event: { id: "1", amount } }),
+      /event is .*not a valid shop.Paid, and shop.Cancelled would drop .* set \$type/,
+    );
+    const $type = "shop.Cancelled";
+    assert.deepEqual(roundTrip([cancelled, paid], { $type, id: "1", amount }), { $type, id: "1" });
+  }
+});
+
+test("a record that lacks a required field, or would drop a kept one, does not compete", () => {
+  const refunded = record("shop.Refunded", { id: "string", amount: "double", reason: "string" });
+  const counted = record("shop.Counted", { amount: "double", row: "int" });
+  assert.deepEqual(roundTrip([cancelled, refunded, counted], { id: "1", amount: 2, row: 7 }), {
+    $type: "shop.Cancelled",
+    id: "1",
+  });
+});
+
+test("a wrapped value fails instead of becoming a record of defaults", () => {
+  for (const [schema, value] of [
+    [[noted, paid], { "shop.Paid": { id: "1", amount: 2 } }],
+    [[cancelled, paid], { Paid: { id: "1", amount: 2 } }],
+    [["null", noted], { "shop.Noted": { note: "a" } }],
+  ] as const)
+    assert.throws(() => roundTrip(schema, value), /not wrapped.* \$type: "shop\./);
+  assert.throws(() => roundTrip(["string", noted], { string: "a" }), /Pass the string itself$/);
+});
+
+test("a field or map key may have the name of a branch", () => {
+  const value = { string: "a" };
+  for (const branch of [record("R", { string: "string" }), { type: "map", values: "string" }])
+    assert.deepEqual(roundTrip(["string", branch], value), value);
+  assert.deepEqual(roundTrip(["null", noted], { other: 1 }), { note: null });
+});
+
+test("the serde's own union rejects a mistyped value, although the target lacks its record", () => {
+  const { writeFrom } = codecRig(avroFormat, [cancelled, noted]);
+  assert.throws(() => writeFrom([cancelled, paid], { id: "1", amount: "2" }), /\$type/);
+});
+
+test("JSON selects the record that fits after its strings are converted", () => {
+  const counted = record("shop.Counted", { id: "string", count: "long" });
+  const { writeJson, read } = codecRig(avroFormat, [cancelled, counted]);
+  for (const extra of ["", ', "row": 7'])
+    assert.deepEqual(read(writeJson(`{"id": "1", "count": "2"${extra}}`)), {
+      $type: "shop.Counted",
+      id: "1",
+      count: 2n,
+    });
+});
