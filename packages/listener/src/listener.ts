@@ -73,6 +73,8 @@ export class Listener {
       idleAfterMs: settings.idleAfterMs,
       stuckAfterMs: settings.stuckAfterMs,
       unprocessed: () => this.#unprocessed(),
+      blockageOf: (delivery) =>
+        this.#source instanceof ShareContainer ? this.#source.blockageOf(delivery) : undefined,
     });
 
     const container = {
@@ -270,7 +272,7 @@ export class Listener {
     container: Omit<ContainerOptions, "process">,
     handlerSpec: HandlerSpec,
   ): ListenerContainer | ShareContainer {
-    const { groupType, groupId = "", retryableTopic } = this.settings;
+    const { groupType, groupId = "", retryableTopic, stuckAfterMs } = this.settings;
     if (groupType !== "share")
       return new ListenerContainer({ ...container, process: this.#processing.create(handlerSpec) });
 
@@ -280,6 +282,7 @@ export class Listener {
     return new ShareContainer({
       ...container,
       limits,
+      stuckAfterMs,
       process: this.#processing.createNonTransactional({
         call,
         isBatch: handlerSpec.isBatch,

@@ -207,6 +207,40 @@ test(
     }),
 );
 
+test("a hung job's stuck warning names the lock window only if records wait beyond it", () =>
+  withQueue(async (queue, _, logs) => {
+    await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
+    const hung = deferred();
+    const seen: unknown[] = [];
+    const options = { concurrency: 2, stuckAfterMs: 30_000 };
+    const worker = await listen(queue, options, (job) =>
+      job === "0" ? hung.promise : seen.push(job),
+    );
+    logs.length = 0;
+
+    await queue.sleep(40_000);
+    await queue.send(["beyond"]);
+    await queue.sleep(30_000);
+    assert.equal(logs.length, 2);
+    assert.match(logs[0]!, /offset 0 is still being processed after 30 s, on attempt 1\. \(/);
+    assert.match(logs[1]!, /for all workers: records from offset 100 on .* handlerTimeoutMs/);
+    assert.deepEqual([seen.length, worker.state().stoppedPartitions], [99, []]);
+
+    hung.resolve();
+    await queue.untilDrained();
+    assert.deepEqual(seen.slice(99), ["beyond"]);
+  }));
+
+test("handlerTimeoutMs keeps a hung job from holding back its partition", () =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(150), { "share.partition.max.record.locks": "100" });
+    const seen: unknown[] = [];
+    const options = { handlerTimeoutMs: 5_000, retryableTopic: { attempts: 2 } };
+    await listen(queue, options, (job) => (job === "0" ? deferred().promise : seen.push(job)));
+    await queue.untilDrained();
+    assert.equal(seen.length, 149);
+  }));
+
 test("each handler starts in its own event-loop iteration", () =>
   withQueue(async (queue) => {
     await queue.create(numbers(3));

@@ -1,6 +1,7 @@
 import type { TopicPartition } from "@naru/client";
 import { ErrorReporter } from "@naru/client/parts";
 import { groupBy, type Timer } from "@naru/runtime";
+import type { Delivery } from "../delivery/delivery.ts";
 import { nameOf } from "../delivery/partition-workers.ts";
 import type { StoppedPartition } from "../listener-state.ts";
 import type { Job } from "./job.ts";
@@ -11,6 +12,7 @@ const CHECK_INTERVAL_MS = 5_000;
 /**
  * Finds the partitions that a failing or paused job blocks. No response reports a full lock window.
  * A partition counts as blocked if it delivers nothing and has records beyond that job's window.
+ * A job that is still running may be healthy, so only its stuck warning mentions such records.
  */
 export class BlockedPartitions {
   readonly #options: ShareContainerOptions;
@@ -19,6 +21,8 @@ export class BlockedPartitions {
   readonly #active = new Set<string>();
   readonly #logged = new WeakSet<Job>();
   readonly #errorReporter: ErrorReporter;
+  /** The oldest jobs of the partitions that have records beyond the lock window. */
+  #windowHolders: readonly Job[] = [];
   #blockers: readonly Job[] = [];
   #timer: Timer | undefined;
   #isClosed = false;
@@ -38,6 +42,12 @@ export class BlockedPartitions {
         const { topic, partition, offset } = job.record;
         return { topic, partition, offset, reason: this.#reasonOf(job) };
       });
+  }
+
+  /** Describes the records that wait for a delivery, if there are any beyond its lock window. */
+  blockageOf(delivery: Delivery): string | undefined {
+    const job = this.#windowHolders.find((each) => each.delivery === delivery);
+    return job && this.#blockageText(job);
   }
 
   onDelivered(topicPartition: TopicPartition): void {
@@ -70,18 +80,26 @@ export class BlockedPartitions {
     const { jobs, isPaused } = this.#deliveries;
     const isWaiting = (job: Job): boolean => job.hasFailed || (isPaused && !job.isRunning);
 
-    const oldest = [...groupBy(jobs, ({ record }) => nameOf(record))]
-      .filter(([partitionName, all]) => !this.#active.has(partitionName) && all.every(isWaiting))
-      .map(([, all]) => all.reduce((a, b) => (b.record.offset < a.record.offset ? b : a)));
+    const candidates = [...groupBy(jobs, ({ record }) => nameOf(record))]
+      .map(([partitionName, all]) => ({
+        job: all.reduce((a, b) => (b.record.offset < a.record.offset ? b : a)),
+        isStopped: !this.#active.has(partitionName) && all.every(isWaiting),
+      }))
+      .filter(({ job, isStopped }) => isStopped || this.#isNearlyStuck(job));
     this.#active.clear();
-    const ends = await kafka
-      .admin()
-      .listOffsets(
-        oldest.map(({ record: { topic, partition } }) => ({ topic, partition, spec: "latest" })),
-      );
-    this.#blockers = oldest.filter(
-      ({ record }, at) => ends[at]!.offset > record.offset + limits.lockWindow,
+
+    const ends = await kafka.admin().listOffsets(
+      candidates.map(({ job: { record } }) => ({
+        topic: record.topic,
+        partition: record.partition,
+        spec: "latest",
+      })),
     );
+    const holders = candidates.filter(
+      ({ job }, at) => ends[at]!.offset > job.record.offset + limits.lockWindow,
+    );
+    this.#windowHolders = holders.map(({ job }) => job);
+    this.#blockers = holders.filter(({ isStopped }) => isStopped).map(({ job }) => job);
 
     for (const job of this.#blockers.filter((each) => !this.#logged.has(each))) {
       this.#logged.add(job);
@@ -91,13 +109,24 @@ export class BlockedPartitions {
     }
   }
 
-  #reasonOf({ record, delivery }: Job): string {
+  /** Returns whether the job's stuck warning can be due before the next check has completed. */
+  #isNearlyStuck({ delivery: { beganMs } }: Job): boolean {
+    const { kafka, stuckAfterMs } = this.#options;
+    const nowMs = kafka.runtime.clock.monotonicMs();
+    return beganMs >= 0 && nowMs + 2 * CHECK_INTERVAL_MS >= beganMs + stuckAfterMs;
+  }
+
+  #reasonOf(job: Job): string {
     const cause = this.#deliveries.isPaused
       ? "The listener is paused."
-      : (delivery.failure?.message ?? "It is being retried.");
+      : (job.delivery.failure?.message ?? "It is being retried.");
+    return `${this.#blockageText(job)} ${cause}`;
+  }
+
+  #blockageText({ record }: Job): string {
     return (
       `records from offset ${record.offset + this.#options.limits.lockWindow} on are not delivered ` +
-      `until this record is finished (share.partition.max.record.locks). ${cause}`
+      "until this record is finished (share.partition.max.record.locks)."
     );
   }
 }

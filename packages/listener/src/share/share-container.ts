@@ -39,6 +39,10 @@ export class ShareContainer implements Container {
     return this.#consumer?.blocked.all ?? [];
   }
 
+  blockageOf(delivery: Delivery): string | undefined {
+    return this.#consumer?.blocked.blockageOf(delivery);
+  }
+
   async start(): Promise<void> {
     const { kafka, consumer, limits, name } = this.#options;
     const closeCount = this.#closeCount;

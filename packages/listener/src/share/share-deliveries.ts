@@ -32,6 +32,7 @@ const INTERNAL_ERROR_BACKOFF_MS = 10_000;
 export interface ShareContainerOptions extends Omit<ContainerOptions, "process"> {
   readonly process: PlainProcess;
   readonly limits: GroupLimits;
+  readonly stuckAfterMs: number;
 }
 
 interface ShareDeliveriesOptions extends ShareContainerOptions {

@@ -13,6 +13,8 @@ export interface ListenerMonitorOptions {
   readonly idleAfterMs: number;
   readonly stuckAfterMs: number;
   readonly unprocessed: () => Iterable<Delivery>;
+  /** Describes the records that a share group cannot deliver before this delivery ends. */
+  readonly blockageOf: (delivery: Delivery) => string | undefined;
 }
 
 /** Reports idle listeners and stuck records. */
@@ -94,7 +96,12 @@ export class ListenerMonitor {
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     const seconds = Math.round(durationMs / 1_000);
     const text = `${location} is still being processed after ${seconds} s, on attempt ${attempt}.`;
-    this.#options.logger.summarized("warn", "stuck", text);
+    const blockage = this.#options.blockageOf(delivery);
+    const effect =
+      blockage === undefined
+        ? ""
+        : ` It holds back its partition for all workers: ${blockage} handlerTimeoutMs limits each attempt.`;
+    this.#options.logger.summarized("warn", "stuck", text + effect);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
 }
