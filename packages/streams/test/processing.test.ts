@@ -14,7 +14,7 @@ import {
 
 test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
   StreamsFixture.run(1, async (fixture) => {
-    const streams = await fixture.start(countTopology().builder);
+    const streams = await fixture.start(countTopology().builder, { commitIntervalMs: 30_000 });
     await fixture.send([
       ["1", "a"],
       ["2", "a"],
@@ -28,6 +28,18 @@ test("the cache merges a backlog's updates, and is flushed long before the commi
       [],
       "committed records are purged",
     );
+  }));
+
+test("with the defaults, a crash counts no record twice that was flushed a second earlier", () =>
+  StreamsFixture.run(2, async (fixture) => {
+    const { builder, counts } = countTopology();
+    await fixture.start(builder);
+    for (const key of ["1", "2", "3"]) await fixture.send([[key, "a"]]);
+    fixture.kill();
+
+    const again = await fixture.start(builder);
+    await fixture.sim.clock.after(5_000);
+    assert.equal(await again.store(counts).get("a"), 3);
   }));
 
 test("a killed instance regains its tasks before its session expires, and its transaction is aborted", () =>

@@ -53,7 +53,8 @@ export interface StreamsKeyOptions {
   readonly autoOffsetReset?: "earliest" | "latest" | undefined;
   /**
    * Maximum time between commits. Defaults to 100 with exactly_once_v2. A commit also runs when
-   * uncommitted store changes reach 8 MiB.
+   * uncommitted store changes reach 8 MiB. Unless you set this option, a task also commits
+   * within about a second of flushing its cache for lack of input.
    *
    * Kafka: `commit.interval.ms`. Default: `30000`.
    */

@@ -24,6 +24,7 @@ const repartition = "app-r-repartition";
 function run(
   options: Partial<StreamsOptions>,
   program: (committer: Committer, script: ScriptedTasks) => Promise<void>,
+  commitMs = 0,
 ): Promise<void> {
   const settings = { commitIntervalMs: 500, ...options };
   return ScriptedTasks.run({ define, options: settings }, async (script) => {
@@ -31,6 +32,7 @@ function run(
       drain: async () => void script.events.push("drain"),
       async commit(offsets: readonly OffsetToCommit[]) {
         script.events.push(`commit ${offsets.map((it) => `${it.topic}@${it.offset}`).join(" ")}`);
+        if (commitMs > 0) await script.clock.after(commitMs);
       },
     };
     for (const task of script.tasks) task.markCommitted(task.offsets());
@@ -151,6 +153,47 @@ test("a cache downstream of a repartition is flushed once a second while the ups
       assert.deepEqual(script.takeEvents(), isFlushed ? ["send app-y-changelog 1"] : []);
     }
   }));
+
+test("a task commits at most a second after an idle flush, unless commitIntervalMs is set", async () => {
+  await run({ commitIntervalMs: undefined }, async (committer, script) => {
+    for (const expectedMs of [0, 1_000]) {
+      await script.process("a", ["1"]);
+      assert.ok(committer.dueInMs(script.tasks) > 20_000);
+      await committer.maintainCaches(script.tasks);
+      assert.equal(Math.max(0, committer.dueInMs(script.tasks)), expectedMs);
+      await committer.commitDue(script.tasks);
+      assert.match(script.takeEvents().join(), /^send app-x-changelog 1,commit a@1\d$/);
+    }
+  });
+
+  await run({ commitIntervalMs: 30_000 }, async (committer, script) => {
+    await script.process("a", ["1"]);
+    await committer.maintainCaches(script.tasks);
+    assert.equal(committer.dueInMs(script.tasks), 30_000);
+  });
+});
+
+test("early commits keep the cache and the interval of a backlog, and take 1 % of its time", () =>
+  run(
+    { commitIntervalMs: undefined },
+    async (committer, script) => {
+      script.consumer.lags.set(repartition, 1);
+      await script.process(repartition, ["1"]);
+      const flushIdleTask = async (): Promise<void> => {
+        await script.process("a", ["1"]);
+        await committer.maintainCaches(script.tasks);
+      };
+
+      await flushIdleTask();
+      await committer.commitDue(script.tasks);
+      assert.deepEqual(script.takeEvents(), ["send app-x-changelog 1", "commit a@11"]);
+      assert.equal(committer.dueInMs(script.tasks), 29_950);
+
+      await flushIdleTask();
+      assert.equal(committer.dueInMs(script.tasks), 5_000);
+    },
+    50,
+  ));
 
 test("when the caches exceed their limit, the largest one is flushed", async () => {
   for (const [larger, smaller, store] of [

@@ -10,6 +10,10 @@ import { cachedBytesOf, type RunningTask } from "./running-task.ts";
  * tasks have a backlog and so will send it more records.
  */
 const BUSY_FLUSH_INTERVAL_MS = 1_000;
+/** Minimum interval between the early commits that follow the cache flushes of idle tasks. */
+const EARLY_COMMIT_INTERVAL_MS = 1_000;
+/** Maximum fraction of time spent on early commits, while another task has a backlog. */
+const EARLY_COMMIT_SHARE_MAX = 0.01;
 /** Maximum fraction of time spent on checkpoints, unless memory pressure forces them. */
 const CHECKPOINT_SHARE_MAX = 0.1;
 /** Buffered records of this size make a commit due. */
@@ -27,6 +31,9 @@ const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
  *
  * Step 1 can wait for `mapValuesAsync` calls throughout an outage. A transaction's timeout starts
  * with its first record, so an instance with such calls buffers its records until step 2.
+ *
+ * With at-least-once, a crash between a flush and its commit applies the flushed records twice.
+ * Unlike Java, Naru flushes a task that has no more input, so that task also commits early.
  */
 export class Committer {
   readonly #parts: InstanceParts;
@@ -37,6 +44,7 @@ export class Committer {
   /** When a full buffer started the current transaction. */
   #bufferOverflowAtMs: number | undefined;
   #lastCommitMs: number;
+  #earlyCommitDueMs = -Infinity;
   #checkpointDueMs: number;
 
   constructor(
@@ -55,6 +63,12 @@ export class Committer {
 
   /** Returns the time until the next commit: 0 or less if it is due, Infinity if none is needed. */
   dueInMs(tasks: readonly RunningTask[]): number {
+    const needsEarlyCommit = tasks.some((task) => task.hasIdleFlush && canCommitEarly(task));
+    const earlyInMs = needsEarlyCommit ? this.#earlyCommitDueMs - this.#nowMs : Infinity;
+    return Math.min(earlyInMs, this.#fullCommitDueInMs(tasks));
+  }
+
+  #fullCommitDueInMs(tasks: readonly RunningTask[]): number {
     const pendingBytes = pendingBytesOf(tasks);
     if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
       return 0;
@@ -109,30 +123,28 @@ export class Committer {
     this.#lastCommitMs = -Infinity;
   }
 
+  /** Runs the commit that `dueInMs` reported. */
+  async commitDue(tasks: readonly RunningTask[]): Promise<void> {
+    if (this.#fullCommitDueInMs(tasks) <= 0) return this.commit({ isClosing: false });
+
+    const startMs = this.#nowMs;
+    const early = this.#localTasks.running.filter(canCommitEarly);
+    await this.#commitOffsets(early);
+    for (const task of early) await task.checkpoint({ isDue: false });
+
+    const hasBacklog = tasks.some((task) => task.hasBacklog && !early.includes(task));
+    const pauseMs = hasBacklog ? (this.#nowMs - startMs) / EARLY_COMMIT_SHARE_MAX : 0;
+    this.#earlyCommitDueMs = this.#nowMs + Math.max(EARLY_COMMIT_INTERVAL_MS, pauseMs);
+  }
+
   /**
    * Commits all running tasks, which share one transaction. `isClosing` means that some are about
    * to close, and forces a checkpoint.
    */
   async commit({ isClosing }: { readonly isClosing: boolean }): Promise<void> {
     const tasks = this.#localTasks.running;
-    const flushes = tasks.map((each) =>
-      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
-    );
-    await this.#run(interleave(flushes));
+    if (await this.#commitOffsets(tasks)) this.#lastCommitMs = this.#nowMs;
 
-    const changed = tasks
-      .filter(({ needsCommit }) => needsCommit)
-      .map((task) => ({ task, offsets: task.offsets() }));
-    if (changed.length > 0) {
-      await this.#collector.commit(
-        changed.flatMap(({ offsets }) => offsets),
-        this.#localTasks.consumer,
-      );
-      this.#bufferOverflowAtMs = undefined;
-      for (const { task, offsets } of changed) task.markCommitted(offsets);
-      this.#parts.host.metrics["commit-total"] += 1;
-      this.#lastCommitMs = this.#nowMs;
-    }
     const isDue =
       isClosing ||
       pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
@@ -146,6 +158,28 @@ export class Committer {
     if (isDue) this.#checkpointDueMs = this.#nowMs + intervalMs;
   }
 
+  /** Flushes the tasks and commits their offsets. Returns false if none had changed. */
+  async #commitOffsets(tasks: readonly RunningTask[]): Promise<boolean> {
+    const flushes = tasks.map((each) =>
+      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
+    );
+    await this.#run(interleave(flushes));
+
+    const changed = tasks
+      .filter(({ needsCommit }) => needsCommit)
+      .map((task) => ({ task, offsets: task.offsets() }));
+    if (changed.length === 0) return false;
+
+    await this.#collector.commit(
+      changed.flatMap(({ offsets }) => offsets),
+      this.#localTasks.consumer,
+    );
+    this.#bufferOverflowAtMs = undefined;
+    for (const { task, offsets } of changed) task.markCommitted(offsets);
+    this.#parts.host.metrics["commit-total"] += 1;
+    return true;
+  }
+
   /**
    * Flushes the tasks that have no backlog, and evicts entries until the cache is within its limit.
    */
@@ -153,8 +187,10 @@ export class Committer {
     const idle = tasks.filter(({ hasBacklog, task }) => !hasBacklog && task.pipeline.acceptsInput);
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
       const expectsMore = task.readsRepartition && idle.length < tasks.length;
-      if (!expectsMore || this.#nowMs >= task.lastFlushMs + BUSY_FLUSH_INTERVAL_MS)
-        await this.flush(task, { awaitsCalls: false });
+      if (expectsMore && this.#nowMs < task.lastFlushMs + BUSY_FLUSH_INTERVAL_MS) continue;
+
+      await this.flush(task, { awaitsCalls: false });
+      task.hasIdleFlush = this.#parts.host.settings.commitsEarly;
     }
 
     const stores = tasks.flatMap(({ task }) => task.stores);
@@ -200,6 +236,16 @@ export class Committer {
   get #nowMs(): number {
     return this.#parts.kafka.runtime.clock.monotonicMs();
   }
+}
+
+/**
+ * An early commit neither empties the cache of a backlog nor waits for `mapValuesAsync` calls. It
+ * includes idle tasks without a cache, which would otherwise repeat their repartitioned records.
+ */
+function canCommitEarly(running: RunningTask): boolean {
+  const { pipeline } = running.task;
+  if (pipeline.hasStateAhead && (running.hasDirtyCache || !pipeline.isIdle)) return false;
+  return running.needsCommit && (running.hasIdleFlush || !running.hasBacklog);
 }
 
 function holdsFullReadAhead(running: RunningTask): boolean {

@@ -27,6 +27,8 @@ export class RunningTask {
   readonly readsRepartition: boolean;
   /** When its caches were last flushed, on the monotonic clock. */
   lastFlushMs = -Infinity;
+  /** Whether its caches were flushed for lack of input since its last commit. */
+  hasIdleFlush = false;
   readonly #parts: InstanceParts;
   readonly #consumer: Consumer;
   readonly #inputs: readonly Input[];
@@ -170,6 +172,7 @@ export class RunningTask {
   markCommitted(offsets: readonly OffsetToCommit[]): void {
     for (const [at, input] of this.#inputs.entries()) input.committedOffset = offsets[at]!.offset;
     this.#mayHaveWritten = false;
+    this.hasIdleFlush = false;
     this.task.isCommitRequested = false;
   }
 

@@ -127,7 +127,7 @@ export class StreamLoop {
     await this.#maintainCaches(tasks);
     await this.#committer.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
-      await this.#committer.commit({ isClosing: false });
+      await this.#committer.commitDue(tasks);
       // The first commit after an abort may precede the failing records, so it alone is not
       // progress.
       const hasProgress =

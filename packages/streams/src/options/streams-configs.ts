@@ -78,7 +78,8 @@ export const streamsConfigs = {
     default: "30000",
     doc:
       "Maximum time between commits. Defaults to 100 with exactly_once_v2. A commit also " +
-      "runs when uncommitted store changes reach 8 MiB.",
+      "runs when uncommitted store changes reach 8 MiB. Unless you set this option, a task " +
+      "also commits within about a second of flushing its cache for lack of input.",
   },
   "statestore.cache.max.bytes": {
     ...notNegative,

@@ -65,6 +65,8 @@ export interface StreamsSettings
     Required<Pick<StreamsOptions, "consumer" | "producer" | "topic">> {
   readonly applicationId: string;
   readonly isExactlyOnce: boolean;
+  /** Whether a task commits soon after it has run out of input and flushed its cache. */
+  readonly commitsEarly: boolean;
   readonly transactionTimeoutMs: number;
   readonly openStorage: StreamsOptions["openStorage"];
 }
@@ -126,6 +128,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     topic,
     openStorage,
     isExactlyOnce,
+    commitsEarly: !isExactlyOnce && (options.commitIntervalMs ?? null) === null,
     transactionTimeoutMs,
   };
 }
