@@ -55,6 +55,7 @@ export class Loopback {
     this.host = {
       ...options,
       send,
+      hasMockClock: true,
       logger: silentLogger,
       metrics: zeroMetrics(),
       globalStores: new Map(),

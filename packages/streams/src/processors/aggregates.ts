@@ -2,6 +2,7 @@ import type { Window } from "../bytes/windowed-serdes.ts";
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Store } from "../state/store.ts";
 import type { Change, StreamRecord } from "../stream-record.ts";
+import { windowClosedReason } from "./late-records.ts";
 import {
   observedStreamTime,
   type NodeContext,
@@ -25,7 +26,6 @@ export type Aggregate = (aggregation: Aggregation, store: Store, context: NodeCo
 
 export const NULL_KEY = "its key is null";
 export const NULL_KEY_OR_VALUE = "its key or value is null";
-export const WINDOW_CLOSED = "its window is closed (graceMs)";
 
 export const aggregateStream: Aggregate =
   (aggregation, store, { drop }) =>
@@ -69,7 +69,8 @@ export function aggregateTimeWindows(windows: {
       const first = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
       for (let start = first; start <= timestamp; start += advanceMs) {
         const end = start + sizeMs;
-        if (end + graceMs <= streamTime.value) drop(record, WINDOW_CLOSED);
+        if (end + graceMs <= streamTime.value)
+          drop(record, windowClosedReason(task, streamTime.value));
         else addTo(store, { key, window: { start, end } }, record, aggregation);
       }
     };
@@ -103,7 +104,8 @@ export function aggregateSessions(windows: {
         );
       const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
       const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
-      if (end + gapMs + graceMs < streamTime.value) return drop(record, WINDOW_CLOSED);
+      if (end + gapMs + graceMs < streamTime.value)
+        return drop(record, windowClosedReason(task, streamTime.value));
 
       const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),

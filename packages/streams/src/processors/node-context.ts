@@ -34,6 +34,8 @@ export interface TaskContext {
   readonly partition: number;
   readonly applicationId: string;
   readonly streamTime: number;
+  /** Whether `nowMs` is the test driver's clock, which is unrelated to record timestamps. */
+  readonly hasMockClock: boolean;
   nowMs(): number;
   store(name: string): Store;
   codec(field: EmbeddedSerde): Codec;

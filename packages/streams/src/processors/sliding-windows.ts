@@ -8,7 +8,8 @@
  */
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
-import { NULL_KEY_OR_VALUE, WINDOW_CLOSED, type Aggregate } from "./aggregates.ts";
+import { NULL_KEY_OR_VALUE, type Aggregate } from "./aggregates.ts";
+import { windowClosedReason } from "./late-records.ts";
 import { observedStreamTime } from "./node-context.ts";
 
 type StoredWindow = Row & { readonly start: number };
@@ -37,7 +38,7 @@ export function aggregateSlidingWindows(windows: {
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
       streamTime.value = Math.max(streamTime.value, timestamp);
-      if (isClosed(timestamp)) return drop(record, WINDOW_CLOSED);
+      if (isClosed(timestamp)) return drop(record, windowClosedReason(task, streamTime.value));
       const nearbyWindows = store
         .fetch(key, timestamp - 2 * differenceMs, timestamp + 1)
         .map((row) => ({ ...row, start: store.timeOf(row.key) }));
@@ -49,7 +50,7 @@ export function aggregateSlidingWindows(windows: {
       for (const { start, base, isCopy } of updates) {
         const windowed = { key, window: { start, end: start + differenceMs } };
         if (!isCopy && isClosed(start)) {
-          drop(record, WINDOW_CLOSED);
+          drop(record, windowClosedReason(task, streamTime.value));
           continue;
         }
 

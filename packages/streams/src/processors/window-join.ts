@@ -2,6 +2,7 @@ import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
 import { deriveRecord, NO_HEADERS, NO_POSITION, type StreamRecord } from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
+import { futureTimeReason } from "./late-records.ts";
 import {
   observedStreamTime,
   type NodeContext,
@@ -40,12 +41,16 @@ export class WindowJoin {
 
   /** Stores a record after it is joined, so that it does not match itself. */
   storeRecords(side: Side): NodeFactory {
-    return ({ task, forward }) => {
+    return ({ task, forward, drop }) => {
       const store = this.#store(task, side);
       return (record) => {
         const { key, value, timestamp } = record;
         forward(record);
-        if (key !== null) store.put({ key, window: { start: timestamp } }, value, record);
+        if (key === null) return;
+
+        store.put({ key, window: { start: timestamp } }, value, record);
+        const reason = store.isExpired(timestamp) && futureTimeReason(task, task.streamTime);
+        if (typeof reason === "string") drop(record, reason);
       };
     };
   }

@@ -60,6 +60,11 @@ export class SegmentedStore extends Store {
     return int64At(rowKey, rowKey.length - this.#tailBytes);
   }
 
+  /** Returns whether rows with this time are past their retention. */
+  isExpired(timeMs: number): boolean {
+    return timeMs < this.#retainedFromMs;
+  }
+
   override *scan(range: KeyRange): Iterable<Row> {
     for (const row of super.scan(range)) if (this.timeOf(row.key) >= this.#visibleFromMs) yield row;
   }
@@ -118,7 +123,7 @@ export class SegmentedStore extends Store {
   }
 
   protected override replacedRow(key: Bytes): Row | undefined {
-    return this.timeOf(key) < this.#retainedFromMs ? undefined : super.replacedRow(key);
+    return this.isExpired(this.timeOf(key)) ? undefined : super.replacedRow(key);
   }
 
   protected override changeTimestamp({ key, timestamp }: Write): number {

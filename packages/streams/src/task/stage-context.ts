@@ -22,6 +22,7 @@ export class StageContext implements TaskContext {
   readonly id: string;
   readonly partition: number;
   readonly applicationId: string;
+  readonly hasMockClock: boolean;
   readonly #host: TaskHost;
   readonly #task: StagedTask;
   readonly #stage: Stage;
@@ -30,6 +31,7 @@ export class StageContext implements TaskContext {
     this.id = task.id;
     this.partition = Number(task.id.split("_")[1]);
     this.applicationId = host.settings.applicationId;
+    this.hasMockClock = host.hasMockClock === true;
     this.#host = host;
     this.#task = task;
     this.#stage = stage;
