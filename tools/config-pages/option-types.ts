@@ -54,7 +54,12 @@ export function optionsOf(typeName: keyof typeof sourceFiles): Option[] {
 }
 
 function typeOf(property: TypeScript.Symbol): string {
-  const { NoTruncation, UseAliasDefinedOutsideCurrentScope } = ts.TypeFormatFlags;
+  const { InTypeAlias, NoTruncation, UseAliasDefinedOutsideCurrentScope } = ts.TypeFormatFlags;
+  const type = checker.getNonNullableType(checker.getTypeOfSymbol(property));
+  // A boolean that is derived from a configuration table would print its whole definition.
+  if (type.isUnion() && checker.typeToString(type, undefined, InTypeAlias) === "boolean")
+    return "boolean";
+
   const flags = NoTruncation | UseAliasDefinedOutsideCurrentScope;
   return checker
     .typeToString(checker.getTypeOfSymbol(property), undefined, flags)

@@ -44,6 +44,11 @@ test("every broker, topic and group key has a heading, and its state can be read
   }
 });
 
+test("no type shows the definition that it is derived from", () => {
+  for (const name of ["client", "producer", "consumer", "streams", "schema-registry"])
+    assert.doesNotMatch(page(name), /ConfigValue</, name);
+});
+
 test("a new option gets an entry, and fails the generator if it has no description", () => {
   const option = { name: "limit", type: "number", isRequired: true, doc: "Maximum count." };
   assert.deepEqual(optionEntries([option], {}), [

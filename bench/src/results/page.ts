@@ -4,6 +4,17 @@ import { compare, factorOf, type Comparison } from "./comparison.ts";
 import { cellsOf, controlOf, type Provenance, type Results } from "./results.ts";
 import { type Section, sections } from "./sections.ts";
 
+const OTHER_MEASUREMENTS = `## Other measurements
+
+These figures come from separate runs with earlier commits, and have no control.
+
+- **Restoring a streams store.** On two shared AMD EPYC cores, 3 million random keys (0.55 GB) take 36 CPU-seconds and write 2.0 GB.
+  Kafka Streams takes 39 and writes 1.9 GB (\`npm run bench -- streams-restore\`, one run).
+- **A producer's burst.** On Apache Kafka 4.3, 1,000 records of 1 KB to one partition take 29 ms without share groups, and 133 ms with them.
+  With \`batchSize: 262_144\`, they take 22 to 27 ms. These are medians of 11 bursts on one two-core machine, through a proxy that adds 5 ms to each round trip.
+- **Importing the client.** The bundle takes about 80 ms of CPU time, or 70 ms with \`@naru/client\`. KafkaJS takes about 40 ms on the same machine.
+`;
+
 /** Renders bench/RESULTS.md. */
 export function resultsPage(results: Results): string {
   const { commit, date, machine, peers } = results;
@@ -24,7 +35,8 @@ Naru loses are in bold**. "Similar" means within 10%. A row is "within noise" if
 differs as much as the peer, or if a median of one side lies in a range of the other.
 [The method](README.md#reading-the-results) explains what carries over to other machines.
 
-${measured.map((section) => sectionText(results, section)).join("\n")}`;
+${measured.map((section) => sectionText(results, section)).join("\n")}
+${OTHER_MEASUREMENTS}`;
 }
 
 function sectionText(results: Results, section: Section): string {
