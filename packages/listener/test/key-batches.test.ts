@@ -170,6 +170,32 @@ for (const [name, { failsAfterMs = 20, recordsPerKey = 1, pauses = false }] of O
     }));
 }
 
+test("records that arrived throughout an outage share batches after it", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const sizes: number[] = [];
+    let isDown = true;
+    await listen(kafka, { concurrency: 4 }, async (messages) => {
+      await sim.clock.after(20);
+      if (isDown) throw new Error("the database is down");
+      sizes.push(messages.length);
+    }).start();
+
+    const producer = kafka.producer();
+    for (let round = 0; round < 100; round += 1) {
+      const keys = Array.from({ length: 10 }, (_, index) => `${round}-${index}`);
+      await producer.send(keys.map((key) => ({ topic: "t", key, value: "" })));
+      await sim.clock.after(50);
+    }
+    isDown = false;
+    await sim.clock.after(40_000);
+
+    assert.equal(
+      sizes.reduce((sum, size) => sum + size),
+      1_000,
+    );
+    assert.ok(sizes.length < 150, `${sizes.length} calls`);
+  }));
+
 test("a failed batch of retries uses no attempts", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
     const callsWithBadRecord: string[] = [];

@@ -74,20 +74,27 @@ export function startKeyBatch(
 }
 
 /**
- * Takes the next due retries that failed alike, and returns their first member. After an outage,
- * the whole buffer would otherwise be retried one record at a time.
+ * Takes the next due retry and those that failed alike, and returns their first member. After an
+ * outage, the whole buffer would otherwise be retried one record at a time.
  */
 export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery {
   const { attempt, failure } = due.peek()!;
-  const mayJoin = (each: Delivery | undefined): boolean =>
-    each?.runsAlone === false &&
+  const mayJoin = (each: Delivery): boolean =>
+    !each.runsAlone &&
     each.failureOutcome === undefined &&
     each.attempt === attempt &&
     each.failure?.name === failure?.name;
 
+  if (!mayJoin(due.peek()!)) return due.shift()!;
+
+  // Records that arrived at different times of the outage interleave, with different attempts.
   const members: Delivery[] = [];
-  while (members.length < recordCountMax && mayJoin(due.peek())) members.push(due.shift()!);
-  if (members.length < 2) return members[0] ?? due.shift()!;
+  for (let remaining = due.size; remaining > 0; remaining -= 1) {
+    const each = due.shift()!;
+    if (members.length < recordCountMax && mayJoin(each)) members.push(each);
+    else due.push(each);
+  }
+  if (members.length === 1) return members[0]!;
 
   members.sort((one, other) => one.nextOffset - other.nextOffset);
   return Object.assign(members[0]!, { members });
