@@ -101,16 +101,17 @@ test("a large segment below the limit causes no warning", async () => {
   assert.deepEqual(rig.warnings, []);
 });
 
-test("a large batch does not suspend the limit", async () => {
+test("a large batch does not suspend the limit, even after a restart", async () => {
   const rig = new Rig();
 
-  await rig.run({ ...limit, "message.max.bytes": 40 * MIB }, async (kafka) => {
-    const producer = kafka.producer({ compressionType: "none", maxRequestSize: 40 * MIB });
-    for (let index = 0; index < 2; index += 1)
-      await producer.send({ topic: "files", value: new Uint8Array(17 * MIB) });
-    await rig.sim.clock.after(2_000);
-    assert.equal(await startOffsetOf(kafka, "files"), 1);
-  });
+  for (const startOffset of [1, 3])
+    await rig.run({ ...limit, "message.max.bytes": 40 * MIB }, async (kafka) => {
+      const producer = kafka.producer({ compressionType: "none", maxRequestSize: 40 * MIB });
+      for (let index = 0; index < 2; index += 1)
+        await producer.send({ topic: "files", value: new Uint8Array(17 * MIB) });
+      await rig.sim.clock.after(2_000);
+      assert.equal(await startOffsetOf(kafka, "files"), startOffset);
+    });
 });
 
 for (const [key, value] of [

@@ -36,7 +36,9 @@ export class LogTrimmer {
 
   /** Returns the segments whose records are all below `offset`, oldest first. */
   segmentsBelow(offset: number): TrimmableSegment[] {
-    const { segments, logEndOffset, segmentBytesCap } = this.#core;
+    const { segments, logEndOffset, segmentBytesCap, config } = this.#core;
+    // A restart sets the cap again, and one batch can have exceeded the same cap before.
+    const oversizedBytes = Math.max(OVERSIZED_FACTOR * segmentBytesCap, config.maxMessageBytes);
 
     return segments.all.flatMap((segment, index) => {
       const endOffset = segments.endOffset(index, logEndOffset);
@@ -47,8 +49,7 @@ export class LogTrimmer {
         endOffset,
         sizeBytes: segment.sizeBytes,
         isOversized:
-          segment.baseOffset < this.#cappedFromOffset &&
-          segment.sizeBytes > OVERSIZED_FACTOR * segmentBytesCap,
+          segment.baseOffset < this.#cappedFromOffset && segment.sizeBytes > oversizedBytes,
         modifiedMs: () => (modifiedMs ??= segment.modifiedMs),
       };
     });
