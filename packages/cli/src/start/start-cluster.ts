@@ -8,6 +8,7 @@ import type { Services } from "../services.ts";
 import { echoInto, shellLine, quoteArgument, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { CONTROLLER_DOWN_NOTE } from "./controller.ts";
+import { isFirstStart, recordFirstStart } from "./first-start.ts";
 import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 import type { StartOutput } from "./start-output.ts";
@@ -34,7 +35,7 @@ export async function startCluster(
   io: StartOutput,
   secure?: SecureStart,
 ): Promise<number> {
-  const { brokers = 1, port: firstPort = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
+  const { brokers = 1, port: firstPort = DEFAULT_PORT } = options;
   if (brokers < 1 || firstPort === 0) {
     io.err(
       "--brokers must be at least 1 and cannot be used with --port 0, because brokers need fixed ports.",
@@ -42,9 +43,12 @@ export async function startCluster(
     return 1;
   }
   const { shared, firstMetricsPort } = await readSettings(options, services, secure);
+  const names = Array.from({ length: brokers }, (_, index) => `broker-${index + 1}`);
+  const directory = directoryOf(options);
+  const isNew = isFirstStart(directory, names);
 
   const launch = (name: string, port: number, role: readonly string[], index = brokers): Member => {
-    const storage = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
+    const storage = directory === undefined ? ["--memory"] : ["--data-dir", `${directory}/${name}`];
     const metricsPort = firstMetricsPort && firstMetricsPort + index;
     const metrics = metricsPort === undefined ? [] : ["--metrics-port", String(metricsPort)];
     const args = ["start", ...role, "--port", String(port), ...metrics, ...storage, ...shared];
@@ -68,15 +72,12 @@ export async function startCluster(
   }
 
   const flags = brokerArgs(options, firstPort + 1);
-  const members = Array.from({ length: brokers }, (_, index) =>
-    launch(
-      `broker-${index + 1}`,
-      firstPort + 2 * index,
-      [...flags, "--node-id", String(index + 1)],
-      index,
-    ),
+  const members = names.map((name, index) =>
+    launch(name, firstPort + 2 * index, [...flags, "--node-id", String(index + 1)], index),
   );
-  const started = await waitForStartup(members, services, io);
+  const started = isNew
+    ? await waitForFirstStartup(members, directory, io)
+    : await waitForStartup(members, services, io);
   const isUp = started.length > 0;
   if (isUp) {
     const all = [...controllers, ...started];
@@ -93,6 +94,11 @@ export async function startCluster(
   await Promise.all(members.map(({ node }) => node.stop()));
   await Promise.all(controllers.map(({ node }) => node.stop()));
   return isUp ? 0 : 1;
+}
+
+/** Returns the parent of the nodes' data directories, or undefined with --memory. */
+function directoryOf({ memory, dataDir = DEFAULT_DATA_DIR }: StartOptions): string | undefined {
+  return memory ? undefined : dataDir;
 }
 
 /** Returns the arguments that only the brokers get. */
@@ -166,6 +172,25 @@ async function consoleClients(
     return { client: { bootstrapServers: brokers.map(({ port }) => `localhost:${port}`) } };
   const listeners = await Promise.all(brokers.map((broker) => broker.listeners));
   return secure.consoleClients(listeners.flat());
+}
+
+/** Resolves to all brokers of a new cluster, or to none if any of them did not start. */
+async function waitForFirstStartup(
+  brokers: readonly Member[],
+  directory: string | undefined,
+  io: StartOutput,
+): Promise<readonly Member[]> {
+  const isUp = await Promise.all(brokers.map((broker) => broker.node.hasStarted));
+  const failed = brokers.filter((_, index) => !isUp[index]).map(({ name }) => name);
+  recordFirstStart(directory, failed.length === 0 ? "complete" : "failed");
+  if (failed.length === 0) return brokers;
+
+  io.err(
+    `${failed.join(", ")} did not start, and a new cluster needs all its brokers. Fix the error ` +
+      "above and repeat the command. If a port is in use, free it, or choose other ports " +
+      "with --port or --metrics-port.",
+  );
+  return [];
 }
 
 /** Resolves to the brokers that started. If any did, prints how to recover the others. */
