@@ -20,7 +20,7 @@ export { runTrial } from "./failures/run-trial.ts";
 export type { TrialOutcome } from "./failures/trial.ts";
 export { combineGoals, parseGoals } from "./goals/combine-goals.ts";
 export { goalLines } from "./goals/goal-text.ts";
-export { profileFile } from "./goals/profile-file.ts";
+export { cautionLines, profileFile } from "./goals/profile-file.ts";
 export { isIdentityKey, SettingKeys } from "./goals/setting-keys.ts";
 export { layeredSettings, type Setting, type Settings } from "./goals/settings.ts";
 export { topicChanges } from "./goals/topic-changes.ts";

@@ -1,5 +1,6 @@
 import { ConfigError } from "@naru/config";
 import {
+  cautionLines,
   combineGoals,
   goalLines,
   parseGoals,
@@ -40,6 +41,8 @@ async function profileForGoals(
 
   const { settings, contradictions } = combineGoals(order);
   for (const line of contradictions) io.err(line);
+  // JSON has no comments.
+  if (format === "json") for (const line of cautionLines(settings)) io.err(line);
   if (topic === undefined) return [profileFile(settings, format!)];
 
   const flags = shellLine(

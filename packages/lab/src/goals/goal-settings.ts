@@ -29,6 +29,10 @@ export interface GoalSetting {
   readonly dragsAlong?: string;
   /** The reason why the lab cannot measure the setting's effect. */
   readonly notMeasured?: string;
+  /** A requirement that every output format prints with the setting. */
+  readonly caution?: string;
+  /** Whether Naru rejects the setting. `profile` omits such settings. */
+  readonly isJavaOnly?: boolean;
 }
 
 const whitePaper = "Confluent, Optimizing Your Apache Kafka Deployment";
@@ -216,7 +220,10 @@ const durability = [
     reason: "The application commits an offset when the record has been processed.",
     price: { throughput: "Commits are more frequent than every five seconds." },
     dragsAlong:
-      "The application must commit manually, or it reprocesses everything after a restart.",
+      "Without a committed offset, a restart skips records with auto.offset.reset=latest (the default), " +
+      "and reprocesses them with earliest.",
+    caution:
+      "Commit after processing: await consumer.commit(record) in Naru, or commitSync() in Java. Listeners commit automatically.",
     source: whitePaper,
   },
   {
@@ -402,6 +409,9 @@ const availability = [
     default: "0",
     reason: "Another instance has a copy of the state, and takes over without restoring it.",
     price: { throughput: "Every changelog is read and stored once more." },
+    caution:
+      "Only Kafka Streams in Java supports standby replicas. Naru's streams reject this setting.",
+    isJavaOnly: true,
     notMeasured: noStreamsReason,
     source: whitePaper,
   },

@@ -47,9 +47,9 @@ export function goalsPage(): string {
   ].join("\n");
 }
 
-function reasonLines({ when, reason, dragsAlong }: GoalSetting): string[] {
+function reasonLines({ when, reason, caution, dragsAlong }: GoalSetting): string[] {
   const condition = when === undefined ? undefined : `Only if ${when}.`;
-  return [condition, reason, dragsAlong].filter((line) => line !== undefined);
+  return [condition, reason, caution, dragsAlong].filter((line) => line !== undefined);
 }
 
 function costLines({ price }: GoalSetting): string[] {

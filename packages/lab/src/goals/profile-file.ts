@@ -5,14 +5,14 @@ import { byScope } from "./settings.ts";
 
 /**
  * Formats settings as a configuration file. Conditional settings, and those that the format cannot
- * express, become comments. JSON omits conditional settings.
+ * express, become comments. JSON omits conditional settings and cautions.
  */
 export function profileFile(
   settings: readonly GoalSetting[],
   format: "properties" | "spring" | "json",
 ): string {
-  const values = byScope(settings.filter(({ when }) => when === undefined));
-  if (format === "json") return JSON.stringify(values, undefined, 2);
+  if (format === "json")
+    return JSON.stringify(byScope(settings.filter(({ when }) => when === undefined)), undefined, 2);
   if (format === "properties") {
     return scopes
       .flatMap((scope) => section(settings, scope))
@@ -20,26 +20,41 @@ export function profileFile(
       .trimEnd();
   }
 
+  // Naru's streams read Spring files too, so a setting that only Java supports is a comment.
   const clientScopes: readonly Scope[] = ["producer", "consumer", "streams"];
+  const active = settings.filter(
+    ({ scope, when, isJavaOnly }) =>
+      clientScopes.includes(scope) && when === undefined && !isJavaOnly,
+  );
+  const values = byScope(active);
   const kafka = Object.fromEntries(
     clientScopes
       .filter((clientScope) => Object.keys(values[clientScope]).length > 0)
       .map((clientScope) => [clientScope, { properties: values[clientScope] }]),
   );
   const comments = settings
-    .filter(({ scope, when }) => !clientScopes.includes(scope) || when !== undefined)
+    .filter((setting) => !active.includes(setting))
     .map((setting) => `# ${setting.scope}: ${withCondition(setting)}`);
+  const cautions = cautionLines(settings).map((line) => `# ${line}`);
 
-  return [stringify({ spring: { kafka } }).trimEnd(), ...comments].join("\n");
+  return [stringify({ spring: { kafka } }).trimEnd(), ...comments, ...cautions].join("\n");
 }
 
-/** Formats a setting as a properties line, which is commented out if the setting is conditional. */
-export function propertyLine(setting: GoalSetting): string {
-  return `${setting.when === undefined ? "" : "# "}${withCondition(setting)}`;
+/** Returns one line for each setting that has a caution. */
+export function cautionLines(settings: readonly GoalSetting[]): string[] {
+  return settings.flatMap(({ key, caution }) =>
+    caution === undefined ? [] : `${key}: ${caution}`,
+  );
+}
+
+/** Formats a setting and its caution as properties. A conditional setting is commented out. */
+export function propertyLines(setting: GoalSetting): string[] {
+  const line = `${setting.when === undefined ? "" : "# "}${withCondition(setting)}`;
+  return setting.caution === undefined ? [line] : [`# ${setting.caution}`, line];
 }
 
 function section(settings: readonly GoalSetting[], targetScope: Scope): string[] {
-  const lines = settings.filter(({ scope }) => scope === targetScope).map(propertyLine);
+  const lines = settings.filter(({ scope }) => scope === targetScope).flatMap(propertyLines);
   return lines.length === 0 ? [] : [`# ${targetScope}`, ...lines, ""];
 }
 

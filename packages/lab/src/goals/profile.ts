@@ -15,7 +15,9 @@ export type ProfileOptions<G extends Goal, S extends Scope> = {
 /** The settings of one or more goals, in the form that each component accepts. */
 export interface Profile<G extends Goal = Goal> {
   readonly producer: ProfileOptions<G, "producer">;
+  /** With `durability`, auto-commit is off. Call `consumer.commit(record)` after processing. */
   readonly consumer: ProfileOptions<G, "consumer">;
+  /** For `new KafkaStreams`. `numStandbyReplicas` is deprecated and never set. */
   readonly streams: ProfileOptions<G, "streams">;
   /** For `admin.createTopic({ name, ...topic })`. */
   readonly topic: {
@@ -30,7 +32,8 @@ export interface Profile<G extends Goal = Goal> {
 
 /**
  * Returns the settings for one or more goals. On a conflict, the earlier goal wins. Conditional
- * settings (`when` in `goalSettings`) are omitted. Throws for an unknown goal.
+ * settings (`when` in `goalSettings`) and those that only Java supports are omitted. Throws for an
+ * unknown goal.
  *
  *     kafka.producer({ ...profile("throughput").producer });
  */
@@ -39,7 +42,9 @@ export function profile<const Order extends readonly [Goal, ...Goal[]]>(
 ): Profile<Order[number]> {
   const { settings, contradictions } = combineGoals(order.flatMap(parseGoals));
   const settingsIn = (targetScope: Scope) =>
-    settings.filter(({ scope, when }) => scope === targetScope && when === undefined);
+    settings.filter(
+      ({ scope, when, isJavaOnly }) => scope === targetScope && when === undefined && !isJavaOnly,
+    );
   const options = (scope: Scope): object =>
     Object.fromEntries(settingsIn(scope).map(({ key, value }) => [camelCase(key), value]));
   const stringConfigs = (scope: Scope): Record<string, string> =>

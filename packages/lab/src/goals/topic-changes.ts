@@ -2,7 +2,7 @@ import type { Admin, ConfigResource, TopicDescription } from "@naru/client";
 import { reachBrokers } from "../cluster/survey.ts";
 import { settingText } from "./combine-goals.ts";
 import type { GoalSetting } from "./goal-settings.ts";
-import { propertyLine } from "./profile-file.ts";
+import { propertyLines } from "./profile-file.ts";
 
 export interface TopicGoal {
   readonly topic: string;
@@ -71,7 +71,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
 
 function comments(title: string, settings: readonly GoalSetting[]): string[] {
   if (settings.length === 0) return [];
-  return ["", `# ${title}:`, ...settings.map((setting) => `#   ${propertyLine(setting)}`)];
+  return ["", `# ${title}:`, ...settings.flatMap(propertyLines).map((line) => `#   ${line}`)];
 }
 
 /** Returns commands that add replicas on the brokers with the fewest replicas of this topic. */
