@@ -48,6 +48,7 @@ export { busiestHour, type BusiestHour } from "./size/busiest-hour.ts";
 export { busiestPartitionLines, type BusiestPartition } from "./size/busiest-partition.ts";
 export { handlerLimit } from "./size/handler-limit.ts";
 export { newestRecords } from "./size/newest-records.ts";
+export { peakLines, type Peak } from "./size/peak.ts";
 export { sizeLines } from "./size/size-topic.ts";
 export { watchGroup } from "./size/watch-group.ts";
 export { SpeedBench, type SpeedBenchParts } from "./speed/speed-bench.ts";

@@ -237,7 +237,7 @@ export const sizeDeclaration = {
       name: "topic",
       kind: "text",
       value: "NAME",
-      doc: "Topic to size. The incoming rate is taken from its busiest hour in the last day.",
+      doc: "Topic to size. The incoming rate is taken from its busiest hour in the last day. A shorter peak is reported.",
     },
     { name: "rate", kind: "text", value: "RATE", doc: "Incoming rate, such as 100/s or 20MB/s." },
     {

@@ -74,6 +74,56 @@ test("the arrival rate is taken from the busiest hour of the last day", async ()
   );
 });
 
+/** Sizes a topic that received `countAt(age)` records every 20 s for two hours. */
+async function sizeOfTraffic(countAt: (ageMinutes: number) => number) {
+  const { rig, send } = await withTopic();
+  const ages = indexes(360).map((index) => (360 - index) * 20_000 - 10_000);
+  await rig.sim.run(Promise.all(ages.map((ageMs) => send(countAt(ageMs / 60_000), ageMs))));
+  return async (flags = ""): Promise<string> =>
+    (await rig.line(`lab size --topic emails --per-server 0.3/s --threads 100${flags}`)).out;
+}
+
+for (const endAge of sample([35, 0, 50])) {
+  test(`a ten-minute peak that ended ${endAge} minutes ago is reported with its servers`, async () => {
+    const size = await sizeOfTraffic((age) => (age > endAge && age < endAge + 10 ? 20 : 1));
+
+    const out = await size();
+    assert.match(out, /on 1 server\n/);
+    assert.match(out, RegExp(`about 1/s began ${endAge + 10} minutes ago, .* least 10 minutes`));
+    assert.match(out, /peak needs 400 threads on 4 servers/);
+
+    const forPeak = await size(/ --rate \S+s/.exec(out)![0]);
+    assert.match(forPeak, /400 threads, on 4 servers/);
+    assert.doesNotMatch(forPeak, /peak/);
+    assert.equal(JSON.parse(await size(" --json")).peak.servers, 4);
+  });
+}
+
+const peaklessTraffic: Record<string, (age: number) => number> = {
+  "a batch that straddles two minutes": (age) => (Math.abs(age - 35) < 0.3 ? 500 : 1),
+  "steady traffic": () => 5,
+  "a batch every five minutes": (age) => (age % 5 < 0.3 ? 50 : 0),
+  "a topic that is five minutes old": (age) => (age < 5 ? 20 : 0),
+  "a few more records than usual": (age) => (age > 30 && age < 40 ? 2 : 1),
+};
+for (const [name, countAt] of sample(Object.entries(peaklessTraffic), 2)) {
+  test(`no peak is reported for ${name}`, async () => {
+    const out = await (await sizeOfTraffic(countAt))();
+    assert.match(out, /^arrive/);
+    assert.doesNotMatch(out, /peak/);
+  });
+}
+
+test("lab size explains its wait for a group, and its alternative works", async () => {
+  const { rig } = await withTopic();
+  const line = "lab size --topic emails --rate 100/s";
+
+  const { err } = await rig.line(`${line} --group g --time 1s`);
+  const [, flags] = /^Watching .* have lag.*\n.*replace --group .* as in (.*)\.\n/.exec(err)!;
+
+  assert.match((await rig.line(`${line} ${flags}`)).out, /on 4 servers/);
+});
+
 for (const [flags, expected] of sample([
   ["--json", [8, 2]],
   ["--json --threads 100", [8, 100, 400]],

@@ -48,12 +48,17 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
       ...singleThreaded,
       ...lab.sizeTopic(singleThreaded),
     };
-    io.out(JSON.stringify({ ...terms, ...lab.sizeTopic(terms), ifSingleThreaded }));
+    const peak = terms.peak && {
+      ...terms.peak,
+      ...lab.sizeTopic({ ...terms, arriving: terms.peak.recordsPerSecond }),
+    };
+    io.out(JSON.stringify({ ...terms, ...lab.sizeTopic(terms), ifSingleThreaded, peak }));
     return 0;
   }
 
   const linesOf = (scenario: lab.SizeTerms): string[] => [
     ...lab.sizeLines(scenario),
+    ...lab.peakLines(scenario, terms.peak, services.runtime.clock.nowMs()),
     ...lab.busiestPartitionLines(scenario, terms.busiestPartition),
   ];
   const lines =
@@ -72,6 +77,8 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
 
 interface Inputs extends lab.SizeTerms {
   readonly busiestPartition: lab.BusiestPartition | undefined;
+  /** Set only if the incoming rate was measured. */
+  readonly peak: lab.Peak | undefined;
   /** The second reading of a group whose concurrency is unknown. */
   readonly singleThreaded: lab.SizeTerms | undefined;
 }
@@ -136,7 +143,8 @@ class SizingInputs {
       ...terms,
       perServer: await this.#convert(server.singleThreadedRate, unit),
     };
-    return { ...terms, singleThreaded, busiestPartition: await this.#busiestPartition() };
+    const peak = options.rate === undefined ? (await this.#busiestHour())?.peak : undefined;
+    return { ...terms, singleThreaded, peak, busiestPartition: await this.#busiestPartition() };
   }
 
   #busiestHour(): Promise<lab.BusiestHour | undefined> {
@@ -220,7 +228,14 @@ class SizingInputs {
   async #measureGroup(groupId: string): Promise<ServerCapacity> {
     const { options, kafka, services, io } = this.#context;
     const partitions = await this.#partitions("a group");
-    io.err(`Watching ${groupId} for ${lab.durationText(this.#timeMs)}.`);
+    io.err(
+      `Watching the commits of ${groupId} for ${lab.durationText(this.#timeMs)} (--time). ` +
+        "The group must be running and have lag, or its maximum rate cannot be measured.",
+    );
+    if (options.handler === undefined)
+      io.err(
+        "To skip the wait, replace --group with a known rate, as in --per-server 30/s --threads 100.",
+      );
     const { perMember, laggingCount, membersPerServer } = await lab.watchGroup(kafka.admin(), {
       groupId,
       partitions,

@@ -124,7 +124,8 @@ function laggingRate(series: readonly Commit[]): number | undefined {
 }
 
 function noLimitReason(all: readonly (readonly Commit[])[]): string {
-  const manualAdvice = "Alternatively, specify the rate: --per-server 30/s --threads 100.";
+  const manualAdvice =
+    "Alternatively, replace --group with a known rate, as in --per-server 30/s --threads 100.";
   if (all.length === 0)
     return `has no member that reads this topic. Start a consumer and rerun this command. ${manualAdvice}`;
   if (all.some((series) => series.length < 3 && isBehind(series.at(-1)!, series[0]!))) {
