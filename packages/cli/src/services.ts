@@ -68,7 +68,8 @@ export async function withKafka<T>(
   }
 }
 
-function serverOf(
+/** Returns the address from --bootstrap-server, from --command-config, or the default. */
+export function serverOf(
   { bootstrapServer }: ClusterFlags,
   { bootstrapServers }: KafkaOptions,
 ): NonNullable<KafkaOptions["bootstrapServers"]> {

@@ -9,7 +9,7 @@ import {
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import type { OwnBrokers } from "../src/cluster/lab-cluster.ts";
+import type { LabCluster, OwnBrokers } from "../src/cluster/lab-cluster.ts";
 import { LabTopics } from "../src/cluster/lab-topics.ts";
 import { layeredSettings } from "../src/goals/settings.ts";
 import type { ConsumerSpec } from "../src/load/load-agent.ts";
@@ -24,7 +24,7 @@ const settings = {
   group: { [GROUP_KEY]: "51000" },
 };
 
-const labOn = (sim: SimulatedRuntime, more: { own?: OwnBrokers } = {}) =>
+const labOn = (sim: SimulatedRuntime, more: Partial<LabCluster> = {}) =>
   new LabTopics({
     access: { bootstrapServers: `${BROKER}:9092` },
     runtime: sim.node("lab"),
@@ -174,3 +174,16 @@ test("on MSK Serverless, the lab accepts a fixed topic setting only with the clu
     },
     { imitation: mskServerless("INVALID_CONFIG") },
   ));
+
+test("the command that deletes remaining topics comes from the cluster's owner", () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  return sim.run(async () => {
+    const machine = sim.node(BROKER);
+    await startBrokerOn(machine);
+    const lab = labOn(sim, { deleteCommand: (topics) => `delete ${topics.join()} --there` });
+    const topic = await lab.create(settings);
+    machine.kill();
+
+    await assert.rejects(lab.close(), RegExp(`Delete with: delete ${topic} --there$`));
+  });
+});

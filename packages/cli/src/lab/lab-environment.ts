@@ -12,12 +12,12 @@ import {
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { readCommandConfig, type Services } from "../services.ts";
-import { quoteArgument } from "../shell.ts";
 import {
   brokerProgram,
   naruBrokerSettings,
   type ProgramFlags,
 } from "../local-cluster/broker-programs.ts";
+import { clusterCommand } from "./cluster-command.ts";
 import { checkExclusiveFlags, bytesMaxOf } from "./flag-values.ts";
 import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
 import { shellCommandStage, realStage, type FailureFlags } from "./shell-command-stage.ts";
@@ -126,7 +126,17 @@ async function externalEnvironment(
     commandConfig && (await services.readText(commandConfig)),
   ].join("\n");
 
-  const cluster = { access: { bootstrapServers, properties }, runtime: services.runtime };
+  const deleteCommand = (topics: readonly string[]): string =>
+    clusterCommand(
+      ["topic", "delete", ...topics],
+      { bootstrapServer: bootstrapServers, commandConfig },
+      services,
+    );
+  const cluster = {
+    access: { bootstrapServers, properties },
+    runtime: services.runtime,
+    deleteCommand,
+  };
   const stage = shellCommandStage(cluster, flags);
 
   const { brokerCount, topicCount, recordsPerSecond, leftTopics, freeSpace } = await survey(
@@ -137,9 +147,9 @@ async function externalEnvironment(
     io.err(
       "Another lab run is in progress or was killed. If it is no longer running, delete its topics:",
     );
-    io.err(
-      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${quoteArgument(bootstrapServers)}`,
-    );
+    io.err(`  ${deleteCommand(leftTopics)}`);
+    if (commandConfig === undefined && /^\s*security\.protocol\W+S/im.test(properties))
+      io.err("Add --command-config with a file that has the driver's TLS and SASL properties.");
   }
 
   return {

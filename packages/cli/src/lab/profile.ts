@@ -12,7 +12,8 @@ import {
 } from "@naru/lab/tools";
 import { shellLine } from "../shell.ts";
 import { printText, type Io } from "../io.ts";
-import { withKafka, type Services } from "../services.ts";
+import { serverOf, withKafka, type Services } from "../services.ts";
+import { connectionArgs } from "./cluster-command.ts";
 import { checkExclusiveFlags } from "./flag-values.ts";
 import { settingKeys } from "./user-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
@@ -35,7 +36,7 @@ async function profileForGoals(
   services: Services,
   io: Io,
 ): Promise<string[]> {
-  const { format, topic, commandConfig, bootstrapServer = "localhost:9092" } = options;
+  const { format, topic, commandConfig } = options;
   const order = parseGoals(options.goal);
   if (format === undefined && topic === undefined) return goalLines(order);
 
@@ -45,17 +46,14 @@ async function profileForGoals(
   if (format === "json") for (const line of cautionLines(settings)) io.err(line);
   if (topic === undefined) return [profileFile(settings, format!)];
 
-  const flags = shellLine(
-    [
-      "--bootstrap-server",
-      bootstrapServer,
-      ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
-    ],
-    "posix",
-  );
-  return withKafka(services, options, async (kafka) => {
-    await requireTopic(kafka.admin(), topic, services.stop);
-    return topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop });
+  return withKafka(services, options, async (kafka, clientSettings) => {
+    await requireTopic(kafka.admin(), topic, options, services);
+
+    // Kafka's tools require --bootstrap-server, even if --command-config has the address.
+    const bootstrapServer = String(serverOf(options, clientSettings));
+    const flags = shellLine(connectionArgs({ bootstrapServer, commandConfig }), "posix");
+    const { commandName, stop: signal } = services;
+    return topicChanges(kafka.admin(), { topic, settings, commandName, flags, signal });
   });
 }
 

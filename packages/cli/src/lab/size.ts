@@ -348,7 +348,7 @@ class SizingInputs {
   async #partitions(subject: string): Promise<TopicPartition[]> {
     const { options, kafka, services } = this.#context;
     if (options.topic === undefined) throw new Error(`--topic is required to measure ${subject}.`);
-    await requireTopic(kafka.admin(), options.topic, services.stop);
+    await requireTopic(kafka.admin(), options.topic, options, services);
     return lab.ledPartitions(kafka.admin(), [options.topic]);
   }
 }

@@ -9,6 +9,8 @@ export interface LabCluster {
   readonly runtime: Runtime;
   /** Set if the cluster was started for the lab and is discarded afterwards. */
   readonly own?: OwnBrokers | undefined;
+  /** Formats the command with which the user deletes topics from this cluster. */
+  readonly deleteCommand?: (topics: readonly string[]) => string;
 }
 
 /** Operations that require control of the broker processes. */

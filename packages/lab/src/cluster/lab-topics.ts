@@ -15,6 +15,7 @@ export class LabTopics {
   readonly admin: Admin;
   readonly #kafka: Kafka;
   readonly #managedBrokers: OwnBrokers | undefined;
+  readonly #deleteCommand: NonNullable<LabCluster["deleteCommand"]>;
   readonly #prefix: string;
   readonly #topics: string[] = [];
   readonly #groups: string[] = [];
@@ -25,6 +26,8 @@ export class LabTopics {
   constructor(cluster: LabCluster) {
     this.#kafka = connect(cluster);
     this.#managedBrokers = cluster.own;
+    this.#deleteCommand =
+      cluster.deleteCommand ?? ((topics) => `naru topic delete ${topics.join(" ")}`);
     this.admin = this.#kafka.admin();
     this.#prefix = `${LAB_PREFIX}${cluster.runtime.random.integer(2 ** 31).toString(36)}`;
   }
@@ -146,8 +149,12 @@ export class LabTopics {
         (topic) => listed?.some(({ name }) => name === topic) ?? true,
       );
       if (remaining.length > 0) {
-        const advice = `Delete with: naru topic delete ${remaining.join(" ")}`;
-        throw new Error(`the lab could not delete its topics: ${messageOf(error)} ${advice}`, {
+        // A temporary cluster is discarded with its topics.
+        const advice =
+          this.#managedBrokers === undefined
+            ? ` Delete with: ${this.#deleteCommand(remaining)}`
+            : "";
+        throw new Error(`the lab could not delete its topics: ${messageOf(error)}${advice}`, {
           cause: error,
         });
       }

@@ -7,6 +7,8 @@ import { propertyLines } from "./profile-file.ts";
 export interface TopicGoal {
   readonly topic: string;
   readonly settings: readonly GoalSetting[];
+  /** The command that runs Kafka's tools as subcommands, such as `npx naru`. Default: `naru`. */
+  readonly commandName?: string;
   /** Connection flags for Kafka's command-line tools. */
   readonly flags: string;
   readonly signal: AbortSignal;
@@ -14,7 +16,8 @@ export interface TopicGoal {
 
 /** Returns a shell script that applies a goal to a topic. Does not modify the cluster. */
 export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<string[]> {
-  const { topic, settings, flags } = goal;
+  const { topic, settings, flags, commandName = "naru" } = goal;
+  const tool = (name: string): string => `${commandName} ${name} ${flags}`;
   const brokerIds = (await reachBrokers(admin, goal.signal)).map(({ nodeId }) => nodeId);
   const description = await admin.describeTopic(topic);
 
@@ -37,11 +40,15 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
   const configs = (await findDifferingSettings("topic", [topic])).filter(
     ({ when }) => when === undefined,
   );
-  const commands = reassignmentCommands(description, { brokerIds, replicaCount, flags });
+  const commands = reassignmentCommands(description, {
+    brokerIds,
+    replicaCount,
+    reassignTool: tool("kafka-reassign-partitions.sh"),
+  });
   if (configs.length > 0) {
     const entity = `--entity-type topics --entity-name ${topic}`;
     commands.push(
-      `kafka-configs.sh ${flags} --alter ${entity} --add-config ${configs.map(settingText).join(",")}`,
+      `${tool("kafka-configs.sh")} --alter ${entity} --add-config ${configs.map(settingText).join(",")}`,
     );
   }
 
@@ -80,10 +87,10 @@ function reassignmentCommands(
   target: {
     readonly brokerIds: readonly number[];
     readonly replicaCount: number;
-    readonly flags: string;
+    readonly reassignTool: string;
   },
 ): string[] {
-  const { brokerIds, replicaCount, flags } = target;
+  const { brokerIds, replicaCount, reassignTool } = target;
   const replicaCounts = new Map(
     brokerIds.map((id) => [
       id,
@@ -103,7 +110,7 @@ function reassignmentCommands(
     });
   if (partitions.length === 0) return [];
 
-  const command = `kafka-reassign-partitions.sh ${flags} --reassignment-json-file ${topic}-replicas.json`;
+  const command = `${reassignTool} --reassignment-json-file ${topic}-replicas.json`;
   return [
     `echo '${JSON.stringify({ version: 1, partitions })}' > ${topic}-replicas.json`,
     `${command} --execute`,

@@ -22,3 +22,9 @@ test("recommends the smallest heap that performs well, and warns about a long pa
     /With dies: out of memory\nWarning: with tiny a pause took 4 s.*\n.*\n  NODE_OPTIONS="enough"$/,
   );
 });
+
+test("the recommended options are escaped for the shell", () => {
+  const session = { key: "session.timeout.ms", timeoutMs: 10_000 };
+  const lines = heapLines([result('--title="a $b"', 1, 1)], session);
+  assert.equal(lines.at(-1), String.raw`  NODE_OPTIONS="--title=\"a \$b\""`);
+});

@@ -24,6 +24,7 @@ export const javaHeaps: readonly Heap[] = [
 
 /** Formats a heap configuration as shell variable assignments. */
 export function heapLine({ variable, options }: Heap): string {
-  const line = `${variable}="${options}"`;
+  const escaped = options.replaceAll(/["$`\\]/g, String.raw`\$&`);
+  const line = `${variable}="${escaped}"`;
   return options.includes("UseZGC") ? `${line} KAFKA_JVM_PERFORMANCE_OPTS="-server"` : line;
 }
