@@ -64,9 +64,9 @@ export class FencedWriter {
     const warnAtMs = runtime.clock.monotonicMs() + WARN_AFTER_MS;
 
     for (let retryIndex = 0; ; retryIndex += 1) {
+      const isTakeover = this.#producer === undefined;
+      const startMs = runtime.clock.monotonicMs();
       try {
-        const isTakeover = this.#producer === undefined;
-        const startMs = runtime.clock.monotonicMs();
         const outcome = await abortable({ signal }, () => this.#attempt(write));
         if (isTakeover) this.#takeoverMs = runtime.clock.monotonicMs() - startMs;
         if (outcome !== undefined) {
@@ -81,9 +81,11 @@ export class FencedWriter {
           logger.warn(`${operation} failed: ${messageOf(error)}`);
         if (!isRetried(error)) throw error;
       }
+
       // Gives the other instance time to complete its write, so that a busy instance cannot starve
-      // it.
-      const yieldMs = Math.min(2 * this.#takeoverMs, RETRY_BACKOFF.maxMs);
+      // it. A new instance has completed no takeover, and can only measure its failed attempt.
+      const attemptMs = runtime.clock.monotonicMs() - startMs;
+      const yieldMs = Math.min(Math.max(2 * this.#takeoverMs, attemptMs), RETRY_BACKOFF.maxMs);
       const jitterMs = runtime.random.next() * exponentialBackoffMs(retryIndex, RETRY_BACKOFF);
       await runtime.clock.after(yieldMs + jitterMs, signal);
     }
