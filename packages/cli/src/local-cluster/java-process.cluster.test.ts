@@ -16,7 +16,10 @@ test("a process that does not react to SIGTERM is killed", { skip }, async () =>
   while (java.isRunning && java.outputTail === "") await setImmediate();
 
   await java.stop(50);
-  assert.equal(await java.exited, "SIGKILL");
+  assert.equal(
+    await java.describeExit("java", "log"),
+    "java exited (SIGKILL). See its log at log.",
+  );
 });
 
 test("a tool is killed at its time limit", async () => {

@@ -63,7 +63,9 @@ export class JavaProcess {
   async describeExit(name: string, logFile: string): Promise<string> {
     const status = await this.exited;
     const exitStatus = typeof status === "number" ? `exit code ${status}` : status;
-    return `${name} exited (${exitStatus}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
+    // A killed process printed no cause, and its earlier errors would read like one.
+    const cause = status === "SIGKILL" ? "" : this.outputTail;
+    return `${name} exited (${exitStatus}). See its log at ${logFile}.\n${cause}`.trimEnd();
   }
 
   /** Like `exited`, but kills the process and rejects if it runs for longer than `timeoutMs`. */

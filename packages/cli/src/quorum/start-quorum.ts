@@ -160,7 +160,7 @@ function mayStart(
 function printBanner(
   { services, directory, io }: QuorumContext,
   { processes }: KafkaControllers,
-  { from, secure }: StartOptions,
+  { from, secure, secureDir }: StartOptions,
 ): void {
   const { host, controllers, clusterId } = directory.plan;
   const voters = controllers.filter(({ nodeId }) => processes.has(nodeId));
@@ -175,7 +175,7 @@ function printBanner(
 
   io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
   const controller = { host, port: voters[0]!.port };
-  const context = { commandName: services.commandName, secure, controller };
+  const context = { commandName: services.commandName, secure, secureDir, controller };
 
   const sourceNode = from === undefined ? undefined : readIdentity(services.runtime, from);
   if (sourceNode !== undefined && !processes.has(sourceNode.nodeId)) {

@@ -12,3 +12,11 @@ test("the suggested command to add a broker includes --host unless the controlle
     "naru start --controllers a:9093 --host HOST --insecure-listen",
   );
 });
+
+test("the suggested command keeps --secure-dir", () => {
+  const controller = { host: "localhost", port: 9093 };
+  assert.equal(
+    brokerCommand({ commandName: "naru", secure: true, secureDir: "keys", controller }),
+    "naru start --secure --secure-dir keys --controllers localhost:9093",
+  );
+});

@@ -1,9 +1,11 @@
 import { isLoopbackHost } from "@naru/broker/tools";
 import { addressText } from "../name-of.ts";
+import { quoteArgument } from "../shell.ts";
 
 interface BrokerCommandOptions {
   readonly commandName: string;
   readonly secure: boolean;
+  readonly secureDir?: string | undefined;
   readonly controller: { readonly host: string; readonly port: number };
 }
 
@@ -12,10 +14,12 @@ interface BrokerCommandOptions {
  * loopback, it includes --host, so that the broker does not advertise a name from copied settings.
  */
 export function brokerCommand(
-  { commandName, secure, controller }: BrokerCommandOptions,
+  { commandName, secure, secureDir, controller }: BrokerCommandOptions,
   host = "HOST",
 ): string {
-  const flags = [...(secure ? ["--secure"] : []), "--controllers", addressText(controller)];
+  const flags = secure ? ["--secure"] : [];
+  if (secureDir !== undefined) flags.push("--secure-dir", quoteArgument(secureDir));
+  flags.push("--controllers", addressText(controller));
   if (!isLoopbackHost(controller.host))
     flags.push("--host", host, ...(secure ? [] : ["--insecure-listen"]));
   return `${commandName} start ${flags.join(" ")}`;

@@ -102,6 +102,7 @@ export async function runController(
   const startCommand = brokerCommand({
     ...services,
     secure: options.secure,
+    secureDir: options.secureDir,
     controller: { host: displayHost, port },
   });
   io.out(`  ${startCommand} --node-id 1 --port 9092 --data-dir ./broker-1`);

@@ -6,7 +6,8 @@ export function unsupportedError(groupId: string, cause?: unknown): ProtocolErro
     "UNSUPPORTED_VERSION",
     `share group ${groupId}: the cluster does not support share groups. A share consumer ` +
       "requires Apache Kafka 4.2 or later, or Naru," +
-      " with the feature enabled: kafka-features.sh upgrade --feature share.version=1.",
+      " with the feature enabled: kafka-features.sh upgrade --feature share.version=1," +
+      " or naru feature upgrade share.version=1.",
     { cause },
   );
 }
