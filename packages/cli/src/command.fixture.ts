@@ -36,7 +36,8 @@ export class CommandRig {
 
   static async start(config: BrokerOptions["config"] = {}): Promise<CommandRig> {
     const sim = simulatedRuntime({ seed: 7 });
-    await sim.run(startBroker({ runtime: sim, host: "localhost", port: 9092, config }));
+    const address = "listeners" in config ? {} : { host: "localhost", port: 9092 };
+    await sim.run(startBroker({ runtime: sim, ...address, config }));
     return new CommandRig(sim);
   }
 
