@@ -38,6 +38,17 @@ test("a mistyped value fails instead of becoming another record, unless $type na
   }
 });
 
+test("envelopes with the same fields are compared by their nested records", () => {
+  const schema = [record("A", { data: cancelled }), record("B", { data: ["null", paid] })];
+  const data = { id: "1", amount: 2 };
+  assert.deepEqual(roundTrip(schema, { data, row: 7 }), { $type: "B", data });
+  assert.deepEqual(roundTrip(schema, { data: { id: "1", row: 7 } }), {
+    $type: "A",
+    data: { id: "1" },
+  });
+  assert.throws(() => roundTrip(schema, { data: { id: "1", amount: "2" } }), /\$type/);
+});
+
 test("a record that lacks a required field, or would drop a kept one, does not compete", () => {
   const refunded = record("shop.Refunded", { id: "string", amount: "double", reason: "string" });
   const counted = record("shop.Counted", { amount: "double", row: "int" });

@@ -29,11 +29,7 @@ export class BranchValue {
 export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   if (value === null) return branches.find(isNull);
 
-  const branch =
-    branches.length === 2 && branches.some(isNull)
-      ? branches[isNull(branches[0]!) ? 1 : 0]
-      : bestCandidate(branches, value);
-
+  const branch = optionalBranch(branches) ?? bestCandidate(branches, value);
   if (branch?.kind !== "record" || !isRecord(value)) return branch;
 
   const wrapped = unwrap(branches, value);
@@ -84,16 +80,36 @@ export function closerRecord(
   branches: readonly AvroType[],
   value: unknown,
 ): AvroType | undefined {
-  if (type.kind !== "record" || !isRecord(value)) return undefined;
+  return candidatesFor(branches, value).find((other) => keepsMore({ other, type }, value));
+}
+
+/** Records with the same properties, such as envelopes, are compared by their nested records. */
+function keepsMore({ other, type }: Record<"other" | "type", AvroType>, value: unknown): boolean {
+  if (other === type || other.kind !== "record" || type.kind !== "record" || !isRecord(value))
+    return false;
 
   const kept = keptProperties(type, value);
-  return candidatesFor(branches, value).find(
-    (other) =>
-      other.kind === "record" &&
-      hasRequiredFields(other, value) &&
-      kept.every((name) => other.fields.has(name)) &&
-      keptProperties(other, value).length > kept.length,
+  if (!hasRequiredFields(other, value) || !kept.every((name) => other.fields.has(name)))
+    return false;
+
+  return (
+    keptProperties(other, value).length > kept.length ||
+    kept.some((name) =>
+      keepsMore({ other: fieldType(other, name), type: fieldType(type, name) }, value[name]),
+    )
   );
+}
+
+/** Returns the type of a field, or of its value if the field is optional. */
+function fieldType({ fields }: AvroRecord, name: string): AvroType {
+  const { type } = fields.get(name)!;
+  return (type.kind === "union" ? optionalBranch(type.branches) : undefined) ?? type;
+}
+
+/** Returns the other branch of a union of two with null. */
+function optionalBranch(branches: readonly AvroType[]): AvroType | undefined {
+  if (branches.length !== 2 || !branches.some(isNull)) return undefined;
+  return branches[isNull(branches[0]!) ? 1 : 0];
 }
 
 function keptProperties({ fields }: AvroRecord, value: Record<string, unknown>): string[] {
