@@ -56,7 +56,7 @@ test("a new size limit keeps a large segment for an hour, and still limits other
   const rig = new Rig();
   await rig.run({}, (kafka) => rig.send(kafka, "orders", 35));
 
-  await rig.run(limit, async (kafka) => {
+  await rig.run({ ...limit, "message.max.bytes": 40 * MIB }, async (kafka) => {
     await rig.send(kafka, "clicks", 30);
     assert.equal(await startOffsetOf(kafka, "clicks"), 0);
     await rig.send(kafka, "clicks", 6);

@@ -1,6 +1,7 @@
 import type { LogCore } from "./log-core.ts";
 import type { LogWriter } from "./log-writer.ts";
 import { deleteOldest } from "./retention.ts";
+import type { Segment } from "./segment.ts";
 
 export interface TrimmableSegment {
   readonly endOffset: number;
@@ -36,9 +37,7 @@ export class LogTrimmer {
 
   /** Returns the segments whose records are all below `offset`, oldest first. */
   segmentsBelow(offset: number): TrimmableSegment[] {
-    const { segments, logEndOffset, segmentBytesCap, config } = this.#core;
-    // A restart sets the cap again, and one batch can have exceeded the same cap before.
-    const oversizedBytes = Math.max(OVERSIZED_FACTOR * segmentBytesCap, config.maxMessageBytes);
+    const { segments, logEndOffset } = this.#core;
 
     return segments.all.flatMap((segment, index) => {
       const endOffset = segments.endOffset(index, logEndOffset);
@@ -48,11 +47,20 @@ export class LogTrimmer {
       return {
         endOffset,
         sizeBytes: segment.sizeBytes,
-        isOversized:
-          segment.baseOffset < this.#cappedFromOffset && segment.sizeBytes > oversizedBytes,
+        isOversized: this.#isOversized(segment),
         modifiedMs: () => (modifiedMs ??= segment.modifiedMs),
       };
     });
+  }
+
+  #isOversized(segment: Segment): boolean {
+    const { segmentBytesCap, config } = this.#core;
+    const { baseOffset, sizeBytes } = segment;
+    if (baseOffset >= this.#cappedFromOffset || sizeBytes <= OVERSIZED_FACTOR * segmentBytesCap)
+      return false;
+
+    // A restart sets the cap again, and one batch can have exceeded the same cap before.
+    return sizeBytes > config.maxMessageBytes || segment.locate(baseOffset)?.bytes !== sizeBytes;
   }
 
   /**
