@@ -66,9 +66,9 @@ test("a future timestamp is named after a restart, until a reset with an extract
   assert.deepEqual(await run(corrected, [50 * MINUTE, 0]), { processed: 7, dropped: 0, log: "" });
 });
 
-test("a late record names graceMs if stream time is not ahead of the clock", async () => {
+test("a late record names graceMs although stream time is slightly ahead of the clock", async () => {
   const { run } = await start();
-  const { log } = await run(countVisits(), [0, -5 * MINUTE]);
+  const { log } = await run(countVisits(), [30_000, -5 * MINUTE]);
   assert.match(log, /its window is closed \(graceMs\)$/);
 });
 

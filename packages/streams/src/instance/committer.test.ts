@@ -24,10 +24,10 @@ const repartition = "app-r-repartition";
 function run(
   options: Partial<StreamsOptions>,
   program: (committer: Committer, script: ScriptedTasks) => Promise<void>,
-  commitMs = 0,
+  { commitMs = 0, topology = define } = {},
 ): Promise<void> {
   const settings = { commitIntervalMs: 500, ...options };
-  return ScriptedTasks.run({ define, options: settings }, async (script) => {
+  return ScriptedTasks.run({ define: topology, options: settings }, async (script) => {
     const collector = {
       drain: async () => void script.events.push("drain"),
       async commit(offsets: readonly OffsetToCommit[]) {
@@ -191,8 +191,36 @@ test("early commits keep the cache and the interval of a backlog, and take 1 % o
 
       await flushIdleTask();
       assert.equal(committer.dueInMs(script.tasks), 5_000);
+
+      script.consumer.lags.set(repartition, 0);
+      assert.equal(committer.dueInMs(script.tasks), 1_000);
     },
-    50,
+    { commitMs: 50 },
+  ));
+
+test("an early commit does not bring the next checkpoint forward", () =>
+  run({ commitIntervalMs: undefined }, async (committer, script) => {
+    await script.process("a", ["1"]);
+    await committer.maintainCaches(script.tasks);
+    await committer.commitDue(script.tasks);
+    assert.equal(committer.dueInMs(script.tasks), 30_000);
+
+    await script.clock.after(30_000);
+    await committer.commitDue(script.tasks);
+    assert.equal(checkpointCount(script), 1);
+  }));
+
+test("a task with a store that has no changelog does not commit early", () =>
+  run(
+    { commitIntervalMs: undefined },
+    async (committer, script) => {
+      await script.process("a", ["1"]);
+      await committer.maintainCaches(script.tasks);
+      assert.equal(committer.dueInMs(script.tasks), 30_000);
+    },
+    {
+      topology: (builder) => void builder.table(a, { store: { name: "unlogged", logging: false } }),
+    },
   ));
 
 test("when the caches exceed their limit, the largest one is flushed", async () => {

@@ -44,7 +44,7 @@ export class Committer {
   /** When a full buffer started the current transaction. */
   #bufferOverflowAtMs: number | undefined;
   #lastCommitMs: number;
-  #earlyCommitDueMs = -Infinity;
+  #lastEarlyCommit = { endMs: -Infinity, durationMs: 0 };
   #checkpointDueMs: number;
 
   constructor(
@@ -63,9 +63,16 @@ export class Committer {
 
   /** Returns the time until the next commit: 0 or less if it is due, Infinity if none is needed. */
   dueInMs(tasks: readonly RunningTask[]): number {
-    const needsEarlyCommit = tasks.some((task) => task.hasIdleFlush && canCommitEarly(task));
-    const earlyInMs = needsEarlyCommit ? this.#earlyCommitDueMs - this.#nowMs : Infinity;
-    return Math.min(earlyInMs, this.#fullCommitDueInMs(tasks));
+    return Math.min(this.#earlyCommitDueInMs(tasks), this.#fullCommitDueInMs(tasks));
+  }
+
+  #earlyCommitDueInMs(tasks: readonly RunningTask[]): number {
+    if (!tasks.some((task) => task.hasIdleFlush && canCommitEarly(task))) return Infinity;
+
+    const { endMs, durationMs } = this.#lastEarlyCommit;
+    const delaysBacklog = tasks.some((task) => task.hasBacklog && !canCommitEarly(task));
+    const pauseMs = delaysBacklog ? durationMs / EARLY_COMMIT_SHARE_MAX : 0;
+    return endMs + Math.max(EARLY_COMMIT_INTERVAL_MS, pauseMs) - this.#nowMs;
   }
 
   #fullCommitDueInMs(tasks: readonly RunningTask[]): number {
@@ -128,13 +135,12 @@ export class Committer {
     if (this.#fullCommitDueInMs(tasks) <= 0) return this.commit({ isClosing: false });
 
     const startMs = this.#nowMs;
-    const early = this.#localTasks.running.filter(canCommitEarly);
-    await this.#commitOffsets(early);
-    for (const task of early) await task.checkpoint({ isDue: false });
+    await this.#commitOffsets(this.#localTasks.running.filter(canCommitEarly));
+    this.#lastEarlyCommit = { endMs: this.#nowMs, durationMs: this.#nowMs - startMs };
 
-    const hasBacklog = tasks.some((task) => task.hasBacklog && !early.includes(task));
-    const pauseMs = hasBacklog ? (this.#nowMs - startMs) / EARLY_COMMIT_SHARE_MAX : 0;
-    this.#earlyCommitDueMs = this.#nowMs + Math.max(EARLY_COMMIT_INTERVAL_MS, pauseMs);
+    // Checkpoints keep the interval of the full commits, because they rewrite the stores' pages.
+    const fullCommitDueMs = this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs;
+    this.#checkpointDueMs = Math.max(this.#checkpointDueMs, fullCommitDueMs);
   }
 
   /**
@@ -241,9 +247,11 @@ export class Committer {
 /**
  * An early commit neither empties the cache of a backlog nor waits for `mapValuesAsync` calls. It
  * includes idle tasks without a cache, which would otherwise repeat their repartitioned records.
+ * A store without a changelog is written after each commit, and a crash can lose that write.
  */
 function canCommitEarly(running: RunningTask): boolean {
-  const { pipeline } = running.task;
+  const { pipeline, stores } = running.task;
+  if (stores.some(({ options }) => options.spec.logging === false)) return false;
   if (pipeline.hasStateAhead && (running.hasDirtyCache || !pipeline.isIdle)) return false;
   return running.needsCommit && (running.hasIdleFlush || !running.hasBacklog);
 }

@@ -70,7 +70,7 @@ export function aggregateTimeWindows(windows: {
       for (let start = first; start <= timestamp; start += advanceMs) {
         const end = start + sizeMs;
         if (end + graceMs <= streamTime.value)
-          drop(record, windowClosedReason(task, streamTime.value));
+          drop(record, windowClosedReason(task, record, streamTime.value));
         else addTo(store, { key, window: { start, end } }, record, aggregation);
       }
     };
@@ -105,7 +105,7 @@ export function aggregateSessions(windows: {
       const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
       const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
       if (end + gapMs + graceMs < streamTime.value)
-        return drop(record, windowClosedReason(task, streamTime.value));
+        return drop(record, windowClosedReason(task, record, streamTime.value));
 
       const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),

@@ -38,7 +38,8 @@ export function aggregateSlidingWindows(windows: {
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
       streamTime.value = Math.max(streamTime.value, timestamp);
-      if (isClosed(timestamp)) return drop(record, windowClosedReason(task, streamTime.value));
+      if (isClosed(timestamp))
+        return drop(record, windowClosedReason(task, record, streamTime.value));
       const nearbyWindows = store
         .fetch(key, timestamp - 2 * differenceMs, timestamp + 1)
         .map((row) => ({ ...row, start: store.timeOf(row.key) }));
@@ -50,7 +51,7 @@ export function aggregateSlidingWindows(windows: {
       for (const { start, base, isCopy } of updates) {
         const windowed = { key, window: { start, end: start + differenceMs } };
         if (!isCopy && isClosed(start)) {
-          drop(record, windowClosedReason(task, streamTime.value));
+          drop(record, windowClosedReason(task, record, streamTime.value));
           continue;
         }
 

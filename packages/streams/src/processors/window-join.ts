@@ -49,7 +49,8 @@ export class WindowJoin {
         if (key === null) return;
 
         store.put({ key, window: { start: timestamp } }, value, record);
-        const reason = store.isExpired(timestamp) && futureTimeReason(task, task.streamTime);
+        const reason =
+          store.isExpired(timestamp) && futureTimeReason(task, record, task.streamTime);
         if (typeof reason === "string") drop(record, reason);
       };
     };
