@@ -210,7 +210,7 @@ test(
 test("a hung job's stuck warning names the lock window only if records wait beyond it", () =>
   withQueue(async (queue, _, logs) => {
     await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
-    const hung = deferred();
+    const hung = deferred<void>();
     const seen: unknown[] = [];
     const options = { concurrency: 2, stuckAfterMs: 30_000 };
     const worker = await listen(queue, options, (job) =>
@@ -223,7 +223,7 @@ test("a hung job's stuck warning names the lock window only if records wait beyo
     await queue.sleep(30_000);
     assert.equal(logs.length, 2);
     assert.match(logs[0]!, /offset 0 is still being processed after 30 s, on attempt 1\. \(/);
-    assert.match(logs[1]!, /for all workers: records from offset 100 on .* handlerTimeoutMs/);
+    assert.match(logs[1]!, /For all workers, records from offset 100 on .* handlerTimeoutMs/);
     assert.deepEqual([seen.length, worker.state().stoppedPartitions], [99, []]);
 
     hung.resolve();

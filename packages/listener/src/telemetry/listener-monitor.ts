@@ -100,7 +100,7 @@ export class ListenerMonitor {
     const effect =
       blockage === undefined
         ? ""
-        : ` It holds back its partition for all workers: ${blockage} handlerTimeoutMs limits each attempt.`;
+        : ` For all workers, ${blockage} If the handler can hang, set handlerTimeoutMs.`;
     this.#options.logger.summarized("warn", "stuck", text + effect);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
