@@ -82,7 +82,8 @@ test("the serde's own union rejects a mistyped value, although the target lacks 
 
 test("JSON selects the record that fits after its strings are converted", () => {
   const counted = record("shop.Counted", { id: "string", count: "long" });
-  const { writeJson, read } = codecRig(avroFormat, [cancelled, counted]);
+  const voided = record("shop.Voided", { id: "string", count: "double", reason: "string" });
+  const { writeJson, read } = codecRig(avroFormat, [cancelled, voided, counted]);
   for (const extra of ["", ', "row": 7'])
     assert.deepEqual(read(writeJson(`{"id": "1", "count": "2"${extra}}`)), {
       $type: "shop.Counted",

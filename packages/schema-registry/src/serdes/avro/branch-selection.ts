@@ -30,7 +30,8 @@ export function selectBranch(branches: readonly AvroType[], value: unknown): Avr
   if (value === null) return branches.find(isNull);
 
   const branch = optionalBranch(branches) ?? bestCandidate(branches, value);
-  if (branch?.kind !== "record" || !isRecord(value)) return branch;
+  if (branch?.kind !== "record" || !isRecord(value) || declaresFirstProperty(branch, value))
+    return branch;
 
   const wrapped = unwrap(branches, value);
   if (wrapped !== undefined && keptProperties(branch, value).length === 0)
@@ -48,6 +49,17 @@ export function unwrap(branches: readonly AvroType[], value: unknown): BranchVal
     branches.find((each) => labelOf(each) === name) ??
     branches.find((each) => simpleNameOf(labelOf(each)) === name);
   return branch && new BranchValue(branch, value[name]);
+}
+
+/** Returns the branches that a value may be meant for. Does not check the types of its fields. */
+export function plausibleBranches(branches: readonly AvroType[], value: unknown): AvroType[] {
+  return candidatesFor(branches, value).filter((type) => !closerRecord(type, branches, value));
+}
+
+/** Returns whether a record declares a value's first property. Rules out a wrapper cheaply. */
+function declaresFirstProperty({ fields }: AvroRecord, value: object): boolean {
+  for (const name in value) return fields.has(name);
+  return false;
 }
 
 function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType | undefined {
@@ -75,7 +87,7 @@ function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType 
 }
 
 /** Returns another record that has its required fields, and keeps more of a value than `type`. */
-export function closerRecord(
+function closerRecord(
   type: AvroType,
   branches: readonly AvroType[],
   value: unknown,

@@ -9,7 +9,7 @@
 // Not detected: Avro's encoding of bytes in a document without such a wrapper.
 import type { AvroType } from "../../formats/avro/avro-type.ts";
 import { fieldName, isRecord, type FieldCheck } from "../codec.ts";
-import { BranchValue, closerRecord, fits, selectBranch, unwrap } from "./branch-selection.ts";
+import { BranchValue, fits, plausibleBranches, selectBranch, unwrap } from "./branch-selection.ts";
 import { conversionOf, logicalTypeOf } from "./logical-types.ts";
 
 type Encoding = "plain" | "avro";
@@ -62,19 +62,14 @@ function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
     return new BranchValue(unwrapped.branch, convert(unwrapped.branch, unwrapped.value, outer));
 
   const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
-  if (encoding === "plain" && fits(type, json, EXACT_FIT)) return json;
+  const branches = plausibleBranches(type.branches, json);
+  if (encoding === "plain" && branches.some((branch) => fits(branch, json))) return json;
 
-  const branches = type.branches.filter((each) => !closerRecord(each, type.branches, json));
-  const values = branches
-    .map((branch) => convert(branch, json, encoding))
-    .filter((value) => value !== json);
-  if (encoding === "plain" && branches.some((branch) => fits(branch, json))) values.unshift(json);
-
-  return (
-    values.find((value) => fits(type, value, EXACT_FIT)) ??
-    values.find((value) => fits(type, value)) ??
-    json
-  );
+  for (const branch of branches) {
+    const value = convert(branch, json, encoding);
+    if (value !== json && fits(branch, value)) return value;
+  }
+  return json;
 }
 
 function fromString(type: AvroType, text: string, encoding: Encoding): unknown {
