@@ -2,7 +2,9 @@
 // Method: run `naru start --brokers 2` while the test listens on one of its ports.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { createServer, type Server } from "node:net";
+import { join } from "node:path";
 import { after, test } from "node:test";
 import { cliOutput, runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePorts } from "@naru/harness/ports";
@@ -69,6 +71,22 @@ test("a first start fails until all its ports are free, and later starts tolerat
 
   await using _ = await occupy(port);
   assert.match(await outputOfRun(args, cwd), /broker-1 did not start, and the cluster is running/);
+});
+
+test("a first start that is killed leaves the directory marked as new", async () => {
+  const [cwd, port] = [newDirectory("first-start"), await freePorts(3)];
+  await using _ = await occupy(port + 1);
+  // The brokers wait for a controller that never responds.
+  const cluster = spawnCli(
+    startArgs(port, ["--data-dir=data", `--controllers=localhost:${port + 1}`]),
+    { cwd },
+  );
+  const marker = join(cwd, "data/first-start-incomplete");
+
+  await until("the marker", LIMIT_MS, () => existsSync(marker) || assert.fail(cluster.output));
+  cluster.signal("SIGKILL");
+  await cluster.exited;
+  assert.ok(existsSync(marker));
 });
 
 for (const flag of ["--secure", "--memory"]) {

@@ -1,8 +1,8 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** A failed first start leaves node directories, which would pass for an existing cluster. */
-const MARKER_FILE = "first-start-failed";
+/** An incomplete first start leaves node directories, which would pass for an existing cluster. */
+const MARKER_FILE = "first-start-incomplete";
 const MARKER_TEXT =
   "This cluster has never started completely. While this file exists, " +
   "'naru start --brokers' fails unless every broker starts.\n";
@@ -13,14 +13,15 @@ export function isFirstStart(dataDir: string | undefined, brokerNames: readonly 
   return !brokerNames.some((name) => fs.existsSync(path.join(dataDir, name, "meta.properties")));
 }
 
-/** Records the outcome of a first start, so that the start after a failed one is also a first. */
-export function recordFirstStart(
-  dataDir: string | undefined,
-  outcome: "complete" | "failed",
-): void {
-  if (dataDir === undefined || !fs.existsSync(dataDir)) return;
+/** Marks the cluster as new before its brokers write anything, because they can be interrupted. */
+export function beginFirstStart(dataDir: string | undefined): void {
+  if (dataDir === undefined) return;
 
-  const marker = path.join(dataDir, MARKER_FILE);
-  if (outcome === "failed") fs.writeFileSync(marker, MARKER_TEXT);
-  else fs.rmSync(marker, { force: true });
+  fs.mkdirSync(dataDir, { recursive: true });
+  fs.writeFileSync(path.join(dataDir, MARKER_FILE), MARKER_TEXT);
+}
+
+/** Marks the cluster as existing, after all its brokers have started. */
+export function completeFirstStart(dataDir: string | undefined): void {
+  if (dataDir !== undefined) fs.rmSync(path.join(dataDir, MARKER_FILE), { force: true });
 }

@@ -8,7 +8,7 @@ import type { Services } from "../services.ts";
 import { echoInto, shellLine, quoteArgument, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { CONTROLLER_DOWN_NOTE } from "./controller.ts";
-import { isFirstStart, recordFirstStart } from "./first-start.ts";
+import { beginFirstStart, completeFirstStart, isFirstStart } from "./first-start.ts";
 import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 import type { StartOutput } from "./start-output.ts";
@@ -71,6 +71,7 @@ export async function startCluster(
     if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
 
+  if (isNew) beginFirstStart(directory);
   const flags = brokerArgs(options, firstPort + 1);
   const members = names.map((name, index) =>
     launch(name, firstPort + 2 * index, [...flags, "--node-id", String(index + 1)], index),
@@ -182,8 +183,10 @@ async function waitForFirstStartup(
 ): Promise<readonly Member[]> {
   const isUp = await Promise.all(brokers.map((broker) => broker.node.hasStarted));
   const failed = brokers.filter((_, index) => !isUp[index]).map(({ name }) => name);
-  recordFirstStart(directory, failed.length === 0 ? "complete" : "failed");
-  if (failed.length === 0) return brokers;
+  if (failed.length === 0) {
+    completeFirstStart(directory);
+    return brokers;
+  }
 
   io.err(
     `${failed.join(", ")} did not start, and a new cluster needs all its brokers. Fix the error ` +
