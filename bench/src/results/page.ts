@@ -8,11 +8,15 @@ const OTHER_MEASUREMENTS = `## Other measurements
 
 These figures come from separate runs with earlier commits, and have no control.
 
-- **Restoring a streams store.** On two shared AMD EPYC cores, 3 million random keys (0.55 GB) take 36 CPU-seconds and write 2.0 GB.
-  Kafka Streams takes 39 and writes 1.9 GB (\`npm run bench -- streams-restore\`, one run).
-- **A producer's burst.** On Apache Kafka 4.3, 1,000 records of 1 KB to one partition take 29 ms without share groups, and 133 ms with them.
-  With \`batchSize: 262_144\`, they take 22 to 27 ms. These are medians of 11 bursts on one two-core machine, through a proxy that adds 5 ms to each round trip.
-- **Importing the client.** The bundle takes about 80 ms of CPU time, or 70 ms with \`@naru/client\`. KafkaJS takes about 40 ms on the same machine.
+- **Restoring a streams store.** On two shared AMD EPYC cores, 3 million random keys (0.55 GB)
+  take 36 CPU-seconds and write 2.0 GB. Kafka Streams takes 39 and writes 1.9 GB (\`npm run bench
+  -- streams-restore\`, one run).
+- **A producer's burst.** On Apache Kafka 4.3, 1,000 records of 1 KB to one partition take 29 ms
+  without share groups, and 133 ms with them. With \`batchSize: 262_144\`, they take 22 to 27 ms.
+  These are medians of 11 bursts on one two-core machine, through a proxy that adds 5 ms to each
+  round trip.
+- **Importing the client.** The bundle takes about 80 ms of CPU time, or 70 ms with
+  \`@naru/client\`. KafkaJS takes about 40 ms on the same machine.
 `;
 
 /** Renders bench/RESULTS.md. */

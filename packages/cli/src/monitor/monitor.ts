@@ -54,7 +54,12 @@ export async function runMonitorCommand(
 
   // Limit heap growth. On a machine with much memory, V8 allows four times the live size.
   setFlagsFromString("--heap-growing-percent=15");
-  await withKafka(services, values, (kafka) => serve(kafka, parsed, untilStopped));
+  await withKafka(services, values, (kafka) =>
+    serve(kafka, parsed, untilStopped).catch((cause: NodeJS.ErrnoException) => {
+      if (cause.code !== "EADDRINUSE") throw cause;
+      throw new Error(`${cause.message} Choose another address with --listen.`, { cause });
+    }),
+  );
   return 0;
 }
 
