@@ -207,6 +207,21 @@ test("an early commit does not bring the next checkpoint forward", () =>
 
     await script.clock.after(30_000);
     await committer.commitDue(script.tasks);
+    assert.deepEqual([checkpointCount(script), committer.dueInMs(script.tasks)], [1, Infinity]);
+
+    await script.process("a", ["1"]);
+    assert.equal(committer.dueInMs(script.tasks), 30_000);
+  }));
+
+test("a requested commit writes a checkpoint, also after an early commit", () =>
+  run({ commitIntervalMs: undefined }, async (committer, script) => {
+    await script.process("a", ["1"]);
+    await committer.maintainCaches(script.tasks);
+    await committer.commitDue(script.tasks);
+
+    await script.clock.after(5_000);
+    script.tasks[0]!.task.requestCommit();
+    await committer.commitDue(script.tasks);
     assert.equal(checkpointCount(script), 1);
   }));
 

@@ -45,6 +45,8 @@ export class Committer {
   #bufferOverflowAtMs: number | undefined;
   #lastCommitMs: number;
   #lastEarlyCommit = { endMs: -Infinity, durationMs: 0 };
+  /** Early commits leave the schedule of full commits, and so of checkpoints, unchanged. */
+  #hasCommittedEarly = false;
   #checkpointDueMs: number;
 
   constructor(
@@ -80,7 +82,7 @@ export class Committer {
     if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
       return 0;
     if (tasks.some(holdsFullReadAhead)) return 0;
-    if (tasks.some(({ needsCommit }) => needsCommit)) {
+    if (this.#hasCommittedEarly || tasks.some(({ needsCommit }) => needsCommit)) {
       if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
       return this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
     }
@@ -137,10 +139,7 @@ export class Committer {
     const startMs = this.#nowMs;
     await this.#commitOffsets(this.#localTasks.running.filter(canCommitEarly));
     this.#lastEarlyCommit = { endMs: this.#nowMs, durationMs: this.#nowMs - startMs };
-
-    // Checkpoints keep the interval of the full commits, because they rewrite the stores' pages.
-    const fullCommitDueMs = this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs;
-    this.#checkpointDueMs = Math.max(this.#checkpointDueMs, fullCommitDueMs);
+    this.#hasCommittedEarly = true;
   }
 
   /**
@@ -149,7 +148,9 @@ export class Committer {
    */
   async commit({ isClosing }: { readonly isClosing: boolean }): Promise<void> {
     const tasks = this.#localTasks.running;
-    if (await this.#commitOffsets(tasks)) this.#lastCommitMs = this.#nowMs;
+    const hasCommitted = await this.#commitOffsets(tasks);
+    if (hasCommitted || this.#hasCommittedEarly) this.#lastCommitMs = this.#nowMs;
+    this.#hasCommittedEarly = false;
 
     const isDue =
       isClosing ||
