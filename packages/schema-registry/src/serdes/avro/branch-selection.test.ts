@@ -58,6 +58,40 @@ test("a record that lacks a required field, or would drop a kept one, does not c
   });
 });
 
+test("a record does not compete if an enum symbol or a nested $type rules it out", () => {
+  const tagged = (name: string, data: object) =>
+    record(name, { kind: { type: "enum", name: `${name}Kind`, symbols: [name] }, data });
+  const schema = [tagged("A", cancelled), tagged("B", paid)];
+  const data = { id: "1", amount: 2 };
+  assert.deepEqual(roundTrip(schema, { kind: "A", data }), {
+    $type: "A",
+    kind: "A",
+    data: { id: "1" },
+  });
+
+  const untagged = record("A", { kind: "string", data: cancelled });
+  assert.throws(() => roundTrip([untagged, schema[1]], { kind: "b", data }), /not a valid B/);
+
+  const envelopes = [record("A", { data: ["null", cancelled] }), record("B", { data: paid })];
+  assert.deepEqual(
+    roundTrip(envelopes, { data: { $type: "shop.Cancelled", id: "1", amount: "2" } }),
+    { $type: "A", data: { id: "1" } },
+  );
+});
+
+test("of two envelopes that each keep more of one field, the first is written", () => {
+  const schema = [
+    record("A", { first: paid, second: cancelled }),
+    record("B", { first: "shop.Cancelled", second: "shop.Paid" }),
+  ];
+  const data = { id: "1", amount: 2 };
+  assert.deepEqual(roundTrip(schema, { first: data, second: data }), {
+    $type: "A",
+    first: data,
+    second: { id: "1" },
+  });
+});
+
 test("a wrapped value fails instead of becoming a record of defaults", () => {
   for (const [schema, value] of [
     [[noted, paid], { "shop.Paid": { id: "1", amount: 2 } }],
@@ -90,4 +124,32 @@ test("JSON selects the record that fits after its strings are converted", () => 
       id: "1",
       count: 2n,
     });
+});
+
+test("JSON is converted inside a branch that it fits only by dropping nested properties", () => {
+  const counted = record("shop.Counted", { id: "string", count: "long" });
+  const arrayOf = (items: object) => ({ type: "array", items });
+  const json = { id: "1", count: "2" };
+
+  const optional = codecRig(avroFormat, ["null", record("R", { event: [cancelled, counted] })]);
+  for (const extra of [{}, { row: 7 }])
+    assert.deepEqual(optional.read(optional.writeJson(JSON.stringify({ event: json, ...extra }))), {
+      event: { $type: "shop.Counted", id: "1", count: 2n },
+    });
+
+  const { writeJson, read } = codecRig(avroFormat, [
+    record("A", { data: arrayOf(cancelled) }),
+    record("B", { data: arrayOf(counted) }),
+  ]);
+  assert.deepEqual(read(writeJson(JSON.stringify({ data: [json] }))), {
+    $type: "B",
+    data: [{ id: "1", count: 2n }],
+  });
+});
+
+test("a JSON string stays a string if an equally close record accepts it", () => {
+  const schema = [record("A", { code: "long" }), record("B", { code: "string" })];
+  const { writeJson, read } = codecRig(avroFormat, schema);
+  for (const extra of ["", ', "row": 7'])
+    assert.deepEqual(read(writeJson(`{"code": "2"${extra}}`)), { $type: "B", code: "2" });
 });

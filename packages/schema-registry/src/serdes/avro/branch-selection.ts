@@ -11,6 +11,8 @@ import { InvalidValue } from "./invalid-value.ts";
 import { storedValue, conversionOf } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
 
+type TypePair = Record<"other" | "type", AvroType>;
+
 /** A union value whose branch was named in Avro's JSON encoding. */
 export class BranchValue {
   readonly branch: AvroType;
@@ -51,11 +53,6 @@ export function unwrap(branches: readonly AvroType[], value: unknown): BranchVal
   return branch && new BranchValue(branch, value[name]);
 }
 
-/** Returns the branches that a value may be meant for. Does not check the types of its fields. */
-export function plausibleBranches(branches: readonly AvroType[], value: unknown): AvroType[] {
-  return candidatesFor(branches, value).filter((type) => !closerRecord(type, branches, value));
-}
-
 /** Returns whether a record declares a value's first property. Rules out a wrapper cheaply. */
 function declaresFirstProperty({ fields }: AvroRecord, value: object): boolean {
   for (const name in value) return fields.has(name);
@@ -71,45 +68,59 @@ function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType 
   const exact = candidates.find((type) => fits(type, value, { isExact: true }));
   if (exact !== undefined || !isRecord(value)) return exact;
 
-  const inexact = candidates.filter((type) => fits(type, value));
-  const closerRecords = inexact.map((type) => closerRecord(type, branches, value));
-  const branch = inexact.find((_, index) => closerRecords[index] === undefined);
+  const branch = candidates.find(
+    (type) => fits(type, value) && !closerRecord(type, branches, value),
+  );
   if (branch !== undefined) return branch;
 
   const wrapped = unwrap(branches, value);
   if (wrapped !== undefined) throw wrapperError(value, wrapped.branch);
-  if (inexact.length === 0) return undefined;
+
+  const inexact = candidates.find((type) => fits(type, value));
+  if (inexact === undefined) return undefined;
+  const closer = closerRecord(inexact, branches, value)!;
   throw new InvalidValue(
     value,
-    `but it is not a valid ${labelOf(closerRecords[0]!)}, and ${labelOf(inexact[0]!)} would ` +
+    `but it is not a valid ${labelOf(closer)}, and ${labelOf(inexact)} would ` +
       "drop some of its fields. Correct the value, or set $type to the record's full name",
   );
 }
 
 /** Returns another record that has its required fields, and keeps more of a value than `type`. */
-function closerRecord(
+export function closerRecord(
   type: AvroType,
   branches: readonly AvroType[],
   value: unknown,
 ): AvroType | undefined {
-  return candidatesFor(branches, value).find((other) => keepsMore({ other, type }, value));
+  return candidatesFor(branches, value).find(
+    (other) => keepsMore({ other, type }, value) && !keepsMore({ other: type, type: other }, value),
+  );
 }
 
 /** Records with the same properties, such as envelopes, are compared by their nested records. */
-function keepsMore({ other, type }: Record<"other" | "type", AvroType>, value: unknown): boolean {
+function keepsMore({ other, type }: TypePair, value: unknown): boolean {
   if (other === type || other.kind !== "record" || type.kind !== "record" || !isRecord(value))
     return false;
+  if (value["$type"] === type.name || !hasRequiredFields(other, value)) return false;
 
   const kept = keptProperties(type, value);
-  if (!hasRequiredFields(other, value) || !kept.every((name) => other.fields.has(name)))
-    return false;
+  if (!kept.every((name) => other.fields.has(name))) return false;
+
+  const typesOf = (name: string): TypePair => ({
+    other: fieldType(other, name),
+    type: fieldType(type, name),
+  });
+  if (kept.some((name) => lacksSymbol(typesOf(name), value[name]))) return false;
 
   return (
     keptProperties(other, value).length > kept.length ||
-    kept.some((name) =>
-      keepsMore({ other: fieldType(other, name), type: fieldType(type, name) }, value[name]),
-    )
+    kept.some((name) => keepsMore(typesOf(name), value[name]))
   );
+}
+
+/** Returns whether two enums, such as the `kind` of two events, tell their records apart. */
+function lacksSymbol({ other, type }: TypePair, value: unknown): boolean {
+  return other.kind === "enum" && type.kind === "enum" && fits(type, value) && !fits(other, value);
 }
 
 /** Returns the type of a field, or of its value if the field is optional. */
@@ -185,7 +196,8 @@ function fitsRecord(
   return true;
 }
 
-function candidatesFor(branches: readonly AvroType[], value: unknown): AvroType[] {
+/** Returns the branches that a value may be meant for, by its kind and its `$type`. */
+export function candidatesFor(branches: readonly AvroType[], value: unknown): AvroType[] {
   if (!isRecord(value)) return branches.filter(({ kind }) => kind !== "record");
   if ("$type" in value && branches.some(({ kind }) => kind === "record"))
     return branches.filter((type) => "name" in type && type.name === value["$type"]);

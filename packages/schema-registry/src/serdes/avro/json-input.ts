@@ -9,7 +9,14 @@
 // Not detected: Avro's encoding of bytes in a document without such a wrapper.
 import type { AvroType } from "../../formats/avro/avro-type.ts";
 import { fieldName, isRecord, type FieldCheck } from "../codec.ts";
-import { BranchValue, fits, plausibleBranches, selectBranch, unwrap } from "./branch-selection.ts";
+import {
+  BranchValue,
+  candidatesFor,
+  closerRecord,
+  fits,
+  selectBranch,
+  unwrap,
+} from "./branch-selection.ts";
 import { conversionOf, logicalTypeOf } from "./logical-types.ts";
 
 type Encoding = "plain" | "avro";
@@ -62,14 +69,19 @@ function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
     return new BranchValue(unwrapped.branch, convert(unwrapped.branch, unwrapped.value, outer));
 
   const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
-  const branches = plausibleBranches(type.branches, json);
-  if (encoding === "plain" && branches.some((branch) => fits(branch, json))) return json;
+  if (encoding === "plain" && fits(type, json, EXACT_FIT)) return json;
 
-  for (const branch of branches) {
+  const inexact: BranchValue[] = [];
+  for (const branch of candidatesFor(type.branches, json)) {
     const value = convert(branch, json, encoding);
-    if (value !== json && fits(branch, value)) return value;
+    if (fits(branch, value, EXACT_FIT)) return value;
+    if (fits(branch, value) && !closerRecord(branch, type.branches, json))
+      inexact.push(new BranchValue(branch, value));
   }
-  return json;
+
+  // A string stays a string if some branch accepts it.
+  const literal = encoding === "plain" && inexact.find(({ branch }) => fits(branch, json));
+  return (literal || inexact[0])?.value ?? json;
 }
 
 function fromString(type: AvroType, text: string, encoding: Encoding): unknown {
