@@ -29,11 +29,12 @@ function startArgs(port: number, flags: readonly string[]): string[] {
   return ["start", "--brokers=2", `--port=${port}`, ...flags];
 }
 
-async function assertFails(args: readonly string[], cwd: string): Promise<void> {
+async function assertFails(args: readonly string[], cwd: string): Promise<string> {
   const { code, stdout, stderr } = await runCli(args, { cwd, limitMs: LIMIT_MS });
   assert.deepEqual([code, stdout], [1, ""], stderr);
   assert.match(stderr, /already in use/);
   assert.doesNotMatch(stderr, /running without|data directory/);
+  return stderr;
 }
 
 /** Starts the cluster, calls `use`, stops the cluster, and returns its output. */
@@ -62,7 +63,8 @@ test("a first start fails until all its ports are free, and later starts tolerat
   // The controller's port, and then each broker's. The later attempts find node directories.
   for (const offset of [1, 0, 2]) {
     await using _ = await occupy(port + offset);
-    await assertFails(args, cwd);
+    const stderr = await assertFails(args, cwd);
+    if (offset !== 1) assert.match(stderr, /first-start-incomplete marks .* as new/);
   }
 
   const create = ["topic", "create", "t", `--bootstrap-server=localhost:${port}`];

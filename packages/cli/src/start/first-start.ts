@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 
 /** An incomplete first start leaves node directories, which would pass for an existing cluster. */
-const MARKER_FILE = "first-start-incomplete";
+export const MARKER_FILE = "first-start-incomplete";
 const MARKER_TEXT =
   "This cluster has never started completely. While this file exists, " +
   "'naru start --brokers' fails unless every broker starts.\n";

@@ -8,7 +8,7 @@ import type { Services } from "../services.ts";
 import { echoInto, shellLine, quoteArgument, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { CONTROLLER_DOWN_NOTE } from "./controller.ts";
-import { beginFirstStart, completeFirstStart, isFirstStart } from "./first-start.ts";
+import { beginFirstStart, completeFirstStart, isFirstStart, MARKER_FILE } from "./first-start.ts";
 import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 import type { StartOutput } from "./start-output.ts";
@@ -191,7 +191,8 @@ async function waitForFirstStartup(
   io.err(
     `${failed.join(", ")} did not start, and a new cluster needs all its brokers. Fix the error ` +
       "above and repeat the command. If a port is in use, free it, or choose other ports " +
-      "with --port or --metrics-port.",
+      "with --port or --metrics-port." +
+      (directory === undefined ? "" : ` The file ${MARKER_FILE} marks ${directory} as new.`),
   );
   return [];
 }
