@@ -79,6 +79,28 @@ test("a record does not compete if an enum symbol or a nested $type rules it out
   );
 });
 
+test("an enum symbol in a nested record also rules a record out", () => {
+  const meta = (name: string) =>
+    record(`${name}Meta`, { kind: { type: "enum", name: `${name}Kind`, symbols: [name] } });
+  const schema = [
+    record("A", { meta: meta("A") }),
+    record("B", { meta: meta("B"), name: "string" }),
+  ];
+  assert.deepEqual(roundTrip(schema, { meta: { kind: "A" }, name: "n" }), {
+    $type: "A",
+    meta: { kind: "A" },
+  });
+});
+
+test("enums with a common symbol do not rule a record out", () => {
+  const channel = (name: string, symbols: string[]) => ({ type: "enum", name, symbols });
+  const schema = [
+    record("A", { channel: channel("Any", ["WEB", "APP"]) }),
+    record("B", { channel: channel("Web", ["WEB"]), amount: "double" }),
+  ];
+  assert.throws(() => roundTrip(schema, { channel: "APP", amount: 2 }), /not a valid B/);
+});
+
 test("of two envelopes that each keep more of one field, the first is written", () => {
   const schema = [
     record("A", { first: paid, second: cancelled }),

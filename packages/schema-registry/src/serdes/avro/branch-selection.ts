@@ -101,26 +101,33 @@ export function closerRecord(
 function keepsMore({ other, type }: TypePair, value: unknown): boolean {
   if (other === type || other.kind !== "record" || type.kind !== "record" || !isRecord(value))
     return false;
-  if (value["$type"] === type.name || !hasRequiredFields(other, value)) return false;
 
   const kept = keptProperties(type, value);
-  if (!kept.every((name) => other.fields.has(name))) return false;
-
-  const typesOf = (name: string): TypePair => ({
-    other: fieldType(other, name),
-    type: fieldType(type, name),
-  });
-  if (kept.some((name) => lacksSymbol(typesOf(name), value[name]))) return false;
+  if (!hasRequiredFields(other, value) || !kept.every((name) => other.fields.has(name)))
+    return false;
+  if (excludesOther({ other, type }, value)) return false;
 
   return (
     keptProperties(other, value).length > kept.length ||
-    kept.some((name) => keepsMore(typesOf(name), value[name]))
+    kept.some((name) =>
+      keepsMore({ other: fieldType(other, name), type: fieldType(type, name) }, value[name]),
+    )
   );
 }
 
-/** Returns whether two enums, such as the `kind` of two events, tell their records apart. */
-function lacksSymbol({ other, type }: TypePair, value: unknown): boolean {
-  return other.kind === "enum" && type.kind === "enum" && fits(type, value) && !fits(other, value);
+/** Returns whether a `$type`, or a field such as `kind` with disjoint enums, excludes `other`. */
+function excludesOther({ other, type }: TypePair, value: unknown): boolean {
+  if (other === type) return false;
+  if (other.kind === "enum" && type.kind === "enum")
+    return [...type.symbols].every((symbol) => !other.symbols.has(symbol));
+  if (other.kind !== "record" || type.kind !== "record" || !isRecord(value)) return false;
+  if (value["$type"] === type.name) return true;
+
+  return keptProperties(type, value).some(
+    (name) =>
+      other.fields.has(name) &&
+      excludesOther({ other: fieldType(other, name), type: fieldType(type, name) }, value[name]),
+  );
 }
 
 /** Returns the type of a field, or of its value if the field is optional. */

@@ -70,7 +70,11 @@ function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
 
   const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
   if (encoding === "plain" && fits(type, json, EXACT_FIT)) return json;
+  return convertToBranch(type, json, encoding);
+}
 
+/** Converts JSON for the first branch that keeps all of it, or else for the closest one. */
+function convertToBranch(type: Union, json: unknown, encoding: Encoding): unknown {
   const inexact: BranchValue[] = [];
   for (const branch of candidatesFor(type.branches, json)) {
     const value = convert(branch, json, encoding);
