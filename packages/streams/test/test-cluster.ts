@@ -7,6 +7,7 @@ import {
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
 import { KafkaStreams, StreamsBuilder, type KTable, type StreamsOptions } from "@naru/streams";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 
 export const text = { key: serdes.string, value: serdes.string };
@@ -30,6 +31,7 @@ export class StreamsFixture {
     numPartitions: number,
     program: (fixture: StreamsFixture) => Promise<void>,
     config: BrokerOptions["config"] = {},
+    imitation?: Imitation,
   ): Promise<void> {
     const sim = simulatedRuntime({ seed: 1 });
     const internalTopicConfig = {
@@ -37,7 +39,7 @@ export class StreamsFixture {
       "transaction.state.log.num.partitions": 1,
     };
     return sim.run(async () => {
-      await startBrokerOn(sim.node(BROKER), { ...internalTopicConfig, ...config });
+      await startBrokerOn(sim.node(BROKER), { ...internalTopicConfig, ...config }, imitation);
       const kafka = clientOn(sim.node("client"));
       await kafka.admin().createTopic({ name: input.name, numPartitions });
       await kafka.admin().createTopic({ name: output.name, numPartitions: 1 });
