@@ -30,6 +30,11 @@ export interface Client {
    * again. This also happens with Apache Kafka. Only at-least-once delivery is checked.
    */
   readonly redelivers?: true;
+  /**
+   * An expired member rejoins, and then commits its old position under its new member ID. Apache
+   * Kafka also accepts that commit, so offsets may go back in a trial that resumes a member.
+   */
+  readonly commitsAfterExpiry?: true;
   readonly program: (options: MemberOptions) => readonly string[];
 }
 
@@ -141,7 +146,7 @@ export const clients: readonly Client[] = [
   rangeClients.confluent,
   rangeClients.java,
   migrationClients.classic,
-  client("franz-go", "classic", "cooperative-sticky", franz),
+  { ...client("franz-go", "classic", "cooperative-sticky", franz), commitsAfterExpiry: true },
   client("@platformatic/kafka", "consumer", "uniform", platformatic),
   migrationClients.confluent,
   migrationClients.consumer,

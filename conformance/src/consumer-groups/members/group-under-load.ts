@@ -45,6 +45,7 @@ export class GroupUnderLoad implements AsyncDisposable {
   readonly #commitMonitor: CommitMonitor;
   readonly #allProcesses = new Set<MemberProcesses>();
   readonly #activeProcesses = new Set<MemberProcesses>();
+  #expectsStaleCommit = false;
 
   private constructor(
     broker: RunningBroker,
@@ -118,6 +119,7 @@ export class GroupUnderLoad implements AsyncDisposable {
 
   resume(processes: MemberProcesses): void {
     processes.resume();
+    this.#expectsStaleCommit ||= processes.client.commitsAfterExpiry === true;
     this.#activeProcesses.add(processes);
   }
 
@@ -160,10 +162,12 @@ export class GroupUnderLoad implements AsyncDisposable {
       throw new Error(`committed are ${committed.join(", ")}, expected ${endOffsets.join(", ")}`);
     });
     for (const processes of this.#activeProcesses) await this.leave(processes);
-    if (!this.#redelivers) {
+
+    const redelivers = this.#redelivers || this.#expectsStaleCommit;
+    if (!redelivers) {
       assert.deepEqual(this.#commitMonitor.violations, [], "committed offsets must not go back");
     }
-    this.#ledger.check({ redelivers: this.#redelivers });
+    this.#ledger.check({ redelivers });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
