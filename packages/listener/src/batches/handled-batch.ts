@@ -9,7 +9,8 @@ export class HandledBatch implements ListenerBatch {
   readonly records: ListenerBatch["records"];
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
-  readonly #readSignal: () => AbortSignal;
+  /** Not a closure, which would keep each batch alive until a full garbage collection. */
+  readonly #signalOwner: { readonly signal: AbortSignal };
   /** The handler can modify its arrays, so their original contents are kept. */
   readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
@@ -21,7 +22,7 @@ export class HandledBatch implements ListenerBatch {
     this.topic = delivery.record.topic;
     this.partition = delivery.record.partition;
     this.records = [...records] as unknown as ListenerBatch["records"];
-    this.#readSignal = () => (records[0] ?? delivery).signal;
+    this.#signalOwner = records[0] ?? delivery;
     this.#recordCount = records.length;
     this.#arrays = [
       { exposed: messages, original: [...messages] },
@@ -30,7 +31,7 @@ export class HandledBatch implements ListenerBatch {
   }
 
   get signal(): AbortSignal {
-    return this.#readSignal();
+    return this.#signalOwner.signal;
   }
 
   fail(index: number, error: unknown): void {

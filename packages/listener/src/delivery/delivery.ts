@@ -68,6 +68,8 @@ export class Delivery {
   rejectedFormCount = 0;
   /** The start time of the first attempt, in monotonic milliseconds. */
   beganMs = -1;
+  /** Whether its records are in the metric of consumed records. */
+  isCounted = false;
   isInProgress = false;
   /** Whether it occupies a concurrency slot. Only the first member of a key-ordered batch does. */
   hasSlot = false;
@@ -143,10 +145,11 @@ export function splitByRecord(delivery: Delivery): readonly Delivery[] {
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];
 
+  const { attempt, isCounted } = delivery;
   let { previousEnd, previousEpoch } = delivery;
   return records.map((record) => {
     const single = new Delivery(record, delivery.batch, record.offset + 1);
-    Object.assign(single, { previousEnd, previousEpoch, attempt: delivery.attempt });
+    Object.assign(single, { previousEnd, previousEpoch, attempt, isCounted });
     [previousEnd, previousEpoch] = [single.nextOffset, record.leaderEpoch];
     return single;
   });

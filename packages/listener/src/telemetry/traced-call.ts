@@ -42,8 +42,6 @@ function withSpans(
   const consumed = meter.createCounter("messaging.client.consumed.messages", {
     unit: "{message}",
   });
-  /** Ensures that a retried record is counted once. */
-  const counted = new WeakSet<RawRecord>();
 
   return (delivery) => {
     const records = recordsOf(delivery);
@@ -64,9 +62,8 @@ function withSpans(
     const options = { kind: SpanKind.CONSUMER, attributes: spanAttributes, links };
     const span = tracer.startSpan(`process ${topic}`, options, parent);
     const beganMs = clock.monotonicMs();
-    const uncounted = records.filter((each) => !counted.has(each));
-    if (uncounted.length > 0) consumed.add(uncounted.length, attributes);
-    for (const each of uncounted) counted.add(each);
+    const newCount = countOnce(delivery, records);
+    if (newCount > 0) consumed.add(newCount, attributes);
 
     const end = (outcome: Attributes = {}): void => {
       span.setAttributes(outcome);
@@ -90,6 +87,14 @@ function withSpans(
       }
     });
   };
+}
+
+/** Returns the number of records in their first handler call, and marks them as counted. */
+function countOnce(delivery: Delivery, records: readonly RawRecord[]): number {
+  const uncounted = (delivery.members ?? [delivery]).filter(({ isCounted }) => !isCounted);
+  for (const each of uncounted) each.isCounted = true;
+
+  return delivery.members === undefined ? uncounted.length * records.length : uncounted.length;
 }
 
 /** Returns the group that consumes a topic. A retry topic's group has the topic's suffix. */
