@@ -91,6 +91,8 @@ export class AssignedPartition implements TopicPartition {
   attempts = 0;
   /** The preferred read replica (KIP-392), and when the preference expires. */
   preferredReplica: { readonly nodeId: number; readonly untilMs: number } | undefined;
+  /** Called when the log has lost the records from this offset on, after the position has moved. */
+  onTruncated: ((offset: number) => void) | undefined;
   /** The leader epochs of the records fetched from `done` onwards. */
   #epochs: readonly EpochSpan[] = [];
   readonly #buffered: FetchedChunk[] = [];
@@ -255,6 +257,13 @@ export class AssignedPartition implements TopicPartition {
     this.seek(offset, leaderEpoch);
     this.done = processedOffset;
     this.changed();
+  }
+
+  /** Moves to an offset that was looked up. One below the position means that the log shrank. */
+  reset(offset: number, leaderEpoch: number | undefined): void {
+    const isTruncated = offset < this.position;
+    this.move(offset, leaderEpoch);
+    if (isTruncated) this.onTruncated?.(offset);
   }
 
   /** Marks the delivered records before this offset as processed. */

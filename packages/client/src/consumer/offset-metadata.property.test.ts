@@ -6,6 +6,7 @@ import fc from "fast-check";
 import {
   decodeOffsetMetadata,
   encodeOffsetMetadata,
+  leaderEpochOfRanges,
   METADATA_LENGTH_MAX,
   METADATA_SPAN_WITHOUT_BASE,
   type OffsetRange,
@@ -99,6 +100,22 @@ test("the shorter format is written, and both formats are stable", () => {
     // Releases up to 0.7.0 write no base offset.
     assert.deepEqual(decodeOffsetMetadata(1_000, metadata), done);
   }
+});
+
+test("the leader epoch follows the base offset, unless it is unknown or does not fit", () => {
+  const done = [{ from: 1_008, to: 1_009 }];
+  const encoded = (lengthMax: number, epoch: number) =>
+    encodeOffsetMetadata(1_000, done, lengthMax, epoch);
+  const examples = [encoded(16, 7), encoded(16, 0), encoded(15, 7), encoded(16, -1)];
+
+  assert.deepEqual(
+    examples,
+    ["=7", "=0", "", ""].map((suffix) => `naru1rCAE=1000${suffix}`),
+  );
+  assert.deepEqual([...examples, "a=1=x", null].map(leaderEpochOfRanges), [7, 0, -1, -1, -1, -1]);
+  assert.deepEqual(decodeOffsetMetadata(1_000, examples[0]), done);
+  // Releases up to 0.7.0 decode everything after the prefix.
+  assert.deepEqual([...Buffer.from(examples[0]!.slice(6), "base64url")], [8, 1]);
 });
 
 test("ranges that belong to another offset are ignored", () => {

@@ -7,6 +7,10 @@
 // and that base offset in decimal: naru1rCAE=1000. Tools such as MirrorMaker 2 move an offset and
 // keep its metadata, whose ranges then describe other records and are ignored.
 //
+// A second "=" adds a leader epoch that no record in the ranges exceeds: naru1rCAE=1000=7. A record
+// of a later epoch has replaced one that the log lost, and is not processed. Release 0.8.0 ignores
+// the epoch. It is omitted if it is unknown or does not fit.
+//
 // Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
 // offset is also omitted if only the ranges fit. Such metadata is not protected against a move.
 //
@@ -41,17 +45,20 @@ export function encodeOffsetMetadata(
   offset: number,
   processedRanges: readonly OffsetRange[],
   lengthMax = METADATA_LENGTH_MAX,
+  leaderEpoch = -1,
 ): string {
   if (processedRanges.length === 0) return "";
 
   const base = `=${offset}`;
+  const suffix = leaderEpoch < 0 ? base : `${base}=${leaderEpoch}`;
   const all = encodeRanges(offset, processedRanges);
-  if (all.length <= lengthMax) return all.length + base.length <= lengthMax ? all + base : all;
+  const whole = [all + suffix, all + base, all].find(({ length }) => length <= lengthMax);
+  if (whole !== undefined) return whole;
 
   let longest = "";
   for (let low = 1, high = processedRanges.length; low < high;) {
     const count = (low + high) >>> 1;
-    const metadata = encodeRanges(offset, processedRanges.slice(0, count)) + base;
+    const metadata = encodeRanges(offset, processedRanges.slice(0, count)) + suffix;
     if (metadata.length > lengthMax) high = count;
     else [longest, low] = [metadata, count + 1];
   }
@@ -71,6 +78,12 @@ export function decodeOffsetMetadata(
 
   const bytes = Buffer.from(ranges!, "base64url");
   return kind === RUN_LENGTH_PREFIX ? decodeRuns(offset, bytes) : decodeBits(offset, bytes);
+}
+
+/** Returns the highest leader epoch of the records in the ranges, or -1 if it is unknown. */
+export function leaderEpochOfRanges(metadata: string | null | undefined): number {
+  const epoch = metadata?.split("=")[2] ?? "";
+  return /^\d{1,10}$/.test(epoch) ? Number(epoch) : -1;
 }
 
 export function varintBytes(value: number): number {

@@ -169,7 +169,7 @@ export class Positions {
       if (!isNearest) continue;
       // A concurrent seek takes precedence.
       if (partition.position !== position) return false;
-      partition.move(found.offset, found.leaderEpoch);
+      partition.reset(found.offset, found.leaderEpoch);
       return true;
     }
     return false;
@@ -223,7 +223,7 @@ export class Positions {
 
         if (found.offset >= 0) {
           if (queried !== EARLIEST && position < 0) this.#options.onStartByTime?.(assigned);
-          assigned.move(found.offset, found.leaderEpoch);
+          assigned.reset(found.offset, found.leaderEpoch);
           if (queried === LATEST && position < 0) this.#warnIfAdded(assigned);
           this.#onResolved(assigned);
         } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);

@@ -309,15 +309,9 @@ export class ListenerConsumer {
   }
 
   #enqueue(batch: ConsumerBatch<RawRecord>): void {
-    const first = batch.records[0]!;
-    let worker = this.workers.find(batch);
+    const worker = this.workers.find(batch);
     // The partition was lost while this batch was in flight.
     if (worker === undefined || !batch.origin.isOwned()) return;
-
-    if (first.offset < worker.position) {
-      if (worker.isClosed) return;
-      worker = this.workers.restartAt(worker, first.offset);
-    }
 
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.

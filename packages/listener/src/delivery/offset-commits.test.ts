@@ -38,7 +38,7 @@ function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {
       groupMetadata: () => ({ generationId: 4 }) as GroupMetadata,
     },
     transactions: isTransactional ? { commitOffsets: commit } : undefined,
-    assignedOf: (worker) => (worker.isClosed ? undefined : ({} as never)),
+    assignedOf: (worker) => (worker.isClosed ? undefined : ({ epochBefore: () => 3 } as never)),
     positionOf: ({ topic }: TopicPartition) => positions.get(topic) ?? -1,
     workers: () => workers,
   });

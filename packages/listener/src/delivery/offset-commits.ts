@@ -146,7 +146,7 @@ export class OffsetCommits {
   }
 
   #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
-    const { positionOf, transactions } = this.#options;
+    const { assignedOf, positionOf, transactions } = this.#options;
     const position = positionOf(worker);
     if (position === undefined) return [];
     if (!worker.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
@@ -155,7 +155,14 @@ export class OffsetCommits {
     const progress = worker.progress(position, this.#metadataLengthMax);
     const last = worker.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
-    return hasChanged ? [{ worker, progress }] : [];
+    if (!hasChanged) return [];
+
+    // Without an epoch, the next owner cannot detect a truncation below the offset.
+    const leaderEpoch =
+      progress.leaderEpoch < 0
+        ? (assignedOf(worker)?.epochBefore(progress.offset) ?? -1)
+        : progress.leaderEpoch;
+    return [{ worker, progress: { ...progress, leaderEpoch } }];
   }
 
   async #commit(pending: readonly PendingCommit[]): Promise<Error | undefined> {

@@ -51,7 +51,7 @@ for (const [distance, rangeCount] of [
 
     assert.equal(failKeyed(worker).length, rangeCount);
     assert.equal(rangesOf(worker).length, rangeCount);
-    assert.match(worker.progress().metadata, /=0$/);
+    assert.match(worker.progress().metadata, /^[^=]+=0=/);
   });
 }
 
@@ -129,7 +129,7 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 100 }); seed +=
       if (random.integer(500) > 0 || worker.isDone) continue;
 
       const { offset, metadata } = worker.progress();
-      assert.ok(metadata === "" || metadata.endsWith(`=${offset}`));
+      assert.ok(metadata === "" || metadata.split("=")[1] === String(offset));
       [worker, running] = [workerOf(log, offset, rangesOf(worker)), []];
     }
 

@@ -128,7 +128,8 @@ class Model {
       assert.equal(isReportedDone, this.done.has(each.offset), `offset ${each.offset}`);
     }
     const last = this.#log.findLast((each) => each.offset < offset);
-    if (leaderEpoch !== -1) assert.equal(leaderEpoch, epochAt(last!.offset));
+    const followsGap = last?.offset !== offset - 1;
+    if (leaderEpoch !== -1) assert.equal(leaderEpoch, epochAt(followsGap ? offset : last.offset));
   }
 }
 

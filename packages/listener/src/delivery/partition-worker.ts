@@ -1,12 +1,18 @@
 import type { TopicPartition } from "@naru/client";
-import { encodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "@naru/client/parts";
+import { encodeOffsetMetadata, METADATA_SPAN } from "@naru/client/parts";
 import { assert, Fifo } from "@naru/runtime";
 import { keysPerBatch, startKeyBatch, type KeyBatchLimits } from "../batches/key-batch.ts";
 import type { OrderingKey } from "../ordering-key.ts";
 import { Delivery, recordsOf, type BatchMemory, type RawRecord } from "./delivery.ts";
+import { InheritedRanges } from "./inherited-ranges.ts";
 import { Lanes, type Ordering } from "./lanes.ts";
 import { MetadataBudget } from "./metadata-budget.ts";
-import { processedRangesAfter, type Progress } from "./progress.ts";
+import {
+  processedRangesAfter,
+  truncatedAt,
+  type Progress,
+  type StartPosition,
+} from "./progress.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 import {
@@ -25,13 +31,6 @@ export interface WorkerOptions {
   readonly orderingKey?: OrderingKey | undefined;
   /** Set if `take` starts key-ordered batches. */
   readonly keyBatches?: KeyBatchLimits | undefined;
-}
-
-/** Where a listener starts to read a partition. */
-export interface StartPosition {
-  readonly offset: number;
-  /** The ranges beyond `offset` that the previous owner committed as processed. */
-  readonly done: readonly OffsetRange[];
 }
 
 /**
@@ -77,8 +76,8 @@ export class PartitionWorker implements TopicPartition {
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
   readonly #readyRetries = new ReadyDeliveries();
   readonly #lanes: Lanes;
-  /** The ranges that the position has not passed, with the nearest last. */
-  #doneByPreviousOwner: OffsetRange[] = [];
+  #inherited = new InheritedRanges();
+  #truncatedAt: number | undefined;
   #metadataBudget: MetadataBudget | undefined;
   #first: Delivery | undefined;
   #last: Delivery | undefined;
@@ -107,9 +106,10 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Sets the start position. The partition has no progress before this call. */
-  startAt({ offset, done }: StartPosition): void {
+  startAt({ offset, leaderEpoch = -1, done, doneEpoch }: StartPosition): void {
     this.#position = offset;
-    this.#doneByPreviousOwner = done.toReversed();
+    this.#positionEpoch = leaderEpoch;
+    this.#inherited = new InheritedRanges(done, doneEpoch);
     if (this.#ordering !== "partition" && !this.#hasOpenRecords)
       this.#metadataBudget = new MetadataBudget(offset, done);
   }
@@ -181,9 +181,7 @@ export class PartitionWorker implements TopicPartition {
     let wasDone: boolean | undefined;
 
     for (const record of batch.records) {
-      const isDone = this.#doneByPreviousOwner.some(
-        ({ from, to }) => from <= record.offset && record.offset < to,
-      );
+      const isDone = this.#inherited.includes(record);
       const run = runs.at(-1);
       const fitsMetadataSpan = run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN;
       if (fitsMetadataSpan && isDone === wasDone) run.push(record);
@@ -292,6 +290,16 @@ export class PartitionWorker implements TopicPartition {
     return this.#progressOf(unprocessed, this.#position);
   }
 
+  /** Returns where another worker continues, given the consumer's position. */
+  restartPosition(position: number): Required<StartPosition> {
+    return this.#restartOf([...this.unprocessed()], position);
+  }
+
+  /** Removes the offsets that the log has lost from the progress. `close` must follow. */
+  truncate(offset: number): void {
+    this.#truncatedAt = Math.min(offset, this.#truncatedAt ?? offset);
+  }
+
   /** Drops waiting deliveries and starts no more. Resolves when none is in progress. */
   close(): Promise<void> {
     this.#isClosed = true;
@@ -351,7 +359,7 @@ export class PartitionWorker implements TopicPartition {
     // Any later record may have the key that could not be determined.
     if (this.#last?.orderingKeyError !== undefined) return false;
     // Records that the previous member processed must free their memory immediately.
-    if (this.#doneByPreviousOwner.length > 0 || this.keyBatches !== undefined) return true;
+    if (!this.#inherited.isEmpty || this.keyBatches !== undefined) return true;
     return this.#ordering === "partition" ? this.#first === undefined : this.#ready.size === 0;
   }
 
@@ -362,11 +370,13 @@ export class PartitionWorker implements TopicPartition {
     delivery.previousEpoch = this.#positionEpoch;
     delivery.memory = memory;
 
-    const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
     this.#position = nextOffset;
     const isSingleRecord = nextOffset === record.offset + 1;
     this.#positionEpoch = (isSingleRecord ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
 
+    const isDone =
+      !this.#inherited.isEmpty &&
+      this.#inherited.pass({ from: record.offset, to: nextOffset }, this.#positionEpoch);
     if (!isDone) return this.#append(delivery);
     this.#memory.release(delivery);
     this.#metadataBudget?.release(this.#last?.nextOffset, nextOffset);
@@ -427,34 +437,38 @@ export class PartitionWorker implements TopicPartition {
     return this.#metadataBudget.allows(previousEnd, nextOffset, this.#first!.record.offset);
   }
 
-  #isDoneByPreviousOwner(offset: number, nextOffset: number): boolean {
-    const ranges = this.#doneByPreviousOwner;
-    if (ranges.length === 0) return false;
-
-    while (ranges.length > 0 && ranges.at(-1)!.to <= offset) ranges.pop();
-    const range = ranges.at(-1);
-    return range !== undefined && range.from <= offset && nextOffset <= range.to;
-  }
-
   /** Returns the progress if exactly these deliveries are unprocessed. */
   #progressOf(
     unprocessed: readonly Delivery[],
     position: number,
     metadataLengthMax?: number,
   ): Progress {
+    const { offset, leaderEpoch, done, doneEpoch } = this.#restartOf(unprocessed, position);
+    const metadata = encodeOffsetMetadata(offset, done, metadataLengthMax, doneEpoch);
+    return { offset, leaderEpoch, metadata };
+  }
+
+  #restartOf(unprocessed: readonly Delivery[], position: number): Required<StartPosition> {
     const [first] = unprocessed;
+    const inherited = this.#inherited;
     const offset = first?.record.offset ?? Math.max(position, this.#position);
     const lastEpoch = offset > this.#position ? -1 : this.#positionEpoch;
-    const inherited = this.#doneByPreviousOwner.toReversed();
-    const ranges = processedRangesAfter(offset, {
-      unprocessed,
-      position: this.#position,
-      inherited,
-    });
-    return {
+
+    const restart = {
       offset,
-      leaderEpoch: first?.previousEpoch ?? lastEpoch,
-      metadata: encodeOffsetMetadata(offset, ranges, metadataLengthMax),
+      leaderEpoch: first === undefined ? lastEpoch : epochToCommit(first),
+      done: processedRangesAfter(offset, {
+        unprocessed,
+        position: this.#position,
+        inherited: inherited.remaining,
+      }),
+      doneEpoch: inherited.isEmpty ? this.#positionEpoch : inherited.leaderEpoch,
     };
+    return this.#truncatedAt === undefined ? restart : truncatedAt(this.#truncatedAt, restart);
   }
+}
+
+/** A gap can hide a leader change, and the epoch before the gap would then look like truncation. */
+function epochToCommit({ record, previousEnd, previousEpoch }: Delivery): number {
+  return previousEnd === record.offset ? previousEpoch : record.leaderEpoch;
 }

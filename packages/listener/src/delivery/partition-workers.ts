@@ -2,6 +2,7 @@ import type { TopicPartition } from "@naru/client";
 import {
   decodeOffsetMetadata,
   isCommittable,
+  leaderEpochOfRanges,
   OutageLog,
   type AssignedPartition,
   type AssignmentReader,
@@ -80,8 +81,13 @@ export class PartitionWorkers {
   }
 
   #setStartPosition(worker: PartitionWorker): void {
-    const { position: offset, metadata } = this.#assigned.get(worker)!;
-    worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
+    const { position: offset, fetchEpoch, metadata } = this.#assigned.get(worker)!;
+    worker.startAt({
+      offset,
+      leaderEpoch: fetchEpoch,
+      done: decodeOffsetMetadata(offset, metadata),
+      doneEpoch: leaderEpochOfRanges(metadata),
+    });
     if (metadata !== undefined) worker.committed = { offset, metadata: metadata ?? "" };
   }
 
@@ -181,15 +187,29 @@ export class PartitionWorkers {
     });
   }
 
-  /** Restarts a partition at an offset, after log truncation replaced records that were read. */
-  restartAt(old: PartitionWorker, offset: number): PartitionWorker {
-    void old.close();
-    this.#options.queue.abandon(old, `the log of ${nameOf(old)} was truncated to ${offset}.`);
+  /**
+   * Restarts a truncated partition at its oldest unprocessed record that is still in the log. As in
+   * a rebalance, the records in progress end first, so that they do not overlap with later ones.
+   */
+  async #restartAfterTruncation(old: PartitionWorker, offset: number): Promise<void> {
+    const assigned = this.#assigned.get(old);
+    if (assigned === undefined || !old.hasPosition) return;
+
+    old.truncate(offset);
+    this.commits?.commitSoon();
+    const drained = this.#drain([old], this.#options.revokeTimeoutMs);
+    this.#applyPause(old);
+    await drained;
+    if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
+
+    const start = old.restartPosition(assigned.position);
+    if (start.offset !== assigned.position) assigned.seek(start.offset, start.leaderEpoch);
     this.#delete(old);
 
     const worker = this.#add(old);
-    worker.startAt({ offset, done: [] });
-    return worker;
+    worker.startAt(start);
+    worker.committed = old.committed;
+    this.#applyPause(worker);
   }
 
   #add(partition: TopicPartition): PartitionWorker {
@@ -201,8 +221,10 @@ export class PartitionWorkers {
     worker.isPaused = this.#options.isPaused(partition);
     if (this.#isClosing) void worker.close();
 
+    const assigned = this.#options.reader.assignment.find(partition)!;
+    assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
     this.#workers.set(nameOf(partition), worker);
-    this.#assigned.set(worker, this.#options.reader.assignment.find(partition)!);
+    this.#assigned.set(worker, assigned);
     return worker;
   }
 

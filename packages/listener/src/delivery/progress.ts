@@ -11,6 +11,17 @@ export interface Progress {
   readonly metadata: string;
 }
 
+/** Where a listener starts to read a partition. */
+export interface StartPosition {
+  readonly offset: number;
+  /** The leader epoch of the record before `offset`, if it is known. */
+  readonly leaderEpoch?: number;
+  /** The processed ranges beyond `offset`. */
+  readonly done: readonly OffsetRange[];
+  /** No record in `done` has a later leader epoch. */
+  readonly doneEpoch?: number;
+}
+
 interface PartitionState {
   readonly unprocessed: readonly Delivery[];
   /** The offset after the last record that has had a delivery. */
@@ -39,4 +50,18 @@ export function processedRangesAfter(
   }
 
   return ranges;
+}
+
+/** Returns the part of a position that is left when the log ends at `endOffset`. */
+export function truncatedAt(
+  endOffset: number,
+  position: Required<StartPosition>,
+): Required<StartPosition> {
+  if (position.offset > endOffset)
+    return { offset: endOffset, leaderEpoch: -1, done: [], doneEpoch: -1 };
+
+  const done = position.done
+    .filter(({ from }) => from < endOffset)
+    .map(({ from, to }) => ({ from, to: Math.min(to, endOffset) }));
+  return { ...position, done };
 }

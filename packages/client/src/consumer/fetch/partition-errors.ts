@@ -123,5 +123,6 @@ export class PartitionErrors {
 
     loggerOf(this.#options).warn(`${description}. Resuming from the truncation offset.`);
     partition.move(Math.min(endOffset, partition.position));
+    partition.onTruncated?.(endOffset);
   }
 }
