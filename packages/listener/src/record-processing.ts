@@ -1,5 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { createBatchProcessor } from "./batches/batch-attempts.ts";
+import { BatchFailures } from "./delivery/batch-failures.ts";
 import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
 import { createRecordProcessor, type Call, type FailurePolicy } from "./delivery/attempts.ts";
@@ -52,7 +53,7 @@ export class RecordProcessing {
       kafka: this.#kafka,
       logger: this.#logger,
       call,
-      policy,
+      failures: new BatchFailures(policy, this.#logger),
       transactions,
     }).process;
   }
@@ -63,9 +64,8 @@ export class RecordProcessing {
     return spec.isBatch
       ? createBatchProcessor({
           call: call as RecordsCall,
-          policy,
+          failures: new BatchFailures(policy, this.#logger),
           forwarder: this.#forwarder,
-          logger: this.#logger,
         })
       : createRecordProcessor(call, policy, this.#forwarder);
   }

@@ -151,12 +151,7 @@ for (const batch of [false, true]) {
       await listeners.close();
       assert.deepEqual((await committed(kafka, "copies")).toSorted(), ["a", "b"]);
       assert.deepEqual(await committed(kafka, "dead"), ["bad"]);
-      assert.deepEqual((await committed(kafka, "t-retry")).toSorted(), expectedRetries(batch));
+      assert.deepEqual(await committed(kafka, "t-retry"), ["bad", "bad"]);
       await kafka.close();
     }));
-}
-
-/** An exception from a batch handler fails all its records, which are then retried individually. */
-function expectedRetries(batch: boolean): readonly string[] {
-  return batch ? ["a", "b", "bad", "bad"] : ["bad", "bad"];
 }

@@ -1,35 +1,92 @@
+import type { BatchFailures } from "../delivery/batch-failures.ts";
+import { isCopy, type Delivery, type Lane } from "../delivery/delivery.ts";
 import {
-  callAndCollectFailures,
   combinedOutcome,
   type FailedRecord,
+  type RecordsCall,
 } from "../delivery/failed-records.ts";
-import { isCopy } from "../delivery/attempts.ts";
-import type { PlainProcess, Verdict } from "../delivery/work-queue.ts";
-import { attemptKeyBatch, type BatchHandling } from "./key-batch-attempt.ts";
+import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
+import type { KeyBatchOutcome, Outcome, PlainProcess } from "../delivery/work-queue.ts";
 
-/**
- * Processes a batch. After a full or partial failure, each failed record is handled separately.
- * Records that are retried in place are redelivered one at a time.
- */
+export interface BatchHandling {
+  readonly call: RecordsCall;
+  readonly failures: BatchFailures;
+  readonly forwarder: ForwardingWriter;
+}
+
+/** Processes a batch. After a full or partial failure, each failed record is handled separately. */
 export function createBatchProcessor(handling: BatchHandling): PlainProcess {
-  const { call, policy, forwarder } = handling;
-  const decide = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
-    const failureOutcome = await policy.failed(delivery, thrown);
-    return isCopy(failureOutcome) ? forwarder.write(delivery, failureOutcome) : failureOutcome;
-  };
-
   return async (delivery) => {
-    if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
+    const { failureOutcome, members } = delivery;
+    if (isCopy(failureOutcome)) return handling.forwarder.write(delivery, failureOutcome);
 
     delivery.beginAttempt();
-    if (delivery.members !== undefined) return attemptKeyBatch(delivery, handling);
-
-    const failed = await callAndCollectFailures(call, delivery);
-    if (delivery.isAbandoned) return "stop";
-
-    const decisions = failed.map(async (each) => {
-      return { delivery: each.delivery, verdict: await decide(each) };
-    });
-    return combinedOutcome(delivery, await Promise.all(decisions));
+    return members === undefined
+      ? attemptBatch(delivery, handling)
+      : attemptKeyBatch(delivery, handling);
   };
+}
+
+/** Every record that has not failed is done. The others are retried one at a time. */
+async function attemptBatch(batch: Delivery, handling: BatchHandling): Promise<Outcome> {
+  const { call, failures, forwarder } = handling;
+  const failed = await failures.collect(call, batch);
+  if (batch.isAbandoned) return "stop";
+
+  const decisions = failed.map(async (each) => {
+    const { delivery } = each;
+    return { delivery, verdict: await forwarder.verdictOn(delivery, await failures.decide(each)) };
+  });
+  return combinedOutcome(batch, await Promise.all(decisions));
+}
+
+/** Records may share a batch again after one has thrown. After a second, each runs alone. */
+async function attemptKeyBatch(batch: Delivery, handling: BatchHandling): Promise<Outcome> {
+  const { call, failures } = handling;
+  const members = batch.members!;
+  const hasFailedBefore = members.some(({ beganMs, isSuspect }) => beganMs >= 0 || isSuspect);
+
+  let failed: readonly FailedRecord[];
+  try {
+    failed = await call(batch);
+  } catch (thrown) {
+    for (const member of members) {
+      member.isSuspect = true;
+      member.runsAlone = hasFailedBefore;
+    }
+    failed = hasFailedBefore
+      ? failures.failAllWithoutAttempt(batch, thrown)
+      : failures.failAll(batch, thrown);
+  }
+
+  if (batch.isAbandoned) return "stop";
+  return failed.length === 0 ? "done" : verdictsOnMembers(batch, failed, handling);
+}
+
+/** Only the first failure of each key counts. The key's later records get no verdict. */
+async function verdictsOnMembers(
+  { members, attempt, beganMs }: Delivery,
+  failed: readonly FailedRecord[],
+  { failures, forwarder }: BatchHandling,
+): Promise<KeyBatchOutcome> {
+  const failedMembers = new Map(failed.map((each) => [each.delivery, each]));
+  const failedLanes = new Set<Lane>();
+  const verdicts: KeyBatchOutcome = new Map();
+
+  for (const member of members!) {
+    const { lane } = member;
+    if (lane !== undefined && failedLanes.has(lane)) continue;
+
+    const failure = failedMembers.get(member);
+    if (failure === undefined) {
+      verdicts.set(member, "done");
+      continue;
+    }
+
+    if (lane !== undefined) failedLanes.add(lane);
+    member.attempt = attempt;
+    if (member.beganMs < 0) member.beganMs = beganMs;
+    verdicts.set(member, forwarder.verdictOn(member, await failures.decide(failure)));
+  }
+  return verdicts;
 }

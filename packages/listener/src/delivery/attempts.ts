@@ -1,5 +1,5 @@
 import type { ForwardingWriter } from "./forwarding-writer.ts";
-import type { ForwardedCopy, Delivery } from "./delivery.ts";
+import { isCopy, type ForwardedCopy, type Delivery } from "./delivery.ts";
 import { RunningAttempt, type PlainProcess, type Verdict } from "./work-queue.ts";
 
 /** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
@@ -13,6 +13,8 @@ export type FailureOutcome = Verdict | ForwardedCopy;
  * a transaction if the listener uses them.
  */
 export interface FailurePolicy {
+  /** Whether a record stays in its partition after its first attempt, unless it is rejected. */
+  readonly retriesFirstFailure?: boolean | undefined;
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
 }
 
@@ -26,8 +28,7 @@ export function createRecordProcessor(
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     if (delivery.isAbandoned) return "stop";
 
-    const outcome = await policy.failed(delivery, thrown);
-    return isCopy(outcome) ? forwarder.write(delivery, outcome) : outcome;
+    return forwarder.verdictOn(delivery, await policy.failed(delivery, thrown));
   };
 
   return (delivery) => {
@@ -42,12 +43,6 @@ export function createRecordProcessor(
       return handleFailure(delivery, error);
     }
   };
-}
-
-export function isCopy(
-  failureOutcome: FailureOutcome | undefined,
-): failureOutcome is ForwardedCopy {
-  return typeof failureOutcome === "object" && "record" in failureOutcome;
 }
 
 function isPromise(value: unknown): value is PromiseLike<unknown> {

@@ -25,6 +25,10 @@ export interface ForwardedCopy {
   readonly written: (metadata: RecordMetadata) => void;
 }
 
+export function isCopy(outcome: unknown): outcome is ForwardedCopy {
+  return typeof outcome === "object" && outcome !== null && "record" in outcome;
+}
+
 /** Deliveries that must be processed sequentially: those of one key, or of one partition. */
 export interface Lane {
   readonly name: string;

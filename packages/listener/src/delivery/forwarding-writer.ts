@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import { messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
-import type { ForwardedCopy, Delivery } from "./delivery.ts";
+import { isCopy, type ForwardedCopy, type Delivery } from "./delivery.ts";
 import type { Verdict } from "./work-queue.ts";
 
 /** The delay after the producer's own retries have expired (`delivery.timeout.ms`, two minutes). */
@@ -22,6 +22,11 @@ export class ForwardingWriter {
     this.#logger = logger;
     this.#outages = new OutageLog(logger);
     this.#producer = new ForwardingProducer(kafka);
+  }
+
+  /** Returns the verdict of a failure outcome, after writing it if it is a copy. */
+  verdictOn(delivery: Delivery, outcome: Verdict | ForwardedCopy): Verdict | Promise<Verdict> {
+    return isCopy(outcome) ? this.write(delivery, outcome) : outcome;
   }
 
   /**

@@ -24,9 +24,11 @@ export interface RetryInPlaceOptions extends RetryOptions {
  * rejected record) is skipped only if `attempts` is set. Otherwise it stops its partition.
  */
 export class RetryInPlace implements FailurePolicy {
+  readonly retriesFirstFailure: boolean;
   readonly #options: RetryInPlaceOptions;
 
   constructor(options: RetryInPlaceOptions) {
+    this.retriesFirstFailure = options.attempts !== 1;
     this.#options = options;
   }
 

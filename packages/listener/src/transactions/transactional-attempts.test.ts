@@ -4,7 +4,8 @@ import { test } from "node:test";
 import type { GroupMetadata, OffsetToCommit, ProducerRecord } from "@naru/client";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import { deferred } from "@naru/runtime";
-import type { FailureOutcome } from "../delivery/attempts.ts";
+import type { FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
+import { BatchFailures } from "../delivery/batch-failures.ts";
 import { splitByRecord, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import { errorWithCode, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 import { PartitionWorker } from "../delivery/partition-worker.ts";
@@ -47,6 +48,13 @@ class Script {
       idPrefix: "g",
       handlerTimeoutMs: 0,
     });
+    const policy: FailurePolicy = {
+      retriesFirstFailure: true,
+      failed: ({ record }, thrown) => {
+        this.thrown.push(thrown);
+        return this.outcomes[record.offset] ?? RETRY;
+      },
+    };
     this.#attempts = new TransactionalAttempts({
       logger: kafka.logger,
       kafka,
@@ -57,12 +65,7 @@ class Script {
           .filter(({ record }) => record.offset in this.outcomes)
           .map((single) => ({ delivery: single, thrown: "handler" }));
       },
-      policy: {
-        failed: ({ record }, thrown) => {
-          this.thrown.push(thrown);
-          return this.outcomes[record.offset] ?? RETRY;
-        },
-      },
+      failures: new BatchFailures(policy, scene.logger),
     });
   }
 

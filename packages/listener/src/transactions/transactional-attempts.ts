@@ -2,16 +2,14 @@ import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
-import { recordsOf, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
+import { isCopy, recordsOf, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
+import type { BatchFailures } from "../delivery/batch-failures.ts";
 import {
-  failAllRecords,
-  callAndCollectFailures,
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
 } from "../delivery/failed-records.ts";
 import type { PartitionWorker } from "../delivery/partition-worker.ts";
-import { isCopy, type FailurePolicy } from "../delivery/attempts.ts";
 import type { Outcome, Process, Verdict } from "../delivery/work-queue.ts";
 import type { HandlerTransaction } from "./handler-transaction.ts";
 import type { ListenerTransactions } from "./listener-transactions.ts";
@@ -20,7 +18,7 @@ export interface TransactionalAttemptsOptions {
   readonly kafka: Kafka;
   readonly logger: Logger;
   readonly call: RecordsCall;
-  readonly policy: FailurePolicy;
+  readonly failures: BatchFailures;
   readonly transactions: ListenerTransactions;
 }
 
@@ -78,7 +76,7 @@ export class TransactionalAttempts {
 
   /** Resolves to the failed records and commits the rest. Rejects if all must be redelivered. */
   async #call(inProgress: InProgress): Promise<readonly FailedRecord[]> {
-    const { call, transactions } = this.#options;
+    const { call, failures, transactions } = this.#options;
     const { delivery, worker } = inProgress;
     await using transaction = await transactions.begin();
     // Beginning a transaction can take as long as an outage.
@@ -86,7 +84,7 @@ export class TransactionalAttempts {
       throw new Error(`${worker.topic}-${worker.partition} may be assigned to another member.`);
 
     delivery.transaction = transaction;
-    const failed = await transaction.run(() => callAndCollectFailures(call, delivery));
+    const failed = await transaction.run(() => failures.collect(call, delivery));
     delivery.transaction = undefined;
 
     if (failed.length === recordsOf(delivery).length) {
@@ -99,12 +97,13 @@ export class TransactionalAttempts {
       return failed;
     } catch (error) {
       if (transaction.failure === undefined) throw error;
-      return failAllRecords(delivery, transaction.failure);
+      return failures.failAll(delivery, transaction.failure);
     }
   }
 
-  async #decide({ delivery, thrown }: FailedRecord): Promise<DecidedRecord> {
-    const failureOutcome = await this.#options.policy.failed(delivery, thrown);
+  async #decide(failed: FailedRecord): Promise<DecidedRecord> {
+    const { delivery } = failed;
+    const failureOutcome = await this.#options.failures.decide(failed);
     if (failureOutcome !== "done" && !isCopy(failureOutcome))
       return { delivery, verdict: failureOutcome };
     delivery.failureOutcome = failureOutcome;
