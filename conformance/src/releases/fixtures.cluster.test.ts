@@ -38,6 +38,7 @@ import {
   windowedState,
   wordCount,
 } from "./applications.ts";
+import { restoreBackup } from "./backup-archive.ts";
 import {
   DETACHED_VALUE,
   TRUNCATED_VALUE,
@@ -48,6 +49,7 @@ import {
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
+import { assertLimitWaitsResume } from "./monitor-limits.ts";
 import { assertOutageResumes, storedGroup } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
@@ -58,34 +60,45 @@ interface Opened {
   readonly bootstrapServers: string;
 }
 
-const fixtures: Record<string, { args?: string[]; checks: ((opened: Opened) => Promise<void>)[] }> =
-  {
-    stopped: { checks: [appendsAfterOldRecords] },
-    killed: { checks: [appendsAfterOldRecords, abortsOpenTransaction] },
-    cluster: { args: ["--brokers=3"], checks: [appendsAfterOldRecords] },
-    secure: { args: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
-    applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
-    journal: { checks: [appendsAfterOldRecords] },
-    registry: { checks: [servesSchemas] },
-    "share-group": { args: shareArgs, checks: [resumesShareGroup] },
-    "tagged-state": { checks: [readsTaggedState] },
-    "windowed-state": { checks: [keepsWindowsWithNewSettings] },
-    "saved-records": {
-      args: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
-      checks: [appendsAfterOldRecords, keepsSavedRecords],
-    },
-    "metadata-31": { args: authorizerArgs, checks: [hasLevel(31)] },
-    "metadata-32": { args: authorizerArgs, checks: [hasLevel(32), appliesCidrAcls] },
-    "metadata-33": { args: authorizerArgs, checks: [hasLevel(33), appliesCidrAcls] },
-    "log-start-marker": { checks: [appendsAfterOldRecords] },
-    "restored-controller": { args: ["--brokers=2"], checks: [inheritsControllerSettings] },
-    "detached-segments": {
-      args: ["--set=naru.saved.records.retention.ms=1"],
-      checks: [appendsAfterOldRecords, keepsDetachedSegment],
-    },
-    "foreign-key-join": { checks: [resumesForeignKeyJoin] },
-    "monitor-outage": { checks: [assertOutageResumes] },
-  };
+interface Fixture {
+  readonly args?: string[];
+  readonly beforeStart?: (directory: string) => Promise<void>;
+  readonly checks: ((opened: Opened) => Promise<void>)[];
+}
+
+const fixtures: Record<string, Fixture> = {
+  stopped: { checks: [appendsAfterOldRecords] },
+  killed: { checks: [appendsAfterOldRecords, abortsOpenTransaction] },
+  cluster: { args: ["--brokers=3"], checks: [appendsAfterOldRecords] },
+  secure: { args: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
+  applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
+  journal: { checks: [appendsAfterOldRecords] },
+  registry: { checks: [servesSchemas] },
+  "share-group": { args: shareArgs, checks: [resumesShareGroup] },
+  "tagged-state": { checks: [readsTaggedState] },
+  "windowed-state": { checks: [keepsWindowsWithNewSettings] },
+  "saved-records": {
+    args: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
+    checks: [appendsAfterOldRecords, keepsSavedRecords],
+  },
+  "metadata-31": { args: authorizerArgs, checks: [hasLevel(31)] },
+  "metadata-32": { args: authorizerArgs, checks: [hasLevel(32), appliesCidrAcls] },
+  "metadata-33": { args: authorizerArgs, checks: [hasLevel(33), appliesCidrAcls] },
+  "log-start-marker": { checks: [appendsAfterOldRecords] },
+  "restored-controller": { args: ["--brokers=2"], checks: [inheritsControllerSettings] },
+  "detached-segments": {
+    args: ["--set=naru.saved.records.retention.ms=1"],
+    checks: [appendsAfterOldRecords, keepsDetachedSegment],
+  },
+  "foreign-key-join": { checks: [resumesForeignKeyJoin] },
+  "monitor-outage": { checks: [assertOutageResumes] },
+  "monitor-limits": { checks: [assertLimitWaitsResume] },
+  "running-backup": {
+    beforeStart: restoreBackup,
+    checks: [appendsAfterOldRecords, abortsOpenTransaction],
+  },
+  "stopped-backup": { beforeStart: restoreBackup, checks: [appendsAfterOldRecords] },
+};
 
 after(() => {
   killAllProcesses();
@@ -100,9 +113,10 @@ const archives = bySize({
 for (const archive of archives) {
   const name = path.basename(archive, ".tar.gz");
   if (COMBINED_FIXTURES.some((each) => each === name)) continue;
-  const { args = [], checks } = fixtures[name]!;
+  const { args = [], beforeStart, checks } = fixtures[name]!;
   test(`the fixture "${name}" of ${path.dirname(archive)} opens with its data intact`, async (t) => {
     const directory = await extract(archive);
+    await beforeStart?.(directory);
     await using naru = await startNaru({ sources: repository, directory, args });
     const { bootstrapServers } = naru;
     await using kafka = clientOf(directory, bootstrapServers);

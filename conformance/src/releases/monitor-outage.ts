@@ -10,7 +10,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 const MINUTE_MS = 60_000;
 const GROUP_ID = "workers";
 
-interface Environment {
+export interface Environment {
   readonly directory: string;
   readonly bootstrapServers: string;
 }
@@ -91,15 +91,17 @@ export async function assertOutageResumes(environment: Environment): Promise<voi
   assert.deepEqual([stored.kind, stored.hasKeptUp], [kind, hasKeptUp]);
 }
 
-function startMonitor(
+/** Starts a monitor on the fixture's history, with a clock that the caller controls. */
+export function startMonitor(
   version: typeof current,
   { directory, bootstrapServers }: Environment,
   nowMs: () => number,
+  options: current.MonitorOptions = {},
 ): Promise<current.Monitor> {
   const runtime = nodeRuntime();
   runtime.clock.nowMs = nowMs;
   const history = path.join(directory, "history.sqlite");
-  return version.startMonitor({ bootstrapServers, runtime }, { history });
+  return version.startMonitor({ bootstrapServers, runtime }, { ...options, history });
 }
 
 export function storedGroup({ directory }: Pick<Environment, "directory">): StoredGroup {

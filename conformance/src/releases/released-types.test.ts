@@ -24,10 +24,12 @@ import {
   KafkaTemplate,
   RecordStream,
   type KafkaListeners,
+  type LimitedPartition,
   type ListenerState,
+  type OrderingKey,
   type TransactionTemplate,
 } from "@naru/listener";
-import type { Cause } from "@naru/monitor";
+import type { Cause, GroupLag, MonitorOptions } from "@naru/monitor";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
@@ -202,6 +204,24 @@ export async function seventhReleaseProgram(kafka: Kafka, state: ListenerState):
 
   return state.isConnected === true && !state.stuckPartitions?.some(({ attempt }) => attempt > 1);
 }
+
+/** A program written for release 62f59e1b. It is compiled, not run. */
+export function eighthReleaseProgram(listeners: KafkaListeners, state: ListenerState): string[] {
+  const orderingKey: OrderingKey = ({ value }) => value?.toString();
+  const options = { groupId: "g", ordering: "key", orderingKey, concurrency: 8 } as const;
+  listeners.listen("a", options, (_, { offset }) => void offset.toFixed());
+  listeners.listen("b", { ...options, batch: true }, (values) => void values.length);
+
+  const limited: readonly LimitedPartition[] = state.limitedPartitions ?? [];
+  const load = (state.runningHandlers ?? 0) + (state.waitingRecords ?? 0);
+  return limited.filter(({ bound }) => bound === "memory").map((each) => `${each.topic}: ${load}`);
+}
+
+/** Release 62f59e1b added alert limits to the monitor. */
+export type AlertLimits = [
+  Assignable<{ alertAfter: readonly ["15m", "report-*=26h"] }, MonitorOptions>,
+  Assignable<GroupLag["alertAfterMs"], number | undefined>,
+];
 
 /** The types that `typedAvro` gives a record with a `long` field. */
 type Input = { n: bigint | number };

@@ -29,6 +29,7 @@ import {
   wordCount,
   words,
 } from "./applications.ts";
+import { writeBackup } from "./backup-archive.ts";
 import {
   DETACHED_VALUE,
   EMPTIED_TOPIC,
@@ -52,6 +53,7 @@ import {
 } from "./fill-broker.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls } from "./metadata-levels.ts";
+import { recordLimitWaits } from "./monitor-limits.ts";
 import { recordOutage } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { cliOf, startNaru, type StartOptions } from "./started-naru.ts";
@@ -273,6 +275,16 @@ const deleteRecordsOnFullDisk: Fill = async (kafka, environment) => {
   await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 7 }]);
 };
 
+const fillAndBackUp: Fill = async (kafka, { directory }) => {
+  await fillAndLeaveTransactionOpen(kafka);
+  await writeBackup({ sources, directory });
+};
+
+/** Leaves the backup as the only copy of the data. */
+function removeDataDirectory(directory: string): void {
+  fs.rmSync(path.join(directory, "data"), { recursive: true });
+}
+
 async function raiseMetadataLevel(kafka: Client.Kafka, level: number): Promise<void> {
   await kafka.admin().updateFeatures([{ name: "metadata.version", level, type: "upgrade" }]);
 }
@@ -428,6 +440,24 @@ if (has("monitor/src/alerts/stored-groups.ts")) {
   await writeFixture("monitor-outage", (kafka, environment) =>
     recordOutage(monitor, kafka, environment),
   );
+}
+if (has("monitor/src/alert-limits.ts")) {
+  const monitor = await load<typeof Monitor>("monitor/src");
+  await writeFixture("monitor-limits", (kafka, environment) =>
+    recordLimitWaits(monitor, kafka, environment),
+  );
+}
+if (has("cli/src/backup")) {
+  await writeFixture("running-backup", fillAndBackUp, {
+    isKilled: true,
+    afterStop: removeDataDirectory,
+  });
+  await writeFixture("stopped-backup", fillAndDeleteRecords, {
+    async afterStop(directory) {
+      await writeBackup({ sources, directory });
+      removeDataDirectory(directory);
+    },
+  });
 }
 
 const missing = await newerApacheKafka.missing();
