@@ -175,3 +175,13 @@ test("a JSON string stays a string if an equally close record accepts it", () =>
   for (const extra of ["", ', "row": 7'])
     assert.deepEqual(read(writeJson(`{"code": "2"${extra}}`)), { $type: "B", code: "2" });
 });
+
+test("an array in a union drops the extra properties of its elements", () => {
+  const lines = { type: "array", items: "shop.Line" };
+  const schema = record("R", { lines: ["null", record("shop.Line", { sku: "string" }), lines] });
+
+  const written = roundTrip(schema, { lines: [{ sku: "a" }, { sku: "b", row: 7 }] });
+  assert.deepEqual(written, { lines: [{ sku: "a" }, { sku: "b" }] });
+
+  assert.throws(() => roundTrip(schema, { lines: [{ sku: 1, row: 7 }] }), /lines is an array/);
+});

@@ -66,7 +66,8 @@ function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType 
   if (candidates.length === 1) return candidates[0];
 
   const exact = candidates.find((type) => fits(type, value, { isExact: true }));
-  if (exact !== undefined || !isRecord(value)) return exact;
+  if (exact !== undefined) return exact;
+  if (!isRecord(value)) return candidates.find((type) => fits(type, value));
 
   const branch = candidates.find(
     (type) => fits(type, value) && !closerRecord(type, branches, value),
