@@ -309,6 +309,13 @@ describe("a restore", { concurrency: true }, () => {
     assert.match(output, /soon after the start: clicks\./);
   });
 
+  test("the output says to move the state of streams applications aside", async () => {
+    const { output } = await restoreFrom(fixture());
+
+    assert.match(output, /streams application, move its stateDir aside on every instance/);
+    assert.match(output, /Stores with logging: false cannot be rebuilt, so keep the moved/);
+  });
+
   test("each restore raises the leader epochs and issues other producer IDs", async () => {
     const imageOf = async () => await readImage(runtime, (await restoreFrom(fixture())).dataDir);
     const [first, second] = await Promise.all([imageOf(), imageOf()]);
@@ -321,6 +328,7 @@ describe("a restore", { concurrency: true }, () => {
     const { dataDir, output } = await restoreFrom(fixture(), { check: true });
 
     assert.match(output, /intact/);
+    assert.doesNotMatch(output, /stateDir/);
     assert.ok(!fs.existsSync(dataDir));
     await assert.rejects(restoreFrom(fixture().subarray(0, -1), { check: true }), /truncated/);
   });

@@ -28,7 +28,8 @@ export const restoreDeclaration = {
   summary: "Restore a backup into an empty data directory.",
   details:
     "Verifies every file. A broker cannot start on the directory until the restore has " +
-    "succeeded. Restart all clients afterwards.",
+    "succeeded. Restart all clients afterwards. Move the stateDir of each streams application " +
+    "aside before it restarts.",
   arguments: [{ name: "file", doc: "Path of the archive, or - for standard input." }],
   options: [
     {

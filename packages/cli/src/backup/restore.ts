@@ -72,6 +72,12 @@ function printAdvice(path: string, expired: readonly string[], io: Io): void {
     "Restart all clients, because offsets and schema IDs that were issued after the backup will be reused. " +
       "Passwords and ACLs are those of the backup. Restore any secure directory separately.",
   );
+  io.err(
+    "Before you restart a streams application, move its stateDir aside on every instance. " +
+      "Its stores can contain updates from after the backup, which would make its results wrong. " +
+      "Stores with logging: false cannot be rebuilt, so keep the moved directories.",
+  );
+
   if (isRoot() && fs.statSync(path).uid === 0)
     io.err("The files belong to root. If the broker runs as another user, run chown -R on them.");
   if (expired.length === 0) return;
