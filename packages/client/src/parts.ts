@@ -51,7 +51,7 @@ export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
 export * from "./consumer/offset-metadata.ts";
 export { isCommittable } from "./consumer/topic-id.ts";
 export { warnWhileWaiting } from "./consumer/partition-wait.ts";
-export { stopDelivery } from "./consumer/stop-delivery.ts";
+export { exemptFromStopDelivery, stopDelivery } from "./consumer/stop-delivery.ts";
 export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
 export { consumerConfigs } from "./options/consumer-configs.ts";
 export { producerConfigs } from "./options/producer-configs.ts";

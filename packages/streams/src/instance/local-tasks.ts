@@ -1,4 +1,5 @@
 import type { Consumer, TopicPartition } from "@naru/client";
+import { exemptFromStopDelivery } from "@naru/client/parts";
 import { deferred, type Deferred } from "@naru/runtime";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { AssignedTask } from "./assigned-task.ts";
@@ -74,6 +75,8 @@ export class LocalTasks {
         return this.#revoke(partitions);
       },
     });
+    // A stopped consumer rewinds its last poll, whose records the tasks still process and commit.
+    exemptFromStopDelivery(this.consumer);
   }
 
   /** While all tasks are running, this is the same array. */
