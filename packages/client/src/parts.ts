@@ -14,6 +14,7 @@ export { listPartitionReassignmentsCall } from "@naru/protocol/messages/list-par
 export { createAclsCall } from "@naru/protocol/messages/create-acls";
 export { deleteAclsCall } from "@naru/protocol/messages/delete-acls";
 export { describeAclsCall } from "@naru/protocol/messages/describe-acls";
+export { tryListEpochEnds, tryListLogEnds } from "./admin/partitions/leader-epochs.ts";
 export { createWithFirstAccepted } from "./admin/topics/config-fallback.ts";
 export { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
 export { createTopicsCall } from "@naru/protocol/messages/create-topics";

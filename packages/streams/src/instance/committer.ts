@@ -1,5 +1,6 @@
 import { interleave, type WaitingSteps } from "../state/steps.ts";
 import type { CallWait } from "./call-wait.ts";
+import { updateEpochs } from "./checkpoint-epochs.ts";
 import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
@@ -27,7 +28,7 @@ const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
  *   1. complete the records that have changed state, and flush the caches
  *   2. wait until all records are acknowledged
  *   3. commit the offsets, within the transaction for exactly-once
- *   4. commit each store's rows together with its changelog offset
+ *   4. commit each store's rows together with its changelog offset and leader epoch
  *
  * Step 1 can wait for `mapValuesAsync` calls throughout an outage. A transaction's timeout starts
  * with its first record, so an instance with such calls buffers its records until step 2.
@@ -157,12 +158,21 @@ export class Committer {
       pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
       this.#nowMs >= this.#checkpointDueMs;
     const startMs = this.#nowMs;
-    for (const task of tasks) await task.checkpoint({ isDue });
+    // Stores without a changelog come first, because a crash during the lookup would lose rows.
+    for (const task of tasks) await task.checkpoint({ isDue: false });
+    if (!isDue) return;
+
+    await updateEpochs(
+      this.#parts,
+      tasks.flatMap(({ dueCheckpoints }) => dueCheckpoints),
+    );
+    for (const task of tasks) await task.checkpoint({ isDue: true });
+
     const intervalMs = Math.max(
       CHECKPOINT_INTERVAL_MS,
       (this.#nowMs - startMs) / CHECKPOINT_SHARE_MAX,
     );
-    if (isDue) this.#checkpointDueMs = this.#nowMs + intervalMs;
+    this.#checkpointDueMs = this.#nowMs + intervalMs;
   }
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */

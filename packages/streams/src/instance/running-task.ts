@@ -4,6 +4,7 @@ import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
 import type { RecordQueue } from "../task/record-queue.ts";
 import { Task, type TaskOptions } from "../task/task.ts";
+import type { DueCheckpoint } from "./checkpoint-epochs.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { tasksLostError } from "./record-collector.ts";
 import { Retries } from "./retries.ts";
@@ -176,21 +177,35 @@ export class RunningTask {
     this.task.isCommitRequested = false;
   }
 
+  /** The stores that have pending rows and a topic, with the offsets of their checkpoints. */
+  get dueCheckpoints(): DueCheckpoint[] {
+    return this.#pendingStores
+      .filter(({ options }) => this.#parts.layout.topic(options.topic) !== undefined)
+      .map((store) => ({ store, offset: this.#checkpointOffset(store) }));
+  }
+
   /** Writes the stores' pending rows to storage. All processed records must be committed first. */
   async checkpoint({ isDue }: { readonly isDue: boolean }): Promise<void> {
     const { layout, timeSlicer, kafka } = this.#parts;
-    for (const store of this.task.stores.filter(({ logged }) => logged.pendingBytes > 0)) {
+    for (const store of this.#pendingStores) {
       const { topic, partition } = store.options;
       const topicId = layout.topic(topic)?.topicId;
       // A store without a changelog is written at every commit, because it cannot be restored.
       if (!isDue && topicId !== undefined) continue;
-      const offset =
-        this.#inputs.find((input) => input.topic === topic)?.committedOffset ?? store.nextOffset;
+      const offset = this.#checkpointOffset(store);
       await timeSlicer.run(
         store.checkpoint({ topicId: topicId ?? "", offsets: { [partition]: offset } }),
       );
       await store.logged.storage.afterCommit?.(kafka.runtime.workers);
     }
+  }
+
+  get #pendingStores(): Store[] {
+    return this.task.stores.filter(({ logged }) => logged.pendingBytes > 0);
+  }
+
+  #checkpointOffset({ options, nextOffset }: Store): number {
+    return this.#inputs.find(({ topic }) => topic === options.topic)?.committedOffset ?? nextOffset;
   }
 
   #nextOffset(input: Input): number {

@@ -1,4 +1,5 @@
-import type { Consumer, TopicPartition } from "@naru/client";
+import type { Consumer, ListedOffset, TopicPartition } from "@naru/client";
+import { readerBehind } from "@naru/client/parts";
 import type { Checkpoint, SpillFile } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
@@ -6,6 +7,7 @@ import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { zeroMetrics } from "../task/task-host.ts";
 import { BulkLoad } from "./bulk-load.ts";
+import { findTruncation } from "./checkpoint-epochs.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import { migrateStore } from "./migrate-store.ts";
 import { unlessAborted } from "./retries.ts";
@@ -87,6 +89,9 @@ export class StoreRestore {
           maxRestoredOffset(log) <= log.end,
       );
     if (!isCheckpointValid) storage.clear();
+    else await this.#clearIfTruncated(ends);
+
+    this.#store.logged.epochs = storage.checkpoint?.epochs;
     await migrateStore(this.#parts, this.#store, this.#signal);
 
     this.#partitions = logs.map((log) => ({ ...log, offset: checkpointOffset(log) }));
@@ -169,6 +174,23 @@ export class StoreRestore {
     }
   }
 
+  async #clearIfTruncated(ends: readonly ListedOffset[]): Promise<void> {
+    const { storage, spec } = this.#store.options;
+    const truncation = await unlessAborted(
+      findTruncation(this.#parts, ends, storage.checkpoint?.epochs),
+      this.#signal,
+    );
+    if (truncation === undefined) return;
+
+    const { topic, partition, endOffset } = truncation;
+    this.#parts.host.logger.warn(
+      `streams: rebuilding store ${spec.name}, because ${topic}-${partition} was truncated to ` +
+        `offset ${endOffset} and has lost records that the store contains. This follows a ` +
+        "restore from a backup, an unclean leader election or a loss of a broker's data.",
+    );
+    storage.clear();
+  }
+
   async #loadInBulk(
     consumer: Consumer,
     file: SpillFile,
@@ -236,10 +258,23 @@ export class StoreRestore {
         ? records
         : await unlessAborted(this.#reader.prepare(records), this.#signal),
     );
-    for (const position of this.#partitions)
-      position.offset = Math.min(position.end, consumer.position(position) ?? position.offset);
+    this.#advance(consumer);
     if (records.length > 0) this.#reportBatch(records.at(-1)!, records.length);
     return records.length;
+  }
+
+  /** Records the consumer's positions, and the leader epoch of the batch before each. */
+  #advance(consumer: Consumer): void {
+    const { assignment } = readerBehind(consumer);
+    for (const position of this.#partitions) {
+      const offset = Math.min(position.end, consumer.position(position) ?? position.offset);
+      if (offset === position.offset) continue;
+
+      position.offset = offset;
+      const leaderEpoch = assignment.find(position)?.epochBefore(offset) ?? -1;
+      if (leaderEpoch >= 0)
+        this.#store.logged.setEpoch(position.partition, { leaderEpoch, offset });
+    }
   }
 
   #reportBatch({ topic, partition, offset }: InputRecord, count: number): void {

@@ -2,7 +2,14 @@ import type { Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import { sortByKey } from "./sort-by-key.ts";
 import type { Steps } from "./steps.ts";
-import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
+import {
+  isRow,
+  type Checkpoint,
+  type EpochOffset,
+  type Row,
+  type Storage,
+  type Write,
+} from "./storage.ts";
 import { firstRows, readInPages, WriteLayer } from "./write-layer.ts";
 
 /**
@@ -13,6 +20,8 @@ export class LoggedRows {
   readonly storage: Storage;
   /** The name of the rows' `KeyLayout`, once they are migrated to it. */
   layout: string | undefined;
+  /** The `epochs` of the next checkpoint. */
+  epochs: Checkpoint["epochs"];
   #pending = new WriteLayer<Write>();
   /** The clean entries of the record cache: copies of stored rows, oldest first. */
   readonly #cleanCache: WriteLayer<Row> | undefined;
@@ -45,6 +54,10 @@ export class LoggedRows {
   write(write: Write): void {
     this.#cleanCache?.delete(write.key);
     this.#pending.put(write);
+  }
+
+  setEpoch(partition: number, position: EpochOffset): void {
+    this.epochs = { ...this.epochs, [partition]: position };
   }
 
   /** Evicts the oldest clean entries until at most `cleanBytes` remain. */
@@ -88,8 +101,12 @@ export class LoggedRows {
 
   /** Commits the rows that were written to the storage. */
   commit(checkpoint: Checkpoint): void {
-    const { layout } = this;
-    this.storage.commit(layout === undefined ? checkpoint : { ...checkpoint, layout });
+    const { layout, epochs } = this;
+    this.storage.commit({
+      ...checkpoint,
+      ...(layout !== undefined && { layout }),
+      ...(epochs !== undefined && { epochs }),
+    });
   }
 
   #sortPending(liveFrom: Bytes): Steps<Write[]> {

@@ -13,6 +13,12 @@ export interface Row extends Write {
   readonly value: Bytes;
 }
 
+/** An offset, and the epoch of a leader that had all records before that offset. */
+export interface EpochOffset {
+  readonly leaderEpoch: number;
+  readonly offset: number;
+}
+
 /** The changelog position that a store's rows reflect. */
 export interface Checkpoint {
   /** Distinguishes the topic from an earlier one with the same name. */
@@ -23,6 +29,8 @@ export interface Checkpoint {
   readonly layout?: string | undefined;
   /** The end offsets of a restore. Until it completes, rows may reflect any record before them. */
   readonly restoringTo?: Readonly<Record<number, number>> | undefined;
+  /** The last position with a known leader epoch, by partition. It may be behind `offsets`. */
+  readonly epochs?: Readonly<Record<number, EpochOffset>> | undefined;
 }
 
 /** A temporary file, which is deleted when it is closed or the process exits. */

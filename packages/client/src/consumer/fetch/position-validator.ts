@@ -1,21 +1,13 @@
 import { chooseVersion, type BrokerConnection } from "@naru/connection";
 import { apis, errorByCode } from "@naru/protocol";
-import {
-  offsetForLeaderEpochCall,
-  type OffsetForLeaderEpochResponseEpochEndOffset as EpochEndOffset,
-} from "@naru/protocol/messages/offset-for-leader-epoch";
+import type { OffsetForLeaderEpochResponseEpochEndOffset as EpochEndOffset } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { byTopic } from "../../admin/calls/by-topic.ts";
+import { epochEndCall } from "../../admin/partitions/leader-epochs.ts";
 import type { Metadata } from "../../cluster/metadata.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import { indexByPartition } from "../topic-partition.ts";
 import { DIVERGING_EPOCH_VERSION } from "./fetch-call.ts";
 import type { PartitionErrors } from "./partition-errors.ts";
-
-// Before version 3 (Kafka 2.3), the request needs the CLUSTER_ACTION ACL, which consumers lack.
-const epochEndCall = {
-  ...offsetForLeaderEpochCall,
-  api: { ...apis.OffsetForLeaderEpoch, minVersion: 3 },
-};
 
 /**
  * Detects log truncation after a leader change with OffsetForLeaderEpoch (KIP-320), on brokers
