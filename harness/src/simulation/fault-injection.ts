@@ -1,12 +1,8 @@
 import type { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import {
-  SimulatedRandom,
-  simulatedRuntime,
-  type SimulatedNode,
-  type SimulatedRuntime,
-} from "@naru/runtime/simulated";
-import { BROKER, clientOn, startBrokerOn } from "./simulated-broker.ts";
+import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
+import { clientOn } from "./simulated-broker.ts";
+import { SimulatedBrokers } from "./simulated-brokers.ts";
 
 /** Probabilities of a broker power loss and a client outage. Other faults close connections. */
 const POWER_LOSS_PROBABILITY = 0.1;
@@ -24,29 +20,32 @@ export interface FaultyWorldOptions {
   readonly lifetimeMsMax: number;
   /** Disables faults and process kills. */
   readonly isFaultFree?: boolean;
+  /** Only the first broker loses power at random. Default: 1. */
+  readonly brokerCount?: 1 | 3;
 }
 
-/** A broker and its clients on simulated machines, with randomly injected faults. */
+/** Brokers and their clients on simulated machines, with randomly injected faults. */
 export class FaultyWorld {
   readonly random: SimulatedRandom;
   /** A client that is affected only by broker outages. */
   readonly kafka: Kafka;
   /** The warnings of the programs. */
   readonly warnings: string[] = [];
+  readonly brokers: SimulatedBrokers;
   powerLosses = 0;
   /** Number of client processes started so far. */
   processCount = 0;
   readonly #options: FaultyWorldOptions;
   readonly #sim: SimulatedRuntime;
   readonly #clients = new Set<string>();
-  #broker: SimulatedNode;
+  #restart: Promise<void> | undefined;
   #isWorkDone = false;
 
   constructor(options: FaultyWorldOptions) {
     this.#options = options;
     this.#sim = simulatedRuntime({ seed: options.seed });
     this.random = new SimulatedRandom(`faults of ${options.seed}`);
-    this.#broker = this.#sim.node(BROKER);
+    this.brokers = new SimulatedBrokers(this.#sim, options.brokerCount ?? 1, settings);
     this.kafka = clientOn(this.#sim.node("observer"));
   }
 
@@ -57,7 +56,7 @@ export class FaultyWorld {
     readonly check: () => Promise<void>;
   }): Promise<void> {
     const runPhases = async (): Promise<void> => {
-      await startBrokerOn(this.#broker, settings);
+      await this.brokers.startAll();
       const { level } = this.#options;
       const update = { name: "transaction.version", level, type: "safe-downgrade" } as const;
       if (level < 2) await this.kafka.admin().updateFeatures([update]);
@@ -88,6 +87,18 @@ export class FaultyWorld {
     }
   }
 
+  /** Resolves when the first broker has restarted. Joins a restart that is in progress. */
+  losePower(): Promise<void> {
+    const restart = async (): Promise<void> => {
+      this.brokers.crash(1);
+      this.powerLosses += 1;
+      await this.#sim.clock.after(this.random.integer(DOWNTIME_MS_MAX));
+      await this.brokers.start(1);
+      this.#restart = undefined;
+    };
+    return (this.#restart ??= restart());
+  }
+
   async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
     while (this.#options.isFaultFree !== true) {
@@ -95,17 +106,15 @@ export class FaultyWorld {
       if (this.#isWorkDone) return;
       const kind = this.random.next();
       if (kind < POWER_LOSS_PROBABILITY) {
-        this.#broker = this.#broker.crash();
-        this.powerLosses += 1;
-        await clock.after(this.random.integer(DOWNTIME_MS_MAX));
-        await startBrokerOn(this.#broker, settings);
+        await this.losePower();
       } else if (kind < POWER_LOSS_PROBABILITY + PARTITION_PROBABILITY) {
         const clients = [...this.#clients];
-        links.partition([clients[this.random.integer(clients.length)]!], [BROKER]);
+        links.partition([clients[this.random.integer(clients.length)]!], this.brokers.hosts);
         await clock.after(this.random.integer(NETWORK_PARTITION_MS_MAX));
         links.heal();
       } else {
-        for (const client of this.#clients) links.cut(client, BROKER);
+        for (const client of this.#clients)
+          for (const host of this.brokers.hosts) links.cut(client, host);
       }
     }
   }

@@ -1,7 +1,13 @@
 import type { Kafka } from "@naru/client";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
-import type { CommittedOffset } from "./guarantees.ts";
+import type { RecordLocation } from "./written-records.ts";
+
+/** A committed offset, and the processed ranges in its metadata. */
+export interface CommittedOffset extends RecordLocation {
+  readonly ms: number;
+  readonly processedRanges: readonly { readonly from: number; readonly to: number }[];
+}
 
 /** Returns every offset commit of every group, read from `__consumer_offsets`. */
 export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {

@@ -4,7 +4,7 @@ import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { KafkaListeners, KafkaTemplate, RecordStream, type OpenRecord } from "@naru/listener";
 import { captureAsyncContext } from "@naru/runtime/node";
-import { writtenRecords } from "./numbered-records.ts";
+import { writtenRecords } from "./written-records.ts";
 import type { ScenarioContext } from "./scenario-context.ts";
 import type { ListenerScenario } from "./scenarios.ts";
 

@@ -1,0 +1,67 @@
+import { Hold, Reject } from "@naru/listener";
+import { SimulatedRandom } from "@naru/runtime/simulated";
+import { ConstraintError, policyOf, TemporaryError, type Plan } from "./plan.ts";
+
+/** What a record does to one handler call. Without a duration, the handler is synchronous. */
+export interface Effect {
+  readonly durationMs?: number;
+  readonly error?: Error;
+}
+
+/**
+ * `callCount` counts the record's calls across all processes, including this one, so that a
+ * rebalance does not restart a temporary failure. `size` is from 0 to 1.
+ */
+type Behaviour = (callCount: number, size: number) => Effect;
+
+const firstCall =
+  (effect: Effect): Behaviour =>
+  (callCount) =>
+    callCount === 1 ? effect : {};
+
+const behaviours: Record<string, Behaviour> = {
+  slow: (_, size) => ({ durationMs: 10 + size * 300 }),
+  "very slow": (_, size) => ({ durationMs: 1_000 + size * 6_300 }),
+  "fails three times": (callCount) => ({
+    durationMs: 20,
+    ...(callCount <= 3 && { error: new TemporaryError("not yet") }),
+  }),
+  "throws at once": firstCall({ error: new TemporaryError("at once") }),
+  holds: firstCall({ durationMs: 0, error: new Hold("too early") }),
+};
+
+/** Behaviours that require `handlerTimeoutMs`. */
+const timeoutBehaviours: Record<string, Behaviour> = {
+  hangs: firstCall({ durationMs: Infinity }),
+  "throws late": firstCall({ durationMs: 15_000, error: new TemporaryError("too late") }),
+  "resolves late": firstCall({ durationMs: 15_000 }),
+};
+
+/** Bad records, which require a limit on attempts. */
+const badRecords: Record<string, Behaviour> = {
+  "always fails": () => ({ durationMs: 5, error: new ConstraintError("always") }),
+  rejects: () => ({ error: new Reject("never") }),
+};
+
+export interface RecordBehaviour {
+  readonly effectOf: (callCount: number) => Effect;
+  /** Whether its error makes a whole batch throw, instead of going to `batch.fail`. */
+  readonly throwsBatch: boolean;
+}
+
+/** Picks a behaviour by seed and message, so that it is the same in every process. */
+export function behaviourOf(message: string, seed: number, plan: Plan): RecordBehaviour {
+  const random = new SimulatedRandom(`${seed}, message ${message}`);
+  const possible = Object.values({
+    ...behaviours,
+    ...(plan.handlerTimeoutMs !== undefined && timeoutBehaviours),
+    ...(policyOf(plan).attempts < Infinity && badRecords),
+  });
+
+  const behaviour = random.next() < 0.25 ? possible[random.integer(possible.length)] : undefined;
+  const size = random.next();
+  return {
+    effectOf: (callCount) => behaviour?.(callCount, size) ?? {},
+    throwsBatch: random.next() < 0.5,
+  };
+}

@@ -1,0 +1,104 @@
+import type { ListenerRecord } from "@naru/listener";
+import type { Clock } from "@naru/runtime";
+import { writtenRecordOf, type WrittenRecord } from "../written-records.ts";
+
+/** A point in time. `order` distinguishes events within the same millisecond. */
+export interface Moment {
+  readonly order: number;
+  readonly ms: number;
+}
+
+export type Outcome =
+  | "running"
+  | "done"
+  /** The record itself failed: alone, through `batch.fail`, or with a `Hold`. */
+  | "failed"
+  /** Like "failed", with an error that must not be retried. */
+  | "rejected"
+  /** The record was one of several in a call that threw or timed out. */
+  | "batch failed"
+  /** The handler left the record for a later call, or its signal was aborted. */
+  | "not written";
+
+/** One handler call, as observed by the handler. */
+export interface HandlerCall {
+  readonly process: string;
+  readonly records: readonly HandledRecord[];
+  readonly began: Moment;
+  /** Undefined while the call is running. Stays undefined if its process is killed. */
+  ended: Moment | undefined;
+  /** When its signal was aborted. From then on, another member may process its records. */
+  aborted: Moment | undefined;
+}
+
+/** One record in one handler call. */
+export interface HandledRecord extends WrittenRecord {
+  readonly call: HandlerCall;
+  readonly attempt: number;
+  /** The number of calls with this message so far, across all processes. */
+  readonly callCount: number;
+  outcome: Outcome;
+}
+
+/** An ordered log of the handler calls of all processes. */
+export class HandlerLog {
+  readonly calls: HandlerCall[] = [];
+  readonly handled: HandledRecord[] = [];
+  /** When `close` resolved in each process. */
+  readonly closed = new Map<string, Moment>();
+  /** The messages that a `dltHandler` has processed. */
+  readonly dead = new Set<string>();
+  readonly #clock: Clock;
+  readonly #callCounts = new Map<string, number>();
+  #order = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  begin(process: string, delivered: readonly ListenerRecord[]): HandlerCall {
+    const records: HandledRecord[] = [];
+    const call = { process, records, began: this.#now(), ended: undefined, aborted: undefined };
+
+    for (const each of delivered) {
+      const record = writtenRecordOf(each);
+      const callCount = (this.#callCounts.get(record.message) ?? 0) + 1;
+      this.#callCounts.set(record.message, callCount);
+      records.push({ ...record, call, callCount, attempt: each.attempt, outcome: "running" });
+    }
+
+    this.calls.push(call);
+    this.handled.push(...records);
+    return call;
+  }
+
+  /** Records the outcomes of a call. Later outcomes of the same call are ignored. */
+  end(call: HandlerCall, outcomeOf: (record: HandledRecord) => Outcome): void {
+    if (call.ended !== undefined) return;
+
+    call.ended = this.#now();
+    for (const record of call.records) record.outcome = outcomeOf(record);
+  }
+
+  abort(call: HandlerCall): void {
+    call.aborted ??= this.#now();
+  }
+
+  close(process: string): void {
+    this.closed.set(process, this.#now());
+  }
+
+  #now(): Moment {
+    this.#order += 1;
+    return { order: this.#order, ms: this.#clock.nowMs() };
+  }
+}
+
+/** Includes the message, because a log that has lost records reuses their offsets. */
+export function nameOf({ topic, partition, offset, message }: WrittenRecord): string {
+  return `${topic}-${partition}@${offset} (${message})`;
+}
+
+export function rowOf({ partition, row, message }: WrittenRecord): string {
+  return `${partition} ${row ?? message}`;
+}

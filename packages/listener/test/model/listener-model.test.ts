@@ -1,0 +1,146 @@
+// Goal: a listener keeps its guarantees with every combination of options, under any fault.
+// Method: brokers and listeners run in a seeded simulation, and each seed draws a plan. Each check
+// must also detect a program that violates its guarantee on purpose.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { seedsOfTest } from "@naru/harness/seed";
+import { bySize, sample, slow } from "@naru/harness/test-size";
+import { runModel, type InjectedBug } from "./listener-model.ts";
+import { conflicts, coveringSeeds, dimensions, includes, planOf, type Plan } from "./plan.ts";
+
+const seeds = [
+  ...bySize({ small: () => [5], medium: coveringSeeds })(),
+  ...seedsOfTest({ first: 1_000, count: bySize({ small: 0, medium: 0, large: 150 }) }),
+];
+
+for (const seed of seeds) {
+  test(`listeners keep their guarantees, seed ${seed}`, async () => {
+    const { violations } = await runModel({ seed });
+    assert.deepEqual(violations, [], `${JSON.stringify(planOf(seed))}\n${violations.join("\n")}`);
+  });
+}
+
+test("the seeds cover every valid pair of options", slow, () => {
+  const plans = seeds.map(planOf);
+  const values = Object.entries(dimensions).flatMap(([name, all]) =>
+    all.map((value) => ({ [name]: value })),
+  );
+  const missing = values
+    .flatMap((one) => values.map((other) => ({ ...one, ...other })))
+    .filter((pair) => !conflicts.some((conflict) => includes(pair, conflict)))
+    .filter((pair) => !plans.some((plan) => includes(plan, pair)));
+
+  assert.deepEqual(missing, []);
+});
+
+const plan: Plan = {
+  ordering: "partition",
+  batch: false,
+  hasOrderingKey: false,
+  policy: "retries forever",
+  transactional: false,
+  concurrency: 3,
+  membership: "cooperative-sticky",
+  handlerTimeoutMs: 10_000,
+  autoOffsetReset: "earliest",
+  maxPollIntervalMs: undefined,
+  maxBufferedBytes: undefined,
+  hasAbortedInput: false,
+  hasDatabaseOutage: false,
+  faults: "crashes",
+};
+/** Not every seed triggers a fault or a planted bug, so several are tried. */
+const SEEDS_MAX = 10;
+
+for (const faults of ["power loss", "unclean election", "deleted records", "new topic"] as const) {
+  test(`the fault "${faults}" removes records that handlers have seen`, slow, async () => {
+    const faulty: Plan = { ...plan, ordering: "none", concurrency: 8, faults };
+    for (let seed = 1; seed <= SEEDS_MAX; seed += 1) {
+      const result = await runModel({ seed, recordCount: 60, plan: faulty });
+      if (result.vanishedCount > 0 && result.powerLossCount > 0 && result.processCount > 3) return;
+    }
+    assert.fail("no seed had vanished records, a power loss and a replaced process");
+  });
+}
+
+interface Plant {
+  readonly differs?: Partial<Plan>;
+  readonly planted: InjectedBug;
+  /** The expected violation messages. */
+  readonly found: readonly RegExp[];
+}
+
+const plants: Readonly<Record<string, Plant>> = {
+  "records are skipped after a failure": {
+    planted: { options: { retry: { attempts: 1 } } },
+    found: [/is lost/],
+  },
+  "partition order is not preserved": {
+    planted: { options: { ordering: "none" } },
+    found: [/began before an earlier record was done/, /began while/],
+  },
+  "key order is not preserved": {
+    differs: { ordering: "key" },
+    planted: { options: { ordering: "none" } },
+    found: [/began before an earlier record was done/, /the table has \d+ instead of/],
+  },
+  "handlers resolve before they are done": {
+    planted: { resolvesEarly: true },
+    found: [/was committed before/, /exceeds the concurrency/],
+  },
+  "retries start too early": {
+    planted: { options: { retry: { backoff: { delay: 50, multiplier: 2 } } } },
+    found: [/came after 50 ms, not 100 ms/],
+  },
+  "a record gets too many attempts": {
+    differs: { policy: "three attempts" },
+    planted: { options: { retry: { attempts: 4 } } },
+    found: [/exceeds the limit/],
+  },
+  "a record is dead-lettered too early": {
+    differs: { policy: "retry topics" },
+    planted: { options: { retryableTopic: { attempts: 2 } } },
+    found: [/is a dead letter before its last attempt/],
+  },
+  "an excluded error is retried": {
+    differs: { policy: "excluded errors" },
+    planted: { options: { retryableTopic: { attempts: 3, backoff: { delay: 400 } } } },
+    found: [/follows no failed attempt/, /came after \d+ ms, not 500 ms/],
+  },
+  "aborted records reach handlers": {
+    differs: { hasAbortedInput: true },
+    planted: { options: { consumer: { autoOffsetReset: "earliest" } } },
+    found: [/an aborted record/],
+  },
+  "batches are too large": {
+    differs: { batch: true },
+    planted: { options: { consumer: { autoOffsetReset: "earliest" } } },
+    found: [/too large a batch/],
+  },
+  "a second group repeats the transactions": {
+    differs: { transactional: true },
+    planted: { lastGroupId: "other" },
+    found: [/has a second output/],
+  },
+  "records are duplicated without any fault": {
+    differs: { faults: "none" },
+    planted: { options: { commitIntervalMs: 3_600_000 }, staysOpen: true },
+    found: [/was already processed/, /began after its listener was closed/],
+  },
+  "close exceeds its timeout": {
+    planted: { options: { handlerTimeoutMs: 60_000 }, closesLateByMs: 10_000 },
+    found: [/close did not resolve/],
+  },
+};
+
+for (const [name, { differs, planted: injectedBug, found }] of sample(Object.entries(plants))) {
+  test(`the checks detect a violation when ${name}`, async () => {
+    let missing = found;
+    for (let seed = 1; seed <= SEEDS_MAX && missing.length > 0; seed += 1) {
+      const options = { seed, recordCount: 60, plan: { ...plan, ...differs }, injectedBug };
+      const { violations } = await runModel(options);
+      missing = missing.filter((pattern) => !violations.some((each) => pattern.test(each)));
+    }
+    assert.deepEqual(missing, []);
+  });
+}

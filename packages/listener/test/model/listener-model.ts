@@ -1,0 +1,259 @@
+// Runs listeners with one plan in a seeded simulation, and judges what their user would see.
+import type { Kafka } from "@naru/client";
+import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
+import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
+import { deferred, type Clock } from "@naru/runtime";
+import { allCommits } from "../committed-offsets.ts";
+import { writtenRecords, type WrittenRecord } from "../written-records.ts";
+import { lostRecords, violatedGuarantees } from "./guarantees.ts";
+import { HandlerLog } from "./handler-log.ts";
+import { hasRetryTopics, listenerOptionsOf, planOf, type Plan } from "./plan.ts";
+import { OUTPUT_TOPIC, Sink } from "./sink.ts";
+import { TOPIC, Writer } from "./writer.ts";
+
+/** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
+const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
+
+const GROUP = "g";
+const PROCESS_COUNT = 3;
+const OUTAGE_MS_MAX = 20_000;
+/** Longer than any backoff or rebalance. */
+const STALL_MS = 120_000;
+/** Tolerance for `close` beyond its timeout. */
+const CLOSE_GRACE_MS = 100;
+
+export interface ModelOptions {
+  readonly seed: number;
+  readonly recordCount?: number;
+  readonly plan?: Plan;
+  /** A deliberate bug that a check must detect. */
+  readonly injectedBug?: InjectedBug;
+}
+
+export interface InjectedBug {
+  /** Listener options that contradict the plan. */
+  readonly options?: ListenerOptions;
+  /** Handlers resolve before their work is done. */
+  readonly resolvesEarly?: boolean;
+  /** `close` gets a timeout this much longer than the one that is checked. */
+  readonly closesLateByMs?: number;
+  /** `close` is not called. */
+  readonly staysOpen?: boolean;
+  /** The last process joins another group, and so starts again at the beginning. */
+  readonly lastGroupId?: string;
+}
+
+/** The result of a run, with statistics that show whether its faults had an effect. */
+export interface ModelResult {
+  /** One message per violated guarantee. */
+  readonly violations: readonly string[];
+  readonly processCount: number;
+  readonly powerLossCount: number;
+  /** The records that reached a handler, and are no longer in the log. */
+  readonly vanishedCount: number;
+}
+
+export function runModel(options: ModelOptions): Promise<ModelResult> {
+  return new ListenerModel(options).run();
+}
+
+class ListenerModel {
+  readonly #recordCount: number;
+  readonly #plan: Plan;
+  readonly #injectedBug: InjectedBug;
+  readonly #world: FaultyWorld;
+  readonly #clock: Clock;
+  readonly #log: HandlerLog;
+  readonly #sink: Sink;
+  readonly #writer: Writer;
+  readonly #hasStarted = deferred<void>();
+  readonly #violations: string[] = [];
+  /** The records of the source topic, once all are written. */
+  #written: readonly WrittenRecord[] = [];
+  #isFinished = false;
+
+  constructor({ seed, recordCount = 240, plan = planOf(seed), injectedBug = {} }: ModelOptions) {
+    this.#recordCount = recordCount;
+    this.#plan = plan;
+    this.#injectedBug = injectedBug;
+    this.#world = new FaultyWorld({
+      seed,
+      level: 2,
+      pauseMsMax: 4_000,
+      lifetimeMsMax: 60_000,
+      isFaultFree: plan.faults === "none",
+      brokerCount: plan.faults === "unclean election" ? 3 : 1,
+    });
+    this.#clock = this.#world.kafka.runtime.clock;
+    this.#log = new HandlerLog(this.#clock);
+    this.#sink = new Sink(seed, plan, this.#log);
+    this.#writer = new Writer(this.#world, plan);
+  }
+
+  async run(): Promise<ModelResult> {
+    const world = this.#world;
+    await world.run({
+      prepare: async () => {
+        await this.#writer.createTopic();
+        await world.kafka.admin().createTopic({ name: OUTPUT_TOPIC });
+      },
+      work: () => this.#work(),
+      check: () => this.#check(),
+    });
+
+    const handled = new Set(this.#log.handled.map(({ message }) => message));
+    return {
+      violations: this.#violations,
+      processCount: world.processCount,
+      powerLossCount: world.powerLosses,
+      vanishedCount: handled.difference(new Set(this.#written.map((it) => it.message))).size,
+    };
+  }
+
+  async #work(): Promise<void> {
+    const processes = Array.from({ length: PROCESS_COUNT }, () =>
+      this.#world.runWithRestarts((kafka) => this.#runProcess(kafka)),
+    );
+    const finish = async (): Promise<void> => {
+      await this.#write();
+      const progress = { written: this.#written, log: this.#log, plan: this.#plan };
+      await this.#waitWhileHandlersRun(() => lostRecords(progress).length === 0);
+      this.#isFinished = true;
+    };
+    await Promise.all([finish(), ...processes]);
+  }
+
+  async #write(): Promise<void> {
+    const writer = this.#writer;
+    if (this.#plan.autoOffsetReset === "latest") await this.#waitForFirstCommits();
+
+    await writer.writeUpTo(this.#recordCount * 0.3);
+    const outage = this.#plan.hasDatabaseOutage ? this.#takeDatabaseDown() : undefined;
+    await writer.removeRecords();
+    await writer.writeUpTo(this.#recordCount * 0.8);
+    await writer.removeRecords();
+    await writer.writeUpTo(writer.writtenCount + this.#recordCount * 0.2);
+
+    await outage;
+    this.#written = await writtenRecords(this.#world.kafka, TOPIC);
+  }
+
+  async #takeDatabaseDown(): Promise<void> {
+    this.#sink.isDown = true;
+    await this.#clock.after(this.#world.random.integer(OUTAGE_MS_MAX));
+    this.#sink.isDown = false;
+  }
+
+  /** Waits until the group has committed all partitions, since `latest` skips earlier records. */
+  async #waitForFirstCommits(): Promise<void> {
+    await this.#hasStarted.promise;
+
+    const admin = this.#world.kafka.admin();
+    const committed = () => admin.listConsumerGroupOffsets(GROUP).catch(() => []);
+    while ((await committed()).length < this.#writer.partitionCount) await this.#clock.after(100);
+  }
+
+  /** Waits for a condition, or until no handler has been called for a long time. */
+  async #waitWhileHandlersRun(condition: () => boolean | Promise<boolean>): Promise<void> {
+    const beganMs = this.#clock.nowMs();
+    const idleMs = () =>
+      this.#clock.nowMs() - Math.max(beganMs, this.#log.calls.at(-1)?.began.ms ?? 0);
+    while (!(await condition()) && idleMs() < STALL_MS) await this.#clock.after(1_000);
+  }
+
+  /** Runs one process from start to close. Returns true when all records are finished. */
+  async #runProcess(kafka: Kafka): Promise<boolean> {
+    const { clock } = kafka.runtime;
+    const { random, processCount } = this.#world;
+    const name = `process ${processCount}`;
+    const listeners = this.#listen(kafka, name);
+    await listeners.start();
+    this.#hasStarted.resolve();
+
+    const leaveAtMs = clock.monotonicMs() + random.integer(30_000);
+    while (!this.#isFinished && clock.monotonicMs() < leaveAtMs) await clock.after(200);
+
+    // Under faults, the timeout may be too short for the running handlers.
+    const timeoutMs = this.#plan.faults === "none" ? 60_000 : random.integer(20_000);
+    if (this.#injectedBug.staysOpen !== true) await this.#close(listeners, clock, timeoutMs);
+    this.#log.close(name);
+
+    // Stay alive for a while, to detect handler calls after close.
+    await clock.after(random.integer(2_000));
+    return this.#isFinished;
+  }
+
+  #listen(kafka: Kafka, name: string, groupId = GROUP): KafkaListeners {
+    const process = { name, clock: kafka.runtime.clock, template: new KafkaTemplate(kafka) };
+    const dltHandler = (message: string): void => void this.#log.dead.add(message);
+    const options = {
+      groupId,
+      ...listenerOptionsOf(this.#plan),
+      ...(hasRetryTopics(this.#plan) && { dltHandler }),
+      ...this.#injectedBug.options,
+    };
+
+    const listeners = new KafkaListeners(kafka);
+    listeners.listen(TOPIC, options as { groupId: string }, (_, input) => {
+      const handled = this.#sink.handle(process, input);
+      return this.#injectedBug.resolvesEarly === true ? void handled?.catch(() => {}) : handled;
+    });
+    return listeners;
+  }
+
+  async #close(listeners: KafkaListeners, clock: Clock, expectedMs: number): Promise<void> {
+    const timeoutMs = expectedMs + (this.#injectedBug.closesLateByMs ?? 0);
+    const closed = listeners.close({ timeoutMs }).then(() => true);
+    const late = clock.after(expectedMs + CLOSE_GRACE_MS).then(() => false);
+    if (await Promise.race([closed, late])) return;
+
+    this.#violations.push(`close did not resolve within ${expectedMs} ms`);
+  }
+
+  async #check(): Promise<void> {
+    const { kafka, warnings } = this.#world;
+    const plan = this.#plan;
+    await this.#commitAll();
+
+    const commits = (await allCommits(kafka)).filter(({ ms }) => ms < this.#writer.firstLossMs);
+    const output = (await writtenRecords(kafka, OUTPUT_TOPIC)).map(({ message }) => message);
+    const written = this.#written;
+    const { table } = this.#sink;
+    this.#violations.push(
+      ...violatedGuarantees({ plan, log: this.#log, written, commits, table, output }),
+    );
+
+    if (plan.faults !== "none") return;
+    const isExpected = (line: string): boolean =>
+      EXPECTED_WARNINGS.test(line) ||
+      (plan.maxBufferedBytes !== undefined && line.includes("REFETCHED"));
+    this.#violations.push(...warnings.filter((line) => !isExpected(line)));
+  }
+
+  /** Runs a final process to commit the remaining offsets, and checks that no lag remains. */
+  async #commitAll(): Promise<void> {
+    const { lastGroupId } = this.#injectedBug;
+    const listeners = this.#listen(this.#world.kafka, "the last process", lastGroupId);
+    await listeners.start();
+
+    await this.#waitWhileHandlersRun(async () => (await this.#lag()) === 0);
+    const lag = await this.#lag();
+    if (lag > 0) this.#violations.push(`the committed offsets end ${lag} from the log ends`);
+    await this.#close(listeners, this.#clock, 10_000);
+  }
+
+  /** Returns the total lag of all groups, including those of retry and dead-letter topics. */
+  async #lag(): Promise<number> {
+    const admin = this.#world.kafka.admin();
+    let lag = 0;
+    for (const { groupId } of await admin.listGroups()) {
+      const committed = await admin.listConsumerGroupOffsets(groupId);
+      const ends = await admin.listOffsets(
+        committed.map(({ topic, partition }) => ({ topic, partition, spec: "latest" })),
+      );
+      for (const [at, { offset }] of ends.entries())
+        lag += Math.abs(offset - committed[at]!.offset);
+    }
+    return lag;
+  }
+}

@@ -1,0 +1,148 @@
+// The application of the model: a handler that writes each record to a row of one table.
+import {
+  Hold,
+  Reject,
+  type KafkaTemplate,
+  type ListenerBatch,
+  type ListenerRecord,
+} from "@naru/listener";
+import type { Clock } from "@naru/runtime";
+import { behaviourOf } from "./behaviours.ts";
+import {
+  nameOf,
+  rowOf,
+  type HandledRecord,
+  type HandlerCall,
+  type HandlerLog,
+  type Outcome,
+} from "./handler-log.ts";
+import { policyOf, TemporaryError, type Plan } from "./plan.ts";
+
+/** A transactional handler also sends the name of each record that it writes to this topic. */
+export const OUTPUT_TOPIC = "saved";
+
+export interface Process {
+  readonly name: string;
+  readonly clock: Clock;
+  readonly template: KafkaTemplate;
+}
+
+/** What a call does once its time has passed. */
+interface Result {
+  readonly thrown: Error | undefined;
+  /** The records to pass to `batch.fail`. */
+  readonly failed: ReadonlyMap<HandledRecord, Error>;
+  readonly saved: readonly HandledRecord[];
+}
+
+export class Sink {
+  /** The last record that was written to each row. */
+  readonly table = new Map<string, HandledRecord>();
+  isDown = false;
+  readonly #seed: number;
+  readonly #plan: Plan;
+  readonly #log: HandlerLog;
+
+  constructor(seed: number, plan: Plan, log: HandlerLog) {
+    this.#seed = seed;
+    this.#plan = plan;
+    this.#log = log;
+  }
+
+  /** Handles a record or a batch. Returns or throws synchronously if no record takes time. */
+  handle(process: Process, input: ListenerRecord | ListenerBatch): Promise<void> | undefined {
+    const call = this.#log.begin(process.name, "records" in input ? input.records : [input]);
+    const { signal } = input;
+    signal.addEventListener("abort", () => {
+      if ((signal.reason as Error).name === "TimeoutError") this.#failCall(call, signal.reason);
+      else this.#log.abort(call);
+    });
+
+    const { durationMs, result } = this.#predict(call);
+    if (durationMs === undefined && !this.#plan.transactional)
+      return void this.#finish(call, input, result);
+    if (durationMs === Infinity) return new Promise(() => {});
+
+    return process.clock.after(durationMs ?? 0).then(async () => {
+      const thrown = result.thrown ?? (await this.#send(process, input, result.saved));
+      this.#finish(call, input, { ...result, thrown });
+    });
+  }
+
+  #predict({ records }: HandlerCall): { durationMs: number | undefined; result: Result } {
+    const failed = new Map<HandledRecord, Error>();
+    const saved: HandledRecord[] = [];
+    if (this.isDown)
+      return { durationMs: 50, result: { thrown: new TemporaryError("down"), failed, saved } };
+
+    const failedRows = new Set<string>();
+    let durationMs: number | undefined;
+    let thrown: Error | undefined;
+    for (const record of records) {
+      const { effectOf, throwsBatch } = behaviourOf(record.message, this.#seed, this.#plan);
+      const { durationMs: ownMs, error } = effectOf(record.callCount);
+      if (ownMs !== undefined) durationMs = Math.max(ownMs, durationMs ?? 0);
+
+      if (failedRows.has(rowOf(record))) {
+        // Key order delivers the record again by itself. Partition order would commit it.
+        if (this.#plan.ordering === "partition") failed.set(record, new TemporaryError("behind"));
+      } else if (error === undefined) saved.push(record);
+      else if (throwsBatch || !this.#plan.batch) thrown ??= error;
+      else {
+        failed.set(record, error);
+        failedRows.add(rowOf(record));
+      }
+    }
+    return { durationMs, result: { thrown, failed, saved } };
+  }
+
+  /** Returns the error of a failed send. */
+  async #send(
+    { template }: Process,
+    input: ListenerRecord | ListenerBatch,
+    saved: readonly HandledRecord[],
+  ): Promise<Error | undefined> {
+    if (!this.#plan.transactional || input.signal.aborted) return undefined;
+
+    const transaction = template.inTransactionOf(input);
+    const sends = saved.map((each) => transaction.send(OUTPUT_TOPIC, nameOf(each)));
+    return (await Promise.allSettled(sends)).find((each) => each.status === "rejected")?.reason;
+  }
+
+  #finish(call: HandlerCall, input: ListenerRecord | ListenerBatch, result: Result): void {
+    const { thrown, failed, saved } = result;
+    if (input.signal.aborted) this.#log.end(call, () => "not written");
+    if (thrown !== undefined) {
+      this.#failCall(call, thrown);
+      throw thrown;
+    }
+    if (call.ended !== undefined) return;
+
+    for (const [record, error] of failed)
+      (input as ListenerBatch).fail(call.records.indexOf(record), error);
+    for (const record of saved) this.#write(record);
+    this.#log.end(call, (record) => {
+      if (failed.has(record)) return this.#outcomeOf(failed.get(record)!);
+      return saved.includes(record) ? "done" : "not written";
+    });
+  }
+
+  /** A member that has lost its session cannot stop a running handler, so the table fences it. */
+  #write(record: HandledRecord): void {
+    const last = this.table.get(rowOf(record))?.call;
+    const { process, began } = record.call;
+    const isFenced =
+      last !== undefined && last.process !== process && last.began.order > began.order;
+    if (!isFenced) this.table.set(rowOf(record), record);
+  }
+
+  #failCall(call: HandlerCall, error: Error): void {
+    const isOwnFailure = call.records.length === 1 || error instanceof Hold;
+    this.#log.end(call, () => (isOwnFailure ? this.#outcomeOf(error) : "batch failed"));
+  }
+
+  #outcomeOf(error: Error): Outcome {
+    const isRejected = error instanceof Reject || policyOf(this.#plan).isRetried?.(error) === false;
+    return isRejected ? "rejected" : "failed";
+  }
+}

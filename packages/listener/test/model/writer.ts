@@ -1,0 +1,195 @@
+// Produces the model's records, and injects the faults that remove some of them from the log.
+import type { Kafka, Producer, ProducerRecord } from "@naru/client";
+import type { FaultyWorld } from "@naru/harness/simulation/fault-injection";
+import type { Plan } from "./plan.ts";
+
+export const TOPIC = "numbers";
+/** The value of aborted records, which no listener may receive. */
+export const ABORTED = "aborted";
+
+const BURST_SIZE_MAX = 20;
+const PAUSE_MS_MAX = 150;
+/** How long listeners may read the records that a fault is about to remove. */
+const EXPOSURE_MS_MAX = 6_000;
+/** Only the source topic is on these brokers alone, and it accepts an unclean election. */
+const REPLICAS = [2, 3];
+const uncleanConfigs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
+
+export class Writer {
+  readonly partitionCount: number;
+  /** When the first fault began that can reuse offsets. */
+  firstLossMs = Infinity;
+  /** The messages are the numbers below this one. */
+  writtenCount = 0;
+  readonly #world: FaultyWorld;
+  readonly #plan: Plan;
+  readonly #kafka: Kafka;
+  readonly #rowCount: number;
+
+  constructor(world: FaultyWorld, plan: Plan) {
+    this.#world = world;
+    this.#plan = plan;
+    this.#kafka = world.kafka;
+    this.partitionCount = 1 + world.random.integer(4);
+    this.#rowCount = 2 + world.random.integer(20);
+  }
+
+  async createTopic(): Promise<void> {
+    const { partitionCount: length } = this;
+    const replicasAssignments = Array.from({ length }, () => REPLICAS);
+    await this.#kafka
+      .admin()
+      .createTopic(
+        this.#plan.faults === "unclean election"
+          ? { name: TOPIC, replicasAssignments, configs: uncleanConfigs }
+          : { name: TOPIC, numPartitions: length },
+      );
+  }
+
+  /** Produces bursts of numbers up to `count`. A failure can produce duplicates. */
+  async writeUpTo(count: number): Promise<void> {
+    await using producer = this.#kafka.producer();
+    while (this.writtenCount < count) {
+      const records = this.#nextBurst();
+      if (this.#plan.hasAbortedInput) await this.#writeTransaction(records);
+      else await producer.send(records);
+      await this.#sleepAtMost(PAUSE_MS_MAX * records.length);
+    }
+  }
+
+  /** Injects the plan's fault. No record is in flight meanwhile. */
+  async removeRecords(): Promise<void> {
+    const { faults } = this.#plan;
+    if (faults === "none" || faults === "crashes") return;
+    if (faults === "deleted records") return this.#deleteRecords();
+
+    // A log that loses a transaction marker blocks its readers permanently.
+    while (await this.#hasOpenTransaction().catch(() => true)) await this.#sleepAtMost(500);
+    this.firstLossMs = Math.min(this.firstLossMs, this.#kafka.runtime.clock.nowMs());
+    if (faults === "power loss") await this.#losePower();
+    else if (faults === "unclean election") await this.#electUncleanly();
+    else await this.#recreateTopic();
+  }
+
+  async #losePower(): Promise<void> {
+    await this.#writeUnsafely();
+    await this.#world.losePower();
+  }
+
+  async #electUncleanly(): Promise<void> {
+    const { brokers } = this.#world;
+    const leader = await this.#until(async () => {
+      const partitions = await this.#partitions();
+      return partitions.every(({ isr }) => isr.length === 2) && partitions[0]!.leader;
+    });
+    const follower = REPLICAS.find((id) => id !== leader)!;
+
+    brokers.crash(follower);
+    await this.#untilAllAreLedBy(leader);
+    await this.#writeUnsafely();
+
+    brokers.crash(leader);
+    await brokers.start(follower);
+    await this.#untilAllAreLedBy(follower);
+    await brokers.start(leader);
+  }
+
+  async #recreateTopic(): Promise<void> {
+    const admin = this.#kafka.admin();
+    const succeeds = (call: Promise<unknown>, code: string): Promise<boolean> =>
+      call.then(
+        () => true,
+        (error: { code?: string }) => error.code === code,
+      );
+    await this.#until(() => succeeds(admin.deleteTopic(TOPIC), "UNKNOWN_TOPIC_OR_PARTITION"));
+    await this.#until(() => succeeds(this.createTopic(), "TOPIC_ALREADY_EXISTS"));
+  }
+
+  async #deleteRecords(): Promise<void> {
+    await this.#until(async () => {
+      const ends = await this.#endOffsets("read_committed");
+      const deletions = ends.map((end, partition) => {
+        const beforeOffset = Math.max(0, end - this.#world.random.integer(30));
+        return { topic: TOPIC, partition, beforeOffset };
+      });
+      return this.#kafka.admin().deleteRecords(deletions);
+    });
+  }
+
+  async #writeUnsafely(): Promise<void> {
+    await using producer: Producer = this.#kafka.producer({ acks: 1, enableIdempotence: false });
+    for (let count = 0; count < 3; count += 1) await producer.send(this.#nextBurst());
+    await this.#sleepAtMost(EXPOSURE_MS_MAX);
+  }
+
+  /** Uses a new producer per attempt, which aborts any transaction that an earlier one left open. */
+  async #writeTransaction(records: readonly ProducerRecord[]): Promise<void> {
+    for (let isAborted = this.#world.random.next() < 0.3; ; isAborted = false) {
+      await using producer = this.#kafka.producer({ transactionalId: "writer" });
+      const sent = isAborted ? records.map((each) => ({ ...each, value: ABORTED })) : records;
+      try {
+        return await producer.transaction(async (transaction) => {
+          await transaction.send(sent);
+          if (isAborted) throw new Error("on purpose");
+        });
+      } catch {
+        await this.#sleepAtMost(100);
+      }
+    }
+  }
+
+  /** One record in ten has no row, and two have the same hot row. */
+  #nextBurst(): ProducerRecord[] {
+    const { random } = this.#world;
+    return Array.from({ length: 1 + random.integer(BURST_SIZE_MAX) }, () => {
+      const kind = random.integer(10);
+      const row = kind === 0 ? null : `row ${kind < 3 ? "hot" : random.integer(this.#rowCount)}`;
+      return {
+        topic: TOPIC,
+        partition: random.integer(this.partitionCount),
+        key: this.#plan.hasOrderingKey ? "tenant" : row,
+        value: String(this.writtenCount++),
+        headers: row === null ? {} : { row },
+      };
+    });
+  }
+
+  async #hasOpenTransaction(): Promise<boolean> {
+    const stable = await this.#endOffsets("read_committed");
+    return stable.join() !== (await this.#endOffsets("read_uncommitted")).join();
+  }
+
+  async #endOffsets(isolationLevel: "read_committed" | "read_uncommitted"): Promise<number[]> {
+    const queries = Array.from({ length: this.partitionCount }, (_, partition) => {
+      return { topic: TOPIC, partition, spec: "latest" as const };
+    });
+    const ends = await this.#kafka.admin().listOffsets(queries, { isolationLevel });
+    return ends.map(({ offset }) => offset);
+  }
+
+  async #partitions() {
+    return (await this.#kafka.admin().describeTopics([TOPIC]))[0]!.partitions;
+  }
+
+  #untilAllAreLedBy(id: number): Promise<boolean> {
+    return this.#until(async () =>
+      (await this.#partitions()).every(({ leader, isr }) => leader === id && isr.length === 1),
+    );
+  }
+
+  /** Repeats a call until it returns a truthy value. The other faults can make it fail. */
+  async #until<Result>(call: () => Promise<Result | false>): Promise<Result> {
+    for (let count = 1; ; count += 1) {
+      const result = await call().catch((error: unknown) => {
+        if (count > 300) throw error;
+        return false as const;
+      });
+      if (result) return result;
+      await this.#sleepAtMost(1_000);
+    }
+  }
+
+  #sleepAtMost(ms: number): Promise<void> {
+    return this.#kafka.runtime.clock.after(this.#world.random.integer(ms));
+  }
+}
