@@ -22,9 +22,9 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "packages/client/src/share/{partition-locks,share-buffer,share-fetcher,share-session}.ts",
   ],
   listener: [
-    "packages/listener/src/delivery/{offset-commits,partition-worker}.ts",
+    "packages/listener/src/{membership/offset-commits,scheduling/partition-worker}.ts",
     "packages/client/src/consumer/offset-metadata.ts",
-    "packages/listener/src/delivery/{attempts,retry-in-place,failed-records}.ts",
+    "packages/listener/src/attempts/{attempts,retry-in-place,failed-records}.ts",
     "packages/listener/src/retry-topics/{retry-topics,routing,forward-record}.ts",
     "packages/listener/src/retry-topics/{forwarded-records,commit-positions}.ts",
     "packages/listener/src/share/{share-deliveries,job}.ts",

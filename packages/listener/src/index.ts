@@ -1,5 +1,5 @@
 export type { Backoff } from "./backoff.ts";
-export type { ListenerBatch } from "./batches/listener-batch.ts";
+export type { ListenerBatch } from "./listener-batch.ts";
 export type { DeadLetterFilter } from "./dead-letters/select.ts";
 export { DeadLetter } from "./dead-letters/dead-letter.ts";
 export type { Origin } from "./dead-letters/dead-letter.ts";
@@ -41,10 +41,7 @@ export type { Attempt, ListenerRecord, MessageOf } from "./listener-record.ts";
 export type { OrderingKey } from "./ordering-key.ts";
 export { RecordStream, type OpenRecord } from "./node/record-stream.ts";
 export type { RecordStreamOptions } from "./stream/stream-options.ts";
-export type {
-  DeadLetterRoute,
-  RetryableTopicOptions,
-} from "./retry-topics/retryable-topic-options.ts";
+export type { DeadLetterRoute, RetryableTopicOptions } from "./retryable-topic-options.ts";
 export { KafkaTemplate, type TransactionTemplate } from "./template/kafka-template.ts";
 export type { KeyFor, TemplateRecord, ValueFor } from "./template/template-record.ts";
 export type { ErrorClass } from "./retry-topics/error-kinds.ts";

@@ -1,7 +1,7 @@
 import type { Kafka, Topic } from "@naru/client";
 import { advise } from "@naru/runtime";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
-import { HandlerScope } from "./delivery/handler-scope.ts";
+import { HandlerScope } from "./handler-scope.ts";
 import { Listener } from "./listener.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";

@@ -1,11 +1,11 @@
 import type { Kafka } from "@naru/client";
 import { createBatchProcessor } from "./batches/batch-attempts.ts";
-import { BatchFailures } from "./delivery/batch-failures.ts";
-import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
-import type { RecordsCall } from "./delivery/failed-records.ts";
-import { createRecordProcessor, type Call, type FailurePolicy } from "./delivery/attempts.ts";
-import { withSerdeOutages } from "./delivery/serde-outages.ts";
-import type { PlainProcess, Process } from "./delivery/work-queue.ts";
+import { BatchFailures } from "./attempts/batch-failures.ts";
+import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
+import type { RecordsCall } from "./attempts/failed-records.ts";
+import { createRecordProcessor, type Call, type FailurePolicy } from "./attempts/attempts.ts";
+import { withSerdeOutages } from "./attempts/serde-outages.ts";
+import type { PlainProcess, Process } from "./scheduling/work-queue.ts";
 import type { ListenerLogger } from "./listener-logger.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";

@@ -9,7 +9,7 @@ import { bySize } from "@naru/harness/test-size";
 import { KafkaListeners, type Listener, type OrderingKey } from "@naru/listener";
 import type { Random } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import { PartitionWorker } from "../src/delivery/partition-worker.ts";
+import { PartitionWorker } from "../src/scheduling/partition-worker.ts";
 
 const [SLOTS, BUDGET_BYTES, VALUE_BYTES] = [10, 600_000, 1_000];
 /** The most that an unfinished record counts for, with its key. */

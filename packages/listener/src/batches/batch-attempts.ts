@@ -1,12 +1,12 @@
-import type { BatchFailures } from "../delivery/batch-failures.ts";
+import type { BatchFailures } from "../attempts/batch-failures.ts";
 import { isCopy, type Delivery, type Lane } from "../delivery/delivery.ts";
 import {
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
-} from "../delivery/failed-records.ts";
-import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
-import type { KeyBatchOutcome, Outcome, PlainProcess } from "../delivery/work-queue.ts";
+} from "../attempts/failed-records.ts";
+import type { ForwardingWriter } from "../attempts/forwarding-writer.ts";
+import type { KeyBatchOutcome, Outcome, PlainProcess } from "../scheduling/work-queue.ts";
 
 export interface BatchHandling {
   readonly call: RecordsCall;

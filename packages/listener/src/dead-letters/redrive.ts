@@ -2,7 +2,7 @@ import type { Kafka, PartialFailureError, ProducerRecord } from "@naru/client";
 import { toError } from "@naru/runtime";
 import { isTooLarge } from "@naru/client/parts";
 import type { RawRecord } from "../delivery/delivery.ts";
-import { ForwardingProducer } from "../delivery/forwarding-producer.ts";
+import { ForwardingProducer } from "../attempts/forwarding-producer.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redrivenRecord } from "./redriven-record.ts";

@@ -1,7 +1,7 @@
 import type { Topic } from "@naru/client";
-import type { AnyHandler } from "../delivery/handler-call.ts";
+import type { AnyHandler } from "../attempts/handler-call.ts";
 import type { Handler, HandlerFor } from "../listener-options.ts";
-import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 

@@ -1,4 +1,4 @@
-import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 
 /** The decorator options of one method, by decorator name. */

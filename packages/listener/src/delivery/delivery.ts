@@ -1,7 +1,7 @@
 import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } from "@naru/client";
 import type { Fifo, Timer } from "@naru/runtime";
 import type { HandlerTransaction } from "../transactions/handler-transaction.ts";
-import type { CopyForm } from "./forwarding-producer.ts";
+import type { CopyForm } from "../attempts/forwarding-producer.ts";
 
 /** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;

@@ -1,9 +1,9 @@
 import { Readable } from "node:stream";
 import type { Kafka, Topic } from "@naru/client";
 import { Fifo, type Clock, type Timer } from "@naru/runtime";
-import { HandledRecord } from "../delivery/handled-record.ts";
-import { serdeFailure } from "../delivery/handler-call.ts";
-import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../delivery/listener-container.ts";
+import { HandledRecord } from "../attempts/handled-record.ts";
+import { serdeFailure } from "../attempts/handler-call.ts";
+import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../membership/listener-container.ts";
 import { Emitter } from "../events.ts";
 import { listenerLogger } from "../listener-logger.ts";
 import type { ListenerTopics } from "../listener-options.ts";

@@ -1,6 +1,6 @@
 import type { Kafka, TopicPartition } from "@naru/client";
 import { advise } from "@naru/runtime";
-import { hasCode } from "../delivery/forwarding-producer.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
 
 /** Together, these limit the wait for another application's members to commit. */
 const POLL_INTERVAL_MS = 100;

@@ -2,12 +2,12 @@ import type { Clock } from "@naru/runtime";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import type { FailurePolicy } from "../delivery/attempts.ts";
-import type { Verdict } from "../delivery/work-queue.ts";
+import type { FailurePolicy } from "../attempts/attempts.ts";
+import type { Verdict } from "../scheduling/work-queue.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isReject } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
-import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
 const BACKOFF = { delay: 1_000, multiplier: 2, maxDelay: 60_000 };
 

@@ -1,7 +1,7 @@
 import { smallerCopyForms } from "@naru/client/parts";
-import type { CopyForm } from "../delivery/forwarding-producer.ts";
+import type { CopyForm } from "../attempts/forwarding-producer.ts";
 import type { ForwardedCopy, Delivery } from "../delivery/delivery.ts";
-import type { FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
+import type { FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
 import type { RetryTopics } from "./retry-topics.ts";
 import type { RetryTopic } from "./topic-chain.ts";

@@ -1,7 +1,7 @@
 import type { Clock } from "@naru/runtime";
 import { DeadLetter } from "../dead-letters/dead-letter.ts";
 import type { Delivery, RawRecord } from "../delivery/delivery.ts";
-import type { Process } from "../delivery/work-queue.ts";
+import type { Process } from "../scheduling/work-queue.ts";
 import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
 
 export interface RetryProcessorOptions {

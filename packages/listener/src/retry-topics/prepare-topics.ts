@@ -1,7 +1,7 @@
 import { PartialFailureError, type Kafka, type NewTopic } from "@naru/client";
 import { createWithFirstAccepted } from "@naru/client/parts";
 import { isErrorNamed, messageOf } from "@naru/runtime";
-import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
 /** Poll interval while the metadata of a new topic propagates to the brokers. */
 const POLL_INTERVAL_MS = 100;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Hold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
-import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import { route } from "./routing.ts";
 import { topicChain } from "./topic-chain.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import { topicChain } from "./topic-chain.ts";
 
 const doubling = { delay: 1000, multiplier: 2 };

@@ -1,9 +1,6 @@
 import type { Backoff } from "../backoff.ts";
 import type { ListenerOptions, RetryOptions } from "../listener-options.ts";
-import type {
-  DeadLetterRoute,
-  RetryableTopicOptions,
-} from "../retry-topics/retryable-topic-options.ts";
+import type { DeadLetterRoute, RetryableTopicOptions } from "../retryable-topic-options.ts";
 import {
   anyOptions,
   callback,

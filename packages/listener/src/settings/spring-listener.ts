@@ -1,7 +1,7 @@
 import type { Kafka } from "@naru/client";
 import type { Backoff } from "../backoff.ts";
 import type { ListenerOptions } from "../listener-options.ts";
-import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import { valueTypes, springOptions, type SpringKeys } from "./spring-keys.ts";
 
 const COMMIT_HINT =

@@ -1,7 +1,7 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
 import { advise, messageOf } from "@naru/runtime";
-import type { Call } from "../delivery/attempts.ts";
+import type { Call } from "../attempts/attempts.ts";
 import { Reject } from "../hold-and-reject.ts";
 import { deliveryCountOf } from "../listener-record.ts";
 

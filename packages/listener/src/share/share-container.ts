@@ -5,7 +5,7 @@ import {
   CLOSE_TIMEOUT_MS,
   type Container,
   type PartitionState,
-} from "../delivery/listener-container.ts";
+} from "../membership/listener-container.ts";
 import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import type { ShareContainerOptions } from "./share-deliveries.ts";
 import { prepareShareGroup } from "./share-group-setup.ts";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { deferred, type Deferred } from "@naru/runtime";
 import { recordsOf, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
-import type { Outcome } from "../delivery/work-queue.ts";
+import type { Outcome } from "../scheduling/work-queue.ts";
 import { Hold } from "../hold-and-reject.ts";
 import { GroupLimits } from "./group-limits.ts";
 import type { AcquiredRecord } from "./job.ts";

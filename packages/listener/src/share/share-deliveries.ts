@@ -10,17 +10,17 @@
 import type { ShareReader } from "@naru/client/parts";
 import { ClosedError } from "@naru/protocol";
 import { messageOf, toError } from "@naru/runtime";
-import type { ContainerOptions } from "../delivery/container-options.ts";
+import type { ContainerOptions } from "../membership/container-options.ts";
 import { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { hasCode } from "../delivery/forwarding-producer.ts";
-import { dropCopies } from "../delivery/record-memory.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
+import { dropCopies } from "../scheduling/record-memory.ts";
 import {
   outcomeOf,
   type Outcome,
   type PlainProcess,
   type Verdict,
-} from "../delivery/work-queue.ts";
+} from "../scheduling/work-queue.ts";
 import { FailureBackpressure } from "./failure-backpressure.ts";
 import type { GroupLimits } from "./group-limits.ts";
 import { HandlerQueue } from "./handler-queue.ts";

@@ -9,9 +9,9 @@ import {
   type Clock,
   type Timer,
 } from "@naru/runtime";
-import { hasCode } from "../delivery/forwarding-producer.ts";
-import { CLOSE_TIMEOUT_MS } from "../delivery/listener-container.ts";
-import { nameOf } from "../delivery/partition-workers.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
+import { CLOSE_TIMEOUT_MS } from "../membership/listener-container.ts";
+import { nameOf } from "../membership/partition-workers.ts";
 import { BlockedPartitions } from "./blocked-partitions.ts";
 import type { AcquiredRecord } from "./job.ts";
 import { ShareDeliveries, type ShareContainerOptions } from "./share-deliveries.ts";

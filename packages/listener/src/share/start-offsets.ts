@@ -1,7 +1,7 @@
 import type { Kafka, ShareConsumerOptions, ShareGroupOffset } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { advise, messageOf } from "@naru/runtime";
-import { hasCode } from "../delivery/forwarding-producer.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
 
 const RETRY_MS = 100;
 /** The metadata of an automatically created topic takes a moment to propagate. */

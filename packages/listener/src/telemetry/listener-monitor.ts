@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { Call } from "../delivery/attempts.ts";
-import { nameOf } from "../delivery/partition-workers.ts";
+import type { Call } from "../attempts/attempts.ts";
+import { nameOf } from "../membership/partition-workers.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { StuckPartition } from "../listener-state.ts";

@@ -2,7 +2,7 @@ import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/clien
 import { clusterBehind, type CopyCompression } from "@naru/client/parts";
 import { apis, ClosedError, ProtocolError } from "@naru/protocol";
 import type { Logger } from "@naru/runtime";
-import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
+import { forwardingProducerOptions } from "../attempts/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {

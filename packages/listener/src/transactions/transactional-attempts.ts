@@ -1,16 +1,16 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
-import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
+import { tooLargeAdvice, type CopyForm } from "../attempts/forwarding-producer.ts";
 import { isCopy, recordsOf, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
-import type { BatchFailures } from "../delivery/batch-failures.ts";
+import type { BatchFailures } from "../attempts/batch-failures.ts";
 import {
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
-} from "../delivery/failed-records.ts";
-import type { PartitionWorker } from "../delivery/partition-worker.ts";
-import type { Outcome, Process, Verdict } from "../delivery/work-queue.ts";
+} from "../attempts/failed-records.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+import type { Outcome, Process, Verdict } from "../scheduling/work-queue.ts";
 import type { HandlerTransaction } from "./handler-transaction.ts";
 import type { ListenerTransactions } from "./listener-transactions.ts";
 

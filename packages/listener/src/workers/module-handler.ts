@@ -2,7 +2,7 @@ import type { Topic } from "@naru/client";
 import type { Workers } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import { Hold, Reject } from "../hold-and-reject.ts";
-import type { HandledRecord } from "../delivery/handled-record.ts";
+import type { HandledRecord } from "../attempts/handled-record.ts";
 import {
   callHandlerJob,
   loadHandlerJob,

@@ -1,0 +1,50 @@
+import type { ForwardingWriter } from "./forwarding-writer.ts";
+import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
+import { RunningAttempt, type PlainProcess, type Verdict } from "../scheduling/work-queue.ts";
+
+/** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
+export type Call = (delivery: Delivery) => unknown;
+
+/** The outcome of a failed attempt: retry in place, forward, stop or skip. */
+export type FailureOutcome = Verdict | ForwardedCopy;
+
+/**
+ * Decides how failures are handled. It sends nothing itself: the caller writes a returned copy, in
+ * a transaction if the listener uses them.
+ */
+export interface FailurePolicy {
+  /** Whether a record stays in its partition after its first attempt, unless it is rejected. */
+  readonly retriesFirstFailure?: boolean | undefined;
+  failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
+}
+
+/** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */
+export function createRecordProcessor(
+  call: Call,
+  policy: FailurePolicy,
+  forwarder: ForwardingWriter,
+): PlainProcess {
+  const handleFailure = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
+    // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
+    if (delivery.isAbandoned) return "stop";
+
+    return forwarder.verdictOn(delivery, await policy.failed(delivery, thrown));
+  };
+
+  return (delivery) => {
+    if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
+
+    delivery.beginAttempt();
+    try {
+      const result = call(delivery);
+      if (!isPromise(result)) return "done";
+      return new RunningAttempt(result, (error) => handleFailure(delivery, error));
+    } catch (error) {
+      return handleFailure(delivery, error);
+    }
+  };
+}
+
+function isPromise(value: unknown): value is PromiseLike<unknown> {
+  return typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function";
+}

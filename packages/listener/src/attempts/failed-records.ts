@@ -1,0 +1,31 @@
+import type { Delivery } from "../delivery/delivery.ts";
+import type { Outcome, Verdict } from "../scheduling/work-queue.ts";
+
+/** A record whose attempt failed, as a single-record delivery. */
+export interface FailedRecord {
+  readonly delivery: Delivery;
+  readonly thrown: unknown;
+  /** Whether the call uses no attempt, because another record of the batch may be the cause. */
+  readonly usesNoAttempt?: boolean;
+}
+
+/**
+ * Calls the handler once for all records of a delivery. Resolves to the records that failed. A
+ * rejection fails all of them.
+ */
+export type RecordsCall = (delivery: Delivery) => Promise<readonly FailedRecord[]>;
+
+/** Returns the outcome of a delivery from the verdicts on its failed records. */
+export function combinedOutcome(
+  delivery: Delivery,
+  failed: readonly { readonly delivery: Delivery; readonly verdict: Verdict }[],
+): Outcome {
+  const remaining = failed.flatMap(({ delivery: single, verdict }) => {
+    return verdict === "done" ? [] : [{ single, verdict }];
+  });
+
+  const [first] = remaining;
+  if (first === undefined) return "done";
+  if (first.single === delivery) return first.verdict;
+  return { remaining: remaining.map(({ single }) => single), verdict: first.verdict };
+}

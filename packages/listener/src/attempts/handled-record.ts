@@ -1,0 +1,68 @@
+import type { Topic } from "@naru/client";
+import { RecordData, type RecordParts } from "@naru/client/parts";
+import { deliveryCountOf, type Attempt } from "../listener-record.ts";
+import type { Delivery, Failure, RawRecord } from "../delivery/delivery.ts";
+
+/** The record for one call of a handler. */
+export class HandledRecord extends RecordData implements Attempt {
+  readonly attempt: number;
+  readonly deliveryCount: number | undefined;
+  readonly failure: Failure | undefined;
+  declare readonly signal: AbortSignal;
+  readonly #timestamp: number;
+  readonly #delivery: Delivery;
+  #callCount: number;
+
+  /** An accessor, because an AbortSignal is expensive to create. */
+  static readonly #signal = function (this: HandledRecord): AbortSignal {
+    return this.#delivery.signalOf(this.#callCount);
+  };
+
+  static {
+    // Strict deep equality compares constructors, and a record must equal its copy.
+    this.prototype.constructor = Object;
+  }
+
+  /** Deserializes a record. Rejects if the value's serde or an asynchronous key serde fails. */
+  static async of(delivery: Delivery, record: RawRecord, topic: Topic): Promise<HandledRecord> {
+    const { attempt, failure, callCount } = delivery;
+    const read = (part: "key" | "value"): unknown => {
+      const context = { topic: record.topic, headers: record.headers, isKey: part === "key" };
+      return record[part] === null ? null : topic[part].deserialize(record[part], context);
+    };
+    const isKeyAsync = topic.key.async === true;
+    const key = isKeyAsync ? await read("key") : undefined;
+    const parts = {
+      value: await read("value"),
+      get key() {
+        return isKeyAsync ? key : read("key");
+      },
+    };
+
+    // The attempt may have timed out while a serde was running.
+    const handled = new HandledRecord(delivery, record, parts);
+    handled.#callCount = callCount;
+    return Object.assign(handled, { attempt, failure });
+  }
+
+  constructor(delivery: Delivery, record: RawRecord, parts?: RecordParts) {
+    super(record, parts);
+    this.attempt = delivery.attempt;
+    this.deliveryCount = deliveryCountOf(record);
+    this.failure = delivery.failure;
+    this.#timestamp = record.timestamp;
+    this.#delivery = delivery;
+    this.#callCount = delivery.callCount;
+    // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
+    this.__defineGetter__("signal", HandledRecord.#signal);
+  }
+
+  get timestamp(): number {
+    return this.#timestamp;
+  }
+
+  override toJSON(): object {
+    const { attempt, deliveryCount, failure } = this;
+    return { ...super.toJSON(), attempt, deliveryCount, failure };
+  }
+}

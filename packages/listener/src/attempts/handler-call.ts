@@ -1,0 +1,64 @@
+import type { Topic } from "@naru/client";
+import { isMarkedRetriable } from "@naru/runtime";
+import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
+import type { Delivery, RawRecord } from "../delivery/delivery.ts";
+import { failureOf } from "../delivery/failure.ts";
+import { HandledRecord } from "./handled-record.ts";
+
+/** A handler with its types erased. The signature of `listen` defines the actual types. */
+export type AnyHandler = (message: never, record: never) => unknown;
+
+export interface HandlerCallOptions {
+  readonly handler: AnyHandler;
+  /** The topics that were given with serdes, by name. */
+  readonly topics: ReadonlyMap<string, Topic>;
+}
+
+/** Calls the user's function once for a record. */
+export class HandlerCall {
+  readonly #options: HandlerCallOptions;
+  readonly #handler: (message: unknown, record: HandledRecord) => unknown;
+
+  constructor(options: HandlerCallOptions) {
+    this.#options = options;
+    this.#handler = options.handler as (message: unknown, record: HandledRecord) => unknown;
+  }
+
+  /** Throws what the handler throws, or the `serdeFailure` of a value that cannot be read. */
+  call(delivery: Delivery): unknown {
+    const { record } = delivery;
+    const topic = this.#options.topics.get(record.topic);
+    if (topic !== undefined) return this.#decodeAndCall(delivery, topic);
+
+    const handled = new HandledRecord(delivery, record);
+    delivery.transaction?.attachTo(handled);
+    return this.#handler(record.value?.toString() ?? "", handled);
+  }
+
+  async #decodeAndCall(delivery: Delivery, topic: Topic): Promise<unknown> {
+    const { transaction } = delivery;
+    let handled: HandledRecord;
+    try {
+      handled = await HandledRecord.of(delivery, delivery.record, topic);
+    } catch (error) {
+      throw serdeFailure(delivery.record, error);
+    }
+
+    transaction?.attachTo(handled);
+    return this.#handler(handled.value, handled);
+  }
+}
+
+/** Returns the failure for a serde's error: a `Reject`, unless the serde has asked for a retry. */
+export function serdeFailure(
+  record: Pick<RawRecord, "topic" | "partition" | "offset">,
+  cause: unknown,
+): Error {
+  const { topic, partition, offset } = record;
+  const { name, message } = failureOf(cause);
+  const text =
+    `${topic}-${partition} at offset ${offset}: the value cannot be deserialized. ` +
+    `${name}: ${message}`;
+  const isTemporary = isMarkedRetriable(cause) || isHold(cause);
+  return isTemporary ? new SerdeUnavailableError(text, { cause }) : new Reject(text, { cause });
+}

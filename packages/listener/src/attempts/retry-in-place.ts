@@ -1,0 +1,64 @@
+import type { Clock, Random } from "@naru/runtime";
+import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
+import { isHold, isReject } from "../hold-and-reject.ts";
+import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
+import type { RetryOptions } from "../listener-options.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import { failureOf } from "../delivery/failure.ts";
+import { timeoutNotice } from "./handler-timeout.ts";
+import type { FailurePolicy } from "./attempts.ts";
+import type { Verdict } from "../scheduling/work-queue.ts";
+
+const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
+
+export interface RetryInPlaceOptions extends RetryOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: ListenerLogger;
+  readonly events: Emitter<ListenerEvents>;
+}
+
+/**
+ * Retries a failed record in place, indefinitely unless `attempts` sets a limit. A poison pill (a
+ * rejected record) is skipped only if `attempts` is set. Otherwise it stops its partition.
+ */
+export class RetryInPlace implements FailurePolicy {
+  readonly retriesFirstFailure: boolean;
+  readonly #options: RetryInPlaceOptions;
+
+  constructor(options: RetryInPlaceOptions) {
+    this.retriesFirstFailure = options.attempts !== 1;
+    this.#options = options;
+  }
+
+  failed(delivery: Delivery, thrown: unknown): Verdict {
+    const { attempts, backoff = DEFAULT_BACKOFF, clock, random, logger, events } = this.#options;
+    const { record, attempt } = delivery;
+    const error = failureOf(thrown);
+    const message = error.message + timeoutNotice(thrown);
+
+    delivery.failure = error;
+    events.emit("failed", { record, attempt, error });
+
+    const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
+    if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
+      logger.error(`listener: ${location} is skipped after ${attempt} attempts: ${message}`);
+      events.emit("dead", { record, error, topic: undefined });
+      return "done";
+    }
+
+    if (isReject(thrown)) {
+      logger.error(`listener: ${location} was rejected, and its partition stops there: ${message}`);
+      return "stop";
+    }
+
+    const delayMs = withJitter(delayBefore(attempt + 1, backoff), backoff, random);
+    if (!isHold(thrown)) {
+      const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
+      logger.summarized("warn", `retry after ${error.name}`, text);
+    }
+    events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
+    return { retryAtMs: clock.monotonicMs() + delayMs };
+  }
+}

@@ -1,0 +1,73 @@
+import type { Kafka } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
+import { isMarkedRetriable, messageOf, type Logger } from "@naru/runtime";
+import { isSerdeUnavailable } from "../hold-and-reject.ts";
+import type { Call, FailurePolicy } from "./attempts.ts";
+import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
+
+const OUTAGE_SUBJECT = "listener: serde";
+const RETRY_DELAY_MS = 500;
+/** Without a failure for this long, an outage is over, even if its record was never retried. */
+const OUTAGE_GAP_MS = 120_000;
+
+interface CallAndPolicy {
+  readonly call: Call;
+  readonly policy: FailurePolicy;
+}
+
+/**
+ * Retries a record in place while its serde is unavailable. These attempts do not count, because
+ * a registry outage would otherwise move valid records to the dead-letter topic.
+ */
+export function withSerdeOutages(
+  { call, policy }: CallAndPolicy,
+  { runtime }: Kafka,
+  logger: Logger,
+): CallAndPolicy {
+  const outages = new OutageLog(logger);
+  // Only this record shows a recovery, because the schemas of other records may be cached.
+  let lastFailed: RawRecord | undefined;
+  let lastFailedMs = 0;
+
+  const failed: FailurePolicy["failed"] = (delivery, thrown) => {
+    if (!isOutage(thrown)) return policy.failed(delivery, thrown);
+    const nowMs = runtime.clock.monotonicMs();
+    if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(OUTAGE_SUBJECT);
+    outages.failed(
+      OUTAGE_SUBJECT,
+      `listener: retrying until the serde is available. ${messageOf(thrown)}`,
+    );
+
+    lastFailed = delivery.record;
+    lastFailedMs = nowMs;
+    delivery.attempt -= 1;
+    return { retryAtMs: nowMs + RETRY_DELAY_MS };
+  };
+
+  const hasLastFailed = (delivery: Delivery): boolean =>
+    lastFailed !== undefined && recordsOf(delivery).includes(lastFailed);
+
+  const retry = async (delivery: Delivery): Promise<unknown> => {
+    let isAvailable = true;
+    try {
+      return await call(delivery);
+    } catch (thrown) {
+      isAvailable = !isOutage(thrown);
+      throw thrown;
+    } finally {
+      if (isAvailable && hasLastFailed(delivery)) {
+        lastFailed = undefined;
+        outages.recovered(OUTAGE_SUBJECT);
+      }
+    }
+  };
+
+  return {
+    call: (delivery) => (hasLastFailed(delivery) ? retry(delivery) : call(delivery)),
+    policy: { failed, retriesFirstFailure: policy.retriesFirstFailure },
+  };
+}
+
+function isOutage(thrown: unknown): boolean {
+  return isSerdeUnavailable(thrown) && isMarkedRetriable((thrown as Error).cause);
+}

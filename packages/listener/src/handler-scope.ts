@@ -1,0 +1,30 @@
+import { captureAsyncContext } from "@naru/runtime/node";
+import { outsideTransaction } from "./transactions/handler-transaction.ts";
+import type { Call } from "./attempts/attempts.ts";
+
+/**
+ * The async context of a listener's handlers. Without it, they would inherit the context of the
+ * caller that started or resumed the listener, or that opened one of its connections.
+ */
+export class HandlerScope {
+  run = outsideTransaction(captureAsyncContext);
+  #isFrozen = false;
+
+  /** Adopts the caller's context, unless `freeze` was called. */
+  recapture(): void {
+    if (!this.#isFrozen) this.run = outsideTransaction(captureAsyncContext);
+  }
+
+  freeze(): void {
+    this.#isFrozen = true;
+  }
+
+  /** Wraps a handler call so that it runs in this context, and in the delivery's transaction. */
+  wrap(call: Call): Call {
+    return (delivery) => {
+      const { transaction } = delivery;
+      const work = (): unknown => call(delivery);
+      return this.run(transaction === undefined ? work : () => transaction.run(work));
+    };
+  }
+}

@@ -1,0 +1,37 @@
+import type { ConsumerOptions, Kafka } from "@naru/client";
+import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
+import type { OrderingKey } from "../ordering-key.ts";
+import type { OffsetTransactions } from "./offset-commits.ts";
+import type { Ordering } from "../scheduling/partition-worker.ts";
+import type { Process } from "../scheduling/work-queue.ts";
+
+/** Options of a container: its subscription, its concurrency and its processing function. */
+export interface ContainerOptions {
+  /** The listener's name in log and error messages. */
+  readonly name: string;
+  readonly kafka: Kafka;
+  /** Appends the listener's id. Use it for each message that does not contain `name`. */
+  readonly logger: ListenerLogger;
+  readonly consumer: ConsumerOptions;
+  readonly concurrency: number;
+  readonly ordering: Ordering;
+  readonly orderingKey?: OrderingKey | undefined;
+  /** Whether the handler receives batches. */
+  readonly isBatch: boolean;
+  /** Whether the application may need more records before it completes any, as with a stream. */
+  readonly hasOpenRecords?: boolean | undefined;
+  readonly commitIntervalMs: number;
+  /** Total for all partitions, divided among them. */
+  readonly maxBufferedBytes: number;
+  /** The fraction of the listener's `maxBufferedBytes` that the container has. */
+  readonly memoryShare: number;
+  readonly process: Process;
+  /** Called when closed workers begin to wait for their deliveries in progress. */
+  readonly onDraining?: (() => void) | undefined;
+  /** Called when an error that a retry cannot fix closes the consumer. */
+  readonly onFailure?: ((error: Error) => void) | undefined;
+  /** Set if `process` uses transactions. */
+  readonly transactions?: OffsetTransactions | undefined;
+  readonly events: Emitter<ListenerEvents>;
+}

@@ -1,0 +1,440 @@
+import type {
+  Consumer,
+  ConsumerBatch,
+  ConsumerOptions,
+  PartitionError,
+  TopicPartition,
+} from "@naru/client";
+import {
+  clusterBehind,
+  OutageLog,
+  readerBehind,
+  warnWhileWaiting,
+  type FlowControl,
+  type Lease,
+} from "@naru/client/parts";
+import {
+  advise,
+  deferred,
+  exponentialBackoffMs,
+  isErrorNamed,
+  toError,
+  type Clock,
+  type Logger,
+} from "@naru/runtime";
+import { PartitionWorkers, nameOf } from "./partition-workers.ts";
+import type { RawRecord } from "../delivery/delivery.ts";
+import type { ContainerOptions } from "./container-options.ts";
+import { OffsetCommits } from "./offset-commits.ts";
+import type { PartitionWorker, WorkerOptions } from "../scheduling/partition-worker.ts";
+import { queuedRecords } from "../scheduling/queued-batch.ts";
+import { DELIVERY_BYTES } from "../scheduling/record-memory.ts";
+import { WorkQueue } from "../scheduling/work-queue.ts";
+
+/** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
+const STREAM_BUDGET_RATIO = 3 / 2;
+
+/** Backoff after a consumer error. The delay doubles with each consecutive error. */
+const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
+/** How long a partition is paused after its next records could not be read. */
+const PARTITION_BACKOFF_MS = 30_000;
+/** Maximum time reserved on close for the final commit and for leaving the group. */
+const LEAVING_MS_MAX = 3_000;
+/** A long wait keeps idle listeners cheap, since an empty fetch costs as much as any other. */
+const FETCH_MAX_WAIT_MS = 15_000;
+
+/**
+ * One group membership of a listener, from join to leave, like Spring's ListenerConsumer. It keeps
+ * polling regardless of how long handlers take.
+ *
+ * Without a group, it reads every partition from the beginning, and counts as started once it has
+ * processed all existing records.
+ */
+export class ListenerConsumer {
+  /** The error that closed this consumer. */
+  failure: Error | undefined;
+  readonly workers: PartitionWorkers;
+  readonly lease: Lease;
+  readonly #options: ContainerOptions;
+  readonly #name: string;
+  readonly #hasGroup: boolean;
+  /** Whether each polled batch is one delivery. Key-ordered batches are formed from the queue. */
+  readonly #deliversPolledBatches: boolean;
+  readonly #logger: Logger;
+  readonly #outages: OutageLog;
+  readonly #clock: Clock;
+  readonly #consumer: Consumer;
+  readonly #queue: WorkQueue;
+  readonly #started = deferred<void>();
+  /** Aborted on close, to cancel a pending backoff. */
+  readonly #backoffAbort = new AbortController();
+  /** Without a group: the offsets that the workers must process before the listener has started. */
+  #catchUpOffsets: Map<PartitionWorker, number> | undefined;
+  #hasStarted = false;
+  #failureCount = 0;
+  #closing: Promise<void> | undefined;
+
+  constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
+    const { kafka, logger, events, ordering } = options;
+    const { clock } = kafka.runtime;
+    const { testHooks, metadata } = clusterBehind(kafka);
+
+    this.#options = options;
+    this.#name = `listener ${options.name}`;
+    this.#deliversPolledBatches = options.isBatch && ordering === "partition";
+    this.#logger = kafka.logger;
+    this.#outages = new OutageLog(kafka.logger);
+    this.#clock = clock;
+    this.#queue = this.#createQueue();
+
+    const configured = consumerOptionsOf(options);
+    const consumerOptions = {
+      ...configured,
+      flowControl: this.#createFlowControl(configured),
+      listenerLogger: logger,
+    };
+    this.#hasGroup = consumerOptions.groupId !== undefined;
+    this.#consumer = kafka.consumer({
+      ...consumerOptions,
+      // Not awaited, so that looking up the start offsets does not delay the rebalance.
+      onPartitionsAssigned: (partitions) => void this.#onAssigned(partitions),
+      onPartitionsRevoked: (partitions) => this.workers.onRevoked(partitions),
+      onPartitionsLost: (partitions) => {
+        this.workers.onLost(partitions);
+        this.#checkCaughtUp();
+      },
+    });
+
+    this.lease = readerBehind(this.#consumer).lease;
+    this.lease.watch(() => this.#queue.resume());
+
+    this.workers = new PartitionWorkers({
+      clock,
+      closeClock: testHooks.closeClock,
+      logger,
+      metadata,
+      reader: readerBehind(this.#consumer),
+      queue: this.#queue,
+      events,
+      ordering,
+      workerOptions: this.#workerOptions(),
+      revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
+      isPaused,
+      onDraining: options.onDraining,
+      onFirstCommitFailed: (error) => this.#onFirstCommitFailed(error),
+    });
+
+    if (this.#hasGroup) {
+      this.workers.commits = new OffsetCommits({
+        clock,
+        logger,
+        commitIntervalMs: options.commitIntervalMs,
+        testHooks,
+        consumer: this.#consumer,
+        transactions: options.transactions,
+        assignedOf: (worker) => this.workers.assignedOf(worker),
+        positionOf: (worker) => this.workers.positionOf(worker),
+        workers: () => this.workers.all,
+      });
+    }
+
+    // Prevents an unhandled rejection if no caller awaits `started`.
+    this.#started.promise.catch(() => {});
+  }
+
+  #workerOptions(): WorkerOptions {
+    const { hasOpenRecords, orderingKey, isBatch, ordering, concurrency } = this.#options;
+    const recordCountMax = readerBehind(this.#consumer).settings.maxPollRecords;
+    const keyBatches = isBatch && ordering === "key" ? { recordCountMax, concurrency } : undefined;
+    return { hasOpenRecords, orderingKey, keyBatches };
+  }
+
+  #createQueue(): WorkQueue {
+    const { concurrency, process } = this.#options;
+    return new WorkQueue({
+      limitsRetries: this.#options.ordering !== "partition",
+      clock: this.#clock,
+      concurrency,
+      process,
+      isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
+      onDone: (worker) => this.#onProgress(worker),
+      // Wakes the poll loop, which may now read the next batch.
+      onSlotFree: this.#deliversPolledBatches
+        ? () => readerBehind(this.#consumer).changed()
+        : undefined,
+      onInternalError: (worker, { message }) =>
+        this.#options.logger.error(
+          `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
+        ),
+    });
+  }
+
+  #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
+    const { concurrency, hasOpenRecords, maxBufferedBytes } = this.#options;
+    const configuredBytes = Math.max(maxBufferedBytes, fetchMaxBytes);
+    return {
+      budgetBytes: configuredBytes * (hasOpenRecords ? STREAM_BUDGET_RATIO : 1),
+      recordOverheadBytes: DELIVERY_BYTES,
+      batchConcurrency: this.#deliversPolledBatches ? concurrency : undefined,
+      openRecordBytes: hasOpenRecords ? configuredBytes : undefined,
+      hasBacklog: () => this.#queue.hasBacklog,
+      onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
+    };
+  }
+
+  #warnOfRefetching(requiredBytes: number): void {
+    const { kafka, memoryShare } = this.#options;
+    const mebibytes = Math.ceil(requiredBytes / memoryShare / 2 ** 20);
+    advise(
+      this.#options,
+      "NARU_RECORDS_REFETCHED",
+      `${this.#name}: many records are fetched more than once, because the batches of its partitions ` +
+        `do not fit in its memory. Set maxBufferedBytes to ${mebibytes * 2 ** 20} (${mebibytes} MiB).`,
+      { logger: kafka.logger },
+    );
+  }
+
+  /**
+   * Resolves when the consumer has joined the group and knows its start offsets, so that it
+   * receives every later record. Rejects on a non-retriable error.
+   */
+  get started(): Promise<void> {
+    return this.#started.promise;
+  }
+
+  /** Whether no heartbeat has succeeded within the session timeout, apart from during a join. */
+  get hasLostSession(): boolean {
+    return this.#hasGroup && !this.isClosing && this.lease.hasLapsed() && !this.lease.isJoining;
+  }
+
+  get isClosing(): boolean {
+    return this.#closing !== undefined;
+  }
+
+  /** Resolves when the consumer has closed. undefined until `close` is called. */
+  get closed(): Promise<void> | undefined {
+    return this.#closing;
+  }
+
+  /** Schedules a partition that may have ready deliveries again. */
+  wake(worker: PartitionWorker): void {
+    this.#queue.wake(worker);
+  }
+
+  /** Resolves within `timeoutMs`, even if handlers or brokers hang. */
+  close(timeoutMs: number): Promise<void> {
+    return (this.#closing ??= this.#close(timeoutMs));
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    this.#started.reject(new Error(`${this.#name}: closed before it had started.`));
+    this.#backoffAbort.abort();
+
+    const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
+    const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
+    await this.workers.close(timeoutMs - leavingMs);
+    await this.#consumer.close({ timeoutMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) });
+    this.workers.commits?.stop();
+  }
+
+  async #onAssigned(partitions: readonly TopicPartition[]): Promise<void> {
+    const { workers } = this;
+    const text = `${this.#name}: waiting for the starting offset of`;
+    const warning = warnWhileWaiting(this.#options.kafka, text, () => [...workers.starting]);
+    await workers.assigned(partitions);
+    warning.cancel();
+
+    // If all partitions were revoked meanwhile, the next assignment completes the start.
+    const isCurrent = partitions.length === 0 || [...workers.all].length > 0;
+    if (this.#hasGroup && isCurrent && workers.starting.size === 0) this.#markStarted();
+  }
+
+  /** An authorization error fails the start. Any other error is retried. */
+  #onFirstCommitFailed(error: Error & ErrorTraits): void {
+    if (!this.#hasStarted && String(error.code).endsWith("_AUTHORIZATION_FAILED")) {
+      this.#fail(error);
+      return;
+    }
+
+    this.#options.logger.warn(
+      `listener: no record is processed until the starting offset is committed. ${error.message}`,
+    );
+  }
+
+  #markStarted(): void {
+    this.#hasStarted = true;
+    this.#started.resolve();
+  }
+
+  /** Closes this consumer after an error that a retry cannot fix. */
+  #fail(error: Error): void {
+    this.failure = error;
+    this.#started.reject(error);
+    this.#options.onFailure?.(error);
+    void this.close(LEAVING_MS_MAX);
+  }
+
+  /** Runs the poll loop until closed. First waits for the previous consumer to close. */
+  async run(previousClosed: Promise<void> | undefined): Promise<void> {
+    await previousClosed;
+
+    while (!this.isClosing) {
+      const isCatchingUp = !this.#hasGroup && this.#catchUpOffsets === undefined;
+      try {
+        const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
+        for await (const batch of batches) {
+          const recordCount = batch.records.length;
+          this.#enqueue(batch);
+          if (this.#mayPace()) await this.#queue.pace(recordCount);
+        }
+        if (isCatchingUp) this.#onReadToEnd();
+      } catch (error) {
+        const failure: Error & { code?: unknown } = toError(error);
+        // A topic that does not exist yet has no records to catch up with.
+        if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") this.#onReadToEnd();
+        // The consumer has logged the partitions without an end offset. A backoff would stop all.
+        else if (!isCatchingUp || !isErrorNamed(failure, "TimeoutError"))
+          await this.#handleError(toError(error));
+      }
+    }
+  }
+
+  /**
+   * Pacing serves partitions by batch instead of by record, and lets fetched records fill the
+   * budget. A live partition would wait, and an idle handler would have those records discarded.
+   */
+  #mayPace(): boolean {
+    const { isBatch, concurrency } = this.#options;
+    return !isBatch && concurrency === 1 && readerBehind(this.#consumer).hasOnlyBacklogs;
+  }
+
+  #enqueue(batch: ConsumerBatch<RawRecord>): void {
+    const worker = this.workers.find(batch);
+    // The partition was lost while this batch was in flight.
+    if (worker === undefined || !batch.origin.isOwned()) return;
+
+    // Add the records even if the worker is closed. They then count as unprocessed, so no commit
+    // advances past them.
+    if (this.#deliversPolledBatches) worker.add(worker.batchDeliveries(batch));
+    else if (worker.isDone || this.#options.isBatch) worker.enqueue(queuedRecords(batch));
+    else worker.enqueue(queuedRecords(batch, readerBehind(this.#consumer).pack));
+
+    this.#failureCount = 0;
+    this.#outages.recovered(this.#name);
+    this.#outages.recovered(`${this.#name}: ${nameOf(worker)}`);
+
+    this.workers.applyBackpressure(worker);
+    this.#queue.wake(worker);
+    // Records that the previous member already processed advance the offset without a handler call.
+    this.workers.commits?.commitSoon();
+  }
+
+  #onProgress(worker: PartitionWorker): void {
+    this.workers.commits?.commitSoon();
+    this.workers.applyBackpressure(worker);
+    this.#checkCaughtUp();
+  }
+
+  #onReadToEnd(): void {
+    this.#catchUpOffsets = new Map(Array.from(this.workers.all, (each) => [each, each.position]));
+    this.#checkCaughtUp();
+  }
+
+  /** Marks the consumer as started if all records that existed at its start are processed. */
+  #checkCaughtUp(): void {
+    if (this.#hasStarted || this.#catchUpOffsets === undefined) return;
+
+    for (const [worker, offset] of this.#catchUpOffsets) {
+      const [first] = worker.unprocessed();
+      if (!worker.isClosed && first !== undefined && first.record.offset < offset) return;
+      this.#catchUpOffsets.delete(worker);
+    }
+    this.#markStarted();
+  }
+
+  async #handleError(failure: Error & Partial<PartitionError> & ErrorTraits): Promise<void> {
+    if (this.isClosing) return;
+
+    const { code, topicPartition, message } = failure;
+    const name = this.#name;
+    const worker = topicPartition === undefined ? undefined : this.workers.find(topicPartition);
+    // A missing offset with autoOffsetReset "none" must fail the start instead of being retried.
+    const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
+    if (worker !== undefined && !isWithoutOffset) {
+      this.#backOffPartition(worker, failure);
+      return;
+    }
+
+    const isFatal = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
+    if (isFatal || (!this.#hasStarted && failure.retriable !== true)) {
+      if (this.#hasStarted && code !== "CLOSED") {
+        this.#logger.error(`${name}: stopped until it is restarted. ${message}`);
+      }
+      this.#fail(failure);
+      return;
+    }
+
+    await this.#backOff(failure);
+  }
+
+  async #backOff(failure: Error): Promise<void> {
+    if (this.#outages.isNew(this.#name, failure))
+      this.#logger.error(`${this.#name}: cannot consume records. Retrying. ${failure.message}`);
+
+    const backoffMs = exponentialBackoffMs(this.#failureCount, BACKOFF);
+    await this.#clock.after(backoffMs, this.#backoffAbort.signal).catch(() => {});
+    this.#failureCount += 1;
+  }
+
+  #backOffPartition(worker: PartitionWorker, error: Error): void {
+    const subject = `${this.#name}: ${nameOf(worker)}`;
+    if (this.#outages.isNew(subject, error)) {
+      this.#logger.error(
+        `${subject} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. Other ` +
+          `partitions are not affected. ${error.message}`,
+      );
+    }
+    this.workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
+  }
+}
+
+/** Merges consumer options: listener defaults, then the `Kafka` defaults, then its own options. */
+function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
+  const { kafka, consumer, transactions } = options;
+  const defaults = kafka.defaults.consumer;
+  const explicit = Object.fromEntries(
+    Object.entries(consumer).filter(([, value]) => value !== undefined),
+  );
+  const hasGroup = (explicit["groupId"] ?? defaults?.groupId) !== undefined;
+
+  return {
+    outOfRange: "nearest",
+    pauseWithoutSession: options.ordering !== "none",
+    // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
+    ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
+      ? {}
+      : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
+    ...defaults,
+    ...(hasGroup ? {} : { autoOffsetReset: "earliest" }),
+    ...explicit,
+    ...(transactions === undefined ? {} : { isolationLevel: "read_committed" }),
+    enableAutoCommit: false,
+  };
+}
+
+/**
+ * Returns how long a revocation may wait for records in progress. The group waits at most
+ * `max.poll.interval.ms`, which must also cover the heartbeat that reports the rebalance and the
+ * final commit.
+ */
+function revokeTimeoutMs({
+  maxPollIntervalMs = 300_000,
+  heartbeatIntervalMs = 3_000,
+}: ConsumerOptions): number {
+  return Math.max(maxPollIntervalMs / 2, maxPollIntervalMs - 2 * heartbeatIntervalMs);
+}
+
+interface ErrorTraits {
+  readonly code?: unknown;
+  readonly retriable?: unknown;
+}

@@ -1,0 +1,143 @@
+import type { TopicPartition } from "@naru/client";
+import type { Lease } from "@naru/client/parts";
+import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
+import { nameOf } from "./partition-workers.ts";
+import type { ContainerOptions } from "./container-options.ts";
+import { recordsOf, type Delivery } from "../delivery/delivery.ts";
+import { ListenerConsumer } from "./listener-consumer.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+
+export const CLOSE_TIMEOUT_MS = 30_000;
+
+/** The state of an assigned partition, for `Listener.state`. */
+export type PartitionState = Pick<
+  PartitionWorker,
+  "topic" | "partition" | "position" | "isPaused"
+> &
+  Partial<Pick<PartitionWorker, "isClosed" | "stoppedBy" | "fetchError">>;
+
+/** The source of a listener's records: a consumer group or a share group. */
+export interface Container extends Pick<
+  ListenerContainer,
+  "start" | "pause" | "resume" | "unprocessed" | "load" | "close" | "failure"
+> {
+  readonly workers: Iterable<PartitionState>;
+  readonly hasLostSession?: boolean;
+  /** In a share group, a record can also block a partition that is not assigned. */
+  readonly blockedPartitions?: readonly StoppedPartition[];
+}
+
+/**
+ * Consumes and processes the records of its topics as one group member, like Spring's
+ * MessageListenerContainer. It can be restarted after it is closed.
+ */
+export class ListenerContainer {
+  readonly #options: ContainerOptions;
+  #consumer: ListenerConsumer | undefined;
+  /** The pause state of partitions without an entry in `#pauses`. */
+  #isPaused = false;
+  /**
+   * Pause state by partition. An entry is kept while its partition is assigned to another member.
+   */
+  readonly #pauses = new Map<string, boolean>();
+
+  constructor(options: ContainerOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the consumer has joined the group and will receive every new record. */
+  start(): Promise<void> {
+    const previous = this.#consumer;
+    if (previous !== undefined && !previous.isClosing) return previous.started;
+
+    const consumer = new ListenerConsumer(this.#options, (partition) =>
+      this.#isPartitionPaused(partition),
+    );
+    this.#consumer = consumer;
+    void consumer.run(previous?.closed);
+    return consumer.started;
+  }
+
+  /** Pauses processing of the given partitions, or of all partitions, without a rebalance. */
+  pause(partitions?: readonly TopicPartition[]): void {
+    this.#setPaused(partitions, true);
+  }
+
+  /** Resumes the partitions. A record that stopped its partition is retried. */
+  resume(partitions?: readonly TopicPartition[]): void {
+    this.#setPaused(partitions, false);
+  }
+
+  /** Copies the pause state of another container of the same listener. Call it before `start`. */
+  copyPausesOf(other: ListenerContainer): void {
+    this.#isPaused = other.#isPaused;
+    for (const [name, isPaused] of other.#pauses) this.#pauses.set(name, isPaused);
+  }
+
+  *unprocessed(): Iterable<Delivery> {
+    for (const worker of this.workers) yield* worker.unprocessed();
+  }
+
+  load(): ListenerLoad {
+    let [runningHandlers, waitingRecords] = [0, 0];
+
+    for (const worker of this.workers) {
+      if (!worker.isClosed) waitingRecords += worker.queuedCount;
+      for (const delivery of worker.unprocessed()) {
+        if (delivery.isInProgress) runningHandlers += Number(delivery.hasSlot);
+        else if (!worker.isClosed)
+          waitingRecords += delivery.members ? 1 : recordsOf(delivery).length;
+      }
+    }
+
+    const limitedPartitions = this.#consumer?.workers.limitedPartitions() ?? [];
+    return { runningHandlers, waitingRecords, limitedPartitions };
+  }
+
+  /**
+   * Stops starting records, waits for those in progress, commits and leaves the group. Resolves
+   * within `timeoutMs` (default 30,000). Records still in progress then are aborted and later
+   * redelivered.
+   */
+  async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {
+    await this.#consumer?.close(timeoutMs);
+  }
+
+  /** The error that closed the consumer, until the container is restarted. */
+  get failure(): Error | undefined {
+    return this.#consumer?.failure;
+  }
+
+  get lease(): Lease | undefined {
+    return this.#consumer?.lease;
+  }
+
+  get hasLostSession(): boolean {
+    return this.#consumer?.hasLostSession ?? false;
+  }
+
+  get workers(): Iterable<PartitionWorker> {
+    return this.#consumer?.workers.all ?? [];
+  }
+
+  #isPartitionPaused(partition: TopicPartition): boolean {
+    return this.#pauses.get(nameOf(partition)) ?? this.#isPaused;
+  }
+
+  #setPaused(partitions: readonly TopicPartition[] | undefined, isPaused: boolean): void {
+    if (partitions === undefined) {
+      this.#isPaused = isPaused;
+      this.#pauses.clear();
+    } else {
+      for (const partition of partitions) this.#pauses.set(nameOf(partition), isPaused);
+    }
+
+    const names = new Set(partitions?.map(nameOf));
+    for (const worker of this.workers) {
+      if (partitions !== undefined && !names.has(nameOf(worker))) continue;
+      worker.isPaused = isPaused;
+      if (!isPaused) worker.stoppedBy = undefined;
+      this.#consumer?.wake(worker);
+    }
+  }
+}

@@ -1,0 +1,289 @@
+import type { TopicPartition } from "@naru/client";
+import {
+  decodeOffsetMetadata,
+  isCommittable,
+  leaderEpochOfRanges,
+  OutageLog,
+  type AssignedPartition,
+  type AssignmentReader,
+  type Cluster,
+} from "@naru/client/parts";
+import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
+import type { Emitter, ListenerEvents } from "../events.ts";
+import type { LimitedPartition } from "../listener-state.ts";
+import type { OffsetCommits } from "./offset-commits.ts";
+import {
+  PartitionWorker,
+  type Ordering,
+  type WorkerOptions,
+} from "../scheduling/partition-worker.ts";
+import type { WorkQueue } from "../scheduling/work-queue.ts";
+
+export interface PartitionWorkersOptions {
+  readonly clock: Clock;
+  readonly closeClock: Pick<Clock, "schedule">;
+  readonly logger: Logger;
+  readonly metadata: Cluster["metadata"];
+  readonly reader: AssignmentReader;
+  readonly queue: WorkQueue;
+  readonly events: Emitter<ListenerEvents>;
+  readonly ordering: Ordering;
+  readonly workerOptions: WorkerOptions;
+  /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
+  readonly revokeTimeoutMs: number;
+  readonly isPaused: (partition: TopicPartition) => boolean;
+  readonly onDraining?: (() => void) | undefined;
+  /** Called when the first commit of new partitions fails, once per cause. */
+  readonly onFirstCommitFailed: (error: Error) => void;
+}
+
+/** Manages a worker for each of the consumer's partitions, from assignment to revocation. */
+export class PartitionWorkers {
+  /** Commits the workers' progress. undefined without a group. */
+  commits: OffsetCommits | undefined;
+  readonly #options: PartitionWorkersOptions;
+  readonly #workers = new Map<string, PartitionWorker>();
+  /** The consumer's state of each worker's partition. */
+  readonly #assigned = new Map<PartitionWorker, AssignedPartition>();
+  /** The workers whose starting offset is not known or not committed yet. */
+  readonly starting = new Set<PartitionWorker>();
+  #isClosing = false;
+
+  constructor(options: PartitionWorkersOptions) {
+    this.#options = options;
+  }
+
+  get all(): Iterable<PartitionWorker> {
+    return this.#workers.values();
+  }
+
+  find(partition: TopicPartition): PartitionWorker | undefined {
+    return this.#workers.get(nameOf(partition));
+  }
+
+  /** Starts each partition when its offset is known. Resolves when all have started or are gone. */
+  async assigned(partitions: readonly TopicPartition[]): Promise<void> {
+    const { reader, events } = this.#options;
+    let pending = partitions.map((partition) => this.#add(partition));
+    for (const worker of pending) {
+      this.starting.add(worker);
+      this.#applyPause(worker);
+    }
+    events.emit("assigned", { partitions });
+
+    const starts: Promise<void>[] = [];
+    while (!reader.isClosed) {
+      const found = pending.filter((worker) => this.#assigned.get(worker)?.hasPosition);
+      for (const worker of found) this.#setStartPosition(worker);
+      if (found.length > 0) starts.push(this.#resumeAfterFirstCommit(found));
+
+      pending = pending.filter((worker) => !worker.hasPosition && this.starting.has(worker));
+      if (pending.length === 0) break;
+      await reader.wait({});
+    }
+    await Promise.all(starts);
+  }
+
+  #setStartPosition(worker: PartitionWorker): void {
+    const { position: offset, fetchEpoch, metadata } = this.#assigned.get(worker)!;
+    worker.startAt({
+      offset,
+      leaderEpoch: fetchEpoch,
+      done: decodeOffsetMetadata(offset, metadata),
+      doneEpoch: leaderEpochOfRanges(metadata),
+    });
+    if (metadata !== undefined) worker.committed = { offset, metadata: metadata ?? "" };
+  }
+
+  /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
+  assignedOf(worker: PartitionWorker): AssignedPartition | undefined {
+    return this.#assigned.get(worker);
+  }
+
+  /** Returns the partitions in which a bound prevents later records from starting. */
+  limitedPartitions(): LimitedPartition[] {
+    return [...this.#assigned].flatMap(([worker, { isQueueFull }]): LimitedPartition[] => {
+      const { topic, partition } = worker;
+      if (worker.isPaused || worker.isClosed) return [];
+      if (worker.isLimitedByMetadata) return [{ topic, partition, bound: "offsetMetadata" }];
+
+      const needsRecords = worker.isDrained && !worker.hasReady;
+      return isQueueFull && needsRecords ? [{ topic, partition, bound: "memory" }] : [];
+    });
+  }
+
+  /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
+  positionOf(worker: PartitionWorker): number | undefined {
+    const assigned = this.#assigned.get(worker);
+    return assigned !== undefined && isCommittable(this.#options.metadata, assigned)
+      ? assigned.position
+      : undefined;
+  }
+
+  /** Resolves when the partitions have no records in progress and their progress is committed. */
+  async onRevoked(partitions: readonly TopicPartition[]): Promise<void> {
+    const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
+    await this.#drain(workers, this.#options.revokeTimeoutMs);
+
+    const error = await this.commits?.commitNow(workers);
+    if (error !== undefined) {
+      this.#options.logger.warn(
+        "listener: offsets were not committed before partitions were revoked. Uncommitted " +
+          `records will be redelivered. ${error.message}`,
+      );
+    }
+
+    this.#remove(partitions);
+  }
+
+  /** Drops partitions that another member already owns, or whose topic was recreated. */
+  onLost(partitions: readonly TopicPartition[]): void {
+    const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
+    for (const worker of workers) void worker.close();
+
+    for (const worker of workers) {
+      const { name, isRecreated } = this.#assigned.get(worker)!;
+      const reason = isRecreated ? "was deleted and recreated" : "was reassigned to another member";
+      this.#options.queue.abandon(worker, `${name} ${reason}.`);
+    }
+
+    this.#remove(partitions);
+  }
+
+  /** Drains all workers. Partitions that are assigned afterwards are not started. */
+  async close(timeoutMs: number): Promise<void> {
+    this.#isClosing = true;
+    await this.#drain([...this.all], timeoutMs);
+  }
+
+  /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
+  async #drain(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
+    const { closeClock, queue, logger } = this.#options;
+    const drained = Promise.all(workers.map((worker) => worker.close()));
+    this.#options.onDraining?.();
+    await waitAtMost(closeClock, timeoutMs, drained);
+
+    for (const worker of workers) {
+      if (worker.inProgress === 0) continue;
+      const location = `${nameOf(worker)} at offset ${worker.progress().offset}`;
+      logger.warn(
+        `listener: ${location} was still being processed after ${timeoutMs} ms, so its signal ` +
+          "was aborted. The record will be redelivered. Check what the handler is waiting for. " +
+          "If the handler awaits its own listener's stop() or close(), remove that await.",
+      );
+      queue.abandon(worker, `the listener waited for ${timeoutMs} ms.`);
+    }
+  }
+
+  /** Reports a queue's size to the consumer, which delivers no records while the queue is full. */
+  applyBackpressure(worker: PartitionWorker): void {
+    const assigned = this.#assigned.get(worker);
+    if (assigned !== undefined) this.#options.reader.setQueued(assigned, worker);
+  }
+
+  /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
+  backOff(worker: PartitionWorker, backoffMs: number, error: string): void {
+    worker.fetchError = error;
+    this.#applyPause(worker);
+    this.#options.clock.schedule(backoffMs, () => {
+      worker.fetchError = undefined;
+      this.#applyPause(worker);
+    });
+  }
+
+  /**
+   * Restarts a truncated partition at its oldest unprocessed record that is still in the log. As in
+   * a rebalance, the records in progress end first, so that they do not overlap with later ones.
+   */
+  async #restartAfterTruncation(old: PartitionWorker, offset: number): Promise<void> {
+    const assigned = this.#assigned.get(old);
+    if (assigned === undefined || !old.hasPosition) return;
+
+    old.truncate(offset);
+    this.commits?.commitSoon();
+    const drained = this.#drain([old], this.#options.revokeTimeoutMs);
+    this.#applyPause(old);
+    await drained;
+    if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
+
+    const start = old.restartPosition(assigned.position);
+    if (start.offset !== assigned.position) assigned.seek(start.offset, start.leaderEpoch);
+    this.#delete(old);
+
+    const worker = this.#add(old);
+    worker.startAt(start);
+    worker.committed = old.committed;
+    this.#applyPause(worker);
+  }
+
+  #add(partition: TopicPartition): PartitionWorker {
+    const { ordering, workerOptions } = this.#options;
+    const worker = new PartitionWorker(partition, ordering, workerOptions);
+    worker.onDrained = () => this.applyBackpressure(worker);
+    worker.mayHaveMoved = () =>
+      !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
+    worker.isPaused = this.#options.isPaused(partition);
+    if (this.#isClosing) void worker.close();
+
+    const assigned = this.#options.reader.assignment.find(partition)!;
+    assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
+    this.#workers.set(nameOf(partition), worker);
+    this.#assigned.set(worker, assigned);
+    return worker;
+  }
+
+  /**
+   * Starts processing once the group has a committed offset. Otherwise, after a crash, the next
+   * member would start at the log end and skip the records that were in progress.
+   */
+  async #resumeAfterFirstCommit(workers: readonly PartitionWorker[]): Promise<void> {
+    const { clock, logger, onFirstCommitFailed } = this.#options;
+    const outages = new OutageLog(logger);
+    const subject = "listener: starting offset commit";
+
+    for (let pending = workers; ;) {
+      const error = await this.commits?.commitNow(
+        pending.filter(({ committed }) => committed === undefined),
+      );
+      pending = pending.filter((worker) => {
+        const isReady = this.commits === undefined || worker.committed !== undefined;
+        if (isReady && this.starting.delete(worker)) this.#applyPause(worker);
+        return !isReady && !worker.isClosed;
+      });
+
+      if (error === undefined) outages.recovered(subject);
+      if (pending.length === 0) return;
+
+      if (error !== undefined && outages.isNew(subject, error)) onFirstCommitFailed(error);
+      await clock.after(COMMIT_RETRY_MS);
+    }
+  }
+
+  #applyPause(worker: PartitionWorker): void {
+    const assigned = this.#assigned.get(worker);
+    if (assigned === undefined) return;
+
+    assigned.isPaused =
+      this.starting.has(worker) || worker.fetchError !== undefined || worker.isClosed;
+    this.#options.reader.changed();
+  }
+
+  #delete(worker: PartitionWorker): void {
+    this.#options.reader.setQueued(this.#assigned.get(worker)!, { bytes: 0, isDrained: false });
+    this.#assigned.delete(worker);
+    this.starting.delete(worker);
+    this.#workers.delete(nameOf(worker));
+  }
+
+  #remove(partitions: readonly TopicPartition[]): void {
+    for (const worker of partitions.flatMap((each) => this.find(each) ?? [])) this.#delete(worker);
+    this.#options.events.emit("revoked", { partitions });
+  }
+}
+
+/** The delay before retrying a failed first commit. */
+const COMMIT_RETRY_MS = 500;
+
+export function nameOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}

@@ -1,0 +1,221 @@
+import type { ContainerOptions } from "./membership/container-options.ts";
+import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
+import { ListenerContainer, type Container } from "./membership/listener-container.ts";
+import type { Call, FailurePolicy } from "./attempts/attempts.ts";
+import type { ListenerOptions } from "./listener-options.ts";
+import type { RecordProcessing } from "./record-processing.ts";
+import type { ListenerSettings } from "./settings/listener-settings.ts";
+import {
+  awaitPositions,
+  commitPositions,
+  type GroupTopics,
+} from "./retry-topics/commit-positions.ts";
+import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
+import { DeadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
+import { findObsoleteTopics, type ObsoleteTopic } from "./retry-topics/obsolete-topics.ts";
+import { prepareTopics } from "./retry-topics/prepare-topics.ts";
+import { RetryTopics } from "./retry-topics/retry-topics.ts";
+import { ForwardRecord } from "./retry-topics/forward-record.ts";
+import type { RetryTopic } from "./retry-topics/topic-chain.ts";
+
+export interface RetryContainersOptions {
+  /** The options of the source topic's container. */
+  readonly container: Omit<ContainerOptions, "process">;
+  readonly settings: ListenerSettings;
+  /** The listener's handler. */
+  readonly call: Call;
+  /** Wraps a handler call with the listener's timeout, tracing and monitoring. */
+  readonly instrument: (call: Call) => Call;
+  readonly processing: RecordProcessing;
+}
+
+/** The containers that consume a listener's retry topics and dead-letter topics. */
+export class RetryContainers {
+  /** The failure policy for records of the source topic. */
+  readonly policy: FailurePolicy;
+  readonly retries: readonly ListenerContainer[];
+  /** One per dead-letter topic. Empty without a `dltHandler`. */
+  readonly deadLetters: readonly ListenerContainer[];
+  readonly #container: RetryContainersOptions["container"];
+  readonly #options: ListenerOptions;
+  readonly #instrument: RetryContainersOptions["instrument"];
+  readonly #sources: readonly string[];
+  readonly #groupId: string;
+  readonly #topics: RetryTopics;
+  readonly #processing: RecordProcessing;
+  readonly #call: Call;
+  /** The containers that drain retry topics of an earlier backoff, by topic name. */
+  readonly #obsoleteContainers = new Map<string, ListenerContainer>();
+  /** Groups whose starting offsets `prepare` could not commit, because they have members. */
+  #uncommittedGroups: readonly GroupTopics[] = [];
+
+  constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
+    const { kafka, logger, events } = container;
+    const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
+
+    this.#container = container;
+    this.#options = settings;
+    this.#instrument = instrument;
+    this.#sources = settings.topics.names;
+    this.#groupId = groupId;
+    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
+    this.#processing = processing;
+    this.#call = call;
+
+    this.policy = new ForwardRecord(this.#topics, undefined);
+    this.retries = this.#topics.chain.retries.map((topic) =>
+      this.#createRetryContainer(topic, this.#sources),
+    );
+    this.deadLetters = dltHandler === undefined ? [] : this.#createDeadLetterContainers(dltHandler);
+  }
+
+  get all(): readonly ListenerContainer[] {
+    return [...this.retries, ...this.#obsoleteContainers.values(), ...this.deadLetters];
+  }
+
+  /** Creates missing topics, and commits the starting offsets of the chain's groups. */
+  async prepare(): Promise<void> {
+    const { kafka, name: listener, consumer } = this.#container;
+    const { retryableTopic: options = {}, dltHandler } = this.#options;
+    const { retries, deadLetters } = this.#topics.chain;
+    const sources = this.#sources;
+
+    const suffixes = [
+      ...retries.map(({ suffix }) => ({ suffix, configs: options.retryTopicConfigs })),
+      ...deadLetters.map(({ suffix }) => ({ suffix, configs: options.dltTopicConfigs })),
+    ];
+    const counts = await prepareTopics({ kafka, listener, sources, suffixes, options });
+    for (const [topic, count] of counts) this.#topics.partitionCounts.set(topic, count);
+
+    const consumed = dltHandler === undefined ? retries : [...retries, ...deadLetters];
+    const groups = consumed.map(({ suffix }) => ({
+      groupId: this.#groupId + suffix,
+      topics: new Map(sources.map((source) => [source + suffix, counts.get(source + suffix) ?? 0])),
+    }));
+    const { autoOffsetReset = kafka.defaults.consumer?.autoOffsetReset } = consumer;
+    const spec = autoOffsetReset === "earliest" ? "earliest" : "latest";
+    const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
+
+    // Members that start at the beginning skip nothing, and may commit much later.
+    const autoStartedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
+    this.#uncommittedGroups =
+      spec === "earliest"
+        ? []
+        : groups.slice(0, autoStartedCount).filter((_, at) => !committed[at]);
+  }
+
+  /** Adds a container for each retry topic of an earlier backoff that needs draining. */
+  async addObsoleteTopics(
+    onAdded: (topic: ObsoleteTopic, container: ListenerContainer) => void,
+  ): Promise<void> {
+    const { kafka, name: listener } = this.#container;
+    const { chain } = this.#topics;
+    const search = { kafka, groupId: this.#groupId, sources: this.#sources, chain };
+
+    for (const topic of await findObsoleteTopics(search)) {
+      const name = topic.source + topic.suffix;
+      if (this.#obsoleteContainers.has(name)) continue;
+
+      kafka.logger.info(
+        `listener ${listener}: draining ${name} (lag ${topic.lag}), a retry topic of an earlier backoff.`,
+      );
+      const container = this.#createRetryContainer(topic, [topic.source]);
+      this.#obsoleteContainers.set(name, container);
+      onAdded(topic, container);
+    }
+  }
+
+  /** Starts the chain, then starts the source once no forwarded record can be skipped. */
+  async start(source: Container, isStopped: () => boolean): Promise<void> {
+    const startsDltHandler = this.#options.retryableTopic?.autoStartDltHandler !== false;
+    const containers = startsDltHandler
+      ? this.all
+      : [...this.retries, ...this.#obsoleteContainers.values()];
+    const started = Promise.all(containers.map((each) => each.start()));
+
+    if (this.#uncommittedGroups.length > 0) {
+      const { kafka } = this.#container;
+      await started;
+      await Promise.all(
+        this.#uncommittedGroups.map((each) => awaitPositions(kafka, each, isStopped)),
+      );
+      if (isStopped()) return;
+    }
+
+    await Promise.all([source.start(), started]);
+  }
+
+  async startDltHandler(): Promise<void> {
+    await Promise.all(this.deadLetters.map((each) => each.start()));
+  }
+
+  #createRetryContainer(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
+    const { kafka, ordering, isBatch } = this.#container;
+    const policy = new ForwardRecord(this.#topics, topic);
+    const process = retryTopicProcessor({
+      clock: kafka.runtime.clock,
+      groupId: this.#groupId,
+      delayMs: topic.delayMs,
+      process: this.#processing.create({ call: this.#call, isBatch, policy }),
+    });
+    return this.#createContainer(topic.suffix, sources, ordering, process);
+  }
+
+  #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
+    const { kafka, logger, events } = this.#container;
+    const { clock } = kafka.runtime;
+    const policy = new DeadLetterRetries({
+      clock,
+      logger,
+      events,
+      dltStrategy: this.#options.retryableTopic?.dltStrategy,
+    });
+
+    // No serdes are used, because the record may have been dead-lettered for failing to
+    // deserialize.
+    const handlerCall = new HandlerCall({ handler, topics: new Map() });
+    const call = this.#instrument((delivery) => handlerCall.call(delivery));
+    const process = this.#processing.create({ call, isBatch: false, policy });
+
+    // Dead letters are unordered, so that a failing one blocks no others. Transactions require
+    // partition ordering.
+    const ordering = this.#processing.transactions === undefined ? "none" : "partition";
+    return this.#topics.chain.deadLetters.map(({ suffix }) =>
+      this.#createContainer(
+        suffix,
+        this.#sources,
+        ordering,
+        deadLetterProcessor(this.#groupId, process),
+      ),
+    );
+  }
+
+  #createContainer(
+    suffix: string,
+    sources: readonly string[],
+    ordering: ContainerOptions["ordering"],
+    process: ContainerOptions["process"],
+  ): ListenerContainer {
+    const container = this.#container;
+    const { retries, deadLetters } = this.#topics.chain;
+    const count = Math.max(1, retries.length + deadLetters.length);
+
+    return new ListenerContainer({
+      ...container,
+      name: container.name + suffix,
+      consumer: {
+        ...container.consumer,
+        groupId: this.#groupId + suffix,
+        topics: sources.map((source) => source + suffix),
+        // A partition without a committed offset may already hold copies for this group.
+        autoOffsetReset: "earliest",
+      },
+      concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
+      isBatch: false,
+      maxBufferedBytes: container.maxBufferedBytes / count,
+      memoryShare: container.memoryShare / count,
+      ordering,
+      process,
+    });
+  }
+}

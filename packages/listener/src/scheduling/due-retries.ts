@@ -1,0 +1,74 @@
+import { Fifo } from "@naru/runtime";
+import { takeRetryBatch } from "./key-batch.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
+
+/** The part of the concurrency slots that retries may use. */
+export const RETRY_SLOT_RATIO = 3 / 4;
+
+/**
+ * Admits retries whose backoff has ended, round-robin by partition and up to a limit at a time.
+ * A partition can have thousands of failing records, whose slow attempts would occupy every slot.
+ */
+export class DueRetries {
+  readonly #limit: number;
+  readonly #onReady: (worker: PartitionWorker) => void;
+  /** The non-empty queues, in the order of their next turn. */
+  readonly #waiting = new Map<PartitionWorker, Fifo<Delivery>>();
+  /** The retries that are ready or in progress. */
+  readonly #admitted = new Map<Delivery, PartitionWorker>();
+  /** The partitions whose last retry succeeded. Their retries may share key-ordered batches. */
+  readonly #recovering = new WeakSet<PartitionWorker>();
+
+  constructor(limit: number, onReady: (worker: PartitionWorker) => void) {
+    this.#limit = limit;
+    this.#onReady = onReady;
+  }
+
+  add(delivery: Delivery, worker: PartitionWorker): void {
+    const queue = this.#waiting.get(worker) ?? new Fifo();
+    queue.push(delivery);
+    this.#waiting.set(worker, queue);
+  }
+
+  onAttemptEnded(delivery: Delivery, isDone: boolean): void {
+    const worker = this.#admitted.size > 0 ? this.#admitted.get(delivery) : undefined;
+    if (worker === undefined) return;
+
+    this.#admitted.delete(delivery);
+    if (isDone) this.#recovering.add(worker);
+    else this.#recovering.delete(worker);
+  }
+
+  /** Makes the next retries ready. Those that cannot start do not count. */
+  admit(): void {
+    if (this.#waiting.size === 0) return;
+
+    for (const [delivery, worker] of this.#admitted)
+      if (!delivery.isInProgress && !isActive(worker)) this.#admitted.delete(delivery);
+
+    // The iteration also visits the queues that move to the end.
+    for (const [worker, queue] of this.#waiting) {
+      if (this.#admitted.size >= this.#limit) return;
+      // These retries can share batches only if they stay here during the pause.
+      if (worker.keyBatches !== undefined && worker.isPaused && !worker.isClosed) continue;
+
+      const delivery = this.#takeNext(worker, queue);
+      this.#waiting.delete(worker);
+      if (queue.size > 0) this.#waiting.set(worker, queue);
+
+      if (isActive(worker)) this.#admitted.set(delivery, worker);
+      worker.requeue(delivery);
+      this.#onReady(worker);
+    }
+  }
+
+  #takeNext(worker: PartitionWorker, queue: Fifo<Delivery>): Delivery {
+    const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
+    return limits === undefined ? queue.shift()! : takeRetryBatch(queue, limits.recordCountMax);
+  }
+}
+
+function isActive({ isPaused, isClosed }: PartitionWorker): boolean {
+  return !isPaused && !isClosed;
+}

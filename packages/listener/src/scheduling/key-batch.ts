@@ -1,0 +1,109 @@
+// Selects the records of a key-ordered batch. Each record keeps its own delivery and lane.
+//
+//   offsets   0 1 2 3 4 5 6 7      a batch of 4 records and at most 2 keys
+//   keys      a b c a c b a b
+//   batch     x x   x   x          key c is left for another batch
+//
+// The first member stands for the batch during the handler call: it has the attempt and the signal.
+// A member that follows another of its key stays in its lane until that one is processed.
+import type { Fifo } from "@naru/runtime";
+import type { Delivery, Lane } from "../delivery/delivery.ts";
+import { ReadyDeliveries } from "./ready-deliveries.ts";
+
+export interface KeyBatchLimits {
+  readonly recordCountMax: number;
+  readonly concurrency: number;
+}
+
+/** The partition that a batch is taken from. */
+export interface KeyBatchSource {
+  readonly ready: ReadyDeliveries;
+  readonly keyCountMax: number;
+  /** Returns whether the offset metadata has space for a record. */
+  readonly mayStart: (delivery: Delivery) => boolean;
+  readonly start: (delivery: Delivery) => void;
+}
+
+/**
+ * Returns how many keys a batch may hold. If one batch of a backlog had every key, no other batch
+ * could run. Records that fit in one batch are not divided.
+ */
+export function keysPerBatch(
+  { recordCount, keyCount }: { readonly recordCount: number; readonly keyCount: number },
+  { recordCountMax, concurrency }: KeyBatchLimits,
+): number {
+  const batchCount = Math.min(concurrency, Math.ceil(recordCount / recordCountMax));
+  return Math.ceil(keyCount / batchCount);
+}
+
+/** Starts the deliveries that join `first` in a batch. Returns all members in offset order. */
+export function startKeyBatch(
+  first: Delivery,
+  recordCountMax: number,
+  { ready, keyCountMax, mayStart, start }: KeyBatchSource,
+): Delivery[] {
+  const members: Delivery[] = [];
+  const lanes = new Map<Lane, Iterator<Delivery, undefined>>();
+  /** The next delivery of each lane in the batch. */
+  const followers = new ReadyDeliveries();
+
+  const nextSource = (): ReadyDeliveries | undefined => {
+    const [other, follower] = [ready.peek(), followers.peek()];
+    const mayJoin =
+      other?.runsAlone === false && (other.lane === undefined || lanes.size < keyCountMax);
+
+    if (mayJoin && other.nextOffset < (follower?.nextOffset ?? Infinity)) return ready;
+    return follower && followers;
+  };
+
+  for (let member = first; ;) {
+    members.push(member);
+
+    const { lane } = member;
+    if (lane !== undefined) {
+      if (!lanes.has(lane)) lanes.set(lane, lane.waiting[Symbol.iterator]());
+      const follower = lanes.get(lane)!.next().value;
+      if (follower?.runsAlone === false) followers.push(follower);
+    }
+
+    const source = members.length < recordCountMax ? nextSource() : undefined;
+    if (source === undefined || !mayStart(source.peek()!)) return members;
+    member = source.shift()!;
+    start(member);
+  }
+}
+
+/**
+ * Takes the next due retry and those that failed alike, and returns their first member. After an
+ * outage, the whole buffer would otherwise be retried one record at a time.
+ */
+export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery {
+  const { attempt, failure } = due.peek()!;
+  const mayJoin = (each: Delivery): boolean =>
+    !each.runsAlone &&
+    each.failureOutcome === undefined &&
+    each.attempt === attempt &&
+    each.failure?.name === failure?.name;
+
+  if (!mayJoin(due.peek()!)) return due.shift()!;
+
+  // Records that arrived at different times of the outage interleave, with different attempts.
+  const members: Delivery[] = [];
+  for (let remaining = due.size; remaining > 0; remaining -= 1) {
+    const each = due.shift()!;
+    if (members.length < recordCountMax && mayJoin(each)) members.push(each);
+    else due.push(each);
+  }
+  if (members.length === 1) return members[0]!;
+
+  members.sort((one, other) => one.nextOffset - other.nextOffset);
+  return Object.assign(members[0]!, { members });
+}
+
+/** Returns the deliveries that follow no other of the same key. They must be in offset order. */
+export function firstOfEachKey(deliveries: readonly Delivery[]): Delivery[] {
+  const lanes = new Set<Lane>();
+  return deliveries.filter(
+    ({ lane }) => lane === undefined || (!lanes.has(lane) && lanes.add(lane)),
+  );
+}

@@ -1,0 +1,87 @@
+import {
+  recordsOf,
+  type BatchMemory,
+  type Delivery,
+  type RawRecord,
+} from "../delivery/delivery.ts";
+
+/** The approximate memory of a record and its delivery, excluding the key and value. */
+export const DELIVERY_BYTES = 400;
+/** The approximate memory that a record's own buffer adds to that. */
+export const OWN_BUFFER_BYTES = 400;
+
+const NO_BATCH: Delivery["batch"] = { records: [] };
+
+/** Only the consumer's own records have these members. Their size includes the headers. */
+type InternalRecord = RawRecord & {
+  readonly sizeBytes?: number;
+  dropCopies?(): void;
+  moveToOwnBuffer?(): void;
+};
+
+/**
+ * Counts the memory of a partition's records. Those of a batch share their buffers, so the batch
+ * counts as a whole until each record is processed or has moved to its own buffer.
+ */
+export class RecordMemory {
+  bytes = 0;
+  readonly #ownBufferBytes: number;
+
+  constructor(ownBufferBytes: number) {
+    this.#ownBufferBytes = ownBufferBytes;
+  }
+
+  /** Releases the memory of a processed delivery. */
+  release({ memory, record }: Delivery): void {
+    if (memory === undefined) {
+      this.bytes -= bytesOf(record) + this.#ownBufferBytes;
+      return;
+    }
+
+    memory.deliveryCount -= 1;
+    memory.unprocessedBytes -= bytesOf(record);
+    if (memory.deliveryCount === 0) this.bytes -= memory.bytes;
+  }
+
+  /**
+   * Moves a batch's unprocessed records to their own buffers, if that frees memory. `delivery` is
+   * any of them. The records of a batch that is processed at an even pace are thus rarely copied.
+   */
+  compact(delivery: Delivery | undefined): void {
+    const memory = delivery?.memory;
+    if (memory?.isCompactable !== true) return;
+
+    const compactedBytes = memory.unprocessedBytes + memory.deliveryCount * this.#ownBufferBytes;
+    if (compactedBytes >= memory.bytes) return;
+
+    let each = delivery;
+    while (each?.previous?.memory === memory) each = each.previous;
+    for (; each?.memory === memory; each = each.next) {
+      (each.record as InternalRecord).moveToOwnBuffer?.();
+      each.memory = undefined;
+      // Even a drained batch retains its first and last record.
+      each.batch = NO_BATCH;
+    }
+    this.bytes += compactedBytes - memory.bytes;
+  }
+}
+
+export function batchMemoryOf(records: readonly RawRecord[], deliveryCount: number): BatchMemory {
+  let bytes = 0;
+  for (const record of records) bytes += bytesOf(record);
+  return { bytes, deliveryCount, unprocessedBytes: bytes, isCompactable: false };
+}
+
+/** Frees the keys, values and headers that an attempt copied, which are not counted. */
+export function dropCopies(delivery: Delivery): void {
+  for (const record of recordsOf(delivery)) dropCopiesOf(record);
+}
+
+export function dropCopiesOf(record: InternalRecord): void {
+  record.dropCopies?.();
+}
+
+function bytesOf(record: InternalRecord): number {
+  const sizeBytes = record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
+  return sizeBytes + DELIVERY_BYTES;
+}

@@ -1,0 +1,122 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { deferred, type Deferred } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import type { Delivery } from "../delivery/delivery.ts";
+import { PartitionWorker, type Ordering } from "./partition-worker.ts";
+import { deliveriesOf } from "../delivery/example-deliveries.fixture.ts";
+import { WorkQueue, type Verdict } from "./work-queue.ts";
+
+/** The offset gap between unordered records, as in a compacted log. */
+const DISTANCE = 1_000;
+
+/** A work queue whose deliveries the test completes manually. */
+class Bench {
+  readonly sim = simulatedRuntime({ seed: 1 });
+  readonly begun: string[] = [];
+  readonly errors: string[] = [];
+  readonly ends = new Map<string, Deferred<Verdict>>();
+  readonly queue: WorkQueue;
+
+  constructor(concurrency: number) {
+    this.queue = new WorkQueue({
+      clock: this.sim.clock,
+      concurrency,
+      process: (delivery) => this.#process(delivery),
+      onDone: () => {},
+      onInternalError: (_, { message }) => this.errors.push(message),
+    });
+  }
+
+  /** Adds a partition with `count` records, keyed by the partition number. */
+  partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
+    const worker = new PartitionWorker({ topic: "t", partition }, ordering);
+    worker.startAt({ offset: 0, done: [] });
+    const log = Array.from({ length: count }, (_, index) => {
+      return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };
+    });
+    worker.add(deliveriesOf(log));
+    this.queue.wake(worker);
+    return worker;
+  }
+
+  async end(name: string, verdict: Verdict = "done"): Promise<void> {
+    this.ends.get(name)!.resolve(verdict);
+    await this.sim.clock.settle();
+  }
+
+  #process({ record }: Delivery): Promise<Verdict> {
+    const name = `${String(record.key)}-${record.offset}`;
+    this.begun.push(name);
+    const end = deferred<Verdict>();
+    this.ends.set(name, end);
+    return end.promise;
+  }
+}
+
+test("partitions are processed round-robin, within the concurrency limit", async () => {
+  const bench = new Bench(1);
+  bench.partition(0, 3);
+  bench.partition(1, 2);
+  for (const name of ["0-0", "1-0", "0-1", "1-1"]) await bench.end(name);
+  assert.deepEqual(bench.begun, ["0-0", "1-0", "0-1", "1-1", "0-2"]);
+});
+
+test("a record waiting for a retry frees its concurrency slot and blocks only its own partition", async () => {
+  const bench = new Bench(1);
+  bench.partition(0, 2);
+  bench.partition(1, 2);
+  await bench.end("0-0", { retryAtMs: 1_000 });
+  await bench.end("1-0");
+  await bench.end("1-1");
+  assert.deepEqual(bench.begun, ["0-0", "1-0", "1-1"]);
+  await bench.sim.clock.advance(1_000);
+  assert.equal(bench.begun.at(-1), "0-0");
+  await bench.end("0-0");
+  assert.equal(bench.begun.at(-1), "0-1");
+});
+
+test("a record that stops its partition is retried when the partition is resumed", async () => {
+  const bench = new Bench(1);
+  const worker = bench.partition(0, 2);
+  await bench.end("0-0", "stop");
+  assert.deepEqual(bench.begun, ["0-0"]);
+  worker.isPaused = false;
+  bench.queue.wake(worker);
+  assert.deepEqual(bench.begun, ["0-0", "0-0"]);
+});
+
+test("an abandoned record frees its concurrency slot, and its result is ignored", async () => {
+  const bench = new Bench(1);
+  const gone = bench.partition(0, 2);
+  bench.partition(1, 1);
+  const [hanging] = gone.unprocessed();
+  const { signal } = hanging!;
+  void gone.close();
+  bench.queue.abandon(gone, "it moved");
+  assert.deepEqual(bench.begun, ["0-0", "1-0"]);
+  assert.equal((signal.reason as Error).message, "it moved");
+  await bench.end("0-0");
+  assert.equal(gone.progress().offset, 0, "the abandoned record is not committed");
+});
+
+test("an internal error stops the partition and is reported", async () => {
+  const bench = new Bench(1);
+  const worker = bench.partition(0, 2);
+  bench.ends.get("0-0")!.reject(new Error("a bug"));
+  await bench.sim.clock.settle();
+  assert.deepEqual(bench.errors, ["a bug"]);
+  assert.ok(worker.isPaused);
+});
+
+test("records blocked by full offset metadata start when the oldest record finishes", async () => {
+  const bench = new Bench(3);
+  // The first record hangs, and every second record after it fails.
+  const worker = bench.partition(0, 2_000, "none");
+  for (let at = 1; bench.ends.has(`0-${at * DISTANCE}`); at += 1) {
+    await bench.end(`0-${at * DISTANCE}`, at % 2 === 1 ? "done" : { retryAtMs: 1_000_000 });
+  }
+  assert.equal(worker.inProgress, 1);
+  await bench.end("0-0");
+  assert.equal(worker.inProgress, 2);
+});

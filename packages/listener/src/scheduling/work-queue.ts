@@ -1,0 +1,310 @@
+import { TimeSlice } from "@naru/client/parts";
+import { Fifo, toError, type Clock } from "@naru/runtime";
+import { firstOfEachKey } from "./key-batch.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
+import { PollPacer } from "./poll-pacer.ts";
+
+/** The result of an attempt. */
+export type Verdict =
+  /** Processed. The committed offset may pass the delivery. */
+  | "done"
+  /** Pauses the partition. The delivery is retried when the partition is resumed. */
+  | "stop"
+  /** Calls `process` again at this time, in monotonic milliseconds. */
+  | { readonly retryAtMs: number };
+
+/** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
+export interface PartlyDone {
+  readonly remaining: readonly Delivery[];
+  readonly verdict: Exclude<Verdict, "done">;
+}
+
+/**
+ * The verdicts on the members of a key-ordered batch. A member without one is delivered again. The
+ * verdict is pending while a member is forwarded, so that other keys do not wait for the write.
+ */
+export type KeyBatchOutcome = Map<Delivery, Verdict | Promise<Verdict>>;
+
+export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
+
+/** An attempt whose handler returned a promise. Awaiting that directly saves one per record. */
+export class RunningAttempt {
+  /** The delivery is done when this resolves. */
+  readonly result: PromiseLike<unknown>;
+  readonly onRejected: (error: unknown) => Promise<Verdict>;
+
+  constructor(result: PromiseLike<unknown>, onRejected: RunningAttempt["onRejected"]) {
+    this.result = result;
+    this.onRejected = onRejected;
+  }
+}
+
+type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
+
+export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
+  if (!(attempt instanceof RunningAttempt)) return attempt;
+  return Promise.resolve(attempt.result).then(() => "done", attempt.onRejected);
+}
+
+/** Processes a delivery. An exception is an internal error, and stops the partition. */
+export type Process = (delivery: Delivery, worker: PartitionWorker) => ProcessResult;
+
+/** A `Process` without transactions, which needs no partition. */
+export type PlainProcess = (delivery: Delivery) => ProcessResult;
+
+export interface WorkQueueOptions {
+  readonly clock: Clock;
+  /** Maximum deliveries in progress, across all partitions. */
+  readonly concurrency: number;
+  /** Whether some slots are reserved for first attempts. */
+  readonly limitsRetries?: boolean;
+  readonly process: Process;
+  /** Returns whether no delivery may start now. Call `resume` when that may have changed. */
+  readonly isBlocked?: (nowMs: number) => boolean;
+  readonly onDone: (worker: PartitionWorker) => void;
+  /** Called when a concurrency slot becomes free, before it takes its next delivery. */
+  readonly onSlotFree?: (() => void) | undefined;
+  /** Called when `process` throws. The partition is stopped. */
+  readonly onInternalError: (worker: PartitionWorker, error: Error) => void;
+}
+
+/** Processes ready deliveries round-robin across partitions, up to `concurrency` at a time. */
+export class WorkQueue {
+  readonly #options: WorkQueueOptions;
+  readonly #readyWorkers = new Fifo<PartitionWorker>();
+  readonly #slice: TimeSlice;
+  readonly #pacer = new PollPacer();
+  readonly #dueRetries: DueRetries | undefined;
+  #isYielding = false;
+  /** The number of concurrency slots in use. */
+  #usedSlotCount = 0;
+
+  constructor(options: WorkQueueOptions) {
+    this.#options = options;
+    this.#slice = new TimeSlice(options.clock);
+
+    const retrySlotCount = Math.ceil(options.concurrency * RETRY_SLOT_RATIO);
+    if (options.limitsRetries === true)
+      this.#dueRetries = new DueRetries(retrySlotCount, (worker) => this.#enqueue(worker));
+  }
+
+  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
+  get hasBacklog(): boolean {
+    const firstAttempts = [...this.#readyWorkers].filter((worker) => worker.hasFirstAttempt);
+    return firstAttempts.length > this.#readyWorkers.size / 2;
+  }
+
+  /** Schedules a partition that may have ready deliveries. */
+  wake(worker: PartitionWorker): void {
+    this.#enqueue(worker);
+    this.#fillSlots();
+  }
+
+  /** Returns a promise if the poll after a batch of this size must wait for the handlers. */
+  pace(recordCount: number): Promise<void> | undefined {
+    return this.#isIdle() ? undefined : this.#pacer.waitAfterBatch(recordCount);
+  }
+
+  /** Starts the deliveries that `isBlocked` held back. */
+  resume(): void {
+    this.#fillSlots();
+    this.#options.onSlotFree?.();
+  }
+
+  /**
+   * Stops waiting for a partition's running deliveries. Aborts their signals and frees their slots.
+   */
+  abandon(worker: PartitionWorker, reason: string): void {
+    const abandoned = worker.abandon();
+    this.#usedSlotCount -= abandoned.filter(({ hasSlot }) => hasSlot).length;
+    for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
+
+    this.#options.onSlotFree?.();
+    this.#fillSlots();
+  }
+
+  #fillSlots(): void {
+    while (this.#usedSlotCount < this.#options.concurrency) {
+      const worker = this.#dequeue();
+      if (worker === undefined) return;
+      this.#usedSlotCount += 1;
+      void this.#runSlot(worker);
+    }
+  }
+
+  /** The loop of one concurrency slot. Processes deliveries until none is ready. */
+  async #runSlot(first: PartitionWorker): Promise<void> {
+    for (
+      let worker: PartitionWorker | undefined = first;
+      worker !== undefined;
+      worker = this.#dequeue()
+    ) {
+      const delivery = worker.take()!;
+      delivery.hasSlot = true;
+      this.#enqueue(worker);
+      this.#pacer.deliveryStarted();
+
+      let outcome: Outcome;
+      try {
+        const attempt = this.#options.process(delivery, worker);
+        if (attempt instanceof RunningAttempt) {
+          try {
+            await attempt.result;
+            outcome = "done";
+          } catch (error) {
+            outcome = await attempt.onRejected(error);
+          }
+        } else outcome = attempt instanceof Promise ? await attempt : attempt;
+      } catch (error) {
+        outcome = "stop";
+        if (!delivery.isAbandoned) this.#reportInternalError(worker, delivery, toError(error));
+      }
+      delivery.hasSlot = false;
+      this.#dueRetries?.onAttemptEnded(delivery, outcome === "done");
+      // `abandon` has already released this slot.
+      if (delivery.isAbandoned) return;
+
+      this.#applyOutcome(worker, delivery, outcome);
+      this.#options.onSlotFree?.();
+      // Finishing one delivery may have unblocked several others.
+      if (this.#readyWorkers.size > 0) this.#fillSlots();
+    }
+
+    this.#usedSlotCount -= 1;
+    if (this.#isIdle()) this.#pacer.resume();
+  }
+
+  #isIdle(): boolean {
+    return this.#usedSlotCount === 0 && !this.#isYielding;
+  }
+
+  #reportInternalError(worker: PartitionWorker, { record }: Delivery, error: Error): void {
+    worker.stoppedBy ??= { offset: record.offset, reason: error.message };
+    this.#options.onInternalError(worker, error);
+  }
+
+  #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
+    if (delivery.members !== undefined) {
+      this.#applyToMembers(worker, delivery, outcome as Verdict | KeyBatchOutcome);
+    } else if (typeof outcome === "object" && "remaining" in outcome) {
+      worker.split(delivery, outcome.remaining);
+      this.#options.onDone(worker);
+      this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
+    } else {
+      this.#applyVerdict(worker, delivery, outcome as Verdict);
+    }
+  }
+
+  #applyToMembers(
+    worker: PartitionWorker,
+    batch: Delivery,
+    outcome: Verdict | KeyBatchOutcome,
+  ): void {
+    const members = batch.members!;
+    batch.members = undefined;
+
+    if (outcome === "done") {
+      for (const member of members) worker.finish(member);
+      this.#options.onDone(worker);
+      this.#enqueue(worker);
+      return;
+    }
+
+    const verdicts =
+      outcome instanceof Map
+        ? outcome
+        : new Map(firstOfEachKey(members).map((each) => [each, outcome]));
+    // These stay in their lanes, and must be parked before the records ahead of them finish.
+    for (const member of members) if (!verdicts.has(member)) worker.park(member);
+    for (const member of members) {
+      const verdict = verdicts.get(member);
+      if (verdict instanceof Promise) void this.#applyLater(worker, member, verdict);
+      else if (verdict !== undefined) this.#applyVerdict(worker, member, verdict);
+    }
+  }
+
+  /** The member stays in progress without a slot, so that closing its partition waits for it. */
+  async #applyLater(
+    worker: PartitionWorker,
+    member: Delivery,
+    pending: Promise<Verdict>,
+  ): Promise<void> {
+    const verdict = await pending;
+    if (member.isAbandoned) return;
+
+    this.#applyVerdict(worker, member, verdict);
+    this.#fillSlots();
+  }
+
+  #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
+    if (verdict === "done") {
+      worker.finish(delivery);
+      this.#options.onDone(worker);
+    } else if (verdict === "stop") {
+      worker.park(delivery);
+      const reason = delivery.failure?.message ?? "the record could not be processed";
+      worker.stoppedBy ??= { offset: delivery.record.offset, reason };
+      worker.isPaused = true;
+      worker.requeue(delivery);
+    } else {
+      worker.park(delivery);
+      this.#retryLater(worker, delivery, verdict.retryAtMs);
+    }
+
+    this.#enqueue(worker);
+  }
+
+  #retryLater(worker: PartitionWorker, delivery: Delivery, atMs: number): void {
+    if (worker.isClosed) return;
+
+    const { clock } = this.#options;
+    delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
+      delivery.retryTimer = undefined;
+      // A record of a retry topic also waits here, before its first attempt.
+      const isFirstAttempt = delivery.attempt === 0 && worker.keyBatches === undefined;
+      if (this.#dueRetries === undefined || isFirstAttempt) worker.requeue(delivery);
+      else this.#dueRetries.add(delivery, worker);
+      this.wake(worker);
+    });
+  }
+
+  #enqueue(worker: PartitionWorker): void {
+    if (worker.isQueued || !worker.hasReady) return;
+    worker.isQueued = true;
+    this.#readyWorkers.push(worker);
+  }
+
+  async #yieldToEventLoop(): Promise<void> {
+    this.#isYielding = true;
+    this.#pacer.onTimeSliceUsed(this.#slice.stepCount);
+    await this.#slice.pause();
+
+    this.#isYielding = false;
+    this.#options.clock.atEndOfTurn(() => {
+      if (!this.#isYielding) this.#pacer.stop();
+    });
+    this.#fillSlots();
+  }
+
+  /** Returns the next partition that has a ready delivery, if one may start now. */
+  #dequeue(): PartitionWorker | undefined {
+    this.#dueRetries?.admit();
+    if (this.#isYielding || this.#readyWorkers.size === 0) return undefined;
+
+    const nowMs = this.#options.clock.monotonicMs();
+    if (this.#options.isBlocked?.(nowMs)) return undefined;
+    if (this.#slice.isSpent(nowMs)) return void this.#yieldToEventLoop();
+
+    for (
+      let worker = this.#readyWorkers.shift();
+      worker !== undefined;
+      worker = this.#readyWorkers.shift()
+    ) {
+      worker.isQueued = false;
+      if (worker.hasReady) return worker;
+    }
+    return undefined;
+  }
+}
