@@ -1,7 +1,7 @@
 // Converts the tables in tools/tidy/import-rules.ts to lint overrides that restrict imports.
 import { builtinModules } from "node:module";
 import {
-  brokerLayers,
+  directoryLayers,
   isInTestDirectory,
   nodeDirectories,
   packageLayers,
@@ -48,15 +48,16 @@ function packageBan(name: string): Ban {
   };
 }
 
-/** Forbids every sibling directory in broker/src that `directory` may not import. */
-function directoryBan(directory: string): Ban {
-  const allowed = brokerLayers[directory] ?? [];
-  const forbidden = Object.keys(brokerLayers).filter(
+/** Forbids every sibling directory in a package that `directory` may not import. */
+function directoryBan(name: string, directory: string): Ban {
+  const layers = directoryLayers[name]!;
+  const allowed = layers[directory] ?? [];
+  const forbidden = Object.keys(layers).filter(
     (other) => other !== directory && !allowed.includes(other),
   );
   return {
     regex: `^(\\.\\./)+(${forbidden.join("|")})/`,
-    message: `broker/src/${directory} may import only: ${allowed.join(", ") || "no other folder"}.`,
+    message: `${name}/src/${directory} may import only: ${allowed.join(", ") || "no other folder"}.`,
   };
 }
 
@@ -93,11 +94,13 @@ export const importOverrides: Override[] = [
   ...Object.keys(packageLayers).flatMap((name) =>
     overridesOf(packageDirectory(name), [packageBan(name)]),
   ),
-  ...Object.keys(brokerLayers).flatMap((directory) =>
-    overridesOf(`packages/broker/src/${directory}`, [
-      packageBan("@naru/broker"),
-      directoryBan(directory),
-    ]),
+  ...Object.entries(directoryLayers).flatMap(([name, layers]) =>
+    Object.keys(layers).flatMap((directory) =>
+      overridesOf(`packages/${name}/src/${directory}`, [
+        packageBan(`@naru/${name}`),
+        directoryBan(name, directory),
+      ]),
+    ),
   ),
   // Tests in a package's `test` directory may import other packages; tidy checks its manifest.
   override(["packages/*/test/**"], [bans.nodeInTests]),

@@ -1,10 +1,12 @@
 // The allowed imports between packages and directories. The lint configuration and tidy both read
 // these tables, so each rule is defined once.
 
+export type Layers = Readonly<Record<string, readonly string[]>>;
+
 const basePackages = ["@naru/runtime", "@naru/protocol", "@naru/config", "@naru/connection"];
 
 /** For each workspace package, the workspace packages that it may import. There are no cycles. */
-export const packageLayers: Readonly<Record<string, readonly string[]>> = {
+export const packageLayers: Layers = {
   "@naru/runtime": [],
   "@naru/protocol": ["@naru/runtime"],
   "@naru/config": ["@naru/runtime", "@naru/protocol"],
@@ -66,7 +68,7 @@ export const unrestrictedDirectories: readonly string[] = [
 export const toolsDependents: readonly string[] = ["conformance"];
 
 /** For each directory of `packages/broker/src`, the sibling directories that it may import. */
-export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
+const brokerLayers: Layers = {
   log: [],
   config: [],
   metadata: [],
@@ -113,6 +115,51 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
     "apis",
     "metrics",
   ],
+};
+
+/**
+ * For each directory of `packages/listener/src`, the sibling directories that it may import. "base"
+ * stands for `baseFiles`. The other files at the root assemble a listener from these parts.
+ */
+const listenerLayers: Layers = {
+  delivery: [],
+  base: ["delivery"],
+  scheduling: ["delivery", "base"],
+  attempts: ["delivery", "base"],
+  membership: ["delivery", "base", "scheduling"],
+  batches: ["delivery", "base", "attempts", "scheduling"],
+  transactions: ["delivery", "base", "attempts", "scheduling"],
+  "retry-topics": ["delivery", "base", "attempts", "scheduling"],
+  "dead-letters": ["delivery", "base", "attempts", "retry-topics"],
+  share: ["delivery", "base", "attempts", "scheduling", "membership"],
+  settings: ["base", "retry-topics", "share"],
+  telemetry: ["delivery", "base", "attempts", "membership", "settings"],
+  template: ["delivery", "base", "attempts", "transactions", "settings", "telemetry"],
+  decorators: ["base", "attempts"],
+  workers: ["base", "attempts"],
+  stream: ["delivery", "base", "scheduling", "settings"],
+  node: ["base", "attempts", "membership", "stream"],
+};
+
+/** The files at the root of a layered source directory that its subdirectories may import. */
+export const baseFiles: readonly string[] = [
+  "backoff",
+  "events",
+  "hold-and-reject",
+  "listener-batch",
+  "listener-logger",
+  "listener-options",
+  "listener-record",
+  "listener-scene.fixture",
+  "listener-state",
+  "ordering-key",
+  "retryable-topic-options",
+].map((name) => `packages/listener/src/${name}.ts`);
+
+/** The layers within each package that has them, by the name of its directory. */
+export const directoryLayers: Readonly<Record<string, Layers>> = {
+  broker: brokerLayers,
+  listener: listenerLayers,
 };
 
 /** Directories that perform I/O directly. They may import `node:*` and use `process`. */

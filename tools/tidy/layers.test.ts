@@ -66,6 +66,21 @@ test("reports a broker directory that imports a higher layer", () => {
   );
 });
 
+test("reports an upward import in the listener, and allows its base files", () => {
+  const tree = treeOf({
+    "packages/listener/src/scheduling/a.ts": 'import "../events.ts";\nimport "../listener.ts";\n',
+    "packages/listener/src/events.ts": 'import "./delivery/b.ts";\nimport "./batches/c.ts";\n',
+    "packages/listener/src/listener.ts": 'import "./batches/c.ts";\n',
+  });
+  assert.deepEqual(
+    checkLayers(tree).map(({ message }) => message.split(",")[0]),
+    [
+      "listener/src/scheduling imports the root of listener/src",
+      "listener/src/base imports listener/src/batches",
+    ],
+  );
+});
+
 test("reports a broker directory that is missing from the layer table", () => {
   const tree = treeOf({ "packages/broker/src/attic/a.ts": 'import { b } from "../log/b.ts";\n' });
   assert.match(checkLayers(tree)[0]?.message ?? "", /has no row/);

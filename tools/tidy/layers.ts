@@ -1,12 +1,16 @@
 import * as path from "node:path";
 import type { Finding } from "./finding.ts";
 import { type Import, importsOf, packageNameOf } from "./imports.ts";
-import { brokerLayers, isInTestDirectory, packageLayers, toolsDependents } from "./import-rules.ts";
+import {
+  baseFiles,
+  directoryLayers,
+  isInTestDirectory,
+  packageLayers,
+  toolsDependents,
+} from "./import-rules.ts";
 import { isTest, type Tree, type TreeFile } from "./tree.ts";
 
-const brokerSource = "packages/broker/src/";
-
-/** Checks imports between packages and between broker directories against import-rules.ts. */
+/** Checks imports between packages and between their directories against import-rules.ts. */
 export function checkLayers(tree: Tree): Finding[] {
   const sources = tree.filter((file) => /^packages\/.*\.(ts|mjs)$/.test(file.path));
   return sources.flatMap((file) =>
@@ -66,19 +70,26 @@ function crossPackagePathFinding(file: TreeFile, importEntry: Import): Finding[]
 }
 
 function directoryFinding(file: TreeFile, importEntry: Import): Finding[] {
-  const from = brokerDirectoryOf(file.path);
-  if (from === undefined || !importEntry.specifier.startsWith(".")) return [];
-  const to = brokerDirectoryOf(resolve(file, importEntry));
-  if (to === from) return [];
-  const allowed = brokerLayers[from];
-  if (allowed === undefined) return [missingRuleFinding(file, `broker/src/${from}`)];
+  const name = file.path.split("/")[1]!;
+  const layers = directoryLayers[name];
+  const from = layerOf(file.path);
+  if (layers === undefined || from === undefined || !importEntry.specifier.startsWith("."))
+    return [];
+
+  const source = `${name}/src`;
+  const to = layerOf(resolve(file, importEntry));
+  // A test may use the assembled package to exercise its part.
+  if (to === from || (to === undefined && isTest(file.path))) return [];
+  const allowed = layers[from];
+  if (allowed === undefined) return [missingRuleFinding(file, `${source}/${from}`)];
   if (to !== undefined && allowed.includes(to)) return [];
-  const target = to === undefined ? "the root of broker/src" : `broker/src/${to}`;
+
+  const target = to === undefined ? `the root of ${source}` : `${source}/${to}`;
   return [
     {
       file: file.path,
       line: importEntry.line,
-      message: `broker/src/${from} imports ${target}, but may import only: ${formatAllowed(allowed)}.`,
+      message: `${source}/${from} imports ${target}, but may import only: ${formatAllowed(allowed)}.`,
     },
   ];
 }
@@ -95,10 +106,9 @@ function packageOf(name: string): string {
   return directory === "cli" ? "naru" : `@naru/${directory}`;
 }
 
-function brokerDirectoryOf(name: string): string | undefined {
-  if (!name.startsWith(brokerSource)) return undefined;
-  const parts = name.slice(brokerSource.length).split("/");
-  return parts.length > 1 ? parts[0] : undefined;
+/** Returns a file's directory below `src`, or "base". */
+function layerOf(name: string): string | undefined {
+  return baseFiles.includes(name) ? "base" : /^packages\/[^/]+\/src\/([^/]+)\//.exec(name)?.[1];
 }
 
 function resolve(file: TreeFile, importEntry: Import): string {

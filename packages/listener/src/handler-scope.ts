@@ -1,6 +1,6 @@
 import { captureAsyncContext } from "@naru/runtime/node";
-import { outsideTransaction } from "./transactions/handler-transaction.ts";
 import type { Call } from "./attempts/attempts.ts";
+import { outsideTransaction } from "./transactions/handler-transaction.ts";
 
 /**
  * The async context of a listener's handlers. Without it, they would inherit the context of the

@@ -44,6 +44,6 @@ export type { RecordStreamOptions } from "./stream/stream-options.ts";
 export type { DeadLetterRoute, RetryableTopicOptions } from "./retryable-topic-options.ts";
 export { KafkaTemplate, type TransactionTemplate } from "./template/kafka-template.ts";
 export type { KeyFor, TemplateRecord, ValueFor } from "./template/template-record.ts";
-export type { ErrorClass } from "./retry-topics/error-kinds.ts";
+export type { ErrorClass } from "./retryable-topic-options.ts";
 export type { RequestOptions } from "./template/requests.ts";
 export type { KafkaTemplateOptions } from "./template/template-options.ts";

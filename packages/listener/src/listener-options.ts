@@ -1,9 +1,8 @@
 import type { ConsumerKeyOptions, ConsumerOptions, Topic } from "@naru/client";
 import type { Backoff } from "./backoff.ts";
-import type { Ordering } from "./scheduling/partition-worker.ts";
 import type { ListenerBatch } from "./listener-batch.ts";
 import type { ListenerRecord, MessageOf } from "./listener-record.ts";
-import type { OrderingKey } from "./ordering-key.ts";
+import type { Ordering, OrderingKey } from "./ordering-key.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 /** Called for each record. The record counts as processed when the returned promise resolves. */

@@ -3,6 +3,9 @@ import type { Delivery, RawRecord } from "./delivery/delivery.ts";
 import { failureOf } from "./delivery/failure.ts";
 import { Reject } from "./hold-and-reject.ts";
 
+/** The order in which the records of one partition are processed. */
+export type Ordering = "partition" | "key" | "none";
+
 /**
  * Returns the key that orders a record within its partition. `null` means that the record is
  * unordered, and `undefined` selects its Kafka key. The record's key and value are bytes.

@@ -1,12 +1,13 @@
 import type { Kafka } from "@naru/client";
-import { createBatchProcessor } from "./batches/batch-attempts.ts";
-import { BatchFailures } from "./attempts/batch-failures.ts";
-import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
-import type { RecordsCall } from "./attempts/failed-records.ts";
 import { createRecordProcessor, type Call, type FailurePolicy } from "./attempts/attempts.ts";
+import { BatchFailures } from "./attempts/batch-failures.ts";
+import type { RecordsCall } from "./attempts/failed-records.ts";
+import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
 import { withSerdeOutages } from "./attempts/serde-outages.ts";
-import type { PlainProcess, Process } from "./scheduling/work-queue.ts";
+import { createBatchProcessor } from "./batches/batch-attempts.ts";
+import type { PlainProcess } from "./delivery/outcome.ts";
 import type { ListenerLogger } from "./listener-logger.ts";
+import type { Process } from "./scheduling/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
 import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";

@@ -1,22 +1,22 @@
-import type { ContainerOptions } from "./membership/container-options.ts";
-import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
-import { ListenerContainer, type Container } from "./membership/listener-container.ts";
 import type { Call, FailurePolicy } from "./attempts/attempts.ts";
+import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import type { ListenerOptions } from "./listener-options.ts";
+import type { ContainerOptions } from "./membership/container-options.ts";
+import { ListenerContainer, type Container } from "./membership/listener-container.ts";
 import type { RecordProcessing } from "./record-processing.ts";
-import type { ListenerSettings } from "./settings/listener-settings.ts";
 import {
   awaitPositions,
   commitPositions,
   type GroupTopics,
 } from "./retry-topics/commit-positions.ts";
-import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
 import { DeadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
+import { ForwardRecord } from "./retry-topics/forward-record.ts";
+import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
 import { findObsoleteTopics, type ObsoleteTopic } from "./retry-topics/obsolete-topics.ts";
 import { prepareTopics } from "./retry-topics/prepare-topics.ts";
 import { RetryTopics } from "./retry-topics/retry-topics.ts";
-import { ForwardRecord } from "./retry-topics/forward-record.ts";
 import type { RetryTopic } from "./retry-topics/topic-chain.ts";
+import type { ListenerSettings } from "./settings/listener-settings.ts";
 
 export interface RetryContainersOptions {
   /** The options of the source topic's container. */

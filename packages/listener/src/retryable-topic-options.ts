@@ -1,5 +1,7 @@
 import type { Backoff } from "./backoff.ts";
-import type { ErrorClass } from "./retry-topics/error-kinds.ts";
+
+/** An error class, as in `exclude: [TypeError]`. */
+export type ErrorClass = abstract new (...args: never) => Error;
 
 /** Routes the dead letters of specific errors to a separate topic. */
 export interface DeadLetterRoute {

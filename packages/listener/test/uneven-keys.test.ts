@@ -60,7 +60,7 @@ class Model {
   #delayed: Entry[] = [];
 
   constructor(context: TestContext, sim: SimulatedRuntime, logs: Entry[][]) {
-    const { mock } = context.mock.method(PartitionWorker.prototype, "startAt");
+    const { mock } = context.mock.method(PartitionWorker.prototype, "enqueue");
     this.#sim = sim;
     this.#logs = logs;
     this.#workerOf = (partition) =>

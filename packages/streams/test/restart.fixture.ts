@@ -5,7 +5,7 @@ import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger, type Disk } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
-import { KafkaStreams, StreamsBuilder, type StreamsOptions } from "@naru/streams";
+import { KafkaStreams, StreamsBuilder, type KTable, type StreamsOptions } from "@naru/streams";
 import { MemoryStorage, type Storage } from "../src/state/storage.ts";
 import { input, listOf } from "./test-cluster.ts";
 
@@ -105,7 +105,7 @@ export class RestartFixture {
     });
 
     await streams.start();
-    const rows = await listOf(streams.store(table).all());
+    const rows = await listOf(streams.store(table as KTable<string, string>).all());
     const restoredCount = streams.metrics()["restore-total"];
 
     await this.send(keys);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProducerRecord } from "@naru/client";
+import { outcomeOf } from "../delivery/outcome.ts";
+import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import { createRecordProcessor, type Call, type FailureOutcome } from "./attempts.ts";
 import { ForwardingWriter } from "./forwarding-writer.ts";
-import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
-import { outcomeOf } from "../scheduling/work-queue.ts";
 
 const failure = new Error("fails");
 const throwing = (): never => assert.fail(failure);

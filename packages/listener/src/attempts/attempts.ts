@@ -1,6 +1,6 @@
-import type { ForwardingWriter } from "./forwarding-writer.ts";
 import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
-import { RunningAttempt, type PlainProcess, type Verdict } from "../scheduling/work-queue.ts";
+import { RunningAttempt, type PlainProcess, type Verdict } from "../delivery/outcome.ts";
+import type { ForwardingWriter } from "./forwarding-writer.ts";
 
 /** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
 export type Call = (delivery: Delivery) => unknown;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Hold, isReject, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
+import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import { BatchFailures } from "./batch-failures.ts";
-import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 
 /** Throws in the first attempt of a batch. Returns the errors that reach the policy. */
 async function errorsOf(

@@ -1,9 +1,9 @@
+import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
+import { failureOf } from "../delivery/failure.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
-import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord, RecordsCall } from "./failed-records.ts";
-import { failureOf } from "../delivery/failure.ts";
 import { inheritTimeout, timeoutNotice } from "./handler-timeout.ts";
 
 /**

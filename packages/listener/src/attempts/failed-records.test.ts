@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { splitByRecord } from "../delivery/delivery.ts";
+import { deliveryOf, recordOf } from "../listener-scene.fixture.ts";
 import { combinedOutcome } from "./failed-records.ts";
-import { deliveryOf, recordOf } from "../delivery/listener-scene.fixture.ts";
 
 const batchOf = (...offsets: number[]) =>
   deliveryOf(...offsets.map((offset) => recordOf({ offset })));

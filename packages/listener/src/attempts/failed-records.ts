@@ -1,5 +1,5 @@
 import type { Delivery } from "../delivery/delivery.ts";
-import type { Outcome, Verdict } from "../scheduling/work-queue.ts";
+import type { Outcome, Verdict } from "../delivery/outcome.ts";
 
 /** A record whose attempt failed, as a single-record delivery. */
 export interface FailedRecord {

@@ -1,16 +1,10 @@
-import type { Kafka, Producer, ProducerRecord, RecordMetadata } from "@naru/client";
+import type { Kafka, Producer, RecordMetadata } from "@naru/client";
 import { compressedCopyOptions, isTooLarge, type CopyCompression } from "@naru/client/parts";
 import { isError } from "@naru/runtime";
+import type { CopyForm } from "../delivery/delivery.ts";
 
 /** A larger record is sent compressed, since brokers limit the size of a request. */
 const UNCOMPRESSED_BYTES_MAX = 32 * 1024 * 1024;
-
-/** One way to write a copy. A source topic may have accepted a record only in compressed form. */
-export interface CopyForm {
-  readonly record: ProducerRecord;
-  /** undefined selects the producer's default. */
-  readonly compression?: CopyCompression | undefined;
-}
 
 /** Returns the size limits and compression of a producer that forwards records. */
 export function forwardingProducerOptions(compression: CopyCompression | undefined): {

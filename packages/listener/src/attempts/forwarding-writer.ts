@@ -1,9 +1,9 @@
 import type { Kafka } from "@naru/client";
 import { messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
-import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
 import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
-import type { Verdict } from "../scheduling/work-queue.ts";
+import type { Verdict } from "../delivery/outcome.ts";
+import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
 
 /** The delay after the producer's own retries have expired (`delivery.timeout.ms`, two minutes). */
 const RETRY_BACKOFF_MS = 1_000;

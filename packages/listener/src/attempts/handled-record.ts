@@ -1,7 +1,7 @@
 import type { Topic } from "@naru/client";
 import { RecordData, type RecordParts } from "@naru/client/parts";
-import { deliveryCountOf, type Attempt } from "../listener-record.ts";
 import type { Delivery, Failure, RawRecord } from "../delivery/delivery.ts";
+import { deliveryCountOf, type Attempt } from "../listener-record.ts";
 
 /** The record for one call of a handler. */
 export class HandledRecord extends RecordData implements Attempt {

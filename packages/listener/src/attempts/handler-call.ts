@@ -1,8 +1,8 @@
 import type { Topic } from "@naru/client";
 import { isMarkedRetriable } from "@naru/runtime";
-import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import type { Delivery, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
+import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import { HandledRecord } from "./handled-record.ts";
 
 /** A handler with its types erased. The signature of `listen` defines the actual types. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Hold, Reject } from "../hold-and-reject.ts";
 import type { RetryOptions } from "../listener-options.ts";
-import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
+import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import { RetryInPlace } from "./retry-in-place.ts";
 
 const location = "listener: orders-1 at offset 7";

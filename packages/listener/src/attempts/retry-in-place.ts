@@ -1,14 +1,14 @@
 import type { Clock, Random } from "@naru/runtime";
 import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
-import { isHold, isReject } from "../hold-and-reject.ts";
-import type { Emitter, ListenerEvents } from "../events.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
-import type { RetryOptions } from "../listener-options.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { timeoutNotice } from "./handler-timeout.ts";
+import type { Verdict } from "../delivery/outcome.ts";
+import type { Emitter, ListenerEvents } from "../events.ts";
+import { isHold, isReject } from "../hold-and-reject.ts";
+import type { ListenerLogger } from "../listener-logger.ts";
+import type { RetryOptions } from "../listener-options.ts";
 import type { FailurePolicy } from "./attempts.ts";
-import type { Verdict } from "../scheduling/work-queue.ts";
+import { timeoutNotice } from "./handler-timeout.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SerdeUnavailableError } from "../hold-and-reject.ts";
-import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
+import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import { withSerdeOutages } from "./serde-outages.ts";
 
 test("a second outage is logged, although the record of the first was revoked", () =>

@@ -1,9 +1,9 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
 import { isMarkedRetriable, messageOf, type Logger } from "@naru/runtime";
+import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { Call, FailurePolicy } from "./attempts.ts";
-import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
 
 const OUTAGE_SUBJECT = "listener: serde";
 const RETRY_DELAY_MS = 500;

@@ -1,12 +1,12 @@
 import type { BatchFailures } from "../attempts/batch-failures.ts";
-import { isCopy, type Delivery, type Lane } from "../delivery/delivery.ts";
 import {
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
 } from "../attempts/failed-records.ts";
 import type { ForwardingWriter } from "../attempts/forwarding-writer.ts";
-import type { KeyBatchOutcome, Outcome, PlainProcess } from "../scheduling/work-queue.ts";
+import { isCopy, type Delivery, type Lane } from "../delivery/delivery.ts";
+import type { KeyBatchOutcome, Outcome, PlainProcess } from "../delivery/outcome.ts";
 
 export interface BatchHandling {
   readonly call: RecordsCall;

@@ -1,12 +1,12 @@
 import type { Topic } from "@naru/client";
 import { advise, type Logger, type WarningOwner } from "@naru/runtime";
-import { recordsOf, splitByRecord, type Delivery, type Lane } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../attempts/failed-records.ts";
-import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
-import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
-import { HandledBatch } from "./handled-batch.ts";
+import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
+import { recordsOf, splitByRecord, type Delivery, type Lane } from "../delivery/delivery.ts";
+import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerBatch } from "../listener-batch.ts";
+import { HandledBatch } from "./handled-batch.ts";
 
 type AnyBatchHandler = (messages: readonly unknown[], batch: ListenerBatch) => unknown;
 

@@ -1,6 +1,6 @@
-import type { ListenerBatch } from "../listener-batch.ts";
-import type { Delivery } from "../delivery/delivery.ts";
 import type { HandledRecord } from "../attempts/handled-record.ts";
+import type { Delivery } from "../delivery/delivery.ts";
+import type { ListenerBatch } from "../listener-batch.ts";
 
 /** The batch passed to one handler call. */
 export class HandledBatch implements ListenerBatch {

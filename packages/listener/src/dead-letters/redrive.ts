@@ -1,8 +1,8 @@
 import type { Kafka, PartialFailureError, ProducerRecord } from "@naru/client";
 import { toError } from "@naru/runtime";
 import { isTooLarge } from "@naru/client/parts";
-import type { RawRecord } from "../delivery/delivery.ts";
 import { ForwardingProducer } from "../attempts/forwarding-producer.ts";
+import type { RawRecord } from "../delivery/delivery.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redrivenRecord } from "./redriven-record.ts";

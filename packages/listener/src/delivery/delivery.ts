@@ -1,7 +1,6 @@
 import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } from "@naru/client";
+import type { CopyCompression } from "@naru/client/parts";
 import type { Fifo, Timer } from "@naru/runtime";
-import type { HandlerTransaction } from "../transactions/handler-transaction.ts";
-import type { CopyForm } from "../attempts/forwarding-producer.ts";
 
 /** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;
@@ -16,6 +15,13 @@ export interface Failure {
   readonly stack?: string | undefined;
 }
 
+/** One way to write a copy. A source topic may have accepted a record only in compressed form. */
+export interface CopyForm {
+  readonly record: ProducerRecord;
+  /** undefined selects the producer's default. */
+  readonly compression?: CopyCompression | undefined;
+}
+
 /** A failed record to forward to another topic. The original is done once the copy is written. */
 export interface ForwardedCopy {
   readonly record: ProducerRecord;
@@ -27,6 +33,14 @@ export interface ForwardedCopy {
 
 export function isCopy(outcome: unknown): outcome is ForwardedCopy {
   return typeof outcome === "object" && outcome !== null && "record" in outcome;
+}
+
+/** The transaction of one attempt. */
+export interface AttemptTransaction {
+  /** Runs `work` in the transaction's async context. */
+  run<Result>(work: () => Result): Result;
+  /** Associates the transaction with the handler's record or batch. */
+  attachTo(input: object): void;
 }
 
 /** Deliveries that must be processed sequentially: those of one key, or of one partition. */
@@ -67,7 +81,7 @@ export class Delivery {
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   failureOutcome: ForwardedCopy | "done" | undefined;
   /** The transaction of the running attempt. Read it before any await, as attempts can overlap. */
-  transaction: HandlerTransaction | undefined;
+  transaction: AttemptTransaction | undefined;
   /** With transactions: how many forms of its copy were rejected. */
   rejectedFormCount = 0;
   /** The start time of the first attempt, in monotonic milliseconds. */

@@ -1,10 +1,9 @@
 import type { ConsumerOptions, Kafka } from "@naru/client";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
-import type { OrderingKey } from "../ordering-key.ts";
-import type { OffsetTransactions } from "./offset-commits.ts";
-import type { Ordering } from "../scheduling/partition-worker.ts";
+import type { OrderingKey, Ordering } from "../ordering-key.ts";
 import type { Process } from "../scheduling/work-queue.ts";
+import type { OffsetTransactions } from "./offset-commits.ts";
 
 /** Options of a container: its subscription, its concurrency and its processing function. */
 export interface ContainerOptions {

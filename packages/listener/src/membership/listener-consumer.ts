@@ -22,14 +22,14 @@ import {
   type Clock,
   type Logger,
 } from "@naru/runtime";
-import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import type { RawRecord } from "../delivery/delivery.ts";
-import type { ContainerOptions } from "./container-options.ts";
-import { OffsetCommits } from "./offset-commits.ts";
 import type { PartitionWorker, WorkerOptions } from "../scheduling/partition-worker.ts";
 import { queuedRecords } from "../scheduling/queued-batch.ts";
 import { DELIVERY_BYTES } from "../scheduling/record-memory.ts";
 import { WorkQueue } from "../scheduling/work-queue.ts";
+import type { ContainerOptions } from "./container-options.ts";
+import { OffsetCommits } from "./offset-commits.ts";
+import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 
 /** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
 const STREAM_BUDGET_RATIO = 3 / 2;
@@ -315,7 +315,7 @@ export class ListenerConsumer {
 
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
-    if (this.#deliversPolledBatches) worker.add(worker.batchDeliveries(batch));
+    if (this.#deliversPolledBatches) worker.add(worker.offsets.batchDeliveries(batch));
     else if (worker.isDone || this.#options.isBatch) worker.enqueue(queuedRecords(batch));
     else worker.enqueue(queuedRecords(batch, readerBehind(this.#consumer).pack));
 
@@ -345,7 +345,7 @@ export class ListenerConsumer {
     if (this.#hasStarted || this.#catchUpOffsets === undefined) return;
 
     for (const [worker, offset] of this.#catchUpOffsets) {
-      const [first] = worker.unprocessed();
+      const [first] = worker.offsets.unprocessed();
       if (!worker.isClosed && first !== undefined && first.record.offset < offset) return;
       this.#catchUpOffsets.delete(worker);
     }

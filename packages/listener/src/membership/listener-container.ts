@@ -1,11 +1,11 @@
 import type { TopicPartition } from "@naru/client";
 import type { Lease } from "@naru/client/parts";
-import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
-import { nameOf } from "./partition-workers.ts";
-import type { ContainerOptions } from "./container-options.ts";
 import { recordsOf, type Delivery } from "../delivery/delivery.ts";
-import { ListenerConsumer } from "./listener-consumer.ts";
+import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+import type { ContainerOptions } from "./container-options.ts";
+import { ListenerConsumer } from "./listener-consumer.ts";
+import { nameOf } from "./partition-workers.ts";
 
 export const CLOSE_TIMEOUT_MS = 30_000;
 
@@ -75,7 +75,7 @@ export class ListenerContainer {
   }
 
   *unprocessed(): Iterable<Delivery> {
-    for (const worker of this.workers) yield* worker.unprocessed();
+    for (const worker of this.workers) yield* worker.offsets.unprocessed();
   }
 
   load(): ListenerLoad {
@@ -83,7 +83,7 @@ export class ListenerContainer {
 
     for (const worker of this.workers) {
       if (!worker.isClosed) waitingRecords += worker.queuedCount;
-      for (const delivery of worker.unprocessed()) {
+      for (const delivery of worker.offsets.unprocessed()) {
         if (delivery.isInProgress) runningHandlers += Number(delivery.hasSlot);
         else if (!worker.isClosed)
           waitingRecords += delivery.members ? 1 : recordsOf(delivery).length;

@@ -3,17 +3,17 @@ import { test } from "node:test";
 import type { GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
 import type { TestHooks } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
-import { deliveriesOf } from "../delivery/example-deliveries.fixture.ts";
-import { errorWithCode, ListenerScene } from "../delivery/listener-scene.fixture.ts";
-import { OffsetCommits } from "./offset-commits.ts";
+import { errorWithCode, ListenerScene } from "../listener-scene.fixture.ts";
+import { deliveriesOf } from "../scheduling/example-deliveries.fixture.ts";
 import { PartitionWorker } from "../scheduling/partition-worker.ts";
+import { OffsetCommits } from "./offset-commits.ts";
 
 /** Two committed partitions, a-0 and b-0, each with three unprocessed records. */
 function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {}) {
   const workers = ["a", "b"].map((topic) => {
     const worker = new PartitionWorker({ topic, partition: 0 }, "none");
-    worker.startAt({ offset: 0, done: [] });
-    worker.committed = { offset: 0, metadata: "" };
+    worker.offsets.startAt({ offset: 0, done: [] });
+    worker.offsets.committed = { offset: 0, metadata: "" };
     worker.add(deliveriesOf([0, 1, 2].map((offset) => ({ offset, key: null }))));
     return worker;
   });
@@ -87,7 +87,7 @@ test("a partition is committed if its offset or metadata has changed, or it has 
     const notBegun = new PartitionWorker({ topic: "c", partition: 0 }, "none");
     a.take();
     processOne(a);
-    b.committed = undefined;
+    b.offsets.committed = undefined;
     for (const expected of [["a@0+ b@0"], []]) {
       assert.equal(await commits.commitNow([a, b, notBegun]), undefined);
       assert.deepEqual(await requestsAfter(0), expected);
@@ -126,7 +126,10 @@ for (const [code, isOfTopic] of Object.entries({
       for (const worker of [a, b]) processOne(worker);
       assert.equal(await commits.commitNow([a, b]), errors.get("b"));
       assert.deepEqual(await requestsAfter(0), ["a@1 b@1", ...(isOfTopic ? ["a@1", "b@1"] : [])]);
-      assert.deepEqual([a.committed?.offset, b.committed?.offset], [isOfTopic ? 1 : 0, 0]);
+      assert.deepEqual(
+        [a.offsets.committed?.offset, b.offsets.committed?.offset],
+        [isOfTopic ? 1 : 0, 0],
+      );
       assert.equal(await commits.commitNow([b]), errors.get("b"));
       assert.deepEqual(await requestsAfter(0), ["b@1"]);
     }));

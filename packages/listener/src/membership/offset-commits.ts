@@ -7,7 +7,8 @@ import {
   type TestHooks,
 } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
-import type { PartitionWorker, Progress } from "../scheduling/partition-worker.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+import type { Progress } from "../scheduling/progress.ts";
 
 export interface OffsetCommitsOptions {
   readonly clock: Clock;
@@ -149,11 +150,11 @@ export class OffsetCommits {
     const { assignedOf, positionOf, transactions } = this.#options;
     const position = positionOf(worker);
     if (position === undefined) return [];
-    if (!worker.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
+    if (!worker.offsets.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
 
     // The position also passes trailing markers and aborted records, so that lag can reach zero.
-    const progress = worker.progress(position, this.#metadataLengthMax);
-    const last = worker.committed;
+    const progress = worker.offsets.progress(position, this.#metadataLengthMax);
+    const last = worker.offsets.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
     if (!hasChanged) return [];
 
@@ -184,7 +185,7 @@ export class OffsetCommits {
       return toError(error);
     }
 
-    for (const { worker, progress } of pending) worker.committed = progress;
+    for (const { worker, progress } of pending) worker.offsets.committed = progress;
     return undefined;
   }
 }

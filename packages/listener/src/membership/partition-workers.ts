@@ -11,13 +11,10 @@ import {
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { LimitedPartition } from "../listener-state.ts";
-import type { OffsetCommits } from "./offset-commits.ts";
-import {
-  PartitionWorker,
-  type Ordering,
-  type WorkerOptions,
-} from "../scheduling/partition-worker.ts";
+import type { Ordering } from "../ordering-key.ts";
+import { PartitionWorker, type WorkerOptions } from "../scheduling/partition-worker.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
+import type { OffsetCommits } from "./offset-commits.ts";
 
 export interface PartitionWorkersOptions {
   readonly clock: Clock;
@@ -77,7 +74,9 @@ export class PartitionWorkers {
       for (const worker of found) this.#setStartPosition(worker);
       if (found.length > 0) starts.push(this.#resumeAfterFirstCommit(found));
 
-      pending = pending.filter((worker) => !worker.hasPosition && this.starting.has(worker));
+      pending = pending.filter(
+        (worker) => !worker.offsets.hasPosition && this.starting.has(worker),
+      );
       if (pending.length === 0) break;
       await reader.wait({});
     }
@@ -86,13 +85,13 @@ export class PartitionWorkers {
 
   #setStartPosition(worker: PartitionWorker): void {
     const { position: offset, fetchEpoch, metadata } = this.#assigned.get(worker)!;
-    worker.startAt({
+    worker.offsets.startAt({
       offset,
       leaderEpoch: fetchEpoch,
       done: decodeOffsetMetadata(offset, metadata),
       doneEpoch: leaderEpochOfRanges(metadata),
     });
-    if (metadata !== undefined) worker.committed = { offset, metadata: metadata ?? "" };
+    if (metadata !== undefined) worker.offsets.committed = { offset, metadata: metadata ?? "" };
   }
 
   /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
@@ -165,7 +164,7 @@ export class PartitionWorkers {
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
-      const location = `${nameOf(worker)} at offset ${worker.progress().offset}`;
+      const location = `${nameOf(worker)} at offset ${worker.offsets.progress().offset}`;
       logger.warn(
         `listener: ${location} was still being processed after ${timeoutMs} ms, so its signal ` +
           "was aborted. The record will be redelivered. Check what the handler is waiting for. " +
@@ -197,22 +196,22 @@ export class PartitionWorkers {
    */
   async #restartAfterTruncation(old: PartitionWorker, offset: number): Promise<void> {
     const assigned = this.#assigned.get(old);
-    if (assigned === undefined || !old.hasPosition) return;
+    if (assigned === undefined || !old.offsets.hasPosition) return;
 
-    old.truncate(offset);
+    old.offsets.truncate(offset);
     this.commits?.commitSoon();
     const drained = this.#drain([old], this.#options.revokeTimeoutMs);
     this.#applyPause(old);
     await drained;
     if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
 
-    const start = old.restartPosition(assigned.position);
+    const start = old.offsets.restartPosition(assigned.position);
     if (start.offset !== assigned.position) assigned.seek(start.offset, start.leaderEpoch);
     this.#delete(old);
 
     const worker = this.#add(old);
-    worker.startAt(start);
-    worker.committed = old.committed;
+    worker.offsets.startAt(start);
+    worker.offsets.committed = old.offsets.committed;
     this.#applyPause(worker);
   }
 
@@ -243,10 +242,10 @@ export class PartitionWorkers {
 
     for (let pending = workers; ;) {
       const error = await this.commits?.commitNow(
-        pending.filter(({ committed }) => committed === undefined),
+        pending.filter(({ offsets }) => offsets.committed === undefined),
       );
       pending = pending.filter((worker) => {
-        const isReady = this.commits === undefined || worker.committed !== undefined;
+        const isReady = this.commits === undefined || worker.offsets.committed !== undefined;
         if (isReady && this.starting.delete(worker)) this.#applyPause(worker);
         return !isReady && !worker.isClosed;
       });

@@ -3,11 +3,11 @@ import type { Kafka, Topic } from "@naru/client";
 import { Fifo, type Clock, type Timer } from "@naru/runtime";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure } from "../attempts/handler-call.ts";
-import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../membership/listener-container.ts";
 import { Emitter } from "../events.ts";
 import { listenerLogger } from "../listener-logger.ts";
 import type { ListenerTopics } from "../listener-options.ts";
 import type { ListenerRecord } from "../listener-record.ts";
+import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../membership/listener-container.ts";
 import { OpenRecords, type PendingRecord } from "../stream/open-records.ts";
 import {
   streamSettings,

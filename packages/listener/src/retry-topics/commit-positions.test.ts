@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TopicPartition } from "@naru/client";
-import { errorWithCode, ListenerScene } from "../delivery/listener-scene.fixture.ts";
+import { errorWithCode, ListenerScene } from "../listener-scene.fixture.ts";
 import { awaitPositions, commitPositions } from "./commit-positions.ts";
 
 const group = { groupId: "g", topics: new Map(Object.entries({ a: 2, b: 1 })) };

@@ -1,9 +1,9 @@
 import type { Clock } from "@naru/runtime";
+import type { FailurePolicy } from "../attempts/attempts.ts";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import type { FailurePolicy } from "../attempts/attempts.ts";
-import type { Verdict } from "../scheduling/work-queue.ts";
+import type { Verdict } from "../delivery/outcome.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isReject } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";

@@ -1,7 +1,5 @@
 import { isError } from "@naru/runtime";
-
-/** An error class, as in `exclude: [TypeError]`. */
-export type ErrorClass = abstract new (...args: never) => Error;
+import type { ErrorClass } from "../retryable-topic-options.ts";
 
 /** Limits the traversal, because causes can be circular. */
 const CAUSES_MAX = 100;

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { recordHeaders, type RecordMetadata } from "@naru/client";
 import type { ForwardedCopy, Delivery, RawRecord } from "../delivery/delivery.ts";
-import { deliveryOf, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
-import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import { Hold, Reject } from "../hold-and-reject.ts";
+import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import { ForwardRecord } from "./forward-record.ts";
 import { deadLetterProcessor, retryTopicProcessor } from "./forwarded-records.ts";
 import { attemptOf, dueMsOf, type Header } from "./retry-headers.ts";
 import { RetryTopics } from "./retry-topics.ts";
-import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
 const error = new Error("why");
 const worker = {} as PartitionWorker;

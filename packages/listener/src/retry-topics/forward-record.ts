@@ -1,7 +1,6 @@
 import { smallerCopyForms } from "@naru/client/parts";
-import type { CopyForm } from "../attempts/forwarding-producer.ts";
-import type { ForwardedCopy, Delivery } from "../delivery/delivery.ts";
 import type { FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
+import type { CopyForm, ForwardedCopy, Delivery } from "../delivery/delivery.ts";
 import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
 import type { RetryTopics } from "./retry-topics.ts";
 import type { RetryTopic } from "./topic-chain.ts";

@@ -1,5 +1,5 @@
+import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
 import type { Clock } from "@naru/runtime";
-import { DeadLetter } from "../dead-letters/dead-letter.ts";
 import type { Delivery, RawRecord } from "../delivery/delivery.ts";
 import type { Process } from "../scheduling/work-queue.ts";
 import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
@@ -49,5 +49,5 @@ function dueMs(record: RawRecord, delayMs: number): number {
 }
 
 function readFailure(delivery: Delivery): void {
-  delivery.failure ??= new DeadLetter(delivery.record).failure;
+  delivery.failure ??= new DeadLetterHeaders(delivery.record.headers).failure;
 }

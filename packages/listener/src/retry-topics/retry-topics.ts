@@ -1,13 +1,13 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
+import { timeoutNotice } from "../attempts/handler-timeout.ts";
 import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { timeoutNotice } from "../attempts/handler-timeout.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isHold } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
-import { firstWrittenMs, headersOfCopy } from "./retry-headers.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
+import { firstWrittenMs, headersOfCopy } from "./retry-headers.ts";
 import { route, type FailedAttempt } from "./routing.ts";
 import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 

@@ -1,6 +1,6 @@
 import { isReject, isSerdeUnavailable } from "../hold-and-reject.ts";
-import { isOneOf } from "./error-kinds.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
+import { isOneOf } from "./error-kinds.ts";
 import type { DeadLetterTopic, RetryTopic, TopicChain } from "./topic-chain.ts";
 
 /** A failed attempt. */

@@ -1,6 +1,5 @@
 import { delaysOf, isRandomized } from "../backoff.ts";
-import type { ErrorClass } from "./error-kinds.ts";
-import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
+import type { ErrorClass, RetryableTopicOptions } from "../retryable-topic-options.ts";
 
 // Topic names follow Spring's DestinationTopicPropertiesFactory, so that Spring and Naru can share
 // a chain:

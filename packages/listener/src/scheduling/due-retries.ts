@@ -1,6 +1,6 @@
 import { Fifo } from "@naru/runtime";
-import { takeRetryBatch } from "./key-batch.ts";
 import type { Delivery } from "../delivery/delivery.ts";
+import { takeRetryBatch } from "./key-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
 /** The part of the concurrency slots that retries may use. */

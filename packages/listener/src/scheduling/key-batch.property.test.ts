@@ -7,7 +7,7 @@ import { decodeOffsetMetadata } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "../delivery/delivery.ts";
-import { queuedBatchOf } from "../delivery/example-deliveries.fixture.ts";
+import { queuedBatchOf } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 1) {
@@ -25,7 +25,7 @@ for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 
       key: index === 0 ? "failing" : String(random.integer(keyCount)),
     }));
     const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key", { keyBatches });
-    worker.startAt({ offset: 0, done: [] });
+    worker.offsets.startAt({ offset: 0, done: [] });
     worker.enqueue(queuedBatchOf(log.splice(0, 1)));
     worker.park(worker.take()!);
     worker.enqueue(queuedBatchOf(log));
@@ -39,7 +39,7 @@ for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 
       for (const member of batch!.members ?? [batch!]) worker.finish(member);
     } while (running.length > 0 || worker.hasReady);
 
-    const ranges = decodeOffsetMetadata(0, worker.progress().metadata);
-    assert.deepEqual([[...worker.unprocessed()].length, ranges.length], [1, 1]);
+    const ranges = decodeOffsetMetadata(0, worker.offsets.progress().metadata);
+    assert.deepEqual([[...worker.offsets.unprocessed()].length, ranges.length], [1, 1]);
   });
 }

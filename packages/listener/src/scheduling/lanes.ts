@@ -1,9 +1,6 @@
 import { Fifo } from "@naru/runtime";
-import { orderingKeyOf, type OrderingKey } from "../ordering-key.ts";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
-
-/** The order in which the records of one partition are processed. */
-export type Ordering = "partition" | "key" | "none";
+import { orderingKeyOf, type Ordering, type OrderingKey } from "../ordering-key.ts";
 
 /** The lanes of a partition: one for all records, or one for each key with unprocessed records. */
 export class Lanes {

@@ -7,21 +7,21 @@ import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
-import { deliveriesOf } from "../delivery/example-deliveries.fixture.ts";
 
 function workOn(
   batches: readonly (readonly number[])[],
   committed?: PartitionWorker,
 ): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
-  const { offset, metadata } = committed?.progress() ?? { offset: 0, metadata: "" };
-  worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
+  const { offset, metadata } = committed?.offsets.progress() ?? { offset: 0, metadata: "" };
+  worker.offsets.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
   for (const offsets of batches) {
     const remaining = offsets.filter((each) => each >= offset);
     if (remaining.length === 0) continue;
     const [first] = deliveriesOf(remaining.map((each) => ({ offset: each, key: null })));
-    worker.add(worker.batchDeliveries(first!.batch));
+    worker.add(worker.offsets.batchDeliveries(first!.batch));
   }
   return worker;
 }
@@ -52,14 +52,14 @@ test("failed records of a batch are retried individually, and no record is proce
           if (single !== delivery && isFailed()) remaining.push(single);
           else done.push(single.record.offset);
         }
-        const expected = worker.progressAfter(delivery, remaining);
+        const expected = worker.offsets.progressAfter(delivery, remaining);
         if (remaining.length === 0) worker.finish(delivery);
         else {
           worker.split(delivery, remaining);
           worker.park(remaining[0]!);
           worker.requeue(remaining[0]!);
         }
-        assert.deepEqual(worker.progress(), expected);
+        assert.deepEqual(worker.offsets.progress(), expected);
         return true;
       };
       const first = workOn(batches);

@@ -5,12 +5,12 @@ import { decodeOffsetMetadata, type OffsetRange } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "../delivery/delivery.ts";
-import { queuedBatchOf, type LogRecord } from "../delivery/example-deliveries.fixture.ts";
+import { queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 function workerOf(log: LogRecord[], offset = 0, done: OffsetRange[] = [], options = {}) {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key", options);
-  worker.startAt({ offset, done });
+  worker.offsets.startAt({ offset, done });
   worker.enqueue(queuedBatchOf(log.filter((each) => each.offset >= offset)));
   return worker;
 }
@@ -37,7 +37,7 @@ function failKeyed(worker: PartitionWorker): Delivery[] {
 }
 
 function rangesOf(worker: PartitionWorker): OffsetRange[] {
-  const { offset, metadata } = worker.progress();
+  const { offset, metadata } = worker.offsets.progress();
   return decodeOffsetMetadata(offset, metadata);
 }
 
@@ -51,7 +51,7 @@ for (const [distance, rangeCount] of [
 
     assert.equal(failKeyed(worker).length, rangeCount);
     assert.equal(rangesOf(worker).length, rangeCount);
-    assert.match(worker.progress().metadata, /^[^=]+=0=/);
+    assert.match(worker.offsets.progress().metadata, /^[^=]+=0=/);
   });
 }
 
@@ -128,7 +128,7 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 100 }); seed +=
       worker.finish(delivery!);
       if (random.integer(500) > 0 || worker.isDone) continue;
 
-      const { offset, metadata } = worker.progress();
+      const { offset, metadata } = worker.offsets.progress();
       assert.ok(metadata === "" || metadata.split("=")[1] === String(offset));
       [worker, running] = [workerOf(log, offset, rangesOf(worker)), []];
     }

@@ -6,8 +6,10 @@ import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import type { Delivery } from "../delivery/delivery.ts";
-import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
-import { epochAt, queuedBatchOf, type LogRecord } from "../delivery/example-deliveries.fixture.ts";
+import type { Ordering } from "../ordering-key.ts";
+import { epochAt, queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
+import { PartitionWorker } from "./partition-worker.ts";
+import type { Progress } from "./progress.ts";
 
 /** Successive members process one log, and each step is checked against the processed set. */
 class Model {
@@ -23,7 +25,7 @@ class Model {
     this.#log = log;
     this.#ordering = ordering;
     this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-    this.#worker.startAt({ offset: 0, done: [] });
+    this.#worker.offsets.startAt({ offset: 0, done: [] });
   }
 
   step(choice: number): void {
@@ -109,16 +111,16 @@ class Model {
 
   /** Starts a new member at the committed offset. Running and failed records are redelivered. */
   #handOver(): void {
-    const { offset, metadata } = this.#worker.progress();
+    const { offset, metadata } = this.#worker.offsets.progress();
     this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
-    this.#worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
+    this.#worker.offsets.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
     this.#readCount = this.#log.filter((each) => each.offset < offset).length;
     this.#inProgress = [];
     this.#parked = [];
   }
 
   #check(): void {
-    const { offset, leaderEpoch, metadata }: Progress = this.#worker.progress(
+    const { offset, leaderEpoch, metadata }: Progress = this.#worker.offsets.progress(
       this.#worker.position,
     );
     const noted = decodeOffsetMetadata(offset, metadata);

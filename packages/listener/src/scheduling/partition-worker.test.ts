@@ -2,14 +2,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "@naru/client/parts";
 import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
+import type { Ordering } from "../ordering-key.ts";
+import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
+import { PartitionWorker } from "./partition-worker.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
-import { PartitionWorker, type Ordering } from "./partition-worker.ts";
-import { deliveriesOf, epochAt } from "../delivery/example-deliveries.fixture.ts";
 
 for (const [description, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
   test(`a partition starts no new records when its offset metadata is full, with offsets ${description}`, () => {
     const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-    worker.startAt({ offset: 0, done: [] });
+    worker.offsets.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: 50_000 }, (_, index) => {
       return { offset: index * distance, key: null };
     });
@@ -28,7 +29,7 @@ for (const [description, distance] of Object.entries({ adjacent: 1, "far apart":
       }
     }
     assert.ok(done.length > 100 && done.length < log.length / 2, `${done.length} are done`);
-    const { offset, metadata } = worker.progress();
+    const { offset, metadata } = worker.offsets.progress();
     assert.equal(offset, 0);
     const noted = decodeOffsetMetadata(0, metadata).map(({ from }) => from);
     assert.deepEqual(noted.length, done.length, "the metadata has every processed offset");
@@ -42,7 +43,7 @@ for (const [description, distance] of Object.entries({ adjacent: 1, "far apart":
 
 test("a record drops its copies while it waits for a retry, and a running record keeps them", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-  worker.startAt({ offset: 0, done: [] });
+  worker.offsets.startAt({ offset: 0, done: [] });
   const deliveries = deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" })));
   const dropped: number[] = [];
   for (const { record } of deliveries)
@@ -57,7 +58,7 @@ test("a record drops its copies while it waits for a retry, and a running record
 
 test("a batch's bytes stay counted until its last record is done", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-  worker.startAt({ offset: 0, done: [] });
+  worker.offsets.startAt({ offset: 0, done: [] });
   worker.add(deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" }))));
   const [one, two] = [worker.take()!, worker.take()!];
   const { bytes } = worker;
@@ -70,7 +71,7 @@ test("a batch's bytes stay counted until its last record is done", () => {
 
 function workerAt(offset: number, ordering: Ordering, done: OffsetRange[] = []): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-  worker.startAt({ offset, done });
+  worker.offsets.startAt({ offset, done });
   return worker;
 }
 
@@ -81,7 +82,7 @@ function withKeys(...keys: (string | null)[]): Delivery[] {
 /** Adds one consumer batch as a batch listener does, and returns its parts. */
 function addBatch(worker: PartitionWorker, offsets: readonly number[]): Delivery[] {
   const [first] = deliveriesOf(offsets.map((offset) => ({ offset, key: null })));
-  const parts = worker.batchDeliveries(first!.batch);
+  const parts = worker.offsets.batchDeliveries(first!.batch);
   worker.add(parts);
   return parts;
 }
@@ -104,9 +105,12 @@ test("records start concurrently unless ordering by partition or by key makes th
 
 test("a partition begins at its start offset, and accepts records only in order", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-  assert.deepEqual([worker.hasPosition, worker.isQueued, worker.isClosed], [false, false, false]);
-  worker.startAt({ offset: 0, done: [] });
-  assert.equal(worker.hasPosition, true);
+  assert.deepEqual(
+    [worker.offsets.hasPosition, worker.isQueued, worker.isClosed],
+    [false, false, false],
+  );
+  worker.offsets.startAt({ offset: 0, done: [] });
+  assert.equal(worker.offsets.hasPosition, true);
   worker.add(withKeys("a", "b"));
   assert.equal(worker.position, 2);
   assert.throws(() => worker.add(deliveriesOf([{ offset: 1, key: null }])), /arrive in order/);
@@ -124,7 +128,7 @@ test("a batch's bytes are its keys, values and overhead, or the sizes that its r
 
 test("progress() has the leader epoch of the record before its offset, or -1 if none was read there", () => {
   const worker = workerAt(6, "none");
-  const progress = (position?: number) => Object.values(worker.progress(position));
+  const progress = (position?: number) => Object.values(worker.offsets.progress(position));
   assert.deepEqual(progress(), [6, -1, ""]);
   worker.add(deliveriesOf([6, 7].map((offset) => ({ offset, key: null }))));
   assert.deepEqual(progress(20), [6, -1, ""]);
@@ -142,11 +146,11 @@ test("processed ranges from the previous member stay in each commit until the po
   ];
   const worker = workerAt(0, "none", done);
   const doneAt = (position?: number): OffsetRange[] => {
-    const { offset, metadata } = worker.progress(position);
+    const { offset, metadata } = worker.offsets.progress(position);
     return decodeOffsetMetadata(offset, metadata);
   };
   assert.deepEqual(doneAt(150), [{ from: 150, to: 200 }]);
-  assert.equal(worker.progress(200).metadata, "");
+  assert.equal(worker.offsets.progress(200).metadata, "");
   worker.add(withKeys("a", "b"));
   assert.deepEqual(doneAt(), done);
 });
@@ -163,7 +167,7 @@ test("a batch is split around already processed records, and where it exceeds ME
       [4 + METADATA_SPAN, 5 + METADATA_SPAN],
     ],
   );
-  assert.deepEqual([...worker.unprocessed()], parts.toSpliced(1, 1));
+  assert.deepEqual([...worker.offsets.unprocessed()], parts.toSpliced(1, 1));
 });
 
 test("the failed records of a batch run one at a time, before the next batch", () => {
@@ -204,7 +208,7 @@ test("close() cancels retries, stops dispatching, and resolves once no record is
   assert.deepEqual(worker.abandon(), [hanging]);
   await Promise.resolve();
   assert.deepEqual([events, hanging.isAbandoned], [["cancelled", "closed"], true]);
-  assert.deepEqual([worker.abandon(), worker.progress().offset], [[], 0]);
+  assert.deepEqual([worker.abandon(), worker.offsets.progress().offset], [[], 0]);
   assert.equal(await Promise.race([worker.close(), Promise.resolve("waits")]), undefined);
 });
 
@@ -216,7 +220,7 @@ test("each part of a split batch is committed with the leader epoch of its own l
     [15, epochAt(14)],
   ]) {
     worker.finish(worker.take()!);
-    const { offset, leaderEpoch } = worker.progress();
+    const { offset, leaderEpoch } = worker.offsets.progress();
     assert.deepEqual([offset, leaderEpoch], expected);
   }
 });

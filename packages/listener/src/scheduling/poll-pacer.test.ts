@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { KafkaListeners } from "../index.ts";
-import { queuedBatchOf } from "../delivery/example-deliveries.fixture.ts";
+import { queuedBatchOf } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { WorkQueue } from "./work-queue.ts";
 
@@ -27,7 +27,7 @@ async function startsBetweenPolls({ cpuMs = 1 / 8, polledCount = 100, hangingOff
   });
 
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
-  worker.startAt({ offset: 0, done: [] });
+  worker.offsets.startAt({ offset: 0, done: [] });
   worker.enqueue(
     queuedBatchOf(Array.from({ length: 1_000 }, (_, offset) => ({ offset, key: null }))),
   );

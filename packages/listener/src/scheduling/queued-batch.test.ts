@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { queuedBatchOf } from "../delivery/example-deliveries.fixture.ts";
-import { PartitionWorker, type Ordering } from "./partition-worker.ts";
+import type { Ordering } from "../ordering-key.ts";
+import { queuedBatchOf } from "./example-deliveries.fixture.ts";
+import { PartitionWorker } from "./partition-worker.ts";
 
 /** Returns a worker with one batch per string. Each letter is the key of a record. */
 function workerWith(ordering: Ordering, ...batches: string[]): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-  worker.startAt({ offset: 0, done: [] });
+  worker.offsets.startAt({ offset: 0, done: [] });
   for (const keys of batches) {
     const records = Array.from(keys, (key, index) => ({ offset: worker.position + index, key }));
     worker.enqueue(queuedBatchOf(records));
@@ -18,7 +19,7 @@ test("with partition order, only the next record has a delivery", () => {
   const worker = workerWith("partition", "abc", "def");
   worker.finish(worker.take()!);
 
-  assert.equal([...worker.unprocessed()].length, 1);
+  assert.equal([...worker.offsets.unprocessed()].length, 1);
   assert.equal(worker.position, 6);
 });
 
@@ -26,7 +27,7 @@ test("with key order, the worker reads past a busy key, and no further than it m
   const worker = workerWith("key", "aaa", "aab", "cdef");
 
   assert.deepEqual([worker.take()!.record.offset, worker.take()!.record.offset], [0, 5]);
-  assert.equal([...worker.unprocessed()].length, 7);
+  assert.equal([...worker.offsets.unprocessed()].length, 7);
 });
 
 test("the progress of a closed worker does not pass its queued records", () => {
@@ -36,6 +37,6 @@ test("the progress of a closed worker does not pass its queued records", () => {
     void worker.close();
     worker.finish(delivery);
 
-    assert.deepEqual([worker.progress(3).offset, worker.isDone], [1, false]);
+    assert.deepEqual([worker.offsets.progress(3).offset, worker.isDone], [1, false]);
   }
 });

@@ -3,9 +3,11 @@ import { test } from "node:test";
 import { deferred, type Deferred } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "../delivery/delivery.ts";
-import { PartitionWorker, type Ordering } from "./partition-worker.ts";
-import { deliveriesOf } from "../delivery/example-deliveries.fixture.ts";
-import { WorkQueue, type Verdict } from "./work-queue.ts";
+import type { Verdict } from "../delivery/outcome.ts";
+import type { Ordering } from "../ordering-key.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
+import { PartitionWorker } from "./partition-worker.ts";
+import { WorkQueue } from "./work-queue.ts";
 
 /** The offset gap between unordered records, as in a compacted log. */
 const DISTANCE = 1_000;
@@ -31,7 +33,7 @@ class Bench {
   /** Adds a partition with `count` records, keyed by the partition number. */
   partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
     const worker = new PartitionWorker({ topic: "t", partition }, ordering);
-    worker.startAt({ offset: 0, done: [] });
+    worker.offsets.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: count }, (_, index) => {
       return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };
     });
@@ -90,14 +92,14 @@ test("an abandoned record frees its concurrency slot, and its result is ignored"
   const bench = new Bench(1);
   const gone = bench.partition(0, 2);
   bench.partition(1, 1);
-  const [hanging] = gone.unprocessed();
+  const [hanging] = gone.offsets.unprocessed();
   const { signal } = hanging!;
   void gone.close();
   bench.queue.abandon(gone, "it moved");
   assert.deepEqual(bench.begun, ["0-0", "1-0"]);
   assert.equal((signal.reason as Error).message, "it moved");
   await bench.end("0-0");
-  assert.equal(gone.progress().offset, 0, "the abandoned record is not committed");
+  assert.equal(gone.offsets.progress().offset, 0, "the abandoned record is not committed");
 });
 
 test("an internal error stops the partition and is reported", async () => {

@@ -1,58 +1,20 @@
 import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
-import { firstOfEachKey } from "./key-batch.ts";
 import type { Delivery } from "../delivery/delivery.ts";
+import {
+  RunningAttempt,
+  type KeyBatchOutcome,
+  type Outcome,
+  type ProcessResult,
+  type Verdict,
+} from "../delivery/outcome.ts";
 import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
+import { firstOfEachKey } from "./key-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
 
-/** The result of an attempt. */
-export type Verdict =
-  /** Processed. The committed offset may pass the delivery. */
-  | "done"
-  /** Pauses the partition. The delivery is retried when the partition is resumed. */
-  | "stop"
-  /** Calls `process` again at this time, in monotonic milliseconds. */
-  | { readonly retryAtMs: number };
-
-/** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
-export interface PartlyDone {
-  readonly remaining: readonly Delivery[];
-  readonly verdict: Exclude<Verdict, "done">;
-}
-
-/**
- * The verdicts on the members of a key-ordered batch. A member without one is delivered again. The
- * verdict is pending while a member is forwarded, so that other keys do not wait for the write.
- */
-export type KeyBatchOutcome = Map<Delivery, Verdict | Promise<Verdict>>;
-
-export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
-
-/** An attempt whose handler returned a promise. Awaiting that directly saves one per record. */
-export class RunningAttempt {
-  /** The delivery is done when this resolves. */
-  readonly result: PromiseLike<unknown>;
-  readonly onRejected: (error: unknown) => Promise<Verdict>;
-
-  constructor(result: PromiseLike<unknown>, onRejected: RunningAttempt["onRejected"]) {
-    this.result = result;
-    this.onRejected = onRejected;
-  }
-}
-
-type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
-
-export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
-  if (!(attempt instanceof RunningAttempt)) return attempt;
-  return Promise.resolve(attempt.result).then(() => "done", attempt.onRejected);
-}
-
 /** Processes a delivery. An exception is an internal error, and stops the partition. */
 export type Process = (delivery: Delivery, worker: PartitionWorker) => ProcessResult;
-
-/** A `Process` without transactions, which needs no partition. */
-export type PlainProcess = (delivery: Delivery) => ProcessResult;
 
 export interface WorkQueueOptions {
   readonly clock: Clock;

@@ -2,8 +2,8 @@ import type { TopicPartition } from "@naru/client";
 import { ErrorReporter } from "@naru/client/parts";
 import { groupBy, type Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
-import { nameOf } from "../membership/partition-workers.ts";
 import type { StoppedPartition } from "../listener-state.ts";
+import { nameOf } from "../membership/partition-workers.ts";
 import type { Job } from "./job.ts";
 import type { ShareContainerOptions, ShareDeliveries } from "./share-deliveries.ts";
 

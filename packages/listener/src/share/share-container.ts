@@ -1,12 +1,12 @@
 import type { TopicPartition } from "@naru/client";
 import { advise } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
+import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import {
   CLOSE_TIMEOUT_MS,
   type Container,
   type PartitionState,
 } from "../membership/listener-container.ts";
-import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
 import type { ShareContainerOptions } from "./share-deliveries.ts";
 import { prepareShareGroup } from "./share-group-setup.ts";
 import { ShareListenerConsumer } from "./share-listener-consumer.ts";

@@ -10,17 +10,12 @@
 import type { ShareReader } from "@naru/client/parts";
 import { ClosedError } from "@naru/protocol";
 import { messageOf, toError } from "@naru/runtime";
-import type { ContainerOptions } from "../membership/container-options.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
 import { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { hasCode } from "../attempts/forwarding-producer.ts";
+import { outcomeOf, type Outcome, type PlainProcess, type Verdict } from "../delivery/outcome.ts";
+import type { ContainerOptions } from "../membership/container-options.ts";
 import { dropCopies } from "../scheduling/record-memory.ts";
-import {
-  outcomeOf,
-  type Outcome,
-  type PlainProcess,
-  type Verdict,
-} from "../scheduling/work-queue.ts";
 import { FailureBackpressure } from "./failure-backpressure.ts";
 import type { GroupLimits } from "./group-limits.ts";
 import { HandlerQueue } from "./handler-queue.ts";

@@ -1,7 +1,7 @@
 import { advise, type Clock, type Logger, type Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
+import type { Verdict } from "../delivery/outcome.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
-import type { Verdict } from "../scheduling/work-queue.ts";
 
 const TIMEOUT_MESSAGE = "the record was not acknowledged within drainTimeoutMs.";
 

@@ -1,10 +1,10 @@
 import type { Clock, Timer } from "@naru/runtime";
-import type { Delivery } from "../delivery/delivery.ts";
 import type { Call } from "../attempts/attempts.ts";
-import { nameOf } from "../membership/partition-workers.ts";
+import type { Delivery } from "../delivery/delivery.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { StuckPartition } from "../listener-state.ts";
+import { nameOf } from "../membership/partition-workers.ts";
 
 export interface ListenerMonitorOptions {
   readonly clock: Clock;

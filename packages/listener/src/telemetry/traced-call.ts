@@ -1,7 +1,7 @@
 import type { Attributes } from "@opentelemetry/api";
 import { describeThrown, type Clock } from "@naru/runtime";
-import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
 import type { Call } from "../attempts/attempts.ts";
+import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
 import { isHold } from "../hold-and-reject.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import {

@@ -1,10 +1,10 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
 import { messageOf, type Logger } from "@naru/runtime";
 import { clusterBehind, isTooLarge } from "@naru/client/parts";
+import type { Call, FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
+import { RetryInPlace } from "../attempts/retry-in-place.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { RetryInPlace } from "../attempts/retry-in-place.ts";
-import type { Call, FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import { currentTransaction } from "../transactions/handler-transaction.ts";

@@ -7,9 +7,9 @@ import { deferred } from "@naru/runtime";
 import type { FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import { BatchFailures } from "../attempts/batch-failures.ts";
 import { splitByRecord, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
-import { errorWithCode, ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
+import type { PartlyDone } from "../delivery/outcome.ts";
+import { errorWithCode, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import { PartitionWorker } from "../scheduling/partition-worker.ts";
-import type { PartlyDone } from "../scheduling/work-queue.ts";
 import { currentTransaction } from "./handler-transaction.ts";
 import { ListenerTransactions } from "./listener-transactions.ts";
 import { TransactionalAttempts } from "./transactional-attempts.ts";
@@ -37,9 +37,9 @@ class Script {
     const kafka = scene.kafka({ defaults, producer: this.#producer.bind(this) });
     const records = Array.from({ length: recordCount }, (_, offset) => recordOf({ offset }));
     const origin = { isOwned: () => this.isOwned, groupMetadata: () => group };
-    this.worker.startAt({ offset: 0, done: [] });
+    this.worker.offsets.startAt({ offset: 0, done: [] });
     this.worker.add(
-      this.worker.batchDeliveries({ records, origin } as unknown as Delivery["batch"]),
+      this.worker.offsets.batchDeliveries({ records, origin } as unknown as Delivery["batch"]),
     );
     this.delivery = this.worker.take()!;
     this.transactions = new ListenerTransactions({
@@ -119,7 +119,7 @@ test("a handler's sends are committed with the offset of its record", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
     assert.deepEqual(await script.process(), ["done", "send out", "offset 1", "commit"]);
-    assert.deepEqual([script.delivery.attempt, script.worker.committed?.offset], [1, 1]);
+    assert.deepEqual([script.delivery.attempt, script.worker.offsets.committed?.offset], [1, 1]);
   }));
 
 test("a failed attempt is aborted, and skipping or forwarding the record gets its own transaction", () =>
@@ -168,7 +168,7 @@ test("an abort that the handler did not cause is not counted as an attempt, and 
     script.outcomes[0] = "done";
     assert.equal(await delayAfter(/send/), 200);
     assert.deepEqual([script.delivery.attempt, script.thrown], [0, []]);
-    assert.equal(script.worker.committed, undefined);
+    assert.equal(script.worker.offsets.committed, undefined);
     assert.match(scene.logs()[0]!, /^warn .* records will be redelivered\. PRODUCER_FENCED$/);
     script.outcomes = {};
     script.onStep = () => {};

@@ -1,16 +1,23 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
-import { tooLargeAdvice, type CopyForm } from "../attempts/forwarding-producer.ts";
-import { isCopy, recordsOf, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import type { BatchFailures } from "../attempts/batch-failures.ts";
 import {
   combinedOutcome,
   type FailedRecord,
   type RecordsCall,
 } from "../attempts/failed-records.ts";
+import { tooLargeAdvice } from "../attempts/forwarding-producer.ts";
+import {
+  isCopy,
+  recordsOf,
+  type CopyForm,
+  type ForwardedCopy,
+  type Delivery,
+} from "../delivery/delivery.ts";
+import type { Outcome, Verdict } from "../delivery/outcome.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
-import type { Outcome, Process, Verdict } from "../scheduling/work-queue.ts";
+import type { Process } from "../scheduling/work-queue.ts";
 import type { HandlerTransaction } from "./handler-transaction.ts";
 import type { ListenerTransactions } from "./listener-transactions.ts";
 
@@ -166,9 +173,9 @@ export class TransactionalAttempts {
     if (delivery.isAbandoned || !origin.isOwned()) {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
-    const progress = worker.progressAfter(delivery, remaining);
+    const progress = worker.offsets.progressAfter(delivery, remaining);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
-    worker.committed = progress;
+    worker.offsets.committed = progress;
     this.#consecutiveAborts = 0;
     this.#outages.recovered(outageSubjectOf(worker));
   }

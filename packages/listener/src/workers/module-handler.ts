@@ -1,8 +1,8 @@
 import type { Topic } from "@naru/client";
 import type { Workers } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
-import { Hold, Reject } from "../hold-and-reject.ts";
 import type { HandledRecord } from "../attempts/handled-record.ts";
+import { Hold, Reject } from "../hold-and-reject.ts";
 import {
   callHandlerJob,
   loadHandlerJob,

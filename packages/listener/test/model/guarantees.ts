@@ -87,10 +87,11 @@ function blamelessRemovals({ log, plan }: History): string[] {
   const exhausted = messagesOf((record) => isLastAttempt(record, plan));
 
   return [
-    ...[...messagesOf(({ topic }) => topic !== TOPIC).difference(failed)].map(
-      (message) => `message ${message} was forwarded, although it did not fail itself`,
-    ),
-    ...[...log.dead.difference(exhausted)].map(
+    ...without(
+      messagesOf(({ topic }) => topic !== TOPIC),
+      failed,
+    ).map((message) => `message ${message} was forwarded, although it did not fail itself`),
+    ...without(log.dead, exhausted).map(
       (message) => `message ${message} is a dead letter before its last attempt`,
     ),
   ];
@@ -101,10 +102,10 @@ function inexactOutput({ written, log, plan, output }: History): string[] {
   if (!plan.transactional) return [];
 
   const removed = new Set(log.handled.filter((each) => isRemoved(each, plan)).map(nameOf));
-  const missing = new Set(written.map(nameOf)).difference(removed).difference(new Set(output));
+  const missing = without(written.map(nameOf), new Set([...removed, ...output]));
   const repeated = output.filter((name, index) => output.indexOf(name) < index);
   return [
-    ...Array.from(missing, (name) => `${name} has no output`),
+    ...missing.map((name) => `${name} has no output`),
     ...repeated.map((name) => `${name} has a second output`),
   ];
 }
@@ -167,7 +168,7 @@ function earlyCommits(history: History): string[] {
   });
 }
 
-/** Checks that attempts count from 1 without gaps, respect their delay and stay within the limit. */
+/** Checks that attempts count from 1 without gaps, wait for their delay and have a limit. */
 function attemptViolations({ log, plan }: History): string[] {
   const { attempts, firstDelayMs } = policyOf(plan);
   const violations: string[] = [];
@@ -190,7 +191,7 @@ function attemptViolations({ log, plan }: History): string[] {
 
     // A crash can duplicate a forwarded record, so the delay counts from the first failure.
     const name = `${chain} ${attempt}`;
-    const isRetried = outcome === "failed" || outcome === "batch failed";
+    const isRetried = ["failed", "batch failed"].includes(outcome);
     if (isRetried && !(hasRetryTopics(plan) && failures.has(name))) failures.set(name, call.ended!);
   }
   return violations;
@@ -221,9 +222,12 @@ function invalidCalls({ log, plan }: History): string[] {
   });
 }
 
-/** Without faults, processes still join and leave, but no record may be processed twice. */
+/**
+ * Without faults, processes still join and leave, but no record may be processed twice. A rebalance
+ * can abort a transaction, whose output `inexactOutput` checks instead.
+ */
 function duplicateProcessing({ log, plan }: History): string[] {
-  if (plan.faults !== "none") return [];
+  if (plan.faults !== "none" || plan.transactional) return [];
 
   const done = log.handled.filter(({ outcome }) => outcome === "done");
   const first = new Map(done.toReversed().map((record) => [record.message, record]));
@@ -237,6 +241,10 @@ function firstFinishTimes({ log, plan }: History): Map<string, Moment> {
     .filter((record) => record.outcome === "done" || isRemoved(record, plan))
     .toSorted((a, b) => b.call.ended!.order - a.call.ended!.order);
   return new Map(finished.map((record) => [nameOf(record), record.call.ended!]));
+}
+
+export function without(all: Iterable<string>, excluded: ReadonlySet<string>): string[] {
+  return [...all].filter((each) => !excluded.has(each));
 }
 
 function isRunningAt({ order }: Moment, { ended, aborted }: HandlerCall): boolean {

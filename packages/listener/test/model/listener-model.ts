@@ -5,7 +5,7 @@ import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/liste
 import { deferred, type Clock } from "@naru/runtime";
 import { allCommits } from "../committed-offsets.ts";
 import { writtenRecords, type WrittenRecord } from "../written-records.ts";
-import { lostRecords, violatedGuarantees } from "./guarantees.ts";
+import { lostRecords, violatedGuarantees, without } from "./guarantees.ts";
 import { HandlerLog } from "./handler-log.ts";
 import { hasRetryTopics, listenerOptionsOf, planOf, type Plan } from "./plan.ts";
 import { OUTPUT_TOPIC, Sink } from "./sink.ts";
@@ -21,6 +21,8 @@ const OUTAGE_MS_MAX = 20_000;
 const STALL_MS = 120_000;
 /** Tolerance for `close` beyond its timeout. */
 const CLOSE_GRACE_MS = 100;
+/** A transactional listener may take this much longer, to abort its open transactions. */
+const ABORT_MS = 1_000;
 
 export interface ModelOptions {
   readonly seed: number;
@@ -106,7 +108,7 @@ class ListenerModel {
       violations: this.#violations,
       processCount: world.processCount,
       powerLossCount: world.powerLosses,
-      vanishedCount: handled.difference(new Set(this.#written.map((it) => it.message))).size,
+      vanishedCount: without(handled, new Set(this.#written.map((it) => it.message))).length,
     };
   }
 
@@ -204,7 +206,8 @@ class ListenerModel {
   async #close(listeners: KafkaListeners, clock: Clock, expectedMs: number): Promise<void> {
     const timeoutMs = expectedMs + (this.#injectedBug.closesLateByMs ?? 0);
     const closed = listeners.close({ timeoutMs }).then(() => true);
-    const late = clock.after(expectedMs + CLOSE_GRACE_MS).then(() => false);
+    const graceMs = CLOSE_GRACE_MS + (this.#plan.transactional ? ABORT_MS : 0);
+    const late = clock.after(expectedMs + graceMs).then(() => false);
     if (await Promise.race([closed, late])) return;
 
     this.#violations.push(`close did not resolve within ${expectedMs} ms`);
@@ -226,6 +229,7 @@ class ListenerModel {
     if (plan.faults !== "none") return;
     const isExpected = (line: string): boolean =>
       EXPECTED_WARNINGS.test(line) ||
+      (plan.transactional && /transaction was aborted.*ILLEGAL_GENERATION/.test(line)) ||
       (plan.maxBufferedBytes !== undefined && line.includes("REFETCHED"));
     this.#violations.push(...warnings.filter((line) => !isExpected(line)));
   }

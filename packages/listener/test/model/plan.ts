@@ -86,6 +86,9 @@ export const conflicts: readonly Partial<Plan>[] = [
   { transactional: true, ordering: "none" },
   { transactional: true, hasOrderingKey: true },
   { faults: "none", maxPollIntervalMs: 6_500 },
+  // A transaction commits an offset by topic name, so a process can commit one for the new topic
+  // and exit before it finds the new ID.
+  { faults: "new topic", transactional: true },
   { faults: "new topic", autoOffsetReset: "latest" },
 ];
 

@@ -59,8 +59,10 @@ export class Sink {
     });
 
     const { durationMs, result } = this.#predict(call);
-    if (durationMs === undefined && !this.#plan.transactional)
-      return void this.#finish(call, input, result);
+    if (durationMs === undefined && !this.#plan.transactional) {
+      this.#finish(call, input, result);
+      return undefined;
+    }
     if (durationMs === Infinity) return new Promise(() => {});
 
     return process.clock.after(durationMs ?? 0).then(async () => {

@@ -80,7 +80,7 @@ export class Writer {
     const { brokers } = this.#world;
     const leader = await this.#until(async () => {
       const partitions = await this.#partitions();
-      return partitions.every(({ isr }) => isr.length === 2) && partitions[0]!.leader;
+      return partitions.every(({ isr }) => isr.length === 2) && partitions[0]!.leader!;
     });
     const follower = REPLICAS.find((id) => id !== leader)!;
 
@@ -122,7 +122,7 @@ export class Writer {
     await this.#sleepAtMost(EXPOSURE_MS_MAX);
   }
 
-  /** Uses a new producer per attempt, which aborts any transaction that an earlier one left open. */
+  /** Uses a new producer per attempt, which aborts an earlier attempt's open transaction. */
   async #writeTransaction(records: readonly ProducerRecord[]): Promise<void> {
     for (let isAborted = this.#world.random.next() < 0.3; ; isAborted = false) {
       await using producer = this.#kafka.producer({ transactionalId: "writer" });

@@ -1,9 +1,9 @@
 import { recordHeaders, type Kafka } from "@naru/client";
 import type { Clock, Random } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { Emitter, type ListenerEvents } from "../events.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
-import { Delivery, type RawRecord } from "./delivery.ts";
+import { Delivery, type RawRecord } from "./delivery/delivery.ts";
+import { Emitter, type ListenerEvents } from "./events.ts";
+import type { ListenerLogger } from "./listener-logger.ts";
 
 /** The surroundings of one part of a listener: virtual time, and its logs and events as text. */
 export class ListenerScene {

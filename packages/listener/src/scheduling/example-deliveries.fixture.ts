@@ -1,7 +1,7 @@
 // Delivery fixtures for the tests in this directory.
 import type { ConsumerBatch } from "@naru/client";
-import { Delivery, type RawRecord } from "./delivery.ts";
-import { queuedRecords, type QueuedBatch } from "../scheduling/queued-batch.ts";
+import { Delivery, type RawRecord } from "../delivery/delivery.ts";
+import { queuedRecords, type QueuedBatch } from "./queued-batch.ts";
 
 export interface LogRecord {
   readonly offset: number;

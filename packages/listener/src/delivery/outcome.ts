@@ -1,0 +1,47 @@
+// The results of an attempt, which determine what the scheduler does with its delivery.
+import type { Delivery } from "./delivery.ts";
+
+/** The result of an attempt. */
+export type Verdict =
+  /** Processed. The committed offset may pass the delivery. */
+  | "done"
+  /** Pauses the partition. The delivery is retried when the partition is resumed. */
+  | "stop"
+  /** Calls `process` again at this time, in monotonic milliseconds. */
+  | { readonly retryAtMs: number };
+
+/** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
+export interface PartlyDone {
+  readonly remaining: readonly Delivery[];
+  readonly verdict: Exclude<Verdict, "done">;
+}
+
+/**
+ * The verdicts on the members of a key-ordered batch. A member without one is delivered again. The
+ * verdict is pending while a member is forwarded, so that other keys do not wait for the write.
+ */
+export type KeyBatchOutcome = Map<Delivery, Verdict | Promise<Verdict>>;
+
+export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
+
+/** An attempt whose handler returned a promise. Awaiting that directly saves one per record. */
+export class RunningAttempt {
+  /** The delivery is done when this resolves. */
+  readonly result: PromiseLike<unknown>;
+  readonly onRejected: (error: unknown) => Promise<Verdict>;
+
+  constructor(result: PromiseLike<unknown>, onRejected: RunningAttempt["onRejected"]) {
+    this.result = result;
+    this.onRejected = onRejected;
+  }
+}
+
+export type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
+
+export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
+  if (!(attempt instanceof RunningAttempt)) return attempt;
+  return Promise.resolve(attempt.result).then(() => "done", attempt.onRejected);
+}
+
+/** Processes a delivery without transactions, which needs no partition. */
+export type PlainProcess = (delivery: Delivery) => ProcessResult;
