@@ -14,6 +14,7 @@ const security = {
   acls: [
     { user: "app", allow: ["ALL"], topic: "*" },
     { user: "app", allow: ["ALL"], group: "*" },
+    { user: "app", allow: ["ALL"], transactionalId: "*" },
   ],
 } as const;
 
@@ -182,6 +183,29 @@ scenario(
       (await admin.listConsumerGroupOffsets("g")).map(({ offset }) => offset),
       [1],
     );
+  },
+);
+
+scenario(
+  "a transaction commits no offset of a deleted topic to its successor",
+  async ({ kafka, sleep, send, recreate }) => {
+    await send(0, ...Array(100).fill("old"));
+    const seen: string[] = [];
+    const consumer = { ...earliest, fetchMaxBytes: 1_000 };
+    const options = { groupId: "g", transactional: true, maxBufferedBytes: 8_000, consumer };
+    await new KafkaListeners(kafka)
+      .listen("t", options, (value) => {
+        if (value !== "old") seen.push(value);
+        return sleep(1_000);
+      })
+      .start();
+    await sleep(300);
+
+    await recreate(2);
+    await send(0, "a", "b", "c");
+    await sleep(20_000);
+
+    assert.deepEqual(seen, ["a", "b", "c"]);
   },
 );
 

@@ -226,6 +226,7 @@ export class PartitionWorkers {
 
     const assigned = this.#options.reader.assignment.find(partition)!;
     assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
+    worker.isTopicDeleted = () => !isCommittable(this.#options.metadata, assigned);
     this.#workers.set(nameOf(partition), worker);
     this.#assigned.set(worker, assigned);
     return worker;

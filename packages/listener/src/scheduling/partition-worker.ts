@@ -50,6 +50,8 @@ export class PartitionWorker implements TopicPartition {
   isQueued = false;
   /** Returns whether another member may own the partition by now. */
   mayHaveMoved = (): boolean => false;
+  /** Returns whether the topic is deleted, so that a commit would fail or apply to a new one. */
+  isTopicDeleted = (): boolean => false;
   /** Called when starting a delivery has drained the queue. */
   onDrained = (): void => {};
   readonly #ordering: Ordering;

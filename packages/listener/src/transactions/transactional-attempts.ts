@@ -173,6 +173,9 @@ export class TransactionalAttempts {
     if (delivery.isAbandoned || !origin.isOwned()) {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
+    // The broker identifies the topic of a transactional commit only by its name.
+    if (worker.isTopicDeleted()) throw new Error(`topic ${topic} was deleted.`);
+
     const progress = worker.offsets.progressAfter(delivery, remaining);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
     worker.offsets.committed = progress;

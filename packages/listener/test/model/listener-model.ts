@@ -13,6 +13,8 @@ import { TOPIC, Writer } from "./writer.ts";
 
 /** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
 const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
+/** The broker rejects the offsets of a transaction that overlaps a cooperative rebalance. */
+const REBALANCE_ABORT = /was aborted.*ILLEGAL_GENERATION|transactions of .*: recovered/;
 
 const GROUP = "g";
 const PROCESS_COUNT = 3;
@@ -229,7 +231,7 @@ class ListenerModel {
     if (plan.faults !== "none") return;
     const isExpected = (line: string): boolean =>
       EXPECTED_WARNINGS.test(line) ||
-      (plan.transactional && /transaction was aborted.*ILLEGAL_GENERATION/.test(line)) ||
+      (plan.transactional && REBALANCE_ABORT.test(line)) ||
       (plan.maxBufferedBytes !== undefined && line.includes("REFETCHED"));
     this.#violations.push(...warnings.filter((line) => !isExpected(line)));
   }
