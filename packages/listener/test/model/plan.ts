@@ -140,7 +140,7 @@ export function planOf(seed: number): Plan {
 
 /** Returns a few seeds whose plans together contain every valid pair of values. */
 export function coveringSeeds(): number[] {
-  const candidates = Array.from({ length: 400 }, (_, seed) => {
+  const candidates = Array.from({ length: 1_000 }, (_, seed) => {
     const values = Object.entries(planOf(seed)).map((entry) => entry.join("="));
     const pairs = values.flatMap((one, at) => values.slice(at + 1).map((other) => one + other));
     return { seed, pairs };
