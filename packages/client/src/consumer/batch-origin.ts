@@ -10,11 +10,17 @@ export function originOf(
   membership: Membership,
   { groupId, enableAutoCommit }: ConsumerSettings,
 ): ConsumerOrigin {
+  const memberAtDelivery = membership.metadata;
   return {
     groupId,
     enableAutoCommit,
     isOwned: () => !partition.isGone && !partition.isRecreated,
-    groupMetadata: () => membership.metadataForExternalCommit(),
+    groupMetadata: () => {
+      const member = membership.metadataForExternalCommit();
+      // A fenced member has no generation before its partitions are reported lost. The coordinator
+      // would accept its offsets as an administrative commit.
+      return member.generationId < 0 ? memberAtDelivery : member;
+    },
     giveBack: () => membership.reader.assignment.unprocessed.rewind(),
     committed: () => {
       partition.commitFloor = firstAndLastOf(records).last!.offset + 1;

@@ -9,7 +9,10 @@ import { PartitionWorker } from "../scheduling/partition-worker.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 
 /** Two committed partitions, a-0 and b-0, each with three unprocessed records. */
-function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {}) {
+function setUp(
+  { clock, logger }: ListenerScene,
+  { isTransactional = false, generationId = 4 } = {},
+) {
   const workers = ["a", "b"].map((topic) => {
     const worker = new PartitionWorker({ topic, partition: 0 }, "none");
     worker.offsets.startAt({ offset: 0, done: [] });
@@ -35,7 +38,7 @@ function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {
     testHooks: { committers } as TestHooks,
     consumer: {
       commit: (offsets) => commit(offsets as readonly OffsetToCommit[]),
-      groupMetadata: () => ({ generationId: 4 }) as GroupMetadata,
+      groupMetadata: () => ({ groupId: "g", generationId }) as GroupMetadata,
     },
     transactions: isTransactional ? { commitOffsets: commit } : undefined,
     assignedOf: (worker) => (worker.isClosed ? undefined : ({ epochBefore: () => 3 } as never)),
@@ -142,6 +145,15 @@ test("with transactions, only a partition without unprocessed records is committ
     processOne(b);
     assert.equal(await commits.commitNow([a, b]), undefined);
     assert.deepEqual(await requestsAfter(0), ["a@3 in generation 4"]);
+  }));
+
+test("a fenced member commits no offsets in a transaction", () =>
+  ListenerScene.run(async (scene) => {
+    const { a, commits, requestsAfter } = setUp(scene, { isTransactional: true, generationId: -1 });
+    while (!a.isDone) processOne(a);
+
+    assert.equal((await commits.commitNow([a]))?.message, "this member has left group g.");
+    assert.deepEqual(await requestsAfter(0), []);
   }));
 
 test("the test hook triggers a pending commit early", () =>

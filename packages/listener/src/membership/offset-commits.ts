@@ -180,7 +180,7 @@ export class OffsetCommits {
 
     try {
       if (transactions === undefined) await consumer.commit(offsets, options);
-      else await transactions.commitOffsets(offsets, consumer.groupMetadata());
+      else await transactions.commitOffsets(offsets, currentMember(consumer));
     } catch (error) {
       return toError(error);
     }
@@ -188,6 +188,13 @@ export class OffsetCommits {
     for (const { worker, progress } of pending) worker.offsets.committed = progress;
     return undefined;
   }
+}
+
+/** Throws for a fenced member, whose offsets the coordinator would take for an administrator's. */
+function currentMember(consumer: Pick<Consumer, "groupMetadata">): GroupMetadata {
+  const member = consumer.groupMetadata();
+  if (member.generationId < 0) throw new Error(`this member has left group ${member.groupId}.`);
+  return member;
 }
 
 function isTopicError(error: CodedError | undefined): boolean {

@@ -191,8 +191,8 @@ function attemptViolations({ log, plan }: History): string[] {
 
     // A crash can duplicate a forwarded record, so the delay counts from the first failure.
     const name = `${chain} ${attempt}`;
-    const isRetried = ["failed", "batch failed"].includes(outcome);
-    if (isRetried && !(hasRetryTopics(plan) && failures.has(name))) failures.set(name, call.ended!);
+    const first = hasRetryTopics(plan) ? failures.get(name) : undefined;
+    if (outcome === "failed") failures.set(name, earlierOf(call.ended!, first));
   }
   return violations;
 }
@@ -245,6 +245,10 @@ function firstFinishTimes({ log, plan }: History): Map<string, Moment> {
 
 export function without(all: Iterable<string>, excluded: ReadonlySet<string>): string[] {
   return [...all].filter((each) => !excluded.has(each));
+}
+
+function earlierOf(one: Moment, other: Moment | undefined): Moment {
+  return other !== undefined && other.order < one.order ? other : one;
 }
 
 function isRunningAt({ order }: Moment, { ended, aborted }: HandlerCall): boolean {

@@ -14,7 +14,7 @@ import { TOPIC, Writer } from "./writer.ts";
 /** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
 const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
 /** The broker rejects the offsets of a transaction that overlaps a cooperative rebalance. */
-const REBALANCE_ABORT = /was aborted.*ILLEGAL_GENERATION|transactions of .*: recovered/;
+const REBALANCE_ABORT = /ILLEGAL_GENERATION|transactions of .*: recovered/;
 
 const GROUP = "g";
 const PROCESS_COUNT = 3;
