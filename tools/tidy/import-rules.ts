@@ -144,6 +144,7 @@ const listenerLayers: Layers = {
 /** The files at the root of a layered source directory that its subdirectories may import. */
 export const baseFiles: readonly string[] = [
   "backoff",
+  "dead-letter-topic-options",
   "events",
   "hold-and-reject",
   "listener-batch",

@@ -1,5 +1,6 @@
 export type { Backoff } from "./backoff.ts";
-export type { ListenerBatch } from "./listener-batch.ts";
+export type { DeadLetterTopicOptions } from "./dead-letter-topic-options.ts";
+export type { BatchOptions, ListenerBatch, TopicBatch } from "./listener-batch.ts";
 export type { DeadLetterFilter } from "./dead-letters/select.ts";
 export { DeadLetter } from "./dead-letters/dead-letter.ts";
 export type { Origin } from "./dead-letters/dead-letter.ts";
@@ -31,6 +32,7 @@ export type {
 } from "./listener-state.ts";
 export type {
   BatchHandler,
+  TopicBatchHandler,
   Handler,
   HandlerFor,
   ListenerOptions,

@@ -2,6 +2,7 @@ import type { Kafka, Topic } from "@naru/client";
 import { advise } from "@naru/runtime";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./handler-scope.ts";
+import type { BatchOptions } from "./listener-batch.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
@@ -41,7 +42,7 @@ export class KafkaListeners implements AsyncDisposable {
    * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
    * threads. Throws a ConfigError that lists every invalid option.
    */
-  listen<const T extends string | Topic, const Batch extends boolean = false>(
+  listen<const T extends string | Topic, const Batch extends boolean | BatchOptions = false>(
     topics: ListenerTopics<T>,
     options: ListenerOptions & { readonly batch?: Batch | undefined },
     handler: HandlerFor<T, Batch> | URL,

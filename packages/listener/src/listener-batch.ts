@@ -13,7 +13,31 @@ export interface ListenerBatch<T extends string | Topic = string> extends TopicP
    * Marks only the message at this index as failed, so that it alone is retried or forwarded to the
    * next topic. `error` is the error that a single-record handler would throw. If the handler
    * modifies `messages` or `records` in place, the index is ambiguous and the whole batch fails.
-   * With `ordering: "key"`, the later messages of the same key are delivered again.
+   * Later messages may be delivered again, which `willRedeliver` reports.
    */
   fail(index: number, error: unknown): void;
+}
+
+/** The options of batches that fill from all partitions of a topic. */
+export interface BatchOptions {
+  /** Maximum records in a batch. A full batch starts as soon as a slot is free. */
+  readonly maxRecords: number;
+  /** Maximum time in ms for which a record waits for its batch to fill. */
+  readonly maxWaitMs: number;
+}
+
+/**
+ * The second argument of any batch handler. With `batch: { maxRecords, maxWaitMs }`, its records can
+ * be from several partitions of the topic, and each partition's are in offset order.
+ */
+export interface TopicBatch<T extends string | Topic = string> extends Omit<
+  ListenerBatch<T>,
+  "partition"
+> {
+  /**
+   * Returns whether this message will be delivered again, because `fail` was called for an earlier
+   * one of its key, or with partition order of its partition. The handler must skip such a message.
+   * Always false for `batch: true` with partition order, which commits the later messages.
+   */
+  willRedeliver(index: number): boolean;
 }

@@ -1,6 +1,7 @@
 import type { ConsumerKeyOptions, ConsumerOptions, Topic } from "@naru/client";
 import type { Backoff } from "./backoff.ts";
-import type { ListenerBatch } from "./listener-batch.ts";
+import type { DeadLetterTopicOptions } from "./dead-letter-topic-options.ts";
+import type { BatchOptions, ListenerBatch, TopicBatch } from "./listener-batch.ts";
 import type { ListenerRecord, MessageOf } from "./listener-record.ts";
 import type { Ordering, OrderingKey } from "./ordering-key.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
@@ -17,10 +18,20 @@ export type BatchHandler<T extends string | Topic = string> = (
   batch: ListenerBatch<T>,
 ) => unknown;
 
-/** The handler type for a `batch` option: a batch handler only if its type is `true`. */
-export type HandlerFor<T extends string | Topic, Batch extends boolean> = [Batch] extends [true]
-  ? BatchHandler<T>
-  : Handler<T>;
+/** A handler for `batch: { maxRecords, maxWaitMs }`. It also accepts the batches of `batch: true`. */
+export type TopicBatchHandler<T extends string | Topic = string> = (
+  messages: readonly MessageOf<T>[],
+  batch: TopicBatch<T>,
+) => unknown;
+
+/** The handler type for a `batch` option: a batch handler only if its type is `true` or an object. */
+export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
+  Batch,
+] extends [true]
+  ? (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
+  : [Batch] extends [BatchOptions]
+    ? TopicBatchHandler<T>
+    : Handler<T>;
 
 /** The topics to consume: one topic, a list, or a RegExp. */
 export type ListenerTopics<T extends string | Topic> = T | readonly T[] | RegExp;
@@ -59,6 +70,11 @@ export interface ListenerOptions {
   readonly retry?: RetryOptions | undefined;
   /** Non-blocking retries. Failed records go to retry topics while the partition continues. */
   readonly retryableTopic?: RetryableTopicOptions | undefined;
+  /**
+   * Writes a record to a dead-letter topic instead of skipping it or stopping its partition. Retries
+   * stay in place, so the other records keep their order.
+   */
+  readonly deadLetterTopic?: boolean | DeadLetterTopicOptions | undefined;
   /** Called for each dead-lettered record. The message is a string, which may be empty. */
   readonly dltHandler?: Handler | undefined;
   /**
@@ -71,8 +87,9 @@ export interface ListenerOptions {
   /**
    * Calls the handler with batches of up to `maxPollRecords` records from one partition. With
    * `ordering: "key"`, batches of one partition run concurrently, and never share a key.
+   * With `{ maxRecords, maxWaitMs }`, a batch waits to fill from all partitions of a topic.
    */
-  readonly batch?: boolean | undefined;
+  readonly batch?: boolean | BatchOptions | undefined;
   /**
    * Enables exactly-once processing. Records that the handler sends through a KafkaTemplate are
    * committed in one transaction with the consumed offsets. The transaction aborts if the handler

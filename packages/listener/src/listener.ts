@@ -1,7 +1,7 @@
 import type { Kafka, Topic, TopicPartition } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
-import type { Call } from "./attempts/attempts.ts";
+import type { Call, FailurePolicy } from "./attempts/attempts.ts";
 import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
 import { RetryInPlace } from "./attempts/retry-in-place.ts";
@@ -18,7 +18,7 @@ import { withOrderingKeyErrors } from "./ordering-key.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
-import type { ListenerSettings } from "./settings/listener-settings.ts";
+import { chainOptionsOf, type ListenerSettings } from "./settings/listener-settings.ts";
 import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
@@ -54,7 +54,8 @@ export class Listener {
     handler: AnyHandler | URL,
     scope: HandlerScope,
   ) {
-    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
+    const { topics, consumer, groupId, orderingKey, batch } = settings;
+    const isBatch = Boolean(batch);
     const { clock } = kafka.runtime;
     const logger = listenerLogger(kafka.logger, settings.id, clock);
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
@@ -84,6 +85,7 @@ export class Listener {
       logger,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
       isBatch,
+      topicBatches: typeof batch === "object" ? batch : undefined,
       orderingKey,
       transactions: this.#processing.transactions,
       events,
@@ -100,7 +102,7 @@ export class Listener {
     const call = instrument(this.#createCall(this.#module?.handle ?? (handler as AnyHandler)));
 
     this.#retries =
-      settings.retryableTopic === undefined
+      chainOptionsOf(settings) === undefined
         ? undefined
         : new RetryContainers({
             container,
@@ -109,7 +111,7 @@ export class Listener {
             instrument,
             processing: this.#processing,
           });
-    const policy = this.#retries?.policy ?? retryInPlace(container, settings);
+    const policy = failurePolicyOf(container, settings, this.#retries?.policy);
 
     const handlerSpec = { call, isBatch, policy };
     this.#source = this.#createSource(
@@ -262,7 +264,9 @@ export class Listener {
   #createCall(handler: AnyHandler): Call {
     const { batch, orderingKey } = this.settings;
     const options = { handler, topics: this.#typedTopics };
-    const target = batch === true ? new BatchCall(options, this.#logger) : new HandlerCall(options);
+    const target = batch
+      ? new BatchCall({ ...options, hasPartition: batch === true }, this.#logger)
+      : new HandlerCall(options);
 
     const call: Call = (delivery) => target.call(delivery);
     return orderingKey === undefined ? call : withOrderingKeyErrors(call);
@@ -333,23 +337,34 @@ function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition 
   return { topic, partition };
 }
 
-/** Creates the failure policy of a listener without retry topics. */
-function retryInPlace(
+/** `forwarding` gets every failure with retry topics, and only the last with `deadLetterTopic`. */
+function failurePolicyOf(
   { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
-  { retry, groupType }: ListenerSettings,
-): RetryInPlace {
+  { retry, retryableTopic, groupType }: ListenerSettings,
+  forwarding: FailurePolicy | undefined,
+): FailurePolicy {
+  if (retryableTopic !== undefined) return forwarding!;
+
   const { clock, random } = kafka.runtime;
   // A share group cannot stop a partition at a rejected record. Any limit makes it skip one.
   const attempts = groupType === "share" ? (retry?.attempts ?? Infinity) : retry?.attempts;
-  return new RetryInPlace({ attempts, backoff: retry?.backoff, clock, random, logger, events });
+  return new RetryInPlace({
+    attempts,
+    backoff: retry?.backoff,
+    clock,
+    random,
+    logger,
+    events,
+    deadLetters: forwarding,
+  });
 }
 
 type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes" | "memoryShare";
 
 function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
-  const { concurrency, ordering, commitIntervalMs, maxBufferedBytes, retryableTopic } = settings;
+  const { concurrency, ordering, commitIntervalMs, maxBufferedBytes } = settings;
   // The other half of the buffer is for the retry and dead-letter topics.
-  const memoryShare = retryableTopic === undefined ? 1 : 0.5;
+  const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
   return {
     concurrency,
     ordering,

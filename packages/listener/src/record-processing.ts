@@ -27,11 +27,14 @@ export class RecordProcessing {
   readonly #kafka: Kafka;
   readonly #logger: ListenerLogger;
   readonly #forwarder: ForwardingWriter;
+  /** A share group has no order, so the halves of a batch could not wait for its first record. */
+  readonly #isShareGroup: boolean;
 
   constructor(kafka: Kafka, settings: ListenerSettings, logger: ListenerLogger) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
     this.#logger = logger;
+    this.#isShareGroup = settings.groupType === "share";
     this.transactions =
       transactional === true
         ? new ListenerTransactions({
@@ -65,7 +68,7 @@ export class RecordProcessing {
     return spec.isBatch
       ? createBatchProcessor({
           call: call as RecordsCall,
-          failures: new BatchFailures(policy, this.#logger),
+          failures: new BatchFailures(policy, this.#logger, { mayHalve: !this.#isShareGroup }),
           forwarder: this.#forwarder,
         })
       : createRecordProcessor(call, policy, this.#forwarder);

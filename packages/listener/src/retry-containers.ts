@@ -16,7 +16,7 @@ import { findObsoleteTopics, type ObsoleteTopic } from "./retry-topics/obsolete-
 import { prepareTopics } from "./retry-topics/prepare-topics.ts";
 import { RetryTopics } from "./retry-topics/retry-topics.ts";
 import type { RetryTopic } from "./retry-topics/topic-chain.ts";
-import type { ListenerSettings } from "./settings/listener-settings.ts";
+import { chainOptionsOf, type ListenerSettings } from "./settings/listener-settings.ts";
 
 export interface RetryContainersOptions {
   /** The options of the source topic's container. */
@@ -31,7 +31,7 @@ export interface RetryContainersOptions {
 
 /** The containers that consume a listener's retry topics and dead-letter topics. */
 export class RetryContainers {
-  /** The failure policy for records of the source topic. */
+  /** Forwards a failed record of the source topic to the first topic of the chain. */
   readonly policy: FailurePolicy;
   readonly retries: readonly ListenerContainer[];
   /** One per dead-letter topic. Empty without a `dltHandler`. */
@@ -51,7 +51,8 @@ export class RetryContainers {
 
   constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
     const { kafka, logger, events } = container;
-    const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
+    const { dltHandler, groupId = "" } = settings;
+    const retryableTopic = chainOptionsOf(settings)!;
 
     this.#container = container;
     this.#options = settings;
@@ -76,7 +77,8 @@ export class RetryContainers {
   /** Creates missing topics, and commits the starting offsets of the chain's groups. */
   async prepare(): Promise<void> {
     const { kafka, name: listener, consumer } = this.#container;
-    const { retryableTopic: options = {}, dltHandler } = this.#options;
+    const { retryableTopic: { numPartitions, replicationFactor } = {}, dltHandler } = this.#options;
+    const options = this.#topics.options.retryableTopic;
     const { retries, deadLetters } = this.#topics.chain;
     const sources = this.#sources;
 
@@ -84,7 +86,15 @@ export class RetryContainers {
       ...retries.map(({ suffix }) => ({ suffix, configs: options.retryTopicConfigs })),
       ...deadLetters.map(({ suffix }) => ({ suffix, configs: options.dltTopicConfigs })),
     ];
-    const counts = await prepareTopics({ kafka, listener, sources, suffixes, options });
+    const sourceOptions = { numPartitions, replicationFactor };
+    const counts = await prepareTopics({
+      kafka,
+      listener,
+      sources,
+      suffixes,
+      options,
+      sourceOptions,
+    });
     for (const [topic, count] of counts) this.#topics.partitionCounts.set(topic, count);
 
     const consumed = dltHandler === undefined ? retries : [...retries, ...deadLetters];
@@ -212,6 +222,7 @@ export class RetryContainers {
       },
       concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
       isBatch: false,
+      topicBatches: undefined,
       maxBufferedBytes: container.maxBufferedBytes / count,
       memoryShare: container.memoryShare / count,
       ordering,

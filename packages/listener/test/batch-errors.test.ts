@@ -67,11 +67,11 @@ test("error filters see the error of a record that fails alone", async () => {
   const retryableTopic = { include: [ConnectionError] };
   const removed = await removedBy({ retryableTopic }, (messages, { records }) => {
     if (!messages.includes("bad")) return;
-    attempts.push(records[0]!.attempt);
-    if (attempts.length < 3) throw new ConnectionError();
+    if (messages.length === 1) attempts.push(records[0]!.attempt);
+    if (attempts.length < 2) throw new ConnectionError();
   });
 
-  assert.deepEqual([removed, attempts], [["bad"], [1, 1, 2]]);
+  assert.deepEqual([removed, attempts], [["bad"], [1, 2]]);
 });
 
 for (const ordering of ["partition", "key"] as const) {
@@ -90,5 +90,5 @@ test("key-ordered records share a batch again after a temporary error", async ()
     if (sizes.push(messages.length) === 1) throw new ConnectionError();
   });
 
-  assert.deepEqual(sizes, [5, 1, 4]);
+  assert.deepEqual(sizes, [5, 1, 2, 2]);
 });

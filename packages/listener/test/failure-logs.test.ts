@@ -87,7 +87,7 @@ for (const [text, options] of [
   });
 }
 
-test("a batch that fails without using attempts is logged", async () => {
+test("a batch that throws is logged, and blames none of its records", async () => {
   const { lines, failureCount } = await run(
     { batch: true, concurrency: 1 },
     async (messages, clock) => {
@@ -96,11 +96,12 @@ test("a batch that fails without using attempts is logged", async () => {
     },
   );
 
-  assert.equal(failureCount, RECORD_COUNT);
+  assert.equal(failureCount, 0);
   assert.match(
-    lines.join(),
-    /a batch of t-0 from offset \d+ failed, and its records will be retried one/,
+    lines[0]!,
+    /a batch of \d+ records of t failed, and will be retried in smaller batches/,
   );
+  assert.doesNotMatch(lines.join(), /at offset/);
 });
 
 test("stuck records and failures of a dltHandler are summarized", async () => {

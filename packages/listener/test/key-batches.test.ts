@@ -60,11 +60,11 @@ test("after a handler throws, only the bad record is skipped", async () => {
 
   assert.deepEqual(
     calls.slice(1).filter((each) => each.startsWith("a")),
-    ["a1#2", "a2 a3", "a2", "a3"],
+    ["a1", "a2", "a3"],
   );
   assert.deepEqual(
     calls.slice(1).filter((each) => each.startsWith("b")),
-    ["b1#2", "b2"],
+    ["b1", "b2"],
   );
 });
 
@@ -196,7 +196,7 @@ test("records that arrived throughout an outage share batches after it", () =>
     assert.ok(sizes.length < 150, `${sizes.length} calls`);
   }));
 
-test("a failed batch of retries uses no attempts", () =>
+test("a batch that throws is halved, and uses no attempts", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
     const callsWithBadRecord: string[] = [];
     const skipped: string[] = [];
@@ -219,7 +219,9 @@ test("a failed batch of retries uses no attempts", () =>
     assert.deepEqual(skipped, ["7-1"]);
     assert.deepEqual(callsWithBadRecord, [
       "20 records, attempt 1",
-      "19 records, attempt 2",
+      "10 records, attempt 1",
+      "5 records, attempt 1",
+      "1 records, attempt 1",
       "1 records, attempt 2",
     ]);
   }));

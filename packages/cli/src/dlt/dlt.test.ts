@@ -31,6 +31,7 @@ test("dlt list, show, redrive and discard manage the records of a dead-letter to
   const to = `dlt redrive ${DLT} --key k1 --to mail`;
   const would = await rig.line(`${to} --dry-run`);
   assert.equal(would.out, "1 dead letter of mail-dlt would go to mail.\n");
+  assert.match(would.err, /arrive after newer records/);
   assert.equal((await rig.line(to)).out, "1 dead letter of mail-dlt went to mail.\n");
   assert.equal((await rig.line("consume mail --from-beginning --exit-at-end")).out, "first\n");
   assert.equal((await rig.line(to)).err, "mail-dlt has no matching dead letters.");

@@ -36,6 +36,9 @@ export async function redriveDeadLetters(
         `${deadLetterCountText(targetCount)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`,
       );
     }
+    io.err(
+      "Redriven records arrive after newer records of the same key, and can overwrite their results.",
+    );
   }
   return 0;
 }

@@ -176,7 +176,7 @@ export class AssignmentReader implements MetadataFollower {
     if (this.isDeliveryStopped || this.lease.blocksRecords()) return undefined;
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
     // Until a batch handler is free, its records stay here and can form a larger batch.
-    if (flowControl.batchConcurrency !== undefined && flowControl.hasBacklog()) return undefined;
+    if (this.#memory.isRotating && flowControl.hasBacklog()) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {
       acceptedBytes: (partition) => this.#memory.queues.acceptedBytes(partition),

@@ -13,8 +13,6 @@ export type FailureOutcome = Verdict | ForwardedCopy;
  * a transaction if the listener uses them.
  */
 export interface FailurePolicy {
-  /** Whether a record stays in its partition after its first attempt, unless it is rejected. */
-  readonly retriesFirstFailure?: boolean | undefined;
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
 }
 

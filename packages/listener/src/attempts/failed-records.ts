@@ -1,7 +1,7 @@
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Outcome, Verdict } from "../delivery/outcome.ts";
 
-/** A record whose attempt failed, as a single-record delivery. */
+/** A record whose attempt failed, as a single-record delivery, or a part of a divided batch. */
 export interface FailedRecord {
   readonly delivery: Delivery;
   readonly thrown: unknown;

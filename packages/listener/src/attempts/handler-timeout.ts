@@ -27,13 +27,12 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
     });
 }
 
-/** Returns the sentence that the log adds to a timeout's message, or "" for any other failure. */
-export function timeoutNotice(thrown: unknown): string {
-  if (!timeouts.has(thrown as object)) return "";
-  return " If the handler ignores its signal, it can still overwrite the result of a newer record.";
+export function isHandlerTimeout(thrown: unknown): boolean {
+  return timeouts.has(thrown as object);
 }
 
-/** Marks the copy of an error as a timeout if the original is one. */
-export function inheritTimeout(copy: Error, original: unknown): void {
-  if (timeouts.has(original as object)) timeouts.add(copy);
+/** Returns the sentence that the log adds to a timeout's message, or "" for any other failure. */
+export function timeoutNotice(thrown: unknown): string {
+  if (!isHandlerTimeout(thrown)) return "";
+  return " If the handler ignores its signal, it can still overwrite the result of a newer record.";
 }

@@ -7,7 +7,7 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import { isHold, isReject } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { RetryOptions } from "../listener-options.ts";
-import type { FailurePolicy } from "./attempts.ts";
+import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import { timeoutNotice } from "./handler-timeout.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
@@ -17,6 +17,8 @@ export interface RetryInPlaceOptions extends RetryOptions {
   readonly random: Random;
   readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
+  /** Takes over the records that would be skipped, or would stop their partition. */
+  readonly deadLetters?: FailurePolicy | undefined;
 }
 
 /**
@@ -24,15 +26,21 @@ export interface RetryInPlaceOptions extends RetryOptions {
  * rejected record) is skipped only if `attempts` is set. Otherwise it stops its partition.
  */
 export class RetryInPlace implements FailurePolicy {
-  readonly retriesFirstFailure: boolean;
   readonly #options: RetryInPlaceOptions;
 
   constructor(options: RetryInPlaceOptions) {
-    this.retriesFirstFailure = options.attempts !== 1;
     this.#options = options;
   }
 
-  failed(delivery: Delivery, thrown: unknown): Verdict {
+  failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome> {
+    const { attempts = Infinity, deadLetters } = this.#options;
+    const isFinal = delivery.attempt >= attempts || isReject(thrown);
+    return isFinal && deadLetters !== undefined
+      ? deadLetters.failed(delivery, thrown)
+      : this.#verdictOn(delivery, thrown);
+  }
+
+  #verdictOn(delivery: Delivery, thrown: unknown): Verdict {
     const { attempts, backoff = DEFAULT_BACKOFF, clock, random, logger, events } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);

@@ -27,7 +27,7 @@ export function createBatchProcessor(handling: BatchHandling): PlainProcess {
   };
 }
 
-/** Every record that has not failed is done. The others are retried one at a time. */
+/** Every record that has not failed is done. The others are retried in order. */
 async function attemptBatch(batch: Delivery, handling: BatchHandling): Promise<Outcome> {
   const { call, failures, forwarder } = handling;
   const failed = await failures.collect(call, batch);
@@ -40,25 +40,8 @@ async function attemptBatch(batch: Delivery, handling: BatchHandling): Promise<O
   return combinedOutcome(batch, await Promise.all(decisions));
 }
 
-/** Records may share a batch again after one has thrown. After a second, each runs alone. */
 async function attemptKeyBatch(batch: Delivery, handling: BatchHandling): Promise<Outcome> {
-  const { call, failures } = handling;
-  const members = batch.members!;
-  const hasFailedBefore = members.some(({ beganMs, isSuspect }) => beganMs >= 0 || isSuspect);
-
-  let failed: readonly FailedRecord[];
-  try {
-    failed = await call(batch);
-  } catch (thrown) {
-    for (const member of members) {
-      member.isSuspect = true;
-      member.runsAlone = hasFailedBefore;
-    }
-    failed = hasFailedBefore
-      ? failures.failAllWithoutAttempt(batch, thrown)
-      : failures.failAll(batch, thrown);
-  }
-
+  const failed = await handling.failures.collect(handling.call, batch);
   if (batch.isAbandoned) return "stop";
   return failed.length === 0 ? "done" : verdictsOnMembers(batch, failed, handling);
 }

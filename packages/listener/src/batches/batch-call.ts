@@ -3,22 +3,34 @@ import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import type { FailedRecord } from "../attempts/failed-records.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
-import { recordsOf, splitByRecord, type Delivery, type Lane } from "../delivery/delivery.ts";
+import {
+  recordsOf,
+  splitByRecord,
+  type Delivery,
+  type Lane,
+  type RawRecord,
+} from "../delivery/delivery.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
-import type { ListenerBatch } from "../listener-batch.ts";
+import type { TopicBatch } from "../listener-batch.ts";
 import { HandledBatch } from "./handled-batch.ts";
 
-type AnyBatchHandler = (messages: readonly unknown[], batch: ListenerBatch) => unknown;
+type AnyBatchHandler = (messages: readonly unknown[], batch: TopicBatch) => unknown;
 
-interface OffsetFailure {
-  readonly offset: number;
-  readonly thrown: unknown;
+export interface BatchCallOptions extends HandlerCallOptions {
+  /** Whether every batch is of one partition, and names it. */
+  readonly hasPartition: boolean;
 }
 
+type RecordFailure = readonly [record: RawRecord, thrown: unknown];
+
 interface BatchContents {
+  /** The original of each record. */
+  readonly raws: readonly RawRecord[];
+  /** The member of each record, if the batch has members. */
+  readonly members: readonly Delivery[] | undefined;
   readonly records: readonly HandledRecord[];
   readonly messages: readonly unknown[];
-  readonly serdeFailures: readonly OffsetFailure[];
+  readonly serdeFailures: readonly RecordFailure[];
 }
 
 /** Calls the user's function once for all records of a batch. */
@@ -26,8 +38,10 @@ export class BatchCall {
   readonly #topics: ReadonlyMap<string, Topic>;
   readonly #handler: AnyBatchHandler;
   readonly #warnings: WarningOwner;
+  readonly #hasPartition: boolean;
 
-  constructor({ handler, topics }: HandlerCallOptions, logger: Logger) {
+  constructor({ handler, topics, hasPartition }: BatchCallOptions, logger: Logger) {
+    this.#hasPartition = hasPartition;
     this.#warnings = { logger };
     this.#topics = topics;
     this.#handler = handler as unknown as AnyBatchHandler;
@@ -38,23 +52,24 @@ export class BatchCall {
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
-    const { transaction, members } = delivery;
+    const { transaction } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
-    const { records, messages, serdeFailures } =
+    const { raws, members, records, messages, serdeFailures } =
       topic === undefined ? readAsText(delivery) : await deserialize(delivery, topic);
 
     if (members !== undefined) adoptFailures(records, members);
 
-    const batch = new HandledBatch(delivery, records, messages);
+    const batch = new HandledBatch(delivery, { records, messages, members }, this.#hasPartition);
     for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
     if (messages.length > 0) await this.#handler(messages, batch);
     batch.end();
     if (batch.hasAmbiguousFailures) this.#failAll(batch);
 
-    const failures = Array.from(batch.failures, ([index, thrown]) => {
-      return { offset: records[index]!.offset, thrown };
-    });
+    const failures = Array.from(
+      batch.failures,
+      ([index, thrown]) => [raws[index]!, thrown] as const,
+    );
     return failedRecords(delivery, [...serdeFailures, ...failures]);
   }
 
@@ -76,6 +91,8 @@ export class BatchCall {
 function readAsText(delivery: Delivery): BatchContents {
   const raws = recordsOf(delivery);
   return {
+    raws,
+    members: delivery.members,
     records: raws.map((raw) => new HandledRecord(delivery, raw)),
     messages: raws.map(({ value }) => value?.toString() ?? ""),
     serdeFailures: [],
@@ -85,7 +102,8 @@ function readAsText(delivery: Delivery): BatchContents {
 async function deserialize(delivery: Delivery, topic: Topic): Promise<BatchContents> {
   const { members } = delivery;
   const records: HandledRecord[] = [];
-  const serdeFailures: OffsetFailure[] = [];
+  const raws: RawRecord[] = [];
+  const serdeFailures: RecordFailure[] = [];
   const failedLanes = new Set<Lane>();
 
   for (const [index, raw] of recordsOf(delivery).entries()) {
@@ -95,33 +113,42 @@ async function deserialize(delivery: Delivery, topic: Topic): Promise<BatchConte
 
     try {
       records.push(await HandledRecord.of(delivery, raw, topic));
+      raws.push(raw);
     } catch (error) {
       const thrown = serdeFailure(raw, error);
       // The whole batch is retried, so that later records do not overtake this one.
       if (isSerdeUnavailable(thrown)) throw thrown;
-      serdeFailures.push({ offset: raw.offset, thrown });
+      serdeFailures.push([raw, thrown]);
       if (lane !== undefined) failedLanes.add(lane);
     }
   }
 
-  return { records, messages: records.map(({ value }) => value), serdeFailures };
+  const delivered = raws.length < (members?.length ?? 0) ? new Set(raws) : undefined;
+  return {
+    raws,
+    members:
+      delivered === undefined ? members : members!.filter(({ record }) => delivered.has(record)),
+    records,
+    messages: records.map(({ value }) => value),
+    serdeFailures,
+  };
 }
 
 /** Gives each record of a key-ordered batch the error of its own previous attempt. */
 function adoptFailures(records: readonly HandledRecord[], members: readonly Delivery[]): void {
-  if (members[0]!.failure === undefined) return;
+  if (members[0]?.failure === undefined) return;
 
-  const failures = new Map(members.map(({ record, failure }) => [record.offset, failure]));
-  for (const record of records) Object.assign(record, { failure: failures.get(record.offset) });
+  for (const [index, record] of records.entries())
+    Object.assign(record, { failure: members[index]!.failure });
 }
 
 function failedRecords(
   delivery: Delivery,
-  failures: readonly OffsetFailure[],
+  failures: readonly RecordFailure[],
 ): readonly FailedRecord[] {
   if (failures.length === 0) return [];
-  const thrown = new Map(failures.map((each) => [each.offset, each.thrown]));
+  const thrown = new Map(failures);
   return splitByRecord(delivery)
-    .filter(({ record }) => thrown.has(record.offset))
-    .map((single) => ({ delivery: single, thrown: thrown.get(single.record.offset) }));
+    .filter(({ record }) => thrown.has(record))
+    .map((single) => ({ delivery: single, thrown: thrown.get(single.record) }));
 }

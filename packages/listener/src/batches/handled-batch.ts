@@ -1,12 +1,20 @@
 import type { HandledRecord } from "../attempts/handled-record.ts";
-import type { Delivery } from "../delivery/delivery.ts";
-import type { ListenerBatch } from "../listener-batch.ts";
+import type { Delivery, Lane } from "../delivery/delivery.ts";
+import type { TopicBatch } from "../listener-batch.ts";
+
+interface Contents {
+  readonly records: readonly HandledRecord[];
+  readonly messages: readonly unknown[];
+  /** The member of each record, if the batch has members. */
+  readonly members: readonly Delivery[] | undefined;
+}
 
 /** The batch passed to one handler call. */
-export class HandledBatch implements ListenerBatch {
+export class HandledBatch implements TopicBatch {
   readonly topic: string;
-  readonly partition: number;
-  readonly records: ListenerBatch["records"];
+  /** Absent if the batch can span partitions. */
+  declare readonly partition?: number;
+  readonly records: TopicBatch["records"];
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
   /** Not a closure, which would keep each batch alive until a full garbage collection. */
@@ -14,16 +22,20 @@ export class HandledBatch implements ListenerBatch {
   /** The handler can modify its arrays, so their original contents are kept. */
   readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
+  readonly #members: Contents["members"];
+  /** The lowest failed index of each lane. */
+  #firstFailures: Map<Lane | undefined, number> | undefined;
   #lowestIndex = Infinity;
   #isModified = false;
   #hasEnded = false;
 
-  constructor(delivery: Delivery, records: readonly HandledRecord[], messages: readonly unknown[]) {
+  constructor(delivery: Delivery, { records, messages, members }: Contents, hasPartition: boolean) {
     this.topic = delivery.record.topic;
-    this.partition = delivery.record.partition;
-    this.records = [...records] as unknown as ListenerBatch["records"];
+    if (hasPartition) this.partition = delivery.record.partition;
+    this.records = [...records] as unknown as TopicBatch["records"];
     this.#signalOwner = records[0] ?? delivery;
     this.#recordCount = records.length;
+    this.#members = members;
     this.#arrays = [
       { exposed: messages, original: [...messages] },
       { exposed: this.records, original: records },
@@ -36,9 +48,7 @@ export class HandledBatch implements ListenerBatch {
 
   fail(index: number, error: unknown): void {
     const length = this.#recordCount;
-    if (!Number.isInteger(index) || index < 0 || index >= length) {
-      throw new RangeError(`batch.fail: found index ${index}, expected 0 to ${length - 1}.`);
-    }
+    this.#checkIndex("fail", index);
     if (this.#hasEnded) {
       throw new TypeError(
         "batch.fail: called after the handler's promise resolved. Call it before the handler " +
@@ -56,6 +66,16 @@ export class HandledBatch implements ListenerBatch {
         !Object.is(exposed[index], original[index]),
     );
     this.failures.set(index, error);
+
+    const lane = this.#members?.[index]!.lane;
+    if (lane === undefined) return;
+    this.#firstFailures ??= new Map();
+    this.#firstFailures.set(lane, Math.min(index, this.#firstFailures.get(lane) ?? index));
+  }
+
+  willRedeliver(index: number): boolean {
+    this.#checkIndex("willRedeliver", index);
+    return index > (this.#firstFailures?.get(this.#members![index]!.lane) ?? Infinity);
   }
 
   /** Called when the handler has returned. Later calls to `fail` throw. */
@@ -66,5 +86,12 @@ export class HandledBatch implements ListenerBatch {
   /** Whether an index passed to `fail` may refer to either the original or a modified array. */
   get hasAmbiguousFailures(): boolean {
     return this.#isModified && this.#recordCount > 1;
+  }
+
+  #checkIndex(method: string, index: number): void {
+    if (Number.isInteger(index) && index >= 0 && index < this.#recordCount) return;
+    throw new RangeError(
+      `batch.${method}: found index ${index}, expected 0 to ${this.#recordCount - 1}.`,
+    );
   }
 }

@@ -1,6 +1,6 @@
 import type { Topic } from "@naru/client";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
-import { decoratorMetadataOf } from "./method-decorator.ts";
+import { decoratorMetadataOf, type MethodMetadata } from "./method-decorator.ts";
 
 /** The arguments of a `listen` call, derived from the decorators of one method. */
 export type DeclaredListener = readonly [
@@ -33,15 +33,16 @@ export function declaredListeners(
   }
   const [dltHandler] = dltHandlers;
   const dltOptions = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
-  // If no method has @RetryableTopic, the shared configuration may enable retry topics for all.
-  const appliesDltToAll = !methods.some(([, metadata]) => metadata.RetryableTopic);
+  // If no method has a dead-letter topic, the shared configuration may enable one for all.
+  const appliesDltToAll = !methods.some(([, metadata]) => hasDeadLetterTopic(metadata));
 
   const listeners: DeclaredListener[] = [];
-  for (const [name, { KafkaListener, RetryableTopic }] of methods) {
+  for (const [name, metadata] of methods) {
+    const { KafkaListener, RetryableTopic } = metadata;
     if (KafkaListener !== undefined) {
       const { topics, ...options } = KafkaListener;
       const retry = RetryableTopic === undefined ? {} : { retryableTopic: RetryableTopic };
-      const listenerDltHandler = RetryableTopic !== undefined || appliesDltToAll ? dltOptions : {};
+      const listenerDltHandler = hasDeadLetterTopic(metadata) || appliesDltToAll ? dltOptions : {};
       listeners.push([topics, { ...options, ...retry, ...listenerDltHandler }, handlerOf(name)]);
     } else if (RetryableTopic !== undefined) {
       errors.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);
@@ -51,6 +52,10 @@ export function declaredListeners(
   if (methods.length === 0) errors.push("no method has @KafkaListener.");
   if (errors.length === 0) return listeners;
   throw new TypeError(`${consumer.constructor.name}: ${errors.join(" ")}`);
+}
+
+function hasDeadLetterTopic({ KafkaListener, RetryableTopic }: MethodMetadata): boolean {
+  return RetryableTopic !== undefined || Boolean(KafkaListener?.deadLetterTopic);
 }
 
 /** Resolves each method at call time, so that a test can replace it. */

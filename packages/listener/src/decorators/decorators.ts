@@ -1,5 +1,6 @@
 import type { Topic } from "@naru/client";
 import type { AnyHandler } from "../attempts/handler-call.ts";
+import type { BatchOptions } from "../listener-batch.ts";
 import type { Handler, HandlerFor } from "../listener-options.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
@@ -8,7 +9,7 @@ import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 /** Makes the method the handler for these topics, once its object is registered. */
 export function KafkaListener<
   T extends string | Topic = string,
-  const Batch extends boolean = false,
+  const Batch extends boolean | BatchOptions = false,
 >(
   options: KafkaListenerOptions<T> & { readonly batch?: Batch | undefined },
 ): ListenerDecorator<HandlerFor<T, Batch>> {
@@ -20,7 +21,7 @@ export function RetryableTopic(options: RetryableTopicOptions = {}): ListenerDec
   return methodDecorator({ RetryableTopic: options });
 }
 
-/** Makes the method the dead-letter handler for all `@RetryableTopic` methods of its object. */
+/** Makes the method the dead-letter handler for its object's methods with dead-letter topics. */
 export function DltHandler(): ListenerDecorator<Handler> {
   return methodDecorator({ DltHandler: true });
 }

@@ -2,6 +2,9 @@ import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } fr
 import type { CopyCompression } from "@naru/client/parts";
 import type { Fifo, Timer } from "@naru/runtime";
 
+/** Not Infinity, which V8 would store as a separate object for each delivery. */
+const ANY_BATCH_SIZE = 2 ** 30;
+
 /** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;
 
@@ -63,8 +66,8 @@ export interface BatchMemory {
 }
 
 /**
- * The processing state of a record, from its arrival until it is done. A batch listener without key
- * ordering has one delivery for all records of a batch.
+ * The processing state of a record, from its arrival until it is done. With `batch: true` and
+ * partition order, one delivery has all records of a batch. Other batches have a member per record.
  */
 export class Delivery {
   /** The record, or the first record of a batch. */
@@ -89,7 +92,7 @@ export class Delivery {
   /** Whether its records are in the metric of consumed records. */
   isCounted = false;
   isInProgress = false;
-  /** Whether it occupies a concurrency slot. Only the first member of a key-ordered batch does. */
+  /** Whether it occupies a concurrency slot. Only the first member of a batch does. */
   hasSlot = false;
   /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;
@@ -98,12 +101,14 @@ export class Delivery {
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
-  /** Set on the first delivery of a key-ordered batch: all of them, in offset order. */
+  /** Set on the first member of a batch: all of them, each partition's in offset order. */
   members: readonly Delivery[] | undefined;
-  /** Whether the record was in a key-ordered batch that threw, and may be the cause. */
-  isSuspect = false;
-  /** Whether the record must not share a key-ordered batch. */
-  runsAlone = false;
+  /** The largest batch that it may be a member of. Each of its batches that throws halves this. */
+  batchSizeMax = ANY_BATCH_SIZE;
+  /** Whether the last batch call that it stood for threw. */
+  hasThrown = false;
+  /** When it was queued, in monotonic milliseconds. Set only if batches wait to fill. */
+  queuedMs = 0;
   /** The failure of every attempt, if `orderingKey` failed for the record. */
   orderingKeyError: Error | undefined;
   /** undefined if the record has its own buffer. */
@@ -149,6 +154,11 @@ export class Delivery {
   }
 }
 
+/** Returns whether a record was a member of a batch that threw, and so may be the cause. */
+export function isSuspect({ batchSizeMax }: Delivery): boolean {
+  return batchSizeMax < ANY_BATCH_SIZE;
+}
+
 /** Returns the records of a delivery. Only a batch listener's deliveries have more than one. */
 export function recordsOf({ record, batch, nextOffset, members }: Delivery): readonly RawRecord[] {
   if (members !== undefined) return members.map((each) => each.record);
@@ -163,12 +173,20 @@ export function splitByRecord(delivery: Delivery): readonly Delivery[] {
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];
 
+  return splitAt(delivery, Array.from(records.keys()).slice(1));
+}
+
+/** Splits a batch before each of these record indexes, keeping the attempt count. */
+export function splitAt(delivery: Delivery, indexes: readonly number[]): Delivery[] {
+  const records = recordsOf(delivery);
   const { attempt, isCounted } = delivery;
   let { previousEnd, previousEpoch } = delivery;
-  return records.map((record) => {
-    const single = new Delivery(record, delivery.batch, record.offset + 1);
-    Object.assign(single, { previousEnd, previousEpoch, attempt, isCounted });
-    [previousEnd, previousEpoch] = [single.nextOffset, record.leaderEpoch];
-    return single;
+
+  return [0, ...indexes].map((from, at) => {
+    const last = records[(indexes[at] ?? records.length) - 1]!;
+    const part = new Delivery(records[from]!, delivery.batch, last.offset + 1);
+    Object.assign(part, { previousEnd, previousEpoch, attempt, isCounted });
+    [previousEnd, previousEpoch] = [part.nextOffset, last.leaderEpoch];
+    return part;
   });
 }

@@ -10,6 +10,9 @@ export type Verdict =
   /** Calls `process` again at this time, in monotonic milliseconds. */
   | { readonly retryAtMs: number };
 
+/** Delivers a record again without a backoff, after a call that used none of its attempts. */
+export const RETRY_NOW = { retryAtMs: 0 } as const;
+
 /** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
 export interface PartlyDone {
   readonly remaining: readonly Delivery[];
@@ -17,7 +20,7 @@ export interface PartlyDone {
 }
 
 /**
- * The verdicts on the members of a key-ordered batch. A member without one is delivered again. The
+ * The verdicts on the members of a batch. A member without one is delivered again. The
  * verdict is pending while a member is forwarded, so that other keys do not wait for the write.
  */
 export type KeyBatchOutcome = Map<Delivery, Verdict | Promise<Verdict>>;

@@ -1,5 +1,6 @@
 import type { ConsumerOptions, Kafka } from "@naru/client";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { OrderingKey, Ordering } from "../ordering-key.ts";
 import type { Process } from "../scheduling/work-queue.ts";
@@ -18,6 +19,8 @@ export interface ContainerOptions {
   readonly orderingKey?: OrderingKey | undefined;
   /** Whether the handler receives batches. */
   readonly isBatch: boolean;
+  /** Set if batches wait to fill from all partitions of a topic. */
+  readonly topicBatches?: BatchOptions | undefined;
   /** Whether the application may need more records before it completes any, as with a stream. */
   readonly hasOpenRecords?: boolean | undefined;
   readonly commitIntervalMs: number;

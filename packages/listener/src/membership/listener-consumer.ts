@@ -23,16 +23,20 @@ import {
   type Logger,
 } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
-import type { PartitionWorker, WorkerOptions } from "../scheduling/partition-worker.ts";
-import { queuedRecords } from "../scheduling/queued-batch.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+import { queuedRecords, type QueuedBatch } from "../scheduling/queued-batch.ts";
 import { DELIVERY_BYTES } from "../scheduling/record-memory.ts";
 import { WorkQueue } from "../scheduling/work-queue.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
+import { consumerOptionsOf, revokeTimeoutMs, workerOptionsOf } from "./consumer-options.ts";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 
 /** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
 const STREAM_BUDGET_RATIO = 3 / 2;
+
+/** The weight of the last polled batch in the mean size of records. */
+const RECENT_WEIGHT = 1 / 8;
 
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
@@ -40,8 +44,6 @@ const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 const PARTITION_BACKOFF_MS = 30_000;
 /** Maximum time reserved on close for the final commit and for leaving the group. */
 const LEAVING_MS_MAX = 3_000;
-/** A long wait keeps idle listeners cheap, since an empty fetch costs as much as any other. */
-const FETCH_MAX_WAIT_MS = 15_000;
 
 /**
  * One group membership of a listener, from join to leave, like Spring's ListenerConsumer. It keeps
@@ -58,7 +60,7 @@ export class ListenerConsumer {
   readonly #options: ContainerOptions;
   readonly #name: string;
   readonly #hasGroup: boolean;
-  /** Whether each polled batch is one delivery. Key-ordered batches are formed from the queue. */
+  /** Whether each polled batch is one delivery. Other batches are formed from the queues. */
   readonly #deliversPolledBatches: boolean;
   readonly #logger: Logger;
   readonly #outages: OutageLog;
@@ -71,6 +73,8 @@ export class ListenerConsumer {
   /** Without a group: the offsets that the workers must process before the listener has started. */
   #catchUpOffsets: Map<PartitionWorker, number> | undefined;
   #hasStarted = false;
+  /** The memory of `maxPollRecords` records like the recent ones. */
+  #fullBatchBytes = 0;
   #failureCount = 0;
   #closing: Promise<void> | undefined;
 
@@ -81,7 +85,8 @@ export class ListenerConsumer {
 
     this.#options = options;
     this.#name = `listener ${options.name}`;
-    this.#deliversPolledBatches = options.isBatch && ordering === "partition";
+    this.#deliversPolledBatches =
+      options.isBatch && ordering === "partition" && options.topicBatches === undefined;
     this.#logger = kafka.logger;
     this.#outages = new OutageLog(kafka.logger);
     this.#clock = clock;
@@ -117,7 +122,10 @@ export class ListenerConsumer {
       queue: this.#queue,
       events,
       ordering,
-      workerOptions: this.#workerOptions(),
+      workerOptionsOf: workerOptionsOf(
+        options,
+        readerBehind(this.#consumer).settings.maxPollRecords,
+      ),
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onDraining: options.onDraining,
@@ -142,11 +150,9 @@ export class ListenerConsumer {
     this.#started.promise.catch(() => {});
   }
 
-  #workerOptions(): WorkerOptions {
-    const { hasOpenRecords, orderingKey, isBatch, ordering, concurrency } = this.#options;
-    const recordCountMax = readerBehind(this.#consumer).settings.maxPollRecords;
-    const keyBatches = isBatch && ordering === "key" ? { recordCountMax, concurrency } : undefined;
-    return { hasOpenRecords, orderingKey, keyBatches };
+  /** Whether each batch is of one partition, so that reading fewer partitions gives larger ones. */
+  get #mayRotate(): boolean {
+    return this.#options.isBatch && this.#options.topicBatches === undefined;
   }
 
   #createQueue(): WorkQueue {
@@ -155,13 +161,12 @@ export class ListenerConsumer {
       limitsRetries: this.#options.ordering !== "partition",
       clock: this.#clock,
       concurrency,
+      topicBatches: this.#options.topicBatches,
       process,
       isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
-      onSlotFree: this.#deliversPolledBatches
-        ? () => readerBehind(this.#consumer).changed()
-        : undefined,
+      onSlotFree: this.#mayRotate ? () => readerBehind(this.#consumer).changed() : undefined,
       onInternalError: (worker, { message }) =>
         this.#options.logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
@@ -175,7 +180,8 @@ export class ListenerConsumer {
     return {
       budgetBytes: configuredBytes * (hasOpenRecords ? STREAM_BUDGET_RATIO : 1),
       recordOverheadBytes: DELIVERY_BYTES,
-      batchConcurrency: this.#deliversPolledBatches ? concurrency : undefined,
+      batchConcurrency: this.#mayRotate ? concurrency : undefined,
+      fullBatchBytes: this.#deliversPolledBatches ? undefined : () => this.#fullBatchBytes,
       openRecordBytes: hasOpenRecords ? configuredBytes : undefined,
       hasBacklog: () => this.#queue.hasBacklog,
       onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
@@ -233,6 +239,7 @@ export class ListenerConsumer {
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
     await this.workers.close(timeoutMs - leavingMs);
+    this.#queue.close();
     await this.#consumer.close({ timeoutMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) });
     this.workers.commits?.stop();
   }
@@ -316,7 +323,8 @@ export class ListenerConsumer {
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
     if (this.#deliversPolledBatches) worker.add(worker.offsets.batchDeliveries(batch));
-    else if (worker.isDone || this.#options.isBatch) worker.enqueue(queuedRecords(batch));
+    else if (this.#options.isBatch) this.#enqueueMembers(worker, queuedRecords(batch));
+    else if (worker.isDone) worker.enqueue(queuedRecords(batch));
     else worker.enqueue(queuedRecords(batch, readerBehind(this.#consumer).pack));
 
     this.#failureCount = 0;
@@ -327,6 +335,14 @@ export class ListenerConsumer {
     this.#queue.wake(worker);
     // Records that the previous member already processed advance the offset without a handler call.
     this.workers.commits?.commitSoon();
+  }
+
+  #enqueueMembers(worker: PartitionWorker, batch: QueuedBatch): void {
+    const bytes = (batch.memory.bytes / batch.remainingCount) * worker.keyBatches!.recordCountMax;
+    this.#fullBatchBytes +=
+      (bytes - this.#fullBatchBytes) * (this.#fullBatchBytes === 0 ? 1 : RECENT_WEIGHT);
+
+    worker.enqueue(batch, this.#options.topicBatches === undefined ? 0 : this.#clock.monotonicMs());
   }
 
   #onProgress(worker: PartitionWorker): void {
@@ -396,42 +412,6 @@ export class ListenerConsumer {
     }
     this.workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
   }
-}
-
-/** Merges consumer options: listener defaults, then the `Kafka` defaults, then its own options. */
-function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
-  const { kafka, consumer, transactions } = options;
-  const defaults = kafka.defaults.consumer;
-  const explicit = Object.fromEntries(
-    Object.entries(consumer).filter(([, value]) => value !== undefined),
-  );
-  const hasGroup = (explicit["groupId"] ?? defaults?.groupId) !== undefined;
-
-  return {
-    outOfRange: "nearest",
-    pauseWithoutSession: options.ordering !== "none",
-    // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
-    ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
-      ? {}
-      : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
-    ...defaults,
-    ...(hasGroup ? {} : { autoOffsetReset: "earliest" }),
-    ...explicit,
-    ...(transactions === undefined ? {} : { isolationLevel: "read_committed" }),
-    enableAutoCommit: false,
-  };
-}
-
-/**
- * Returns how long a revocation may wait for records in progress. The group waits at most
- * `max.poll.interval.ms`, which must also cover the heartbeat that reports the rebalance and the
- * final commit.
- */
-function revokeTimeoutMs({
-  maxPollIntervalMs = 300_000,
-  heartbeatIntervalMs = 3_000,
-}: ConsumerOptions): number {
-  return Math.max(maxPollIntervalMs / 2, maxPollIntervalMs - 2 * heartbeatIntervalMs);
 }
 
 interface ErrorTraits {

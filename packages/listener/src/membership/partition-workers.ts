@@ -25,7 +25,7 @@ export interface PartitionWorkersOptions {
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  readonly workerOptions: WorkerOptions;
+  readonly workerOptionsOf: (topic: string) => WorkerOptions;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -216,8 +216,8 @@ export class PartitionWorkers {
   }
 
   #add(partition: TopicPartition): PartitionWorker {
-    const { ordering, workerOptions } = this.#options;
-    const worker = new PartitionWorker(partition, ordering, workerOptions);
+    const { ordering, workerOptionsOf } = this.#options;
+    const worker = new PartitionWorker(partition, ordering, workerOptionsOf(partition.topic));
     worker.onDrained = () => this.applyBackpressure(worker);
     worker.mayHaveMoved = () =>
       !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
@@ -227,6 +227,7 @@ export class PartitionWorkers {
     const assigned = this.#options.reader.assignment.find(partition)!;
     assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
     worker.isTopicDeleted = () => !isCommittable(this.#options.metadata, assigned);
+    worker.isQueueFull = () => assigned.isQueueFull;
     this.#workers.set(nameOf(partition), worker);
     this.#assigned.set(worker, assigned);
     return worker;

@@ -6,6 +6,9 @@
 //
 // The first member stands for the batch during the handler call: it has the attempt and the signal.
 // A member that follows another of its key stays in its lane until that one is processed.
+//
+// A batch that fills from several partitions repeats this selection in each. With partition order,
+// a partition has one lane, and so counts as one key.
 import type { Fifo } from "@naru/runtime";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
@@ -33,13 +36,35 @@ export function keysPerBatch(
   { recordCountMax, concurrency }: KeyBatchLimits,
 ): number {
   const batchCount = Math.min(concurrency, Math.ceil(recordCount / recordCountMax));
-  return Math.ceil(keyCount / batchCount);
+  return Math.max(1, Math.ceil(keyCount / batchCount));
 }
 
-/** Starts the deliveries that join `first` in a batch. Returns all members in offset order. */
-export function startKeyBatch(
-  first: Delivery,
-  recordCountMax: number,
+/** The size of a batch that is being formed, and its limit, which each member can lower. */
+export class KeyBatch {
+  size = 0;
+  sizeMax: number;
+
+  constructor(sizeMax: number) {
+    this.sizeMax = sizeMax;
+  }
+
+  get isFull(): boolean {
+    return this.size >= this.sizeMax;
+  }
+
+  accepts({ batchSizeMax }: Delivery): boolean {
+    return this.size < Math.min(this.sizeMax, batchSizeMax);
+  }
+
+  add({ batchSizeMax }: Delivery): void {
+    this.size += 1;
+    this.sizeMax = Math.min(this.sizeMax, batchSizeMax);
+  }
+}
+
+/** Starts the deliveries of one partition that join a batch, and returns them in offset order. */
+export function startMembers(
+  batch: KeyBatch,
   { ready, keyCountMax, mayStart, start }: KeyBatchSource,
 ): Delivery[] {
   const members: Delivery[] = [];
@@ -50,27 +75,27 @@ export function startKeyBatch(
   const nextSource = (): ReadyDeliveries | undefined => {
     const [other, follower] = [ready.peek(), followers.peek()];
     const mayJoin =
-      other?.runsAlone === false && (other.lane === undefined || lanes.size < keyCountMax);
+      other !== undefined &&
+      batch.accepts(other) &&
+      (other.lane === undefined || lanes.size < keyCountMax);
 
     if (mayJoin && other.nextOffset < (follower?.nextOffset ?? Infinity)) return ready;
-    return follower && followers;
+    return follower !== undefined && batch.accepts(follower) ? followers : undefined;
   };
 
-  for (let member = first; ;) {
+  for (let source = nextSource(); source && mayStart(source.peek()!); source = nextSource()) {
+    const member = source.shift()!;
+    start(member);
+    batch.add(member);
     members.push(member);
 
     const { lane } = member;
-    if (lane !== undefined) {
-      if (!lanes.has(lane)) lanes.set(lane, lane.waiting[Symbol.iterator]());
-      const follower = lanes.get(lane)!.next().value;
-      if (follower?.runsAlone === false) followers.push(follower);
-    }
-
-    const source = members.length < recordCountMax ? nextSource() : undefined;
-    if (source === undefined || !mayStart(source.peek()!)) return members;
-    member = source.shift()!;
-    start(member);
+    if (lane === undefined) continue;
+    if (!lanes.has(lane)) lanes.set(lane, lane.waiting[Symbol.iterator]());
+    const follower = lanes.get(lane)!.next().value;
+    if (follower !== undefined) followers.push(follower);
   }
+  return members;
 }
 
 /**
@@ -79,20 +104,23 @@ export function startKeyBatch(
  */
 export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery {
   const { attempt, failure } = due.peek()!;
+  const batch = new KeyBatch(recordCountMax);
   const mayJoin = (each: Delivery): boolean =>
-    !each.runsAlone &&
+    batch.accepts(each) &&
     each.failureOutcome === undefined &&
     each.attempt === attempt &&
     each.failure?.name === failure?.name;
 
-  if (!mayJoin(due.peek()!)) return due.shift()!;
+  if (due.peek()!.batchSizeMax === 1 || !mayJoin(due.peek()!)) return due.shift()!;
 
   // Records that arrived at different times of the outage interleave, with different attempts.
   const members: Delivery[] = [];
   for (let remaining = due.size; remaining > 0; remaining -= 1) {
     const each = due.shift()!;
-    if (members.length < recordCountMax && mayJoin(each)) members.push(each);
-    else due.push(each);
+    if (mayJoin(each)) {
+      batch.add(each);
+      members.push(each);
+    } else due.push(each);
   }
   if (members.length === 1) return members[0]!;
 

@@ -56,7 +56,7 @@ export class Lanes {
     if (key === null || Buffer.isBuffer(key)) return key?.toString("latin1");
 
     delivery.orderingKeyError = key;
-    delivery.runsAlone = true;
+    delivery.batchSizeMax = 1;
     return undefined;
   }
 }

@@ -1,9 +1,10 @@
 import type { TopicPartition } from "@naru/client";
 import { Fifo } from "@naru/runtime";
-import type { BatchMemory, Delivery } from "../delivery/delivery.ts";
+import { isSuspect, type BatchMemory, type Delivery } from "../delivery/delivery.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
-import { keysPerBatch, startKeyBatch, type KeyBatchLimits } from "./key-batch.ts";
+import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
+import { OutageProbes } from "./outage-probes.ts";
 import { PartitionOffsets } from "./partition-offsets.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
@@ -19,8 +20,10 @@ export interface WorkerOptions {
   /** Whether the application may need more records before it completes any, as with a stream. */
   readonly hasOpenRecords?: boolean | undefined;
   readonly orderingKey?: OrderingKey | undefined;
-  /** Set if `take` starts key-ordered batches. */
+  /** Set if records start as the members of batches. */
   readonly keyBatches?: KeyBatchLimits | undefined;
+  /** Set if batches span partitions, which then share their probes. */
+  readonly probes?: OutageProbes | undefined;
 }
 
 /**
@@ -40,6 +43,8 @@ export class PartitionWorker implements TopicPartition {
   readonly partition: number;
   readonly keyBatches: KeyBatchLimits | undefined;
   readonly offsets: PartitionOffsets;
+  /** Set with `keyBatches`. */
+  readonly probes: OutageProbes | undefined;
   /** While true, no delivery is started. */
   isPaused = false;
   /** The record that stopped the partition, until the partition is resumed. */
@@ -52,6 +57,8 @@ export class PartitionWorker implements TopicPartition {
   mayHaveMoved = (): boolean => false;
   /** Returns whether the topic is deleted, so that a commit would fail or apply to a new one. */
   isTopicDeleted = (): boolean => false;
+  /** Returns whether the consumer delivers no more records until some are processed. */
+  isQueueFull = (): boolean => false;
   /** Called when starting a delivery has drained the queue. */
   onDrained = (): void => {};
   readonly #ordering: Ordering;
@@ -62,6 +69,7 @@ export class PartitionWorker implements TopicPartition {
   readonly #readyRetries = new ReadyDeliveries();
   readonly #lanes: Lanes;
   #inProgress = 0;
+  #lastQueuedMs = 0;
   #isClosed = false;
   /** Callers of `close` that wait for the deliveries in progress. */
   #closeWaiters: (() => void)[] = [];
@@ -69,12 +77,13 @@ export class PartitionWorker implements TopicPartition {
   constructor(
     { topic, partition }: TopicPartition,
     ordering: Ordering,
-    { hasOpenRecords = false, orderingKey, keyBatches }: WorkerOptions = {},
+    { hasOpenRecords = false, orderingKey, keyBatches, probes }: WorkerOptions = {},
   ) {
     this.topic = topic;
     this.partition = partition;
     this.#ordering = ordering;
     this.keyBatches = keyBatches;
+    this.probes = keyBatches && (probes ?? new OutageProbes());
     this.offsets = new PartitionOffsets({
       limitsMetadata: ordering !== "partition" && !hasOpenRecords,
     });
@@ -128,6 +137,27 @@ export class PartitionWorker implements TopicPartition {
     return this.#nextReady() === this.#ready;
   }
 
+  /** Whether the next ready delivery has been in a handler call that failed. */
+  get hasRedelivery(): boolean {
+    const ready = this.#nextReady();
+    return ready === this.#readyRetries || (ready !== undefined && isSuspect(ready.peek()!));
+  }
+
+  /** When the oldest first attempt that may start was queued, or Infinity if there is none. */
+  get oldestReadyMs(): number {
+    return this.hasFirstAttempt ? this.#ready.peek()!.queuedMs : Infinity;
+  }
+
+  /** Counts the records that could join a batch now, until `countMax` is reached. */
+  countReady(countMax: number): number {
+    let count = 0;
+    for (const { lane } of this.hasFirstAttempt ? this.#ready.values() : []) {
+      count += 1 + (lane?.waiting.size ?? 0);
+      if (count >= countMax) break;
+    }
+    return count;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }
@@ -141,7 +171,8 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Like `add`, but creates the deliveries on demand. A worker uses only one of the two. */
-  enqueue(batch: QueuedBatch): void {
+  enqueue(batch: QueuedBatch, nowMs = 0): void {
+    this.#lastQueuedMs = nowMs;
     this.#queued.push(batch);
     this.#memory.bytes += batch.memory.bytes;
     this.#readAhead();
@@ -150,18 +181,41 @@ export class PartitionWorker implements TopicPartition {
   /** Returns the next ready delivery, and marks it and any members of its batch as in progress. */
   take(): Delivery | undefined {
     const ready = this.#nextReady();
+    if (ready === this.#ready && this.keyBatches !== undefined) {
+      const members = this.startMembers(new KeyBatch(this.keyBatches.recordCountMax));
+      if (members.length > 1) members[0]!.members = members;
+      return members[0];
+    }
+
     const delivery = ready?.shift();
     if (delivery === undefined) return undefined;
 
     this.#start(delivery);
     if (this.keyBatches !== undefined) {
-      if (ready === this.#ready && !delivery.runsAlone) this.#startMembers(delivery);
-      else for (const member of delivery.members?.slice(1) ?? []) this.#start(member);
+      for (const member of delivery.members?.slice(1) ?? []) this.#start(member);
     } else if (this.#queued.size > 0) this.#readAhead();
     else return delivery;
 
     if (this.isDrained) this.onDrained();
     return delivery;
+  }
+
+  /** Marks the first attempts that join a batch as in progress, and returns them. */
+  startMembers(batch: KeyBatch): Delivery[] {
+    const first = this.#ready.peek();
+    if (first === undefined || this.isPaused || this.#isClosed) return [];
+    if (batch.size === 0 && this.probes!.start(first)) batch.sizeMax = 1;
+
+    const counts = { recordCount: this.offsets.size, keyCount: this.#lanes.size };
+    const members = startMembers(batch, {
+      ready: this.#ready,
+      keyCountMax: keysPerBatch(counts, this.keyBatches!),
+      mayStart: (each) => this.offsets.hasMetadataSpace(each),
+      start: (each) => this.#start(each),
+    });
+
+    if (members.length > 0 && this.isDrained) this.onDrained();
+    return members;
   }
 
   /** Parks a delivery until its next attempt. Later deliveries in its lane wait too. */
@@ -173,6 +227,18 @@ export class PartitionWorker implements TopicPartition {
   /** Makes a parked delivery ready for its next attempt. */
   requeue(delivery: Delivery): void {
     this.#readyRetries.push(delivery);
+  }
+
+  /** Makes a parked member ready again, like a record that has had no attempt. */
+  redeliver(delivery: Delivery): void {
+    this.#ready.push(delivery);
+  }
+
+  /** Removes the ready members of failed batches. `requeue` makes them ready again. */
+  parkSuspects(): Delivery[] {
+    const ready = Array.from({ length: this.#ready.size }, () => this.#ready.shift()!);
+    for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
+    return ready.filter(isSuspect);
   }
 
   /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
@@ -190,7 +256,7 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /**
-   * Replaces a batch with its unprocessed records, which are processed one at a time, in order. The
+   * Replaces a batch with its unprocessed parts, which are processed one at a time, in order. The
    * first takes the batch's place as in progress.
    */
   split(batch: Delivery, remaining: readonly Delivery[]): void {
@@ -236,19 +302,6 @@ export class PartitionWorker implements TopicPartition {
     this.#inProgress += 1;
   }
 
-  #startMembers(first: Delivery): void {
-    const limits = this.keyBatches!;
-    const counts = { recordCount: this.offsets.size, keyCount: this.#lanes.size };
-
-    const members = startKeyBatch(first, limits.recordCountMax, {
-      ready: this.#ready,
-      keyCountMax: keysPerBatch(counts, limits),
-      mayStart: (each) => this.offsets.hasMetadataSpace(each),
-      start: (each) => this.#start(each),
-    });
-    if (members.length > 1) first.members = members;
-  }
-
   /** Takes deliveries from the queue until no later one could be the next to start. */
   #readAhead(): void {
     while (this.#queued.size > 0 && this.#needsDelivery()) {
@@ -274,6 +327,7 @@ export class PartitionWorker implements TopicPartition {
 
   #track(delivery: Delivery, memory: BatchMemory): void {
     delivery.memory = memory;
+    delivery.queuedMs = this.#lastQueuedMs;
     if (!this.offsets.add(delivery)) return this.#memory.release(delivery);
 
     const isReady = this.#lanes.add(delivery);
@@ -304,8 +358,8 @@ export class PartitionWorker implements TopicPartition {
     const next = this.#ready.peek();
     const retry = this.#readyRetries.peek();
     const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
-    return isNextLowest && this.offsets.hasMetadataSpace(next)
-      ? this.#ready
-      : retry && this.#readyRetries;
+    const mayStart =
+      isNextLowest && this.offsets.hasMetadataSpace(next) && this.probes?.mayStart(next) !== false;
+    return mayStart ? this.#ready : retry && this.#readyRetries;
   }
 }

@@ -12,6 +12,11 @@ export class ReadyDeliveries {
     return this.#heap[0];
   }
 
+  /** Returns the deliveries in any order. */
+  values(): readonly Delivery[] {
+    return this.#heap;
+  }
+
   push(delivery: Delivery): void {
     const heap = this.#heap;
     let at = heap.length;

@@ -1,17 +1,21 @@
 import { TimeSlice } from "@naru/client/parts";
-import { Fifo, toError, type Clock } from "@naru/runtime";
+import { toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
 import {
+  RETRY_NOW,
   RunningAttempt,
   type KeyBatchOutcome,
   type Outcome,
   type ProcessResult,
   type Verdict,
 } from "../delivery/outcome.ts";
+import type { BatchOptions } from "../listener-batch.ts";
 import { DueRetries, RETRY_SLOT_RATIO } from "./due-retries.ts";
 import { firstOfEachKey } from "./key-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
+import { ReadyPartitions, type SlotSource } from "./ready-partitions.ts";
+import { TopicBatches, type BatchParts } from "./topic-batches.ts";
 
 /** Processes a delivery. An exception is an internal error, and stops the partition. */
 export type Process = (delivery: Delivery, worker: PartitionWorker) => ProcessResult;
@@ -22,6 +26,8 @@ export interface WorkQueueOptions {
   readonly concurrency: number;
   /** Whether some slots are reserved for first attempts. */
   readonly limitsRetries?: boolean;
+  /** Set if batches fill from all partitions of a topic. */
+  readonly topicBatches?: BatchOptions | undefined;
   readonly process: Process;
   /** Returns whether no delivery may start now. Call `resume` when that may have changed. */
   readonly isBlocked?: (nowMs: number) => boolean;
@@ -35,7 +41,8 @@ export interface WorkQueueOptions {
 /** Processes ready deliveries round-robin across partitions, up to `concurrency` at a time. */
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
-  readonly #readyWorkers = new Fifo<PartitionWorker>();
+  readonly #ready: SlotSource;
+  readonly #topicBatches: TopicBatches | undefined;
   readonly #slice: TimeSlice;
   readonly #pacer = new PollPacer();
   readonly #dueRetries: DueRetries | undefined;
@@ -46,21 +53,24 @@ export class WorkQueue {
   constructor(options: WorkQueueOptions) {
     this.#options = options;
     this.#slice = new TimeSlice(options.clock);
+    this.#topicBatches =
+      options.topicBatches &&
+      new TopicBatches(options.topicBatches, options.clock, () => this.#fillSlots());
+    this.#ready = this.#topicBatches ?? new ReadyPartitions();
 
     const retrySlotCount = Math.ceil(options.concurrency * RETRY_SLOT_RATIO);
     if (options.limitsRetries === true)
-      this.#dueRetries = new DueRetries(retrySlotCount, (worker) => this.#enqueue(worker));
+      this.#dueRetries = new DueRetries(retrySlotCount, (worker) => this.#ready.add(worker));
   }
 
-  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
+  /** Whether so many first attempts wait for a slot that more records would only wait. */
   get hasBacklog(): boolean {
-    const firstAttempts = [...this.#readyWorkers].filter((worker) => worker.hasFirstAttempt);
-    return firstAttempts.length > this.#readyWorkers.size / 2;
+    return this.#ready.hasBacklog;
   }
 
   /** Schedules a partition that may have ready deliveries. */
   wake(worker: PartitionWorker): void {
-    this.#enqueue(worker);
+    this.#ready.add(worker);
     this.#fillSlots();
   }
 
@@ -80,11 +90,24 @@ export class WorkQueue {
    */
   abandon(worker: PartitionWorker, reason: string): void {
     const abandoned = worker.abandon();
-    this.#usedSlotCount -= abandoned.filter(({ hasSlot }) => hasSlot).length;
-    for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
+    // The other partitions' members stay in progress until the call has ended.
+    for (const [first, parts] of this.#topicBatches?.spanning ?? [])
+      if (parts.delete(worker)) abandoned.push(Object.assign(first, { isAbandoned: true }));
+
+    for (const delivery of abandoned) {
+      if (delivery.hasSlot) this.#usedSlotCount -= 1;
+      delivery.hasSlot = false;
+      worker.probes?.onAbandoned(delivery);
+      delivery.abortAttempt(new Error(reason));
+    }
 
     this.#options.onSlotFree?.();
     this.#fillSlots();
+  }
+
+  /** Call it once every worker is closed. */
+  close(): void {
+    this.#topicBatches?.close();
   }
 
   #fillSlots(): void {
@@ -103,9 +126,8 @@ export class WorkQueue {
       worker !== undefined;
       worker = this.#dequeue()
     ) {
-      const delivery = worker.take()!;
+      const delivery = this.#ready.take(worker);
       delivery.hasSlot = true;
-      this.#enqueue(worker);
       this.#pacer.deliveryStarted();
 
       let outcome: Outcome;
@@ -126,12 +148,13 @@ export class WorkQueue {
       delivery.hasSlot = false;
       this.#dueRetries?.onAttemptEnded(delivery, outcome === "done");
       // `abandon` has already released this slot.
-      if (delivery.isAbandoned) return;
+      if (delivery.isAbandoned) return this.#redeliverOtherParts(worker, delivery);
 
+      if (worker.probes?.onCallEnded(delivery) === true) this.#retrySuspects(worker);
       this.#applyOutcome(worker, delivery, outcome);
       this.#options.onSlotFree?.();
       // Finishing one delivery may have unblocked several others.
-      if (this.#readyWorkers.size > 0) this.#fillSlots();
+      if (!this.#ready.isEmpty) this.#fillSlots();
     }
 
     this.#usedSlotCount -= 1;
@@ -149,7 +172,8 @@ export class WorkQueue {
 
   #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
     if (delivery.members !== undefined) {
-      this.#applyToMembers(worker, delivery, outcome as Verdict | KeyBatchOutcome);
+      for (const [owner, members] of this.#endBatch(worker, delivery))
+        this.#applyToMembers(owner, members, outcome as Verdict | KeyBatchOutcome);
     } else if (typeof outcome === "object" && "remaining" in outcome) {
       worker.split(delivery, outcome.remaining);
       this.#options.onDone(worker);
@@ -159,18 +183,34 @@ export class WorkQueue {
     }
   }
 
+  /** Dissolves a batch whose call has ended, and returns its members. */
+  #endBatch(worker: PartitionWorker, first: Delivery): BatchParts {
+    const spanning = this.#topicBatches?.spanning;
+    const parts = spanning?.get(first) ?? new Map([[worker, first.members!]]);
+    spanning?.delete(first);
+    first.members = undefined;
+    return parts;
+  }
+
+  /** The handler's signal was aborted, so the call may have skipped any of its records. */
+  #redeliverOtherParts(worker: PartitionWorker, first: Delivery): void {
+    if (this.#topicBatches?.spanning.has(first) !== true) return;
+
+    const parts = this.#endBatch(worker, first);
+    if (parts.has(worker)) Object.assign(first, { isAbandoned: false, attempt: 0 });
+    for (const [owner, members] of parts) this.#applyToMembers(owner, members, RETRY_NOW);
+    this.#fillSlots();
+  }
+
   #applyToMembers(
     worker: PartitionWorker,
-    batch: Delivery,
+    members: readonly Delivery[],
     outcome: Verdict | KeyBatchOutcome,
   ): void {
-    const members = batch.members!;
-    batch.members = undefined;
-
     if (outcome === "done") {
       for (const member of members) worker.finish(member);
       this.#options.onDone(worker);
-      this.#enqueue(worker);
+      this.#ready.add(worker);
       return;
     }
 
@@ -212,10 +252,11 @@ export class WorkQueue {
       worker.requeue(delivery);
     } else {
       worker.park(delivery);
-      this.#retryLater(worker, delivery, verdict.retryAtMs);
+      if (verdict === RETRY_NOW && mayRejoinBatch(worker, delivery)) worker.redeliver(delivery);
+      else this.#retryLater(worker, delivery, verdict.retryAtMs);
     }
 
-    this.#enqueue(worker);
+    this.#ready.add(worker);
   }
 
   #retryLater(worker: PartitionWorker, delivery: Delivery, atMs: number): void {
@@ -226,16 +267,19 @@ export class WorkQueue {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.
       const isFirstAttempt = delivery.attempt === 0 && worker.keyBatches === undefined;
-      if (this.#dueRetries === undefined || isFirstAttempt) worker.requeue(delivery);
-      else this.#dueRetries.add(delivery, worker);
+      if (isFirstAttempt) worker.requeue(delivery);
+      else this.#addDueRetry(worker, delivery);
       this.wake(worker);
     });
   }
 
-  #enqueue(worker: PartitionWorker): void {
-    if (worker.isQueued || !worker.hasReady) return;
-    worker.isQueued = true;
-    this.#readyWorkers.push(worker);
+  #retrySuspects(worker: PartitionWorker): void {
+    for (const suspect of worker.parkSuspects()) this.#addDueRetry(worker, suspect);
+  }
+
+  #addDueRetry(worker: PartitionWorker, delivery: Delivery): void {
+    if (this.#dueRetries === undefined) worker.requeue(delivery);
+    else this.#dueRetries.add(delivery, worker);
   }
 
   async #yieldToEventLoop(): Promise<void> {
@@ -253,20 +297,17 @@ export class WorkQueue {
   /** Returns the next partition that has a ready delivery, if one may start now. */
   #dequeue(): PartitionWorker | undefined {
     this.#dueRetries?.admit();
-    if (this.#isYielding || this.#readyWorkers.size === 0) return undefined;
+    if (this.#isYielding || this.#ready.isEmpty) return undefined;
 
     const nowMs = this.#options.clock.monotonicMs();
     if (this.#options.isBlocked?.(nowMs)) return undefined;
     if (this.#slice.isSpent(nowMs)) return void this.#yieldToEventLoop();
 
-    for (
-      let worker = this.#readyWorkers.shift();
-      worker !== undefined;
-      worker = this.#readyWorkers.shift()
-    ) {
-      worker.isQueued = false;
-      if (worker.hasReady) return worker;
-    }
-    return undefined;
+    return this.#ready.next(nowMs);
   }
+}
+
+/** A batch shares one attempt number, so a record that has failed itself waits with the retries. */
+function mayRejoinBatch({ keyBatches }: PartitionWorker, delivery: Delivery): boolean {
+  return keyBatches !== undefined && delivery.attempt === 0 && !delivery.failureOutcome;
 }

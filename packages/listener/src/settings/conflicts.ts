@@ -76,11 +76,19 @@ const conflictChecks: readonly ConflictCheck[] = [
     };
   },
 
-  ({ dltHandler, retryableTopic }) => {
-    if (dltHandler === undefined) return undefined;
+  (listener) => {
+    const blocker = listener.deadLetterTopic ? noDeadLetterTopicReason(listener) : undefined;
+    if (blocker === undefined) return undefined;
+    return { key: "deadLetterTopic", problem: `deadLetterTopic cannot be used: ${blocker}` };
+  },
+
+  ({ dltHandler, retryableTopic, deadLetterTopic }) => {
+    if (dltHandler === undefined || deadLetterTopic) return undefined;
     if (retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT") return undefined;
     const reason =
-      retryableTopic === undefined ? "without retryableTopic" : "with dltStrategy NO_DLT";
+      retryableTopic === undefined
+        ? "without retryableTopic or deadLetterTopic"
+        : "with dltStrategy NO_DLT";
     return {
       key: "dltHandler",
       problem: `dltHandler is never called: ${reason} there is no dead-letter topic.`,
@@ -93,7 +101,7 @@ const conflictChecks: readonly ConflictCheck[] = [
     const problem = `ordering is '${ordering}', but`;
     if (transactional === true)
       return { key: "ordering", problem: `${problem} transactional requires 'partition'.` };
-    if (batch !== true || ordering === "key") return undefined;
+    if (!batch || ordering === "key") return undefined;
     return { key: "ordering", problem: `${problem} batch requires 'partition' or 'key'.` };
   },
 
@@ -103,8 +111,27 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "orderingKey", problem };
   },
 
+  ({ orderingKey }) => {
+    if (Object.prototype.toString.call(orderingKey) !== "[object AsyncFunction]") return undefined;
+    const problem =
+      "orderingKey is an async function, but must be synchronous. If the key needs an " +
+      "asynchronous serde, send it in a header, and return that header.";
+    return { key: "orderingKey", problem };
+  },
+
+  ({ batch, transactional, groupType }) => {
+    if (typeof batch !== "object" || batch === null) return undefined;
+    if (batch.maxRecords === undefined || batch.maxWaitMs === undefined)
+      return { key: "batch", problem: "batch needs both maxRecords and maxWaitMs." };
+    if (transactional !== true && groupType !== "share") return undefined;
+
+    const other = transactional === true ? "transactional" : "groupType 'share'";
+    const problem = `batch cannot fill from several partitions with ${other}. Use batch: true.`;
+    return { key: "batch", problem };
+  },
+
   ({ batch, reply }) =>
-    batch === true && reply === true
+    batch && reply === true
       ? {
           key: "batch",
           problem: "batch cannot be used with reply, because each request needs its own reply.",
@@ -136,6 +163,16 @@ export function noRetryTopicsReason({
   if (groupId === undefined) return "retry topics require a groupId.";
   if (retry !== undefined) return "retry is also set. Use only one of the two options.";
   if (reply === true) return "reply is set, and a request is attempted only once.";
+  return undefined;
+}
+
+function noDeadLetterTopicReason(listener: ListenerSettings): string | undefined {
+  const { topics, groupId, groupType, reply, retryableTopic } = listener;
+  if (retryableTopic !== undefined) return "retryableTopic has its own dead-letter topic.";
+  if (topics.pattern !== undefined) return "the topics are a RegExp, and it requires topic names.";
+  if (groupId === undefined) return "it requires a groupId.";
+  if (groupType === "share") return "in a share group, use retryableTopic for dead letters.";
+  if (reply === true) return "reply is set, and an error is returned to the caller.";
   return undefined;
 }
 

@@ -1,4 +1,6 @@
 import type { Backoff } from "../backoff.ts";
+import type { DeadLetterTopicOptions } from "../dead-letter-topic-options.ts";
+import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, RetryOptions } from "../listener-options.ts";
 import type { DeadLetterRoute, RetryableTopicOptions } from "../retryable-topic-options.ts";
 import {
@@ -6,6 +8,7 @@ import {
   callback,
   classList,
   flag,
+  flagOrOptionsOf,
   numberAtLeast,
   oneOf,
   optionsOf,
@@ -80,10 +83,17 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   orderingKey: callback,
   retry: optionsOf<RetryOptions>({ attempts: wholeNumber(1), backoff: optionsOf(backoffRules) }),
   retryableTopic: optionsOf(retryableTopicRules),
+  deadLetterTopic: flagOrOptionsOf<DeadLetterTopicOptions>({
+    suffix: text,
+    autoCreateTopics: flag,
+    numPartitions: wholeNumber(1),
+    replicationFactor: replicas,
+    configs: topicConfigs,
+  }),
   dltHandler: callback,
   reply: flag,
   lossyJson: flag,
-  batch: flag,
+  batch: flagOrOptionsOf<BatchOptions>({ maxRecords: wholeNumber(1), maxWaitMs: wholeNumber(0) }),
   transactional: flag,
   transactionIdPrefix: text,
   commitIntervalMs: wholeNumber(0),

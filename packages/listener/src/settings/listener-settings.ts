@@ -1,4 +1,5 @@
 import type { ListenerOptions } from "../listener-options.ts";
+import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { Subscription } from "./subscription.ts";
 
 type DefaultedOption =
@@ -31,3 +32,14 @@ export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
 
 /** After a crash, an open transaction blocks read_committed consumers until it times out. */
 export const transactionalSettings = { ...defaultSettings, handlerTimeoutMs: 10_000 };
+
+/** Returns the topics to which failed records go. `deadLetterTopic` is a chain without retries. */
+export function chainOptionsOf({
+  retryableTopic,
+  deadLetterTopic,
+}: ListenerSettings): RetryableTopicOptions | undefined {
+  if (!deadLetterTopic) return retryableTopic;
+
+  const { suffix, configs, ...creation } = deadLetterTopic === true ? {} : deadLetterTopic;
+  return { ...creation, attempts: 1, dltTopicSuffix: suffix, dltTopicConfigs: configs };
+}

@@ -64,6 +64,12 @@ export function optionsOf<Options>(nestedRules: OptionRules<Options>): OptionRul
   return { ...anyOptions, nestedRules };
 }
 
+/** Returns a rule for an option that is either a flag or an object with nested options. */
+export function flagOrOptionsOf<Options>(nestedRules: OptionRules<Options>): OptionRule {
+  const isValid = (value: unknown): boolean => flag.isValid(value) || anyOptions.isValid(value);
+  return { expected: "true, false or an object", isValid, nestedRules };
+}
+
 /** An object whose properties are validated elsewhere. */
 export const anyOptions: OptionRule = {
   expected: "an object",
@@ -89,7 +95,7 @@ export function validateOptions(
     if (!rule.isValid(value)) {
       return { key, problem: `${key} is ${describeValue(value)}, expected ${rule.expected}.` };
     }
-    return rule.nestedRules === undefined
+    return rule.nestedRules === undefined || typeof value !== "object"
       ? []
       : validateOptions(value as object, rule.nestedRules, `${key}.`);
   });

@@ -59,9 +59,14 @@ function defaultsFor(
   const shared = { ...definedOptions(common) };
   if (noRetryTopicsReason({ ...userOptions, groupId: userOptions.groupId }) !== undefined)
     delete shared.retryableTopic;
-  const { groupId, ordering = "partition" } = userOptions;
+  if (userOptions.deadLetterTopic) delete shared.retryableTopic;
+
+  const { groupId, batch, ordering = "partition" } = userOptions;
   const supportsTransactions =
-    groupId !== undefined && ordering === "partition" && !(handler instanceof URL);
+    groupId !== undefined &&
+    ordering === "partition" &&
+    typeof batch !== "object" &&
+    !(handler instanceof URL);
   if (!supportsTransactions) delete shared.transactional;
   const isTransactional = userOptions.transactional ?? shared.transactional;
   return { ...(isTransactional === true ? transactionalSettings : defaultSettings), ...shared };
@@ -87,8 +92,8 @@ function validateHandler(handler: unknown, settings: ListenerSettings): ConfigPr
   if (locateModule(handler.href) === undefined) {
     return [{ key, problem: `the handler module ${handler.href} does not exist.` }];
   }
-  if (settings.batch === true || settings.transactional === true) {
-    const option = settings.batch === true ? "batch" : "transactional";
+  if (settings.batch || settings.transactional === true) {
+    const option = settings.batch ? "batch" : "transactional";
     return [{ key, problem: `the handler is a module, but ${option} requires a function.` }];
   }
 

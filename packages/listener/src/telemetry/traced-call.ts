@@ -50,7 +50,9 @@ function withSpans(
     const attributes: Attributes = {
       ...messagingAttributes("process", topic),
       ...(groupId === undefined ? {} : { "messaging.consumer.group.name": groupId }),
-      "messaging.destination.partition.id": String(partition),
+      ...(records.at(-1)!.partition === partition && {
+        "messaging.destination.partition.id": String(partition),
+      }),
     };
     const contexts = records.map((each) => propagation.extract(ROOT_CONTEXT, each, headerGetter));
     const links = contexts.flatMap((each) => {

@@ -49,7 +49,6 @@ class Script {
       handlerTimeoutMs: 0,
     });
     const policy: FailurePolicy = {
-      retriesFirstFailure: true,
       failed: ({ record }, thrown) => {
         this.thrown.push(thrown);
         return this.outcomes[record.offset] ?? RETRY;

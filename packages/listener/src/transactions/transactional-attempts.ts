@@ -94,7 +94,8 @@ export class TransactionalAttempts {
     const failed = await transaction.run(() => failures.collect(call, delivery));
     delivery.transaction = undefined;
 
-    if (failed.length === recordsOf(delivery).length) {
+    const failedRecords = failed.flatMap((each) => recordsOf(each.delivery));
+    if (failedRecords.length === recordsOf(delivery).length) {
       if (transaction.externalError !== undefined) throw transaction.externalError;
       return failed;
     }

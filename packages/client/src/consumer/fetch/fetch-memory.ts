@@ -25,6 +25,8 @@ const RECENT_MS = 5_000;
 const DISCARDED_RATIO_MAX = 0.25;
 /** A partition needs memory for two fetched batches, and for as much in its queue. */
 const BATCHES_PER_PARTITION = 4;
+/** A queue gets about half of its share, so a smaller share cannot fill a handler's batch. */
+const FULL_BATCHES_PER_PARTITION = 2;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** The unread bytes that keep a record listener busy for a round trip. */
 const RESERVE_BYTES = 4 * 2 ** 20;
@@ -59,7 +61,11 @@ export class FetchMemory {
   #excessBytes = 0;
 
   constructor(settings: ConsumerSettings, assignment: Assignment) {
-    this.queues = new ListenerQueues(settings.flowControl, (bytes) => this.#shareBytes(bytes));
+    this.queues = new ListenerQueues(
+      settings.flowControl,
+      (bytes) => this.#shareBytes(bytes),
+      () => this.isRotating,
+    );
     this.#settings = settings;
     this.#budgetBytes = settings.flowControl?.budgetBytes ?? settings.fetchMaxBytes;
     this.#buffered = assignment.buffered;
@@ -67,6 +73,17 @@ export class FetchMemory {
       ({ position, highWatermark, isQueueFull }) =>
         highWatermark === -1 || position < highWatermark || isQueueFull,
     );
+  }
+
+  /** Whether a batch listener reads only as many partitions at a time as it has handlers. */
+  get isRotating(): boolean {
+    const { flowControl } = this.#settings;
+    if (flowControl?.batchConcurrency === undefined) return false;
+    if (flowControl.fullBatchBytes === undefined) return true;
+
+    const backlogCount = this.#backlogged.size;
+    const neededBytes = backlogCount * FULL_BATCHES_PER_PARTITION * flowControl.fullBatchBytes();
+    return backlogCount > flowControl.batchConcurrency && neededBytes > this.#budgetBytes;
   }
 
   /** Returns which partitions may be fetched now, after discarding records if necessary. */
@@ -100,8 +117,7 @@ export class FetchMemory {
     if (flowControl === undefined) return Math.max(0, this.#freeBytes);
 
     // With records in reserve, small requests of equal size keep up, and can reuse their buffers.
-    const hasReserve =
-      flowControl.batchConcurrency === undefined && this.#readableBytes >= RESERVE_BYTES;
+    const hasReserve = !this.isRotating && this.#readableBytes >= RESERVE_BYTES;
     const fetchBytes = Math.max(1, this.#fetchBytes);
     const smallBytes = Math.ceil(SMALL_REQUEST_BYTES / fetchBytes) * fetchBytes;
 
@@ -136,8 +152,8 @@ export class FetchMemory {
 
   /** Returns the share of a partition that has queued `ownBytes`. */
   #shareBytes(ownBytes = 0): number {
-    const { batchConcurrency = Infinity } = this.#settings.flowControl ?? {};
-    const readCount = Math.min(this.#backlogged.size, batchConcurrency);
+    const readCountMax = this.isRotating ? this.#settings.flowControl!.batchConcurrency! : Infinity;
+    const readCount = Math.min(this.#backlogged.size, readCountMax);
     return this.#shareOf(Math.max(1, readCount, this.queues.count), ownBytes);
   }
 
@@ -193,7 +209,8 @@ export class FetchMemory {
 
   /** Discards a partition's fetched records, and reports to the listener if that is frequent. */
   #discard(partition: AssignedPartition): void {
-    this.#excessBytes += partition.bufferedBytes;
+    // A chunk can remain after its last record was delivered, and is then not fetched again.
+    if (partition.fetchOffset > partition.position) this.#excessBytes += partition.bufferedBytes;
     partition.discardBuffered();
     if (this.#excessBytes <= this.#budgetBytes) return;
 

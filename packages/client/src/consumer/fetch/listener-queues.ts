@@ -10,15 +10,21 @@ export class ListenerQueues {
   readonly #flowControl: FlowControl | undefined;
   /** Returns the share of a partition that has queued `ownBytes`. */
   readonly #shareBytes: (ownBytes: number) => number;
+  readonly #isRotating: () => boolean;
   /** The non-empty queues. */
   readonly #sizes = new Map<AssignedPartition, number>();
   readonly #drained = new Set<AssignedPartition>();
   /** Whether open records alone have filled their part of the budget, and no refill is due yet. */
   #isFullOfOpenRecords = false;
 
-  constructor(flowControl: FlowControl | undefined, shareBytes: (ownBytes: number) => number) {
+  constructor(
+    flowControl: FlowControl | undefined,
+    shareBytes: (ownBytes: number) => number,
+    isRotating: () => boolean,
+  ) {
     this.#flowControl = flowControl;
     this.#shareBytes = shareBytes;
+    this.#isRotating = isRotating;
   }
 
   get count(): number {
@@ -86,7 +92,7 @@ export class ListenerQueues {
     const bytes = this.#sizes.get(partition);
     if (bytes === undefined || this.#mayExceedShare(partition)) return false;
 
-    const isFilling = !partition.isQueueFull && this.#flowControl!.batchConcurrency === undefined;
+    const isFilling = !partition.isQueueFull && !this.#isRotating();
     const refillRatio = REFILL_RATIOS[this.#drained.has(partition) ? "drained" : "undrained"];
     return bytes >= this.#shareBytes(bytes) * (isFilling ? 1 : refillRatio);
   }

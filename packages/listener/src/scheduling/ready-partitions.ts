@@ -1,0 +1,51 @@
+import { Fifo } from "@naru/runtime";
+import type { Delivery } from "../delivery/delivery.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
+
+/** Chooses the partition that gets the next free slot. */
+export interface SlotSource {
+  /** Whether `next` would return nothing at any time. */
+  readonly isEmpty: boolean;
+  /** Whether enough first attempts wait for a slot that more records would only wait. */
+  readonly hasBacklog: boolean;
+  /** Adds a partition that may have ready deliveries. */
+  add(worker: PartitionWorker): void;
+  /** Returns the next partition that has work for a slot. `take` must follow. */
+  next(nowMs: number): PartitionWorker | undefined;
+  take(worker: PartitionWorker): Delivery;
+}
+
+/** Serves the partitions that have ready deliveries round-robin. */
+export class ReadyPartitions implements SlotSource {
+  readonly #workers = new Fifo<PartitionWorker>();
+
+  get isEmpty(): boolean {
+    return this.#workers.size === 0;
+  }
+
+  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
+  get hasBacklog(): boolean {
+    const firstAttempts = [...this.#workers].filter((worker) => worker.hasFirstAttempt);
+    return firstAttempts.length > this.#workers.size / 2;
+  }
+
+  add(worker: PartitionWorker): void {
+    if (worker.isQueued || !worker.hasReady) return;
+    worker.isQueued = true;
+    this.#workers.push(worker);
+  }
+
+  next(): PartitionWorker | undefined {
+    for (let worker = this.#workers.shift(); worker !== undefined; worker = this.#workers.shift()) {
+      worker.isQueued = false;
+      if (worker.hasReady) return worker;
+    }
+    return undefined;
+  }
+
+  take(worker: PartitionWorker): Delivery {
+    const delivery = worker.take()!;
+    this.add(worker);
+    return delivery;
+  }
+}
