@@ -1,14 +1,14 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Measurement } from "./compare.ts";
+import type { Measurement, MemoryMeasurement } from "./compare.ts";
 
 const DIRECTORY = path.join(import.meta.dirname, "baselines");
 
 /** Returns a program's recorded measurements by release. */
-export function baselinesOf(programName: string): Map<string, Measurement> {
-  const baselines = new Map<string, Measurement>();
+export function baselinesOf<Recorded = Measurement>(programName: string): Map<string, Recorded> {
+  const baselines = new Map<string, Recorded>();
   for (const file of fs.readdirSync(DIRECTORY).toSorted()) {
-    const measurement = read(path.join(DIRECTORY, file))[programName];
+    const measurement = read<Recorded>(path.join(DIRECTORY, file))[programName];
     if (measurement !== undefined) baselines.set(path.basename(file, ".json"), measurement);
   }
   return baselines;
@@ -18,14 +18,14 @@ export function baselinesOf(programName: string): Map<string, Measurement> {
 export function writeBaseline(
   release: string,
   { name }: { name: string },
-  measurement: Measurement,
+  measurement: Measurement | MemoryMeasurement,
 ): void {
   const file = path.join(DIRECTORY, `${release}.json`);
   const measurements = { ...read(file), [name]: measurement };
   fs.writeFileSync(file, `${JSON.stringify(measurements, undefined, 2)}\n`);
 }
 
-function read(file: string): Record<string, Measurement> {
+function read<Recorded>(file: string): Record<string, Recorded> {
   if (!fs.existsSync(file)) return {};
-  return JSON.parse(fs.readFileSync(file, "utf8")) as Record<string, Measurement>;
+  return JSON.parse(fs.readFileSync(file, "utf8")) as Record<string, Recorded>;
 }

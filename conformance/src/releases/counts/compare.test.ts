@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { baselinesOf } from "./baselines.ts";
-import { COUNT_NAMES, compare } from "./compare.ts";
+import { COUNT_NAMES, compare, compareMemory, type MemoryMeasurement } from "./compare.ts";
 import { programs } from "./programs/index.ts";
 
 const best = { handlerCalls: 40, requests: 100, fetchedPerByte: 2, reconnects: 0, elapsedMs: 800 };
@@ -53,3 +53,32 @@ for (const [name, expected] of Object.entries(regressions)) {
     assert.match(problems.join("\n"), expected);
   });
 }
+
+test("memory may reach 3 times the better baseline, and always 90 bytes per record", () => {
+  const problems = (current: number, ...baselines: number[]): string =>
+    compareMemory(
+      { oldBytesPerRecord: current },
+      baselines.map((oldBytesPerRecord) => ({ oldBytesPerRecord })),
+    ).join();
+
+  assert.equal(problems(600, 900, 200), "");
+  assert.match(problems(601, 900, 200), /is 601, over the limit of 600/);
+  assert.equal(problems(90, 1), "");
+  assert.match(problems(91, 1), /is 91, over the limit of 90/);
+});
+
+test("a memory program that did not finish fails, and is not a baseline", () => {
+  const finished = { oldBytesPerRecord: 200 };
+  const failed = { oldBytesPerRecord: 0, failure: "unfinished" };
+
+  assert.match(compareMemory(failed, [finished]).join(), /failed: unfinished/);
+  assert.deepEqual(compareMemory(finished, [failed, finished]), []);
+  assert.match(compareMemory(finished, [failed]).join(), /No release has a correct run/);
+});
+
+test("the comparison rejects memory-batch on 62f59e1b", () => {
+  const baselines = baselinesOf<MemoryMeasurement>("memory-batch");
+
+  const problems = compareMemory(baselines.get("62f59e1b")!, [...baselines.values()]);
+  assert.match(problems.join(), /over the limit/);
+});

@@ -2,8 +2,16 @@
 import { parseArgs } from "node:util";
 import { checkOut, root } from "../../../../tools/releases/checkout.ts";
 import { baselinesOf, writeBaseline } from "./baselines.ts";
-import { COUNT_NAMES, compare, type Measurement } from "./compare.ts";
+import {
+  COUNT_NAMES,
+  compare,
+  compareMemory,
+  type Measurement,
+  type MemoryMeasurement,
+} from "./compare.ts";
 import { measure } from "./measure.ts";
+import { startMemoryTestbed } from "./memory/memory-testbed.ts";
+import { memoryPrograms, type MemoryProgram } from "./memory/programs.ts";
 import { loadPackages } from "./packages.ts";
 import { programs } from "./programs/index.ts";
 
@@ -17,33 +25,39 @@ const { positionals, values: flags } = parseArgs({
 });
 const [filter = ""] = positionals;
 const seed = Number(flags.seed);
-const selected = programs.filter(({ name }) => name.includes(filter));
+const isSelected = ({ name }: { name: string }): boolean => name.includes(filter);
+const allPrograms = [...programs, ...memoryPrograms];
+const selectedCount = allPrograms.filter(isSelected).length;
+let failedCount = 0;
 
 if (!Number.isInteger(seed)) exitWithUsage(`--seed is '${flags.seed}', expected an integer.`);
-if (selected.length === 0) {
-  const names = programs.map(({ name }) => name).join("\n");
+if (selectedCount === 0) {
+  const names = allPrograms.map(({ name }) => name).join("\n");
   exitWithUsage(`No program name contains '${filter}'. The programs are:\n${names}`);
 }
 await (flags.record === undefined ? compareWorkingTree() : record(flags.record));
 
 async function compareWorkingTree(): Promise<void> {
   const naru = await loadPackages(root);
-  let failedCount = 0;
 
-  for (const program of selected) {
+  for (const program of programs.filter(isSelected)) {
     const baselines = baselinesOf(program.name);
     const current = await measure(program, naru, seed);
-    printTable(program.name, [...baselines, ["current", current]]);
+    printTable(program.name, COUNT_NAMES, [...baselines, ["current", current]]);
 
-    const problems = compare(current, [...baselines.values()], program.allowances);
     for (const [name, { max, reason }] of Object.entries(program.allowances ?? {})) {
       console.log(`  Allowed: ${name} up to ${max}. ${reason}`);
     }
-    for (const problem of problems) console.log(`  FAILED: ${problem}`);
-    if (problems.length > 0) failedCount += 1;
+    reportProblems(compare(current, [...baselines.values()], program.allowances));
   }
 
-  console.log(`\n${selected.length - failedCount} of ${selected.length} programs passed.`);
+  for await (const [program, current] of measureMemory(root)) {
+    const baselines = baselinesOf<MemoryMeasurement>(program.name);
+    printTable(program.name, ["oldBytesPerRecord"], [...baselines, ["current", current]]);
+    reportProblems(compareMemory(current, [...baselines.values()]));
+  }
+
+  console.log(`\n${selectedCount - failedCount} of ${selectedCount} programs passed.`);
   if (failedCount > 0) process.exitCode = 1;
 }
 
@@ -51,24 +65,47 @@ async function record(release: string): Promise<void> {
   using checkout = checkOut(release);
   const naru = await loadPackages(checkout.directory);
 
-  for (const program of selected) {
+  for (const program of programs.filter(isSelected)) {
     const measurement = await measure(program, naru, seed);
-    printTable(program.name, [[release, measurement]]);
+    printTable(program.name, COUNT_NAMES, [[release, measurement]]);
+    writeBaseline(release, program, measurement);
+  }
+
+  for await (const [program, measurement] of measureMemory(checkout.directory)) {
+    printTable(program.name, ["oldBytesPerRecord"], [[release, measurement]]);
     writeBaseline(release, program, measurement);
   }
 }
 
-function printTable(title: string, rows: readonly [string, Measurement][]): void {
-  const line = (label: string, cells: readonly (string | number)[]): string =>
-    label.padEnd(36) + cells.map((cell) => String(cell).padStart(15)).join("");
+async function* measureMemory(checkout: string): AsyncIterable<[MemoryProgram, MemoryMeasurement]> {
+  const selected = memoryPrograms.filter(isSelected);
+  if (selected.length === 0) return;
 
-  console.log(`\n${line(title, COUNT_NAMES)}`);
+  await using testbed = await startMemoryTestbed(checkout);
+  for (const program of selected) yield [program, await testbed.measure(program)];
+}
+
+function printTable<Name extends string>(
+  title: string,
+  names: readonly Name[],
+  rows: readonly [string, Record<Name, number> & Pick<Measurement, "failure" | "requestsByApi">][],
+): void {
+  const line = (label: string, cells: readonly (string | number)[]): string =>
+    label.padEnd(36) + cells.map((cell) => String(cell).padStart(17)).join("");
+
+  console.log(`\n${line(title, names)}`);
   for (const [release, measurement] of rows) {
-    const cells = COUNT_NAMES.map((name) => measurement[name]);
+    const { failure, requestsByApi } = measurement;
+    const cells = names.map((name) => measurement[name]);
     console.log(line(`  ${release}`, cells));
-    if (measurement.failure !== undefined) console.log(`    Incorrect: ${measurement.failure}`);
-    if (flags.requests) console.log(`    ${measurement.requestsByApi}`);
+    if (failure !== undefined) console.log(`    Incorrect: ${failure}`);
+    if (flags.requests && requestsByApi !== undefined) console.log(`    ${requestsByApi}`);
   }
+}
+
+function reportProblems(problems: readonly string[]): void {
+  for (const problem of problems) console.log(`  FAILED: ${problem}`);
+  if (problems.length > 0) failedCount += 1;
 }
 
 function exitWithUsage(message: string): never {

@@ -18,15 +18,17 @@ export interface Packages {
 
 /** Imports the packages from the sources of a checkout. */
 export async function loadPackages(checkout: string): Promise<Packages> {
-  const load = <Exports>(directory: string): Promise<Exports> =>
-    import(path.join(checkout, "packages", directory, "index.ts"));
-
   return {
-    broker: await load("broker/src"),
-    client: await load("client/src"),
-    kafkajs: await load("kafkajs/src"),
-    listener: await load("listener/src"),
-    simulated: await load("runtime/src/simulated"),
-    streams: await load("streams/src"),
+    broker: await loadPackage(checkout, "broker/src"),
+    client: await loadPackage(checkout, "client/src"),
+    kafkajs: await loadPackage(checkout, "kafkajs/src"),
+    listener: await loadPackage(checkout, "listener/src"),
+    simulated: await loadPackage(checkout, "runtime/src/simulated"),
+    streams: await loadPackage(checkout, "streams/src"),
   };
+}
+
+/** Imports one entry point from the sources of a checkout. */
+export function loadPackage<Exports>(checkout: string, directory: string): Promise<Exports> {
+  return import(path.join(checkout, "packages", directory, "index.ts"));
 }

@@ -11,7 +11,8 @@ const PORT = 9092;
 export const BOOTSTRAP_SERVERS: string = `127.0.0.1:${PORT}`;
 const LOCAL_NETWORK: Link = { roundTripMs: 2, bytesPerSecond: 125_000_000 };
 const BROKER_DOWNTIME_MS = 2_000;
-const BROKER_CONFIG = {
+/** The configuration of every measured broker. */
+export const BROKER_CONFIG = {
   // A constant wait in every run would hide a slowdown of the short programs.
   "group.initial.rebalance.delay.ms": 0,
   // The default of 50 partitions per internal topic would only cost CPU time.
