@@ -8,7 +8,7 @@ import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 
 const [PARTITIONS, RECORDS] = [30, 120];
-const options = {
+const base = {
   groupId: "g",
   batch: true,
   concurrency: 2,
@@ -18,12 +18,15 @@ const options = {
 
 function fill(kafka: Kafka) {
   const value = "x".repeat(1_000);
-  const record = (_: unknown, at: number) => ({ topic: "t", partition: at % PARTITIONS, value });
+  const record = (_: unknown, at: number) => ({ topic: "t", partition: at % PARTITIONS, key: "k", value });
   const records = Array.from({ length: PARTITIONS * RECORDS }, record);
   return kafka.producer({ batchSize: 8_192 }).send(records);
 }
 
-test("batches stay large although the memory cannot hold one of every partition", slow, () =>
+for (const ordering of ["partition", "key"] as const) {
+const options = { ...base, ordering };
+
+test(`${ordering} order: batches stay large although not every partition fits in memory`, slow, () =>
   withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
     await fill(kafka);
     let [count, callCount] = [0, 0];
@@ -41,7 +44,7 @@ test("batches stay large although the memory cannot hold one of every partition"
 );
 
 for (const condition of sample(["are paused", "fail slowly", "hang"])) {
-  test(`the other partitions finish while some ${condition}`, () =>
+  test(`${ordering} order: the other partitions finish while some ${condition}`, () =>
     withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       await fill(kafka);
       const stuckCount = condition === "hang" ? 1 : 22;
@@ -62,4 +65,5 @@ for (const condition of sample(["are paused", "fail slowly", "hang"])) {
       assert.deepEqual(new Set(counts.slice(stuckCount)), new Set([RECORDS]));
       await listeners.close();
     }));
+}
 }

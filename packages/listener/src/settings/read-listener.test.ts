@@ -148,6 +148,8 @@ test("spring.kafka.retry.topic enables retry topics for every listener that supp
   });
   const inPlace = listeners.listen("payments", { groupId: "g", retry: {} }, handler);
   assert.equal(inPlace.settings.retryableTopic, undefined);
+  const ordered = listeners.listen("rows", { groupId: "g", deadLetterTopic: true }, handler);
+  assert.equal(ordered.settings.retryableTopic, undefined);
 });
 
 test("batch needs an order, and orderingKey needs key ordering", () => {
@@ -207,3 +209,33 @@ test("an explicitly undefined groupId logs a warning, unless a default group app
   withDefault.listeners.listen("orders", { groupId: undefined }, handler);
   assert.deepEqual(withDefault.log, []);
 });
+
+for (const [options, problem] of [
+  [{ deadLetterTopic: true, retryableTopic: {} }, /retryableTopic has its own dead-letter topic/],
+  [
+    { deadLetterTopic: true, topics: /t/ },
+    /deadLetterTopic cannot be used: the topics are a RegExp/,
+  ],
+  [{ deadLetterTopic: true, reply: true }, /deadLetterTopic cannot be used: reply is set/],
+  [{ deadLetterTopic: true, groupType: "share" }, /deadLetterTopic cannot be used: in a share/],
+  [
+    { deadLetterTopic: true, groupId: undefined },
+    /deadLetterTopic cannot be used: it requires a gr/,
+  ],
+  [{ deadLetterTopic: "t-dlt" }, /deadLetterTopic is 't-dlt', expected true, false or an object/],
+  [{ deadLetterTopic: { sufix: "-x" } }, /Did you mean deadLetterTopic.suffix/],
+  [{ batch: { maxRecords: 5 } }, /batch needs both maxRecords and maxWaitMs/],
+  [{ batch: { maxRecords: 0, maxWaitMs: 0 } }, /batch.maxRecords is 0, expected an integer/],
+  [{ batch: { maxRecords: 5, maxWaitMs: 0 }, transactional: true }, /with transactional/],
+  [{ batch: { maxRecords: 5, maxWaitMs: 0 }, groupType: "share" }, /with groupType 'share'/],
+  [{ batch: { maxRecords: 5, maxWaitMs: 0 }, ordering: "none" }, /batch requires 'partition'/],
+  [{ ordering: "key", orderingKey: async () => "k" }, /orderingKey is an async function/],
+] as const) {
+  test(`listen rejects with: ${problem.source}`, () => {
+    const { topics = "t", ...rest } = options as { topics?: RegExp };
+    assert.throws(
+      () => listenersOf().listeners.listen(topics, { groupId: "g", ...rest }, handler),
+      problem,
+    );
+  });
+}

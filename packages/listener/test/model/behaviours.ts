@@ -1,6 +1,6 @@
 import { Hold, Reject } from "@naru/listener";
 import { SimulatedRandom } from "@naru/runtime/simulated";
-import { ConstraintError, policyOf, TemporaryError, type Plan } from "./plan.ts";
+import { ConstraintError, hasDeadLetters, policyOf, TemporaryError, type Plan } from "./plan.ts";
 
 /** What a record does to one handler call. Without a duration, the handler is synchronous. */
 export interface Effect {
@@ -37,11 +37,9 @@ const timeoutBehaviours: Record<string, Behaviour> = {
   "resolves late": firstCall({ durationMs: 15_000 }),
 };
 
-/** Bad records, which require a limit on attempts. */
-const badRecords: Record<string, Behaviour> = {
-  "always fails": () => ({ durationMs: 5, error: new ConstraintError("always") }),
-  rejects: () => ({ error: new Reject("never") }),
-};
+/** Bad records. The first needs a limit on attempts, and the second that or a dead-letter topic. */
+const alwaysFails: Behaviour = () => ({ durationMs: 5, error: new ConstraintError("always") });
+const rejects: Behaviour = () => ({ error: new Reject("never") });
 
 export interface RecordBehaviour {
   readonly effectOf: (callCount: number) => Effect;
@@ -55,7 +53,8 @@ export function behaviourOf(message: string, seed: number, plan: Plan): RecordBe
   const possible = Object.values({
     ...behaviours,
     ...(plan.handlerTimeoutMs !== undefined && timeoutBehaviours),
-    ...(policyOf(plan).attempts < Infinity && badRecords),
+    ...(policyOf(plan).attempts < Infinity && { alwaysFails, rejects }),
+    ...(hasDeadLetters(plan) && { rejects }),
   });
 
   const behaviour = random.next() < 0.25 ? possible[random.integer(possible.length)] : undefined;

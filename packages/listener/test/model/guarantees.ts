@@ -11,7 +11,7 @@ import {
   type HandlerLog,
   type Moment,
 } from "./handler-log.ts";
-import { BATCH_SIZE_MAX, hasRetryTopics, policyOf, type Plan } from "./plan.ts";
+import { BATCH_SIZE_MAX, hasDeadLetters, hasRetryTopics, policyOf, type Plan } from "./plan.ts";
 import { ABORTED, TOPIC } from "./writer.ts";
 
 export interface History {
@@ -50,7 +50,7 @@ export function lostRecords({
 }: Pick<History, "written" | "log" | "plan">): string[] {
   const finished = new Set(log.dead);
   for (const record of log.handled) {
-    const isSkipped = !hasRetryTopics(plan) && isLastAttempt(record, plan);
+    const isSkipped = !hasDeadLetters(plan) && isLastAttempt(record, plan);
     if (record.outcome === "done" || isSkipped) finished.add(record.message);
   }
 
@@ -124,7 +124,7 @@ function orderViolations(history: History): string[] {
     const blocker = lanes
       .get(lane)!
       .filter(({ offset }) => offset < record.offset)
-      .filter(({ offset }) => !records.some((each) => each.offset === offset))
+      .filter(({ message }) => !records.some((each) => each.message === message))
       .find((each) => (finishTimes.get(nameOf(each))?.order ?? Infinity) > began.order);
     return blocker ? `${describe(record)} began before an earlier record was done` : [];
   });
@@ -209,8 +209,10 @@ function invalidCalls({ log, plan }: History): string[] {
     const problems = {
       "exceeds the concurrency": others.length >= plan.concurrency,
       "starts too large a batch": records.length > BATCH_SIZE_MAX,
-      "starts an unsorted batch": records.some(
-        (it, at) => it.offset <= (records[at - 1]?.offset ?? -1),
+      "starts an unsorted batch": records.some((it, at) =>
+        records
+          .slice(0, at)
+          .some((each) => each.partition === it.partition && each.offset >= it.offset),
       ),
       "has an aborted record": records.some(({ message }) => message === ABORTED),
       "began after its listener was closed":

@@ -7,7 +7,7 @@ import { allCommits } from "../committed-offsets.ts";
 import { writtenRecords, type WrittenRecord } from "../written-records.ts";
 import { lostRecords, violatedGuarantees, without } from "./guarantees.ts";
 import { HandlerLog } from "./handler-log.ts";
-import { hasRetryTopics, listenerOptionsOf, planOf, type Plan } from "./plan.ts";
+import { hasDeadLetters, listenerOptionsOf, planOf, type Plan } from "./plan.ts";
 import { OUTPUT_TOPIC, Sink } from "./sink.ts";
 import { TOPIC, Writer } from "./writer.ts";
 
@@ -21,6 +21,8 @@ const PROCESS_COUNT = 3;
 const OUTAGE_MS_MAX = 20_000;
 /** Longer than any backoff or rebalance. */
 const STALL_MS = 120_000;
+/** Until a killed process's transaction times out, it hides the later output. */
+const OPEN_TRANSACTION_MS_MAX = 30_000;
 /** Tolerance for `close` beyond its timeout. */
 const CLOSE_GRACE_MS = 100;
 /** A transactional listener may take this much longer, to abort its open transactions. */
@@ -193,7 +195,7 @@ class ListenerModel {
     const options = {
       groupId,
       ...listenerOptionsOf(this.#plan),
-      ...(hasRetryTopics(this.#plan) && { dltHandler }),
+      ...(hasDeadLetters(this.#plan) && { dltHandler }),
       ...this.#injectedBug.options,
     };
 
@@ -219,12 +221,14 @@ class ListenerModel {
     const { kafka, warnings } = this.#world;
     const plan = this.#plan;
     await this.#commitAll();
+    if (plan.transactional) await this.#clock.after(OPEN_TRANSACTION_MS_MAX);
 
     const commits = (await allCommits(kafka)).filter(({ ms }) => ms < this.#writer.firstLossMs);
     const output = (await writtenRecords(kafka, OUTPUT_TOPIC)).map(({ message }) => message);
     const written = this.#written;
-    const { table } = this.#sink;
+    const { table, violations } = this.#sink;
     this.#violations.push(
+      ...violations,
       ...violatedGuarantees({ plan, log: this.#log, written, commits, table, output }),
     );
 

@@ -25,6 +25,12 @@ export const policies = {
   "retries forever": { options: { retry: {} }, attempts: Infinity, firstDelayMs: 100 },
   "one attempt": { options: { retry: { attempts: 1 } }, attempts: 1, firstDelayMs: 100 },
   "three attempts": { options: { retry: { attempts: 3 } }, attempts: 3, firstDelayMs: 100 },
+  "dead letters": { options: { deadLetterTopic: true }, attempts: Infinity, firstDelayMs: 100 },
+  "dead letters after three attempts": {
+    options: { deadLetterTopic: true, retry: { attempts: 3 } },
+    attempts: 3,
+    firstDelayMs: 100,
+  },
   "retry topics": { ...inTopics, options: { retryableTopic: chain } },
   "included errors": {
     ...inTopics,
@@ -50,7 +56,7 @@ const keysOf = <Table extends object>(table: Table) => Object.keys(table) as (ke
 
 export const dimensions = {
   ordering: ["partition", "key", "none"],
-  batch: [false, true],
+  batch: [false, true, "fills"],
   hasOrderingKey: [false, true],
   policy: keysOf(policies),
   transactional: [false, true],
@@ -80,6 +86,8 @@ export type Plan = {
 /** The pairs that a listener refuses, or for which it promises nothing. */
 export const conflicts: readonly Partial<Plan>[] = [
   { batch: true, ordering: "none" },
+  { batch: "fills", ordering: "none" },
+  { batch: "fills", transactional: true },
   { hasOrderingKey: true, ordering: "partition" },
   { hasOrderingKey: true, ordering: "none" },
   { transactional: true, ordering: "key" },
@@ -97,7 +105,7 @@ export function listenerOptionsOf(plan: Plan): ListenerOptions {
   return {
     ...policies[plan.policy].options,
     ordering,
-    batch,
+    batch: batch === "fills" ? { maxRecords: BATCH_SIZE_MAX, maxWaitMs: 400 } : batch,
     transactional,
     concurrency,
     handlerTimeoutMs,
@@ -119,6 +127,10 @@ export function policyOf({ policy }: Plan): Policy {
 
 export function hasRetryTopics(plan: Plan): boolean {
   return policyOf(plan).options.retryableTopic !== undefined;
+}
+
+export function hasDeadLetters(plan: Plan): boolean {
+  return hasRetryTopics(plan) || policyOf(plan).options.deadLetterTopic === true;
 }
 
 export function includes(plan: Partial<Plan>, part: Partial<Plan>): boolean {

@@ -3,8 +3,8 @@ import {
   Hold,
   Reject,
   type KafkaTemplate,
-  type ListenerBatch,
   type ListenerRecord,
+  type TopicBatch,
 } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 import { behaviourOf } from "./behaviours.ts";
@@ -38,6 +38,8 @@ interface Result {
 export class Sink {
   /** The last record that was written to each row. */
   readonly table = new Map<string, HandledRecord>();
+  /** The wrong results of `willRedeliver`. */
+  readonly violations: string[] = [];
   isDown = false;
   readonly #seed: number;
   readonly #plan: Plan;
@@ -50,7 +52,7 @@ export class Sink {
   }
 
   /** Handles a record or a batch. Returns or throws synchronously if no record takes time. */
-  handle(process: Process, input: ListenerRecord | ListenerBatch): Promise<void> | undefined {
+  handle(process: Process, input: ListenerRecord | TopicBatch): Promise<void> | undefined {
     const call = this.#log.begin(process.name, "records" in input ? input.records : [input]);
     const { signal } = input;
     signal.addEventListener("abort", () => {
@@ -77,7 +79,8 @@ export class Sink {
     if (this.isDown)
       return { durationMs: 50, result: { thrown: new TemporaryError("down"), failed, saved } };
 
-    const failedRows = new Set<string>();
+    const { batch, ordering } = this.#plan;
+    const failedLanes = new Set<string | number>();
     let durationMs: number | undefined;
     let thrown: Error | undefined;
     for (const record of records) {
@@ -85,14 +88,16 @@ export class Sink {
       const { durationMs: ownMs, error } = effectOf(record.callCount);
       if (ownMs !== undefined) durationMs = Math.max(ownMs, durationMs ?? 0);
 
-      if (failedRows.has(rowOf(record))) {
-        // Key order delivers the record again by itself. Partition order would commit it.
-        if (this.#plan.ordering === "partition") failed.set(record, new TemporaryError("behind"));
+      const lane = batch === "fills" && ordering === "partition" ? record.partition : rowOf(record);
+      if (failedLanes.has(lane)) {
+        // The other kinds of batch deliver the record again by themselves.
+        if (batch === true && ordering === "partition")
+          failed.set(record, new TemporaryError("behind"));
       } else if (error === undefined) saved.push(record);
-      else if (throwsBatch || !this.#plan.batch) thrown ??= error;
+      else if (throwsBatch || !batch) thrown ??= error;
       else {
         failed.set(record, error);
-        failedRows.add(rowOf(record));
+        failedLanes.add(lane);
       }
     }
     return { durationMs, result: { thrown, failed, saved } };
@@ -101,7 +106,7 @@ export class Sink {
   /** Returns the error of a failed send. */
   async #send(
     { template }: Process,
-    input: ListenerRecord | ListenerBatch,
+    input: ListenerRecord | TopicBatch,
     saved: readonly HandledRecord[],
   ): Promise<Error | undefined> {
     if (!this.#plan.transactional || input.signal.aborted) return undefined;
@@ -111,7 +116,7 @@ export class Sink {
     return (await Promise.allSettled(sends)).find((each) => each.status === "rejected")?.reason;
   }
 
-  #finish(call: HandlerCall, input: ListenerRecord | ListenerBatch, result: Result): void {
+  #finish(call: HandlerCall, input: ListenerRecord | TopicBatch, result: Result): void {
     const { thrown, failed, saved } = result;
     if (input.signal.aborted) this.#log.end(call, () => "not written");
     if (thrown !== undefined) {
@@ -120,13 +125,22 @@ export class Sink {
     }
     if (call.ended !== undefined) return;
 
-    for (const [record, error] of failed)
-      (input as ListenerBatch).fail(call.records.indexOf(record), error);
+    if ("records" in input) this.#reportFailures(input, call.records, result);
     for (const record of saved) this.#write(record);
     this.#log.end(call, (record) => {
       if (failed.has(record)) return this.#outcomeOf(failed.get(record)!);
       return saved.includes(record) ? "done" : "not written";
     });
+  }
+
+  #reportFailures(batch: TopicBatch, records: readonly HandledRecord[], result: Result): void {
+    for (const [record, error] of result.failed) batch.fail(records.indexOf(record), error);
+
+    for (const [index, record] of records.entries()) {
+      const isLeft = !result.failed.has(record) && !result.saved.includes(record);
+      if (batch.willRedeliver(index) !== isLeft)
+        this.violations.push(`willRedeliver is ${!isLeft} for ${nameOf(record)}`);
+    }
   }
 
   /** A member that has lost its session cannot stop a running handler, so the table fences it. */

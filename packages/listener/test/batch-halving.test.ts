@@ -1,0 +1,103 @@
+// Goal: a batch that throws finds its bad record in few calls, and an outage is not halved.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
+import { KafkaListeners, Reject, type ListenerOptions } from "@naru/listener";
+import type { Clock } from "@naru/runtime";
+
+type Handler = (numbers: readonly number[], clock: Clock) => Promise<void> | void;
+
+/** Runs a backlog of numbers, each with its own key. Returns the calls and the blamed records. */
+async function run(options: ListenerOptions, count: number, handler: Handler) {
+  const result = { calls: [] as number[][], saved: [] as number[], failed: [] as number[] };
+  await withSimulatedBroker(1, async (sim, kafka) => {
+    const values = Array.from({ length: count }, (_, index) => String(index));
+    await kafka.producer().send(values.map((value) => ({ topic: "t", key: value, value })));
+
+    const consumer = { autoOffsetReset: "earliest" };
+    const all = { groupId: "g", consumer, batch: true, concurrency: 8, ...options } as {
+      batch: true;
+    };
+    const listener = new KafkaListeners(kafka).listen("t", all, async (messages) => {
+      const numbers = messages.map(Number);
+      result.calls.push(numbers);
+      await sim.clock.after(10);
+      await handler(numbers, sim.clock);
+      result.saved.push(...numbers);
+    });
+    listener.on("failed", ({ record }) => result.failed.push(record.offset));
+
+    await listener.start();
+    await sim.clock.after(20_000);
+  });
+  return { ...result, sizes: result.calls.map(({ length }) => length) };
+}
+
+const batch = { maxRecords: 500, maxWaitMs: 100 };
+const kinds: Record<string, ListenerOptions> = {
+  "partition order": {},
+  "key order": { ordering: "key" },
+  transactions: { transactional: true },
+  "batches that fill": { batch },
+  "key-ordered batches that fill": { batch, ordering: "key" },
+};
+
+for (const [kind, options] of Object.entries(kinds)) {
+  test(`with ${kind}, one bad record in 1,000 costs at most 100 calls`, slow, async () => {
+    const { calls, saved, failed } = await run(
+      { ...options, deadLetterTopic: true },
+      4_000,
+      (numbers) => {
+        if (numbers.some((each) => each % 1_000 === 777)) throw new Reject("a constraint");
+      },
+    );
+
+    assert.deepEqual(
+      failed.toSorted((a, b) => a - b),
+      [777, 1_777, 2_777, 3_777],
+    );
+    assert.deepEqual([saved.length, new Set(saved).size], [3_996, 3_996]);
+    assert.ok(calls.length <= 400, `${calls.length} calls`);
+  });
+
+  test(`with ${kind}, single records probe an outage, and batches follow it`, async () => {
+    let upAtMs: number | undefined;
+    const failedSizes: number[] = [];
+    const { sizes, saved } = await run(options, 100, (numbers, clock) => {
+      if (clock.monotonicMs() >= (upAtMs ??= clock.monotonicMs() + 50)) return;
+      failedSizes.push(numbers.length);
+      throw new Error("the database is down");
+    });
+
+    assert.deepEqual([...new Set(failedSizes)], [100, 1]);
+    assert.equal(saved.length, 100);
+    assert.ok(Math.max(...sizes.slice(1)) >= 45, sizes.join());
+  });
+
+  test(`with ${kind}, a batch that times out is retried one record at a time`, async () => {
+    const { sizes, failed } = await run(
+      { ...options, handlerTimeoutMs: 1_000 },
+      8,
+      (numbers, clock) => (numbers.length > 1 ? clock.after(5_000) : undefined),
+    );
+
+    assert.deepEqual([sizes, failed], [[8, 1, 1, 1, 1, 1, 1, 1, 1], []]);
+  });
+}
+
+test("a failing first record blocks only its key", async () => {
+  const { saved, failed } = await run({ ordering: "key" }, 100, (numbers) => {
+    if (numbers.includes(0)) throw new Error("no such account");
+  });
+
+  assert.deepEqual([saved.length, [...new Set(failed)]], [99, [0]]);
+});
+
+test("only one record probes at a time, however many slots are free", async () => {
+  const { sizes } = await run({ ordering: "key", concurrency: 50 }, 101, (numbers) => {
+    if (numbers.length === 101) throw new Error("deadlock");
+  });
+
+  assert.deepEqual(sizes, [101, 1, 50, 50]);
+});
