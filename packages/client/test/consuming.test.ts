@@ -52,6 +52,27 @@ test("after a seek, records from earlier fetches are not delivered", async () =>
   });
 });
 
+test("with autoOffsetReset none, a seek before the first poll replaces the missing offset", () =>
+  withSimulatedBroker(2, async (sim, kafka) => {
+    await write(kafka, { partitions: 2, count: 4 });
+    const [first, second] = [
+      { topic: "t", partition: 0 },
+      { topic: "t", partition: 1 },
+    ];
+    const consumer = kafka.consumer({ autoOffsetReset: "none" });
+    await consumer.assign([first, second]);
+    await sim.clock.after(1_000);
+
+    consumer.seek({ ...first, offset: 2 });
+    await assert.rejects(consumer.poll(), { code: "OFFSET_OUT_OF_RANGE", topicPartition: second });
+    consumer.seek({ ...second, offset: 1 });
+    const records = await consumer.poll();
+    assert.deepEqual(
+      records.map(({ partition, offset }) => [partition, offset]),
+      [[1, 1]],
+    );
+  }));
+
 test("records keep their order regardless of how long their serdes take", async () => {
   await withSimulatedBroker(1, async (sim, kafka) => {
     const late = async <T>(value: T, ms: number): Promise<T> => {

@@ -1,5 +1,5 @@
 import { toError, type Timer } from "@naru/runtime";
-import { ClosedError } from "@naru/protocol";
+import { ClosedError, isProtocolError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
@@ -48,7 +48,7 @@ export class AssignmentReader implements MetadataFollower {
   readonly #memory: FetchMemory;
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
-  readonly #errors: Error[] = [];
+  #errors: Error[] = [];
   /** The partitions that wait for the application's next read after an error. */
   readonly #failedPartitions = this.assignment.subset(
     ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
@@ -228,6 +228,18 @@ export class AssignmentReader implements MetadataFollower {
     this.#waiters = [];
     for (const resolve of waiters) resolve();
     this.#fetcher.wake();
+  }
+
+  /** Seeks for the application. A stored error about the missing offset no longer applies. */
+  seek(partition: AssignedPartition, offset: number): void {
+    const isObsolete = (error: Error): boolean =>
+      isProtocolError(error) &&
+      error.code === "OFFSET_OUT_OF_RANGE" &&
+      error.topic === partition.topic &&
+      error.partition === partition.partition;
+    if (!partition.hasPosition) this.#errors = this.#errors.filter((each) => !isObsolete(each));
+
+    partition.seek(offset);
   }
 
   /** Stores an error that the next read throws. */

@@ -207,7 +207,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   seek(target: Place): void {
     const offset = firstOffsetOf(target);
     const partition = this.#findUnlessMoved(target);
-    if (partition !== undefined && isOfTopic(target, partition.topicId)) partition.seek(offset);
+    if (partition !== undefined && isOfTopic(target, partition.topicId))
+      this.#reader.seek(partition, offset);
     // An application that chooses its own start may store its offsets outside Kafka.
     if (partition?.lastDelivered === -1) partition.isStartUncommitted = false;
     this.#reader.changed();
