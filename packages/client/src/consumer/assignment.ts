@@ -66,10 +66,6 @@ export class Assignment {
     return this.#partitions.values();
   }
 
-  get size(): number {
-    return this.#partitions.size;
-  }
-
   find({ topic, partition }: TopicPartition): AssignedPartition | undefined {
     return this.#partitions.get(`${topic}-${partition}`);
   }
