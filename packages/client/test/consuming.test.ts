@@ -2,6 +2,7 @@
 // Method: Naru's broker and a client run in virtual time.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { inspect } from "node:util";
 import { topic, type Kafka, type Payload, type Serde } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
@@ -362,6 +363,71 @@ describe("a consumer closes within its timeout while its brokers are down", () =
     });
   }
 });
+
+test("offset queries return the log start and the first record at a time", () =>
+  withSimulatedBroker(1, async (_, kafka) => {
+    const first = { topic: "t", partition: 0 };
+    const records = [10, 20, 30, 40].map((timestamp) => ({ ...first, value: "", timestamp }));
+    await kafka.producer().send(records);
+    await kafka.admin().deleteRecords([{ ...first, beforeOffset: 1 }]);
+    const consumer = kafka.consumer({});
+
+    assert.deepEqual(await consumer.beginningOffsets([first]), [{ ...first, offset: 1 }]);
+    assert.partialDeepStrictEqual(await consumer.offsetsForTimes([{ ...first, timestamp: 25 }]), [
+      { ...first, offset: 2, timestamp: 30 },
+    ]);
+    assert.deepEqual(await consumer.offsetsForTimes([{ ...first, timestamp: 41 }]), []);
+
+    await consumer.assign([first]);
+    await consumer.seekToBeginning();
+    assert.deepEqual(
+      (await consumer.poll()).map(({ offset }) => offset),
+      [1, 2, 3],
+    );
+    await consumer.seekToBeginning([first]);
+    await consumer.seekToEnd();
+    assert.equal(consumer.position(first), 4);
+  }));
+
+test("listTopics includes topics that the consumer has never used", () =>
+  withSimulatedBroker(2, async (sim) => {
+    const topics = await clientOn(sim.node("reader")).consumer({}).listTopics();
+    assert.deepEqual(
+      topics.map(({ name, partitions }) => [name, partitions.length]),
+      [["t", 2]],
+    );
+  }));
+
+test("a consumer without a group rejects commits and ignores enforceRebalance", () =>
+  withSimulatedBroker(1, async (_, kafka) => {
+    await write(kafka, { partitions: 1, count: 2 });
+    const consumer = kafka.consumer({ ...earliest, maxPollRecords: 1 });
+    const [record] = await consumer.poll();
+
+    await assert.rejects(consumer.commit(record), { code: "INVALID_GROUP_ID" });
+    consumer.enforceRebalance();
+    assert.equal((await consumer.poll())[0]?.offset, 1);
+  }));
+
+test("a consumer runs one loop at a time, and an ended loop delivers nothing", () =>
+  withSimulatedBroker(1, async (_, kafka) => {
+    await write(kafka, { partitions: 1, count: 2 });
+    const consumer = kafka.consumer(earliest);
+    const loop = consumer.records();
+    await loop.next();
+    assert.throws(() => consumer.batches(), /already being iterated/);
+
+    await loop.return!();
+    assert.equal((await consumer.records().next()).value.offset, 0);
+    assert.deepEqual(await loop.next(), { value: undefined, done: true });
+  }));
+
+test("a lazy record is logged with its fields", () =>
+  withSimulatedBroker(1, async (_, kafka) => {
+    await write(kafka, { partitions: 1, count: 1 });
+    const [record] = await kafka.consumer(earliest).poll({ lazy: true });
+    assert.match(inspect(record), /offset: 0,.*value: <Buffer 78>/s);
+  }));
 
 interface WrittenRecords {
   readonly partitions: number;

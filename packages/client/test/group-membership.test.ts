@@ -2,8 +2,16 @@
 // Method: Naru's broker and the members run in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Consumer, ConsumerOptions, Kafka, TopicPartition } from "@naru/client";
+import {
+  diagnostics,
+  type Consumer,
+  type ConsumerOptions,
+  type Kafka,
+  type PartitionAssignor,
+  type TopicPartition,
+} from "@naru/client";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
+import { withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 
@@ -166,3 +174,111 @@ for (const [kind, { options }] of Object.entries(kinds)) {
     });
   });
 }
+
+const oneOffsetsPartition = { config: { "offsets.topic.num.partitions": 1 } };
+const indexesOf = (consumer: Consumer) =>
+  consumer
+    .assignment()
+    .map(({ partition }) => partition)
+    .toSorted((a, b) => a - b);
+
+for (const groupProtocol of ["classic", "consumer"] as const) {
+  test(`a RegExp subscription reads the matching topics with the ${groupProtocol} protocol`, () =>
+    withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        await kafka.producer().send(["t", "t2", "u"].map((topic) => ({ topic, value: "v" })));
+        const consumer = member(sim, "first", { topics: /^t/, groupProtocol });
+
+        const topics: string[] = [];
+        for (let polls = 0; polls < 3; polls += 1)
+          topics.push(...(await consumer.poll({ timeoutMs: 10_000 })).map(({ topic }) => topic));
+        assert.deepEqual(topics.toSorted(), ["t", "t2"]);
+      },
+      oneOffsetsPartition,
+    ));
+}
+
+test("a pattern subscription is rejected unless the broker can match it", () =>
+  withSimulatedBroker(1, async (sim) => {
+    assert.throws(() => member(sim, "first", { topics: { pattern: "t" } }), /use a RegExp/);
+  }));
+
+test("the consumer protocol fails on a broker that does not support it", () =>
+  withSimulatedBroker(
+    1,
+    async (sim) => {
+      const consumer = member(sim, "first", { groupProtocol: "consumer" });
+      await assert.rejects(consumer.poll({ timeoutMs: 20_000 }), { code: "UNSUPPORTED_VERSION" });
+    },
+    { ...oneOffsetsPartition, imitation: withMaxVersions({ ConsumerGroupHeartbeat: -1 }) },
+  ));
+
+test("a custom assignor decides the assignment, and its user data reaches the member", () =>
+  withSimulatedBroker(
+    PARTITIONS,
+    async (sim) => {
+      const received: string[] = [];
+      const assignor: PartitionAssignor = {
+        name: "range",
+        assign: ({ members }) => new Map([[members[0]!.memberId, [{ topic: "t", partition: 2 }]]]),
+        assignmentUserData: () => Buffer.from("standby"),
+        onAssignment: ({ userData }) => void received.push(Buffer.from(userData!).toString()),
+      };
+      const consumer = member(sim, "first", { partitionAssignmentStrategy: [assignor] });
+      await consumer.poll({ timeoutMs: 10_000 });
+
+      assert.deepEqual([indexesOf(consumer), received], [[2], ["standby"]]);
+    },
+    oneOffsetsPartition,
+  ));
+
+test("a cooperative assignor may not move a partition that its owner has not revoked", () =>
+  withSimulatedBroker(
+    1,
+    async (sim) => {
+      const assignor: PartitionAssignor = {
+        name: "hasty",
+        isCooperative: true,
+        assign({ members }) {
+          const { memberId } = members.find(({ ownedPartitions }) => ownedPartitions.length === 0)!;
+          return new Map([[memberId, [{ topic: "t", partition: 0 }]]]);
+        },
+      };
+      const options = { partitionAssignmentStrategy: [assignor] };
+      const [leader, other] = [member(sim, "leader", options), member(sim, "other", options)];
+      await leader.poll({ timeoutMs: 10_000 });
+
+      const joining = other.poll({ timeoutMs: 20_000 });
+      await assert.rejects(
+        leader.poll({ timeoutMs: 20_000 }),
+        /hasty: it assigned t-0 to .* owns it/,
+      );
+      await joining;
+    },
+    oneOffsetsPartition,
+  ));
+
+test("the rebalance channel reports each assignment and revocation", () =>
+  withSimulatedBroker(
+    1,
+    async (sim) => {
+      const messages: unknown[] = [];
+      const record = (message: unknown): void => void messages.push(message);
+      const channel = diagnostics["naru:client:rebalance"];
+      channel.subscribe(record);
+      try {
+        await using consumer = member(sim, "first", {});
+        await consumer.poll({ timeoutMs: 10_000 });
+      } finally {
+        channel.unsubscribe(record);
+      }
+
+      const partitions = [{ topic: "t", partition: 0 }];
+      assert.deepEqual(
+        messages,
+        ["assigned", "revoked"].map((kind) => ({ groupId: "g", kind, partitions })),
+      );
+    },
+    oneOffsetsPartition,
+  ));

@@ -381,6 +381,72 @@ test("unsubscribe after a poll does not wait for the next poll", async () => {
   await broker.cluster.run(consumer.close());
 });
 
+test("a loop that reaches a buffered corrupt batch throws and ends", async () => {
+  const broker = await Broker.start();
+  const records = Buffer.concat([batch(0, 1), damaged(batch(1, 1))]);
+  broker.respond = (offset) => (offset === 0 ? { records } : undefined);
+  const consumer = broker.consumer();
+  const loop = consumer.records();
+
+  assert.equal((await broker.cluster.run(loop.next())).value.offset, 0);
+  await assert.rejects(broker.cluster.run(loop.next()), { code: "CORRUPT_MESSAGE" });
+  assert.doesNotThrow(() => consumer.records());
+});
+
+for (const [damage, at, byte, expected] of [
+  ["has fewer records than its header counts", 60, 3, /offset 0 cannot be read.* Seek past it/],
+  ["is not valid gzip", 22, 1, /offset 0 cannot be read: incorrect header check/],
+] as const) {
+  test(`without CRC checks, a batch that ${damage} throws`, async () => {
+    const broker = await Broker.start();
+    const records = batch(0, 2).with(at, byte);
+    broker.respond = (offset) => (offset < 3 ? { records } : undefined);
+    const consumer = broker.consumer({ checkCrcs: false });
+
+    await assert.rejects(broker.cluster.run(countUpToEnd(consumer)), { message: expected });
+  });
+}
+
+test("with autoOffsetReset none, every poll throws after a truncation, until a seek", async () => {
+  const broker = await Broker.start();
+  const first = { topic: "t", partition: 0 };
+  const divergingEpoch = { epoch: 1, endOffset: 2 };
+  broker.respond = (offset) => {
+    if (offset === 3) return { divergingEpoch };
+    return offset < 3 ? { records: offset === 0 ? batch(0, 3, 1) : batch(2, 2, 2) } : undefined;
+  };
+  const consumer = new Consumer(broker.cluster.client(), { autoOffsetReset: "none" });
+  const poll = async () => (await broker.cluster.run(consumer.poll())).map(({ offset }) => offset);
+  await broker.cluster.run(consumer.assign([first]));
+  consumer.seek({ ...first, offset: 0 });
+
+  assert.deepEqual(await poll(), [0, 1, 2]);
+  await assert.rejects(poll(), {
+    code: "OFFSET_OUT_OF_RANGE",
+    message: /truncated to offset 2, and this consumer had read up to 3/,
+    topicPartition: first,
+  });
+  await assert.rejects(poll(), /truncated to offset 2/);
+  consumer.seek({ ...first, offset: 2 });
+  assert.deepEqual(await poll(), [2, 3]);
+});
+
+test("an offset that is out of range on a follower is fetched from the leader, without a reset", async () => {
+  const broker = await Broker.start();
+  const responses = [
+    { records: batch(0, 2) },
+    { preferredReadReplica: 1 },
+    { errorCode: codeOf("OFFSET_OUT_OF_RANGE") },
+    { records: batch(2, 1) },
+  ];
+  broker.respond = () => responses.shift();
+  const consumer = broker.consumer();
+  const poll = async () => (await broker.cluster.run(consumer.poll())).map(({ offset }) => offset);
+
+  assert.deepEqual([await poll(), await poll()], [[0, 1], [2]]);
+  assert.equal(broker.cluster.countOf(apis.ListOffsets), 1);
+});
+
 async function countUpToEnd(consumer: Consumer): Promise<number> {
   let count = 0;
   for await (const _ of consumer.records({ until: "end" })) count += 1;

@@ -80,6 +80,24 @@ for (const { name, fetch, epochs, endOffset, read, requestCount } of validations
   });
 }
 
+test("a consumer of Kafka 2.6 resets its position if the new leader does not know its epoch", async () => {
+  const broker = await Broker.start();
+  const { cluster } = broker;
+  const partitions = [{ errorCode: 0, partition: 0, leaderEpoch: -1, endOffset: -1 }];
+  cluster.versions.set(apis.Fetch.key, { min: 4, max: 11 });
+  cluster.on(
+    apis.OffsetForLeaderEpoch,
+    script(decodeOffsetForLeaderEpochRequest, encodeOffsetForLeaderEpochResponse, () => ({
+      throttleTimeMs: 0,
+      topics: [{ topic: "t", partitions }],
+    })),
+  );
+  const logs = [batch(0, 3, 1), batch(0, 2, 3)];
+  broker.respond = (offset) => (offset === 0 ? { records: logs.shift() ?? null } : undefined);
+
+  assert.deepEqual(await readOffsets(broker, broker.consumer()), [0, 1, 2, 0, 1]);
+});
+
 test("a topic that gains or loses its id during an upgrade is not read again", async () => {
   const broker = await Broker.start();
   broker.respond = (offset) => (offset === 0 ? { records: batch(0, 2) } : undefined);

@@ -76,3 +76,19 @@ test("a heartbeat response that arrives after the member has left is ignored", a
   await pass(100);
   assert.equal(member.metadata.generationId, -1);
 });
+
+test("a member fails if its owner cannot take an assignment", async () => {
+  const { coordinator, owner, pass } = await startMember(consumer);
+  owner.partitionsAssigned = () => Promise.reject(new Error("no memory"));
+  coordinator.fail(apis.ConsumerGroupHeartbeat, "FENCED_MEMBER_EPOCH");
+  await pass(6_000);
+  assert.equal(owner.events.at(-1), "failed: no memory");
+});
+
+test("enforceRebalance has no effect, because only the coordinator starts a rebalance", async () => {
+  const { coordinator, owner, member, pass } = await startMember(consumer);
+  coordinator.heartbeats.length = 0;
+  member.enforceRebalance("a test");
+  await pass(100);
+  assert.deepEqual([coordinator.heartbeats, owner.events], [[], []]);
+});
