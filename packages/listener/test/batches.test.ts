@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
-import { KafkaListeners, Reject, type ListenerRecord } from "@naru/listener";
+import { KafkaListeners, Reject, type ListenerBatch, type ListenerRecord } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
@@ -182,4 +182,20 @@ test("a handler may drain its messages after batch.fail", () =>
     await sim.clock.after(5_000);
 
     assert.equal(calls.join(""), "0123");
+  }));
+
+test("batch.fail throws for an index outside the batch, and after the handler has returned", () =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    await sendNumbers(kafka, 2);
+    const batches: ListenerBatch[] = [];
+    await new KafkaListeners(kafka)
+      .listen("t", { batch: true }, (_, batch) => batches.push(batch))
+      .start();
+
+    for (const index of [-1, 0.5, 2])
+      assert.throws(() => batches[0]!.fail(index, new Error("bad")), /expected 0 to 1/);
+    assert.throws(
+      () => batches[0]!.fail(0, new Error("bad")),
+      /after the handler's promise resolved/,
+    );
   }));

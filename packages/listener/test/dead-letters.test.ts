@@ -1,7 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Kafka, type ProducerRecord } from "@naru/client";
-import { deadLetters, KafkaListeners, KafkaTemplate, type DeadLetter } from "@naru/listener";
+import { Kafka, topic } from "@naru/client";
+import {
+  deadLetters,
+  KafkaListeners,
+  KafkaTemplate,
+  readDeadLetter,
+  type DeadLetter,
+} from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
@@ -12,8 +18,8 @@ import {
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
+import { dead, DLT, send, sendDead, waiting } from "./dead-letter-records.ts";
 
-const DLT = "t-dlt";
 const RETRY = "t-retry-1000";
 
 /** Creates the topics of a chain, and a committed offset as if its listener had run. */
@@ -26,47 +32,11 @@ async function makeChain(kafka: Kafka, numPartitions = 1): Promise<void> {
   ]);
 }
 
-/** Returns a dead letter as a listener of group g would write it. */
-function dead(
-  key: string,
-  value: string,
-  error = "java.lang.IllegalStateException",
-): ProducerRecord {
-  const headers = {
-    "kafka_original-topic": "t",
-    "kafka_original-partition": Buffer.alloc(4),
-    "kafka_dlt-original-consumer-group": "g",
-    "kafka_exception-fqcn": error,
-    "kafka_exception-message": "it fails",
-  };
-  return { topic: DLT, key, value, headers };
-}
-
-async function send(kafka: Kafka, records: readonly ProducerRecord[]): Promise<void> {
-  const producer = kafka.producer();
-  await producer.send(records);
-  await producer.close();
-}
-
-/** Sends dead letters with the values 0, 1, 2 and so on, keyed by parity. */
-async function sendDead(kafka: Kafka, count: number): Promise<void> {
-  await send(
-    kafka,
-    Array.from({ length: count }, (_, index) => dead(index % 2 === 0 ? "even" : "odd", `${index}`)),
-  );
-}
-
 async function valuesIn(kafka: Kafka, topic: string): Promise<string[]> {
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
   const values: string[] = [];
   for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
   await consumer.close();
-  return values;
-}
-
-async function waiting(kafka: Kafka): Promise<string[]> {
-  const values: string[] = [];
-  for await (const { record } of deadLetters(kafka, DLT)) values.push(String(record.value));
   return values;
 }
 
@@ -359,6 +329,8 @@ test("a dead letter that holds only the original's topic, partition and offset c
     await send(kafka, [{ topic: DLT, value: null, headers }]);
     const redriven = deadLetters(kafka, DLT).redrive({ to: "t" });
     await assert.rejects(redriven, { code: "NO_RECORD", message: /refers to t-3 at offset 7/ });
+    const { value: letter } = await deadLetters(kafka, DLT).letters().next();
+    assert.equal((await readDeadLetter(topic("t", {}), letter.record)).success, false);
     await kafka.close();
   }));
 

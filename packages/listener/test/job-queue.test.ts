@@ -207,6 +207,19 @@ test(
     }),
 );
 
+test("a blocked partition stays reported while its end offset cannot be listed", slow, () =>
+  withQueue(async (queue, cluster, logs) => {
+    await queue.create(numbers(101), { "share.partition.max.record.locks": "100" });
+    const worker = await listen(queue, {}, (job) => job === "0" && fail());
+    await queue.until(() => worker.state().stoppedPartitions.length === 1);
+
+    cluster.failNext({ api: "ListOffsets", error: "TOPIC_AUTHORIZATION_FAILED", times: Infinity });
+    await queue.sleep(60_000);
+    assert.equal(worker.state().stoppedPartitions.length, 1);
+    assert.match(logs.join("\n"), /checking for blocked partitions.*TOPIC_AUTHORIZATION_FAILED/);
+  }),
+);
+
 test("a hung job's stuck warning names the lock window only if records wait beyond it", () =>
   withQueue(async (queue, _, logs) => {
     await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
@@ -252,6 +265,29 @@ test("each handler starts in its own event-loop iteration", () =>
     });
     await queue.untilDrained();
     assert.equal(steps.join(" "), "0 yield 1 yield 2 yield");
+  }));
+
+test("a job that blocked the event loop is acknowledged before the next one starts", (context) =>
+  withQueue(async (queue, cluster) => {
+    await queue.create(numbers(2));
+    const machine = cluster.clientMachine("worker");
+    const { clock } = queue.kafka.runtime;
+    let blockedMs = 0;
+    context.mock.method(
+      machine.runtime.clock,
+      "monotonicMs",
+      () => clock.monotonicMs() + blockedMs,
+    );
+    const crashed = deferred<void>();
+    void listen(connectQueue(cluster, machine.runtime), { concurrency: 2 }, (job) => {
+      if (job === "0") return (blockedMs = 200);
+      machine.kill();
+      crashed.resolve();
+      return deferred().promise;
+    });
+    await crashed.promise;
+
+    assert.equal(formatDeliveries(await take(queue.consumer(), 1)), "1#2");
   }));
 
 test("a backlog of 100 jobs at concurrency 10 takes only 10 share requests", () =>

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Kafka } from "@naru/client";
+import { Kafka, topic, type Serde } from "@naru/client";
 import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
-import { sample } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { KafkaListeners, RecordStream, type ListenerOptions } from "@naru/listener";
-import { silentLogger } from "@naru/runtime";
+import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const config = {
@@ -200,4 +200,56 @@ test("a member with only the Read ACL on its group sends no DescribeConfigs requ
   });
 
   assert.deepEqual([apis.has("Fetch"), apis.has("DescribeConfigs")], [true, false]);
+});
+
+test(
+  "a record that is being deserialized when the session lapses is delivered once",
+  slow,
+  async () => {
+    const { sim, broker, startBroker, wait } = await start({});
+    const serdeGate = deferred<void>();
+    const value: Serde<string> = {
+      async: true,
+      serialize: String,
+      deserialize: (bytes) => serdeGate.promise.then(() => String(bytes)),
+    };
+    const options = { groupId: "s", consumer: { ...classic, autoOffsetReset: "earliest" } };
+    const stream = new RecordStream(clientOn(sim.node("sink")), topic("t", { value }), options);
+    const offsets: number[] = [];
+    stream.on("data", ({ record, done }) => {
+      offsets.push(record.offset);
+      done();
+    });
+    await wait(5);
+
+    await sim.run(broker.close());
+    await wait(20);
+    serdeGate.resolve();
+    await wait(5);
+    assert.equal(offsets.length, 0);
+
+    await startBroker();
+    await wait(20);
+    assert.deepEqual(
+      offsets,
+      Array.from({ length: 300 }, (_, offset) => offset),
+    );
+  },
+);
+
+test("the broker's session timeout is read again after a lost response", slow, async () => {
+  let isLost = true;
+  const imitation: Imitation = (request) => {
+    if (request.api !== "ConsumerGroupDescribe" || !isLost) return request.handle();
+    isLost = false;
+    return request.loseResponse();
+  };
+  const { sim, wait, countDuring } = await start(
+    { consumer: { groupProtocol: "consumer" } },
+    imitation,
+  );
+  await wait(10);
+  sim.links.partition(["first"], [BROKER]);
+
+  assert.ok((await countDuring(60)) <= 15);
 });

@@ -152,6 +152,76 @@ test("a member that was denied its group does not wait for its own session to ex
     assert.deepEqual(values, ["after"]);
   }));
 
+/** Starts a listener with a dead-letter topic after one operation on a resource was denied. */
+async function startWithout(
+  { kafka, listeners }: World,
+  denied: Pick<AclBinding, "operation" | "resourceType" | "resourceName">,
+): Promise<void> {
+  await kafka.admin().createAcls([{ ...everybody, ...denied, permissionType: "deny" }]);
+  const retryableTopic = { attempts: 1, replicationFactor: 1 };
+  await listeners.listen("t", { groupId: "g", retryableTopic }, () => {}).start();
+}
+
+test("a listener that may not create its dead-letter topic prints the command that does", () =>
+  withAcls(async (world) => {
+    const cluster = { resourceType: "cluster", resourceName: "kafka-cluster" } as const;
+    await world.kafka
+      .admin()
+      .createAcls([{ ...everybody, ...cluster, operation: "alter", permissionType: "allow" }]);
+
+    await assert.rejects(
+      startWithout(world, { operation: "create", resourceType: "topic", resourceName: "t-dlt" }),
+      /Authorization failed.*--create --topic t-dlt --partitions 1 --replication-factor 1/s,
+    );
+  }));
+
+test("a listener that may not describe its dead-letter topic does not start", () =>
+  withAcls((world) =>
+    assert.rejects(
+      startWithout(world, { operation: "describe", resourceType: "topic", resourceName: "t-dlt" }),
+      { name: "PartialFailureError", message: /t-dlt.*TOPIC_AUTHORIZATION_FAILED/s },
+    ),
+  ));
+
+test("a listener that may not read its topic's configuration creates its dead-letter topic", () =>
+  withAcls(async (world) => {
+    await startWithout(world, {
+      operation: "describeConfigs",
+      resourceType: "topic",
+      resourceName: "t",
+    });
+
+    const [config] = await world.kafka.admin().describeConfigs([{ type: "topic", name: "t-dlt" }]);
+    assert.equal(config?.entries.get("max.message.bytes")?.source, "defaultConfig");
+  }));
+
+test("a listener ignores a retry topic whose group it may not describe", () =>
+  withAcls(async (world) => {
+    await world.kafka.admin().createTopic({ name: "t-retry-5" });
+    await startWithout(world, {
+      operation: "all",
+      resourceType: "group",
+      resourceName: "g-retry-5",
+    });
+
+    assert.deepEqual(world.listeners.states()[0]?.assignedPartitions, [
+      { topic: "t", partition: 0 },
+    ]);
+  }));
+
+test("a share listener that may not read its group's configuration warns and starts", () =>
+  withAcls(async ({ kafka, listeners, log }) => {
+    const denial = {
+      operation: "describeConfigs",
+      resourceType: "group",
+      resourceName: "g",
+    } as const;
+    await kafka.admin().createAcls([{ ...everybody, ...denial, permissionType: "deny" }]);
+    await listeners.listen("t", { groupId: "g", groupType: "share" }, () => {}).start();
+
+    assert.match(log.join("\n"), /share.delivery.count.limit of group g, assuming 5\./);
+  }));
+
 interface World {
   readonly kafka: Kafka;
   readonly listeners: KafkaListeners;

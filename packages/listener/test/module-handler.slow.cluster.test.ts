@@ -3,7 +3,12 @@ import { after, before, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
-import { KafkaListeners, type ListenerEvents, type ListenerOptions } from "@naru/listener";
+import {
+  KafkaListeners,
+  KafkaTemplate,
+  type ListenerEvents,
+  type ListenerOptions,
+} from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 
 const handler = new URL("./testdata/resize.ts", import.meta.url);
@@ -65,6 +70,34 @@ test(
     assert.match(hold?.[1] ?? "", /on a thread: .*; Hold$/);
   },
 );
+
+test("a module's result is sent as the reply", async () => {
+  const { bootstrapServers } = broker;
+  await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
+  await kafka.admin().createTopic({ name: "requests" });
+  await using listeners = new KafkaListeners(kafka);
+  await listeners.listen("requests", { reply: true }, handler).start();
+
+  const reply = new KafkaTemplate(kafka).sendAndReceive("requests", null, "reply", {
+    timeoutMs: 60_000,
+  });
+  assert.equal(await reply, "reply without key: true");
+});
+
+test("a module's Reject skips the remaining attempts", async () => {
+  const { bootstrapServers } = broker;
+  await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
+  await kafka.producer().send({ topic: "rejected", value: "reject" });
+  await using listeners = new KafkaListeners(kafka);
+  const events: string[] = [];
+  const listener = listeners
+    .listen("rejected", { retry: { attempts: 2 } }, handler)
+    .on("retried", () => events.push("retried"))
+    .on("dead", ({ error }) => events.push(error.message));
+
+  await listener.start();
+  assert.deepEqual(events, ["invalid"]);
+});
 
 test("a module without a default export fails the start", async () => {
   const { bootstrapServers } = broker;

@@ -123,3 +123,51 @@ test("a partition whose open records fill maxBufferedBytes does not stop another
     },
     broker,
   ));
+
+test("a stream keeps the unread records of its remaining partition in a rebalance", () =>
+  withSimulatedBroker(
+    2,
+    async (sim, kafka) => {
+      await kafka.producer().send(recordsOn(2, 60));
+      const consumer = { ...options.consumer, partitionAssignmentStrategy: "cooperative-sticky" };
+      const delivered: string[] = [];
+      const open = () => new RecordStream(kafka, "t", { ...options, consumer });
+      const write = ({ record, done }: OpenRecord): void => {
+        if (!record.signal.aborted) delivered.push(`${record.partition}-${record.offset}`);
+        done();
+      };
+
+      const first = open();
+      first.read(0);
+      await sim.clock.after(5_000);
+      open().on("data", write);
+      await sim.clock.after(20_000);
+      first.on("data", write);
+      await sim.clock.after(1_000);
+
+      assert.deepEqual([delivered.length, new Set(delivered).size], [60, 60]);
+    },
+    broker,
+  ));
+
+test("the open records of a lost partition cause no stuck warning", (context) =>
+  withSimulatedBroker(
+    1,
+    async (sim, kafka) => {
+      const warn = context.mock.method(kafka.logger, "warn");
+      await kafka.producer().send(recordsOn(1, 1));
+      const opened: OpenRecord[] = [];
+      new RecordStream(kafka, "t", options).on("data", (open: OpenRecord) => opened.push(open));
+      await sim.clock.after(5_000);
+      await kafka.admin().deleteTopic("t");
+      await kafka.admin().createTopic({ name: "t" });
+      await sim.clock.after(70_000);
+
+      assert.equal(opened[0]!.record.signal.aborted, true);
+      assert.doesNotMatch(
+        warn.mock.calls.map((call) => call.arguments[0]).join("\n"),
+        /RecordStream/,
+      );
+    },
+    broker,
+  ));

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, type Kafka } from "@naru/client";
+import { clusterBehind } from "@naru/client/parts";
 import { KafkaListeners, KafkaTemplate, type Handler, type Listener } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
+import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
 import {
   withSimulatedBroker,
   BROKER,
@@ -187,3 +189,35 @@ test("lossyJson applies to every send of a template, and to the replies of a lis
     assert.deepEqual(received, ['{"b":null}', '{"c":null}', '{"d":null}']);
     await kafka.close();
   }));
+
+test("a request that cannot be sent rejects with the producer's error", () =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    await kafka.admin().createTopic({ name: "small", configs: { "max.message.bytes": "100" } });
+    const request = new KafkaTemplate(kafka).sendAndReceive("small", null, "a");
+    await assert.rejects(request, { code: "MESSAGE_TOO_LARGE" });
+  }));
+
+test("an error is replied without the request's key if the key makes the reply too large", () =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    await kafka.admin().createTopic({ name: "t.reply", configs: { "max.message.bytes": "2000" } });
+    await startResponder(kafka, () => Promise.reject(new Error("out of stock")));
+    const key = incompressibleBytes(3_000).toString("base64");
+    await assert.rejects(new KafkaTemplate(kafka).sendAndReceive("t", key, "a"), /out of stock/);
+  }));
+
+test("at most ten reply topics are consumed while idle, and an evicted one is reopened", slow, () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    await startResponder(kafka, (message) => message);
+    const requester = clientOn(sim.node("requester"));
+    const template = new KafkaTemplate(requester);
+    const request = (index: number) =>
+      template.sendAndReceive("t", null, `${index}`, { replyTopic: `replies-${index}` });
+    const clientCount = () => clusterBehind(requester).clients.size;
+
+    for (let index = 0; index < 10; index += 1) await request(index);
+    const countAtLimit = clientCount();
+    assert.deepEqual([await request(10), await request(0)], ["10", "0"]);
+    await sim.clock.after(1_000);
+    assert.equal(clientCount(), countAtLimit);
+  }),
+);

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
-import { KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
+import { deadLetters, KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 test("a record that keeps failing passes through each retry topic and is dead-lettered", () =>
   withSimulatedBroker(3, async (sim, kafka) => {
@@ -140,3 +142,139 @@ test("a pending retry survives a stop and restart of the listener", () =>
     assert.equal(await done.promise, 2);
     assert.ok(sim.clock.monotonicMs() - beganMs >= 59_000);
   }));
+
+const config = { "offsets.topic.num.partitions": 1 };
+
+for (const [cause, dltStrategy, error] of [
+  ["with FAIL_ON_ERROR", "FAIL_ON_ERROR", new Error("no database")],
+  ["with a Reject", undefined, new Reject("invalid")],
+] as const) {
+  test(`a dltHandler that fails ${cause} is not retried, and its offset is committed`, () =>
+    withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        let callCount = 0;
+        const dltHandler = (): never => {
+          callCount += 1;
+          throw error;
+        };
+        const options = { groupId: "g", retryableTopic: { attempts: 1, dltStrategy }, dltHandler };
+        await new KafkaListeners(kafka).listen("t", options, () => assert.fail("bad")).start();
+        await kafka.producer().send({ topic: "t", value: "a" });
+        await sim.clock.after(10_000);
+
+        assert.equal(callCount, 1);
+        assert.equal((await kafka.admin().listConsumerGroupOffsets("g-dlt"))[0]?.offset, 1);
+      },
+      { config },
+    ));
+}
+
+for (const [kind, options] of Object.entries({
+  "a batch": { batch: true },
+  "a key-ordered batch": { batch: true, ordering: "key" },
+} as const)) {
+  test(`a dead letter of ${kind} is written again without another handler call`, () => {
+    let isDenied = false;
+    const imitation: Imitation = (request) =>
+      isDenied && request.api === "Produce"
+        ? request.fail("TOPIC_AUTHORIZATION_FAILED")
+        : request.handle();
+
+    return withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        const calls: string[] = [];
+        const settings = { ...options, groupId: "g", retryableTopic: { attempts: 1 } };
+        const listener = new KafkaListeners(kafka).listen("t", settings, (messages, batch) => {
+          calls.push(messages.join());
+          isDenied = true;
+          batch.fail(0, new Error("invalid"));
+        });
+        await listener.start();
+        await kafka.producer().send(["a", "b"].map((value) => ({ topic: "t", key: value, value })));
+        await sim.clock.after(5_000);
+        isDenied = false;
+        await sim.clock.after(10_000);
+
+        assert.deepEqual(calls, ["a,b"]);
+        assert.equal((await deadLetters(kafka, "t-dlt").summary()).count, 1);
+        assert.equal((await kafka.admin().listConsumerGroupOffsets("g"))[0]?.offset, 2);
+      },
+      { config, imitation },
+    );
+  });
+}
+
+const obsolete = { topic: "t-retry-5", partition: 0 };
+
+for (const [kind, groupType, paused] of [
+  ["one partition", "consumer", [obsolete]],
+  ["a share listener", "share", []],
+] as const) {
+  test(`a pause of ${kind} also applies to a retry topic of an earlier backoff`, slow, () =>
+    withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        await kafka.producer().send({ ...obsolete, value: "old" });
+        await kafka.admin().alterConsumerGroupOffsets("g-retry-5", [{ ...obsolete, offset: 0 }]);
+        const seen: string[] = [];
+        const options = { groupId: "g", groupType, retryableTopic: { attempts: 1 } };
+        const listener = new KafkaListeners(kafka).listen("t", options, (value) =>
+          seen.push(value),
+        );
+
+        listener.pause(...paused);
+        await listener.start();
+        await sim.clock.after(5_000);
+        assert.equal(seen.length, 0);
+        listener.resume();
+        await sim.clock.after(5_000);
+        assert.deepEqual(seen, ["old"]);
+      },
+      { config },
+    ),
+  );
+}
+
+test("a retry topic of an earlier backoff is ignored if it is drained or was never read", () =>
+  withSimulatedBroker(
+    1,
+    async (_sim, kafka) => {
+      await kafka
+        .producer()
+        .send([obsolete.topic, "t-retry-6"].map((name) => ({ topic: name, value: "old" })));
+      await kafka.admin().alterConsumerGroupOffsets("g-retry-5", [{ ...obsolete, offset: 1 }]);
+      const options = { groupId: "g", retryableTopic: { attempts: 1 } };
+      const listener = new KafkaListeners(kafka).listen("t", options, () => {});
+      await listener.start();
+
+      assert.deepEqual(listener.state().assignedPartitions, [{ topic: "t", partition: 0 }]);
+    },
+    { config },
+  ));
+
+test("start waits for the metadata of a topic that another process is creating", () => {
+  let isCreating = false;
+  const imitation: Imitation = (request) =>
+    isCreating && request.api === "CreateTopics"
+      ? request.fail("TOPIC_ALREADY_EXISTS")
+      : request.handle();
+
+  return withSimulatedBroker(
+    1,
+    async (sim, kafka) => {
+      const options = { groupId: "g", retryableTopic: { attempts: 1 } };
+      const listener = new KafkaListeners(kafka).listen("t", options, () => {});
+      isCreating = true;
+      const started = listener.start();
+      await sim.clock.after(7_000);
+      assert.equal(listener.state().status, "starting");
+
+      isCreating = false;
+      await kafka.admin().createTopic({ name: "t-dlt" });
+      await started;
+    },
+    { config, imitation },
+  );
+});

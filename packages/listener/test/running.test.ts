@@ -119,3 +119,18 @@ for (const batch of [false, true]) {
       assert.deepEqual([copies, failed], [0, []]);
     }));
 }
+
+test("a record is retried if its handler throws an error whose properties cannot be tested", () =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    const error = Object.assign(new Error("bad"), { [Symbol.toStringTag]: "Error" });
+    const proxy = new Proxy(error, { has: () => assert.fail("revoked") });
+    const attempts: number[] = [];
+    await kafka.producer().send({ topic: "t", value: "a" });
+    await new KafkaListeners(kafka)
+      .listen("t", {}, (_, { attempt }) => {
+        if (attempts.push(attempt) === 1) throw proxy;
+      })
+      .start();
+
+    assert.deepEqual(attempts, [1, 2]);
+  }));

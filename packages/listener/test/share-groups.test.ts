@@ -136,3 +136,14 @@ test("maxBufferedBytes limits the records that wait for a retry", () =>
     await queue.sleep(20_000);
     assert.equal(seen.size, 3);
   }));
+
+test("start rejects if the listener is stopped before it has joined", () =>
+  withQueue(async (queue) => {
+    await queue.create([]);
+    const options = { groupId: queue.name, groupType: "share" } as const;
+    const listener = new KafkaListeners(queue.kafka).listen(queue.name, options, never);
+    const rejected = assert.rejects(listener.start(), /closed before it had started/);
+    await queue.sleep(0);
+    await listener.stop();
+    await rejected;
+  }));

@@ -5,6 +5,7 @@ import { describe, test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
@@ -258,4 +259,43 @@ test("a listener that is closed while it creates retry topics does not start aft
     const refused = assert.rejects(listeners.start(), /closed before it had started/);
     await listeners.close();
     await refused;
+  }));
+
+test("stop() does not wait for the backoff after a consumer error", () => {
+  let isDenied = false;
+  const imitation: Imitation = (request) =>
+    isDenied && ["Heartbeat", "JoinGroup"].includes(request.api)
+      ? request.fail("GROUP_AUTHORIZATION_FAILED")
+      : request.handle();
+
+  return withSimulatedBroker(
+    1,
+    async (sim, kafka) => {
+      const seen: string[] = [];
+      const listener = new KafkaListeners(kafka).listen("t", earliest, (value) => seen.push(value));
+      await listener.start();
+      isDenied = true;
+      await sim.clock.after(40_000);
+
+      const beganMs = sim.clock.monotonicMs();
+      await listener.stop();
+      assert.ok(sim.clock.monotonicMs() - beganMs < 1_000);
+      isDenied = false;
+      await listener.start();
+      await kafka.producer().send({ topic: "t", value: "a" });
+      await sim.clock.after(1_000);
+      assert.deepEqual(seen, ["a"]);
+    },
+    { imitation },
+  );
+});
+
+test("flush() resolves when a template's earlier sends have been written", () =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    const template = new KafkaTemplate(kafka);
+    void template.send("t", "a");
+    await template.flush();
+
+    const [end] = await kafka.admin().listOffsets([{ topic: "t", partition: 0, spec: "latest" }]);
+    assert.equal(end?.offset, 1);
   }));

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Kafka } from "@naru/client";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, Reject } from "@naru/listener";
+import { silentLogger } from "@naru/runtime";
+import { startCluster } from "@naru/testing";
 
 test("state() reflects a start, a rejected record, a resume and a stop", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
@@ -146,3 +149,68 @@ for (const [bound, maxBufferedBytes, recordCount] of [
       assert.deepEqual(listener.state().limitedPartitions, []);
     }));
 }
+
+test("an event callback that throws is logged, and one that was removed is not called", (context) =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const error = context.mock.method(kafka.logger, "error");
+    const calls: string[] = [];
+    const removed = (): void => void calls.push("removed");
+    const listener = new KafkaListeners(kafka)
+      .listen("t", {}, (message) => calls.push(message))
+      .on("assigned", () => assert.fail("no metrics"))
+      .on("assigned", removed)
+      .on("assigned", () => calls.push("assigned"))
+      .off("assigned", removed);
+    await listener.start();
+    await kafka.producer().send({ topic: "t", value: "a" });
+    await sim.clock.after(1_000);
+
+    assert.deepEqual(calls, ["assigned", "a"]);
+    assert.match(error.mock.calls[0]!.arguments[0], /'assigned' event threw an error: no metrics/);
+  }));
+
+test("state() lists a partition that cannot be fetched until it recovers", async () => {
+  await using cluster = await startCluster({ brokers: 1, time: "virtual", seed: 1, topics: ["t"] });
+  const runtime = cluster.runtime("app");
+
+  await cluster.run(async () => {
+    await using kafka = new Kafka({ ...cluster.clientOptions(), runtime, logger: silentLogger });
+    const listener = new KafkaListeners(kafka).listen("t", { groupId: "g" }, () => {});
+    const error = "TOPIC_AUTHORIZATION_FAILED";
+    const fault = cluster.failNext({ api: "Fetch", error, times: Infinity });
+    await listener.start();
+    await runtime.clock.after(5_000);
+
+    const { reason, ...location } = listener.state().stoppedPartitions[0]!;
+    assert.deepEqual(location, { topic: "t", partition: 0, offset: 0 });
+    assert.match(reason, /TOPIC_AUTHORIZATION_FAILED/);
+    fault.clear();
+    await runtime.clock.after(30_000);
+    assert.deepEqual(listener.state().stoppedPartitions, []);
+  });
+});
+
+test("an error outside the handler stops the partition, and resume() keeps each key's order", (context) =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const error = context.mock.method(kafka.logger, "error");
+    const warn = context.mock.method(kafka.logger, "warn", () => assert.fail("the log is full"));
+    const calls: string[] = [];
+    const options = { groupId: "g", batch: true, ordering: "key", concurrency: 2 } as const;
+    const listener = new KafkaListeners(kafka).listen("t", options, (messages, batch) => {
+      if (calls.push(messages.join(" ")) === 1) batch.fail(0, new Error("deadlock"));
+    });
+    await listener.start();
+    await kafka
+      .producer()
+      .send(["a1", "b1", "a2"].map((value) => ({ topic: "t", key: value[0], value })));
+    await sim.clock.after(5_000);
+
+    assert.deepEqual(listener.state().stoppedPartitions, [
+      { topic: "t", partition: 0, offset: 0, reason: "the log is full" },
+    ]);
+    assert.match(error.mock.calls[0]!.arguments[0], /t-0 stopped after an unrecoverable error/);
+    warn.mock.restore();
+    listener.resume();
+    await sim.clock.after(5_000);
+    assert.equal(calls.slice(1).join(" "), "a1 b1 a2");
+  }));

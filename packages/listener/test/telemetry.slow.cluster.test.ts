@@ -5,7 +5,16 @@ import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import { Hold, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { context, metrics, propagation, SpanKind, trace } from "@opentelemetry/api";
+import {
+  context,
+  metrics,
+  propagation,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  type Context,
+  type TextMapGetter,
+} from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { W3CTraceContextPropagator } from "@opentelemetry/core";
 import {
@@ -188,3 +197,34 @@ test("gauges report a listener's load without keys, and zero after it has stoppe
     await listener.stop();
     assert.deepEqual(await gauges(), expected(0, 0, 0));
   }));
+
+test("the span of a failed send has the error's type and message", async () => {
+  await withSimulatedBroker(1, async (_sim, kafka) => {
+    await kafka.admin().createTopic({ name: "small", configs: { "max.message.bytes": "1" } });
+    await assert.rejects(new KafkaTemplate(kafka).send("small", "a"));
+  });
+
+  const span = spans.getFinishedSpans().find(({ name }) => name === "send small")!;
+  assert.equal(span.status.code, SpanStatusCode.ERROR);
+  assert.match(span.status.message!, /exceeds the maximum/);
+  assert.equal(span.attributes["error.type"], "ProtocolError");
+});
+
+test("a propagator can list the header names of a sent and of a consumed record", async (t) => {
+  const listed: string[][] = [];
+  t.mock.method(
+    W3CTraceContextPropagator.prototype,
+    "extract",
+    (parent: Context, carrier: unknown, getter: TextMapGetter) => {
+      listed.push(getter.keys(carrier));
+      return parent;
+    },
+  );
+
+  await withSimulatedBroker(1, async (_sim, kafka) => {
+    await new KafkaTemplate(kafka).send({ topic: "t", value: "a", headers: { tenant: "1" } });
+    await new KafkaListeners(kafka).listen("t", {}, () => {}).start();
+  });
+
+  assert.deepEqual([listed[0], listed.at(-1)], [["tenant"], ["tenant", "traceparent"]]);
+});

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { withSimulatedBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 async function committed(kafka: Kafka): Promise<string[]> {
   // As in Kafka, a commit is acknowledged before its markers are written.
@@ -159,4 +159,21 @@ test("a bound-only template's waiting calls time out only if no transaction ends
       run(10, () => template.inTransaction(() => {})),
       /within 60000 ms.*nested/,
     );
+  }));
+
+test("a send through another Kafka instance is not part of the transaction, and warns", (context) =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const other = clientOn(sim.node("other"));
+    const warn = context.mock.method(other.logger, "warn");
+    const [template, foreign] = [new KafkaTemplate(kafka), new KafkaTemplate(other)];
+
+    const aborted = template.executeInTransaction(async () => {
+      await template.send("t", "own");
+      await foreign.send("t", "foreign");
+      throw new Error("aborted");
+    });
+    await assert.rejects(aborted, /aborted/);
+
+    assert.deepEqual(await committed(kafka), ["foreign"]);
+    assert.match(warn.mock.calls[0]!.arguments[0], /NARU_FOREIGN_TEMPLATE/);
   }));

@@ -3,7 +3,9 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
+import { withMaxVersions, type Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 const options = {
   groupId: "g",
@@ -154,4 +156,88 @@ for (const batch of [false, true]) {
       assert.deepEqual(await committed(kafka, "t-retry"), ["bad", "bad"]);
       await kafka.close();
     }));
+}
+
+const smallTopics = {
+  "offsets.topic.num.partitions": 1,
+  "transaction.state.log.num.partitions": 1,
+};
+
+for (const [outcome, expirationMs, idCount] of [
+  ["reused while its transactional id exists", 3_600_000, 1],
+  ["replaced after its transactional id has expired", 30_000, 2],
+] as const) {
+  test(`an idle producer is ${outcome}`, slow, () => {
+    const ids = new Set<string>();
+    const imitation: Imitation = (request) => {
+      const { transactionalId } = request.body as { transactionalId: string };
+      if (request.api === "EndTxn") ids.add(transactionalId);
+      return request.handle();
+    };
+    const config = {
+      ...smallTopics,
+      "transactional.id.expiration.ms": expirationMs,
+      "transaction.remove.expired.transaction.cleanup.interval.ms": 10_000,
+    };
+
+    return withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        const template = new KafkaTemplate(kafka);
+        await new KafkaListeners(kafka)
+          .listen("t", options, (message, { attempt }) =>
+            template.send("copies", `${message}#${attempt}`),
+          )
+          .start();
+        await template.send("t", "a");
+        await sim.clock.after(90_000);
+        await template.send("t", "b");
+        await sim.clock.after(2_000);
+
+        assert.deepEqual(await committed(kafka, "copies"), ["a#1", "b#1"]);
+        assert.equal(ids.size, idCount);
+      },
+      { config, imitation },
+    );
+  });
+}
+
+test("a transactional listener does not start on a broker older than Kafka 2.5", () =>
+  withSimulatedBroker(
+    1,
+    async (_sim, kafka) => {
+      const listener = new KafkaListeners(kafka).listen("t", options, () => {});
+      await assert.rejects(listener.start(), {
+        code: "UNSUPPORTED_VERSION",
+        message: /Kafka 2\.5/,
+      });
+    },
+    { config: smallTopics, imitation: withMaxVersions({ TxnOffsetCommit: 2 }) },
+  ));
+
+for (const [outcome, error] of [
+  ["does not start without an ACL for its ids", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"],
+  ["starts after its coordinator has been loading for a minute", "COORDINATOR_LOAD_IN_PROGRESS"],
+] as const) {
+  test(`a transactional listener ${outcome}`, () => {
+    let isFailing = true;
+    const imitation: Imitation = (request) =>
+      isFailing && request.api === "InitProducerId" ? request.fail(error) : request.handle();
+
+    return withSimulatedBroker(
+      1,
+      async (sim, kafka) => {
+        const listener = new KafkaListeners(kafka).listen(
+          "t",
+          { ...options, handlerTimeoutMs: 5_000 },
+          () => {},
+        );
+        void sim.clock.after(60_000).then(() => (isFailing = false));
+
+        if (error === "COORDINATOR_LOAD_IN_PROGRESS") await listener.start();
+        else await assert.rejects(listener.start(), { code: error });
+      },
+      { config: smallTopics, imitation },
+    );
+  });
 }

@@ -36,8 +36,10 @@ async function take(describeError: ErrorName = "GROUP_ID_NOT_FOUND") {
     describeConsumerGroups: () => Promise.reject(new ProtocolError(describeError, "")),
     alterConsumerGroupOffsets: (_: string, ...commit: unknown[]) => commits.push(commit),
   };
+  const warnings: string[] = [];
   const kafka = {
     runtime: sim,
+    logger: { warn: (line: string) => warnings.push(line) },
     admin: () => admin,
     consumer(callbacks: Callbacks) {
       group = callbacks;
@@ -48,7 +50,15 @@ async function take(describeError: ErrorName = "GROUP_ID_NOT_FOUND") {
   const claim = await sim.run(
     RedriveClaim.acquire(kafka as unknown as Kafka, partitions as UnhandledPartition[]),
   );
-  return { claim, group, poll, commits, pass: (ms: number) => sim.run(sim.clock.after(ms)) };
+  return {
+    claim,
+    group,
+    poll,
+    admin,
+    commits,
+    warnings,
+    pass: (ms: number) => sim.run(sim.clock.after(ms)),
+  };
 }
 
 test("redrive progress is committed after a rebalance has ended, and is kept for ten years", async () => {
@@ -76,4 +86,29 @@ test("a claim commits nothing after its partitions are lost or its consumer has 
 
 test("a claim is not granted if the members of its group cannot be listed", async () => {
   await assert.rejects(take("GROUP_AUTHORIZATION_FAILED"), { code: "GROUP_AUTHORIZATION_FAILED" });
+});
+
+test("a commit fails with IN_USE if another member keeps its partitions for a minute", async () => {
+  const { claim, group, commits, pass } = await take();
+  group.onPartitionsRevoked();
+  const outcome = claim.commit(offsets).catch((error: { code: string }) => error.code);
+
+  assert.equal(await Promise.race([outcome, pass(61_000)]), "IN_USE");
+  assert.deepEqual(commits, []);
+});
+
+test("progress is committed without a retention time if the broker supports none", async () => {
+  const { claim, admin, commits, warnings } = await take();
+  let code: ErrorName = "GROUP_AUTHORIZATION_FAILED";
+  admin.alterConsumerGroupOffsets = (_, ...commit) => {
+    if ((commit[1] as { retentionMs?: number }).retentionMs === undefined)
+      return commits.push(commit);
+    throw new ProtocolError(code, "");
+  };
+
+  await assert.rejects(claim.commit(offsets), { code });
+  code = "UNSUPPORTED_VERSION";
+  await claim.commit(offsets);
+  assert.deepEqual(commits, [[offsets, { member: "member", retentionMs: undefined }]]);
+  assert.match(warnings.join(), /NARU_REDRIVE_OFFSETS_EXPIRE/);
 });

@@ -239,3 +239,46 @@ for (const [options, problem] of [
     );
   });
 }
+
+for (const [options, message] of [
+  [{ retryableTopic: { replicationFactor: 0 } }, /is 0, expected an integer of at least 1, or -1/],
+  [
+    { retryableTopic: { exceptionBasedDltRouting: [{ suffix: "-x" }] } },
+    /a list, expected a list of { suffix/,
+  ],
+  [{ retryableTopic: { exceptionBasedDltRouting: {} } }, /an object, expected a list/],
+  [{ concurrency: handler }, /concurrency is a function/],
+  [{ reply: true, retry: {} }, /retry cannot be used with reply/],
+] as const) {
+  test(`invalid options are rejected with ${String(message)}`, () => {
+    const all = { groupId: "g", ...options } as unknown as ListenerOptions;
+    assert.throws(() => listenersOf().listeners.listen("t", all, handler), message);
+  });
+}
+
+test("retry topics accept the broker's default replication factor and dead-letter routes", () => {
+  const exceptionBasedDltRouting = [{ suffix: "-range", exceptions: [RangeError] }];
+  const options = {
+    groupId: "g",
+    retryableTopic: { replicationFactor: -1, exceptionBasedDltRouting },
+  };
+  assert.doesNotThrow(() => listenersOf().listeners.listen("t", options, handler));
+});
+
+test("a handler module is rejected with options that need a function", () => {
+  const listen = (options: ListenerOptions) => () =>
+    listenersOf().listeners.listen("t", { groupId: "g", ...options }, new URL(import.meta.url));
+  assert.throws(listen({ batch: true }), /batch requires a function/);
+  assert.throws(listen({ transactional: true }), /transactional requires a function/);
+  assert.throws(listen({ retryableTopic: { include: [RangeError] } }), /Match them by name/);
+});
+
+test("two listeners of one group may not have the same pattern", () => {
+  const { listeners } = listenersOf();
+  listeners.listen(/^pay/, { groupId: "g" }, handler);
+  listeners.listen(/^order/, { groupId: "g", id: "b" }, handler);
+  assert.throws(
+    () => listeners.listen(/^pay/, { groupId: "g", id: "c" }, handler),
+    /already reads/,
+  );
+});

@@ -1,9 +1,11 @@
 import { threadId } from "node:worker_threads";
-import { Hold, type ListenerRecord } from "@naru/listener";
+import { Hold, Reject, type ListenerRecord } from "@naru/listener";
 
 /** A handler that is a module: what it is told, it does on its thread, and reports by its errors. */
-export default async function work(message: string, record: ListenerRecord): Promise<void> {
+export default async function work(message: string, record: ListenerRecord): Promise<string> {
   const { attempt, failure, headers, key, value, partition } = record;
+  if (message === "reply") return `${message} without key: ${key === null}`;
+  if (message === "reject") throw new Reject("invalid");
   if (message === "crash" && attempt === 1) process.exit(7);
   if (message === "hold" && attempt === 1) throw new Hold("not yet");
   if (message === "hang" && attempt === 1) {
