@@ -18,52 +18,64 @@ const base = {
 
 function fill(kafka: Kafka) {
   const value = "x".repeat(1_000);
-  const record = (_: unknown, at: number) => ({ topic: "t", partition: at % PARTITIONS, key: "k", value });
+  const record = (_: unknown, at: number) => ({
+    topic: "t",
+    partition: at % PARTITIONS,
+    key: "k",
+    value,
+  });
   const records = Array.from({ length: PARTITIONS * RECORDS }, record);
   return kafka.producer({ batchSize: 8_192 }).send(records);
 }
 
 for (const ordering of ["partition", "key"] as const) {
-const options = { ...base, ordering };
+  const options = { ...base, ordering };
 
-test(`${ordering} order: batches stay large although not every partition fits in memory`, slow, () =>
-  withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
-    await fill(kafka);
-    let [count, callCount] = [0, 0];
-    await using listeners = new KafkaListeners(kafka);
-    listeners.listen("t", options, (values) => {
-      [count, callCount] = [count + values.length, callCount + 1];
-      return sim.clock.after(500);
-    });
-    await listeners.start();
-    await sim.clock.after(200_000);
+  test(
+    `${ordering} order: batches stay large although not every partition fits in memory`,
+    slow,
+    () =>
+      withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
+        await fill(kafka);
+        let [count, callCount] = [0, 0];
+        await using listeners = new KafkaListeners(kafka);
+        listeners.listen("t", options, (values) => {
+          [count, callCount] = [count + values.length, callCount + 1];
+          return sim.clock.after(500);
+        });
+        await listeners.start();
+        await sim.clock.after(200_000);
 
-    assert.equal(count, PARTITIONS * RECORDS);
-    assert.ok(count / callCount >= 30, `${callCount} calls`);
-  }),
-);
+        assert.equal(count, PARTITIONS * RECORDS);
+        assert.ok(count / callCount >= 30, `${callCount} calls`);
+      }),
+  );
 
-for (const condition of sample(["are paused", "fail slowly", "hang"])) {
-  test(`${ordering} order: the other partitions finish while some ${condition}`, () =>
-    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
-      await fill(kafka);
-      const stuckCount = condition === "hang" ? 1 : 22;
-      const counts = Array.from({ length: PARTITIONS }, () => 0);
-      const listeners = new KafkaListeners(kafka);
-      const retry = { backoff: { delay: 10 } };
-      const listener = listeners.listen("t", { ...options, retry }, async (values, { records }) => {
-        const { partition } = records[0]!;
-        await sim.clock.after(500);
-        if (partition >= stuckCount) counts[partition]! += values.length;
-        else if (condition === "are paused") listener.pause({ topic: "t", partition });
-        else if (condition === "hang") await deferred().promise;
-        else throw new Error("the shard is down");
-      });
-      await listeners.start();
-      await sim.clock.after(900_000);
+  for (const condition of sample(["are paused", "fail slowly", "hang"])) {
+    test(`${ordering} order: the other partitions finish while some ${condition}`, () =>
+      withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
+        await fill(kafka);
+        const stuckCount = condition === "hang" ? 1 : 22;
+        const counts = Array.from({ length: PARTITIONS }, () => 0);
+        const listeners = new KafkaListeners(kafka);
+        const retry = { backoff: { delay: 10 } };
+        const listener = listeners.listen(
+          "t",
+          { ...options, retry },
+          async (values, { records }) => {
+            const { partition } = records[0]!;
+            await sim.clock.after(500);
+            if (partition >= stuckCount) counts[partition]! += values.length;
+            else if (condition === "are paused") listener.pause({ topic: "t", partition });
+            else if (condition === "hang") await deferred().promise;
+            else throw new Error("the shard is down");
+          },
+        );
+        await listeners.start();
+        await sim.clock.after(900_000);
 
-      assert.deepEqual(new Set(counts.slice(stuckCount)), new Set([RECORDS]));
-      await listeners.close();
-    }));
-}
+        assert.deepEqual(new Set(counts.slice(stuckCount)), new Set([RECORDS]));
+        await listeners.close();
+      }));
+  }
 }

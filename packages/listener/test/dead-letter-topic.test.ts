@@ -105,7 +105,7 @@ test("a failed write is retried, and blocks the key meanwhile", () =>
     assert.deepEqual(saved, []);
 
     const configs = { "max.message.bytes": "100000" };
- await kafka.admin().incrementalAlterConfigs([{ type: "topic", name: "t.dead", set: configs }]);
+    await kafka.admin().incrementalAlterConfigs([{ type: "topic", name: "t.dead", set: configs }]);
     await sim.clock.after(60_000);
     assert.deepEqual([saved, await messagesOf(kafka, "t.dead")], [["a"], ["bad"]]);
   }));

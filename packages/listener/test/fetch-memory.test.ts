@@ -1,8 +1,8 @@
 // A record listener whose memory cannot hold one producer batch of every partition.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Consumer, Kafka } from "@naru/client";
-import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { Kafka, type Consumer } from "@naru/client";
+import { BROKER, withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
@@ -141,15 +141,37 @@ test("large records that are fetched once cause no warning", () =>
   withSimulatedBroker(40, async (sim) => {
     const warnings: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
-    const kafka = new Kafka({ bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger });
+    const kafka = new Kafka({
+      bootstrapServers: `${BROKER}:9092`,
+      runtime: sim.node("app"),
+      logger,
+    });
     const value = "x".repeat(45_000);
-    const records = Array.from({ length: 120 }, (_, id) => ({ topic: "t", partition: id % 40, key: `${id}`, value }));
-    await kafka.producer().send(records);
+    const records = Array.from({ length: 120 }, (_, id) => ({
+      topic: "t",
+      partition: id % 40,
+      key: `${id}`,
+      value,
+    }));
+    const producer = kafka.producer();
+    while (records.length > 0) await producer.send(records.splice(0, 10));
 
     let count = 0;
-    const consumer = { autoOffsetReset: "earliest", maxPartitionFetchBytes: 50_000, fetchMaxBytes: 800_000 } as const;
-    const options = { groupId: "g", ordering: "key", concurrency: 10, maxBufferedBytes: 800_000, consumer } as const;
-    await new KafkaListeners(kafka).listen("t", options, () => sim.clock.after(1_000).then(() => (count += 1))).start();
+    const consumer = {
+      autoOffsetReset: "earliest",
+      maxPartitionFetchBytes: 50_000,
+      fetchMaxBytes: 800_000,
+    } as const;
+    const options = {
+      groupId: "g",
+      ordering: "key",
+      concurrency: 10,
+      maxBufferedBytes: 800_000,
+      consumer,
+    } as const;
+    await new KafkaListeners(kafka)
+      .listen("t", options, () => sim.clock.after(1_000).then(() => (count += 1)))
+      .start();
     await sim.clock.after(20_000);
 
     assert.deepEqual([count, warnings], [120, []]);

@@ -9,12 +9,15 @@ export {
   RetryableTopic,
 } from "@naru/listener";
 export type {
+  BatchOptions,
+  DeadLetterTopicOptions,
   KafkaListenerOptions,
   ListenerBatch,
   ListenerRecord,
   ListenerState,
   OrderingKey,
   RetryableTopicOptions,
+  TopicBatch,
   TransactionTemplate,
 } from "@naru/listener";
 export { KafkaModule } from "./kafka-module.ts";

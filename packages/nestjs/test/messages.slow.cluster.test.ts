@@ -46,7 +46,7 @@ async function run(plan: Plan, values: (string | null)[] = ['{"id":1}', '{"id":2
   decorate("dead", deadType, [DltHandler()]);
   decorate("save", type, [
     KafkaListener({ topics: "t", groupId: "g", ...options }),
-    RetryableTopic({ attempts: 1 }),
+    ...(options?.deadLetterTopic ? [] : [RetryableTopic({ attempts: 1 })]),
     ...(pipe === undefined ? [] : [UsePipes({ transform: pipe })]),
   ]);
   const payload = { "3:0": { index: 0, data: field, pipes: [] } };
@@ -79,6 +79,14 @@ test("a method receives key-ordered batches with a custom ordering key", async (
 
   assert.deepEqual(saved, [[{ id: 1 }, { id: 1 }]]);
   assert.match(dead.join(), /^x: t-0 at offset 2: orderingKey failed/);
+});
+
+test("a method receives batches that fill, and @DltHandler serves deadLetterTopic", async () => {
+  const options = { batch: { maxRecords: 5, maxWaitMs: 100 }, deadLetterTopic: true, json: true };
+  const { saved, dead } = await run({ options, type: Array }, ['{"id":1}', '{"id":2}', "x"]);
+
+  assert.deepEqual(saved, [[{ id: 1 }, { id: 2 }]]);
+  assert.match(dead.join("\n"), /^x: .*cannot be deserialized.*$/);
 });
 
 for (const batch of [false, true]) {

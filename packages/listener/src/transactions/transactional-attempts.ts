@@ -175,7 +175,8 @@ export class TransactionalAttempts {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
     // The broker identifies the topic of a transactional commit only by its name.
-    if (worker.isTopicDeleted()) throw new Error(`topic ${topic} was deleted.`);
+    if (worker.isTopicDeleted())
+      throw new Error(`the metadata reports that ${topic}-${partition} does not exist.`);
 
     const progress = worker.offsets.progressAfter(delivery, remaining);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());

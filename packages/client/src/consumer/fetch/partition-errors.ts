@@ -121,7 +121,11 @@ export class PartitionErrors {
       return;
     }
 
-    loggerOf(this.#options).warn(`${description}. Resuming from the truncation offset.`);
+    const start =
+      partition.onTruncated === undefined
+        ? "the truncation offset"
+        : "the oldest unprocessed record that is still in the log";
+    loggerOf(this.#options).warn(`${description}. Resuming from ${start}.`);
     partition.move(Math.min(endOffset, partition.position));
     partition.onTruncated?.(endOffset);
   }
