@@ -27,8 +27,8 @@ export interface BatchOptions {
 }
 
 /**
- * The second argument of any batch handler. With `batch: { maxRecords, maxWaitMs }`, its records can
- * be from several partitions of the topic, and each partition's are in offset order.
+ * The second argument of any batch handler. With `batch: { maxRecords, maxWaitMs }`, its records
+ * can be from several partitions of the topic, and each partition's are in offset order.
  */
 export interface TopicBatch<T extends string | Topic = string> extends Omit<
   ListenerBatch<T>,

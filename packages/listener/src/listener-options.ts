@@ -18,13 +18,13 @@ export type BatchHandler<T extends string | Topic = string> = (
   batch: ListenerBatch<T>,
 ) => unknown;
 
-/** A handler for `batch: { maxRecords, maxWaitMs }`. It also accepts the batches of `batch: true`. */
+/** A handler for `batch: { maxRecords, maxWaitMs }`. It also works with `batch: true`. */
 export type TopicBatchHandler<T extends string | Topic = string> = (
   messages: readonly MessageOf<T>[],
   batch: TopicBatch<T>,
 ) => unknown;
 
-/** The handler type for a `batch` option: a batch handler only if its type is `true` or an object. */
+/** The handler type for a `batch` option: a batch handler only for `true` or an object. */
 export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
   Batch,
 ] extends [true]
@@ -71,8 +71,8 @@ export interface ListenerOptions {
   /** Non-blocking retries. Failed records go to retry topics while the partition continues. */
   readonly retryableTopic?: RetryableTopicOptions | undefined;
   /**
-   * Writes a record to a dead-letter topic instead of skipping it or stopping its partition. Retries
-   * stay in place, so the other records keep their order.
+   * Writes a record to a dead-letter topic instead of skipping it or stopping its partition.
+   * Retries stay in place, so the other records keep their order.
    */
   readonly deadLetterTopic?: boolean | DeadLetterTopicOptions | undefined;
   /** Called for each dead-lettered record. The message is a string, which may be empty. */

@@ -54,8 +54,7 @@ export class Listener {
     handler: AnyHandler | URL,
     scope: HandlerScope,
   ) {
-    const { topics, consumer, groupId, orderingKey, batch } = settings;
-    const isBatch = Boolean(batch);
+    const { topics, consumer, groupId, orderingKey } = settings;
     const { clock } = kafka.runtime;
     const logger = listenerLogger(kafka.logger, settings.id, clock);
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
@@ -80,12 +79,11 @@ export class Listener {
 
     const container = {
       ...limitsOf(settings),
+      ...batchingOf(settings),
       name: settings.id,
       kafka,
       logger,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
-      isBatch,
-      topicBatches: typeof batch === "object" ? batch : undefined,
       orderingKey,
       transactions: this.#processing.transactions,
       events,
@@ -113,7 +111,7 @@ export class Listener {
           });
     const policy = failurePolicyOf(container, settings, this.#retries?.policy);
 
-    const handlerSpec = { call, isBatch, policy };
+    const handlerSpec = { call, isBatch: container.isBatch, policy };
     this.#source = this.#createSource(
       container,
       settings.reply === true ? withReplies(container, handlerSpec, settings) : handlerSpec,
@@ -357,6 +355,12 @@ function failurePolicyOf(
     events,
     deadLetters: forwarding,
   });
+}
+
+function batchingOf({
+  batch,
+}: ListenerSettings): Pick<ContainerOptions, "isBatch" | "topicBatches"> {
+  return { isBatch: Boolean(batch), topicBatches: typeof batch === "object" ? batch : undefined };
 }
 
 type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes" | "memoryShare";

@@ -68,7 +68,7 @@ test("an exhausted record and a poison pill reach dltHandler with their errors",
     const typed = topic("t", { value: { serialize: () => Buffer.alloc(0), deserialize } });
     const letters: unknown[] = [];
     const dltHandler: ListenerOptions["dltHandler"] = (message, record) => {
-      const { origin, tries } = new DeadLetter(record as never);
+      const { origin, tries } = new DeadLetter(record);
       letters.push([message, record.failure?.name, tries, origin?.offset, origin?.groupId]);
     };
 
@@ -166,7 +166,7 @@ test("@DltHandler serves the methods that have deadLetterTopic", () =>
       ["count", KafkaListener({ topics: "t", groupId: "other" })],
       ["report", DltHandler()],
     ] as const)
-      decorate(Sink.prototype, name, { value: Sink.prototype[name] as () => void });
+      (decorate as MethodDecorator)(Sink.prototype, name, { value: Sink.prototype[name] });
 
     const listeners = new KafkaListeners(kafka);
     listeners.register(new Sink());

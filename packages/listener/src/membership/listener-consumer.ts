@@ -110,7 +110,8 @@ export class ListenerConsumer {
       },
     });
 
-    this.lease = readerBehind(this.#consumer).lease;
+    const reader = readerBehind(this.#consumer);
+    this.lease = reader.lease;
     this.lease.watch(() => this.#queue.resume());
 
     this.workers = new PartitionWorkers({
@@ -118,14 +119,11 @@ export class ListenerConsumer {
       closeClock: testHooks.closeClock,
       logger,
       metadata,
-      reader: readerBehind(this.#consumer),
+      reader,
       queue: this.#queue,
       events,
       ordering,
-      workerOptionsOf: workerOptionsOf(
-        options,
-        readerBehind(this.#consumer).settings.maxPollRecords,
-      ),
+      workerOptionsOf: workerOptionsOf(options, reader.settings.maxPollRecords),
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onDraining: options.onDraining,

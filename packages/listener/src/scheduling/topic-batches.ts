@@ -145,7 +145,7 @@ export class TopicBatches implements SlotSource {
     this.#timerDueMs = dueMs;
     if (dueMs === Infinity) return;
 
-    this.#timer = this.#clock.schedule(dueMs - nowMs, () => {
+    this.#timer = this.#clock.schedule(Math.ceil(dueMs - nowMs), () => {
       this.#timerDueMs = Infinity;
       this.#onDue();
     });

@@ -150,7 +150,6 @@ export class WorkQueue {
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return this.#redeliverOtherParts(worker, delivery);
 
-      if (worker.probes?.onCallEnded(delivery) === true) this.#retrySuspects(worker);
       this.#applyOutcome(worker, delivery, outcome);
       this.#options.onSlotFree?.();
       // Finishing one delivery may have unblocked several others.
@@ -171,6 +170,9 @@ export class WorkQueue {
   }
 
   #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
+    const isFailedProbe = worker.probes?.onCallEnded(delivery) === true;
+    if (isFailedProbe) this.#retrySuspects(worker);
+
     if (delivery.members !== undefined) {
       for (const [owner, members] of this.#endBatch(worker, delivery))
         this.#applyToMembers(owner, members, outcome as Verdict | KeyBatchOutcome);

@@ -232,7 +232,7 @@ for (const [options, problem] of [
   [{ ordering: "key", orderingKey: async () => "k" }, /orderingKey is an async function/],
 ] as const) {
   test(`listen rejects with: ${problem.source}`, () => {
-    const { topics = "t", ...rest } = options as { topics?: RegExp };
+    const { topics = "t", ...rest } = options as ListenerOptions & { topics?: RegExp };
     assert.throws(
       () => listenersOf().listeners.listen(topics, { groupId: "g", ...rest }, handler),
       problem,

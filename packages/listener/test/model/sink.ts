@@ -79,7 +79,6 @@ export class Sink {
     if (this.isDown)
       return { durationMs: 50, result: { thrown: new TemporaryError("down"), failed, saved } };
 
-    const { batch, ordering } = this.#plan;
     const failedLanes = new Set<string | number>();
     let durationMs: number | undefined;
     let thrown: Error | undefined;
@@ -88,19 +87,28 @@ export class Sink {
       const { durationMs: ownMs, error } = effectOf(record.callCount);
       if (ownMs !== undefined) durationMs = Math.max(ownMs, durationMs ?? 0);
 
-      const lane = batch === "fills" && ordering === "partition" ? record.partition : rowOf(record);
+      const lane = this.#laneOf(record);
       if (failedLanes.has(lane)) {
         // The other kinds of batch deliver the record again by themselves.
-        if (batch === true && ordering === "partition")
-          failed.set(record, new TemporaryError("behind"));
+        if (this.#commitsLaterRecords) failed.set(record, new TemporaryError("behind"));
       } else if (error === undefined) saved.push(record);
-      else if (throwsBatch || !batch) thrown ??= error;
+      else if (throwsBatch || !this.#plan.batch) thrown ??= error;
       else {
         failed.set(record, error);
         failedLanes.add(lane);
       }
     }
     return { durationMs, result: { thrown, failed, saved } };
+  }
+
+  get #commitsLaterRecords(): boolean {
+    return this.#plan.batch === true && this.#plan.ordering === "partition";
+  }
+
+  /** Returns the group of records that must not overtake a failed one. */
+  #laneOf(record: HandledRecord): string | number {
+    const { batch, ordering } = this.#plan;
+    return batch === "fills" && ordering === "partition" ? record.partition : rowOf(record);
   }
 
   /** Returns the error of a failed send. */
