@@ -58,14 +58,7 @@ test("after a handler throws, only the bad record is skipped", async () => {
     if (messages.includes("a2")) throw new Reject("no such account");
   });
 
-  assert.deepEqual(
-    calls.slice(1).filter((each) => each.startsWith("a")),
-    ["a1", "a2", "a3"],
-  );
-  assert.deepEqual(
-    calls.slice(1).filter((each) => each.startsWith("b")),
-    ["b1", "b2"],
-  );
+  assert.deepEqual(calls, ["a1 b1 a2 a3 b2", "a1", "b1 a2", "b1", "a2", "a3", "b2"]);
 });
 
 test("a timeout aborts the batch's signal, also if the handler reads it late", async () => {
@@ -223,6 +216,30 @@ test("a batch that throws is halved, and uses no attempts", () =>
       "5 records, attempt 1",
       "1 records, attempt 1",
       "1 records, attempt 2",
+    ]);
+  }));
+
+test("a batch of retries that throws uses no attempts", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const attempts: number[] = [];
+    const listener = listen(kafka, { retry: { attempts: 2 } }, async (messages, batch) => {
+      await sim.clock.after(20);
+      if (batch.records[0]!.attempt === 1)
+        for (const index of messages.keys()) batch.fail(index, new Error("deadlock"));
+      else if (messages.includes("7-1")) throw new Error("no such account");
+    });
+    listener.on("failed", ({ record, attempt }) => attempt > 1 && attempts.push(record.offset));
+
+    await send(
+      kafka,
+      Array.from({ length: 20 }, (_, index) => `${index}-1`),
+    );
+    await listener.start();
+    await sim.clock.after(5_000);
+
+    assert.deepEqual(attempts, [7]);
+    assert.partialDeepStrictEqual(await kafka.admin().listConsumerGroupOffsets("g"), [
+      { offset: 20 },
     ]);
   }));
 

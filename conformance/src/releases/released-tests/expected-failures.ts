@@ -1,5 +1,8 @@
 import type { ExpectedFailure } from "./check-results.ts";
 
+const BLAMED_GOOD_RECORDS =
+  "A batch that threw counted as a failed attempt of its good records. It now uses no attempts.";
+
 /**
  * The failures by the release's commit. Only those of the last release apply. Never list a failure
  * that breaks a correct program.
@@ -12,6 +15,24 @@ export const EXPECTED_FAILURES: Readonly<Record<string, readonly ExpectedFailure
       error: /- +'a',\n- +'b',\n +'bad'/,
       corrected:
         "A batch that threw forwarded its good records too. Only the bad one is forwarded.",
+    },
+    {
+      file: "packages/listener/test/failure-logs.test.ts",
+      name: "a batch that fails without using attempts is logged",
+      error: /0 !== 200/,
+      corrected: BLAMED_GOOD_RECORDS,
+    },
+    {
+      file: "packages/listener/test/key-batches.test.ts",
+      name: "after a handler throws, only the bad record is skipped",
+      error: /\+ +'a1',\n- +'a1#2'/,
+      corrected: BLAMED_GOOD_RECORDS,
+    },
+    {
+      file: "packages/listener/test/key-batches.test.ts",
+      name: "a failed batch of retries uses no attempts",
+      error: /\+ +'10 records, attempt 1'/,
+      corrected: BLAMED_GOOD_RECORDS,
     },
   ],
 };

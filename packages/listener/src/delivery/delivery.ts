@@ -3,7 +3,7 @@ import type { CopyCompression } from "@naru/client/parts";
 import type { Fifo, Timer } from "@naru/runtime";
 
 /** Not Infinity, which V8 would store as a separate object for each delivery. */
-const ANY_BATCH_SIZE = 2 ** 30;
+export const ANY_BATCH_SIZE = 2 ** 30;
 
 /** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;

@@ -1,6 +1,11 @@
 import type { TopicPartition } from "@naru/client";
 import { Fifo } from "@naru/runtime";
-import { isSuspect, type BatchMemory, type Delivery } from "../delivery/delivery.ts";
+import {
+  ANY_BATCH_SIZE,
+  isSuspect,
+  type BatchMemory,
+  type Delivery,
+} from "../delivery/delivery.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
 import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
@@ -234,11 +239,18 @@ export class PartitionWorker implements TopicPartition {
     this.#ready.push(delivery);
   }
 
-  /** Removes the ready members of failed batches. `requeue` makes them ready again. */
+  /**
+   * Removes the ready members of failed batches, until `requeue` makes them ready again. A failed
+   * probe explains why their batches threw, so they and their lanes may form full batches again.
+   */
   parkSuspects(): Delivery[] {
     const ready = Array.from({ length: this.#ready.size }, () => this.#ready.shift()!);
     for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
-    return ready.filter(isSuspect);
+
+    const suspects = ready.filter(isSuspect);
+    for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])]))
+      if (each.batchSizeMax > 1) each.batchSizeMax = ANY_BATCH_SIZE;
+    return suspects;
   }
 
   /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
