@@ -87,12 +87,9 @@ const conflictChecks: readonly ConflictCheck[] = [
     if (retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT") return undefined;
     const reason =
       retryableTopic === undefined
-        ? "without retryableTopic or deadLetterTopic"
-        : "with dltStrategy NO_DLT";
-    return {
-      key: "dltHandler",
-      problem: `dltHandler is never called: ${reason} there is no dead-letter topic.`,
-    };
+        ? "without retryableTopic there is no dead-letter topic. Set it, or deadLetterTopic."
+        : "with dltStrategy NO_DLT there is no dead-letter topic.";
+    return { key: "dltHandler", problem: `dltHandler is never called: ${reason}` };
   },
 
   ({ batch, transactional, ordering, groupType }) => {

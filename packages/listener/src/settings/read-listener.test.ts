@@ -128,7 +128,7 @@ test("retryableTopic is rejected when it conflicts with other options or gives a
     "retryableTopic cannot be used: retry is also set. Use only one of the two options.",
   ]);
   assert.deepEqual(refused("x", { groupId: "g", dltHandler: handler }), [
-    "dltHandler is never called: without retryableTopic or deadLetterTopic there is no dead-letter topic.",
+    "dltHandler is never called: without retryableTopic there is no dead-letter topic. Set it, or deadLetterTopic.",
   ]);
 });
 
