@@ -23,8 +23,12 @@ import type { FileOptions, SpringOptions } from "@naru/client/config";
 import {
   KafkaTemplate,
   RecordStream,
+  type BatchHandler,
+  type HandlerFor,
   type KafkaListeners,
   type LimitedPartition,
+  type ListenerBatch,
+  type ListenerOptions,
   type ListenerState,
   type OrderingKey,
   type TransactionTemplate,
@@ -281,4 +285,19 @@ test("fromSpring and fromProperties accept the released option types", () => {
   const options: SpringOptions = { side: "consumer" };
   assert.equal(fromSpring("spring.kafka.client-id: a", options).clientId, "a");
   assert.equal(fromProperties("client.id=a", options).clientId, "a");
+});
+
+test("a batch handler's unit test passes a batch with only the members of 0.8.0", () => {
+  const typed: HandlerFor<string, true> = (_, { partition }) => partition;
+  const handler: BatchHandler = typed;
+  const { signal } = new AbortController();
+  const batch: ListenerBatch = { topic: "t", partition: 3, records: [], signal, fail: () => {} };
+  const listen = <Batch extends boolean>(
+    listeners: Pick<KafkaListeners, "listen">,
+    options: ListenerOptions & { batch?: Batch },
+    generic: HandlerFor<string, Batch>,
+  ): unknown => listeners.listen("t", options, generic);
+
+  assert.equal(handler([], batch), 3);
+  assert.equal(listen({ listen: () => "listener" as never }, { batch: true }, typed), "listener");
 });

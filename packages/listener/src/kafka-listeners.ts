@@ -1,9 +1,11 @@
 import type { Kafka, Topic } from "@naru/client";
 import { advise } from "@naru/runtime";
+import type { AnyHandler } from "./attempts/handler-call.ts";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./handler-scope.ts";
-import type { BatchOptions } from "./listener-batch.ts";
+import type { BatchOptions, ListenerBatch, TopicBatch } from "./listener-batch.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
+import type { MessageOf } from "./listener-record.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
@@ -37,6 +39,15 @@ export class KafkaListeners implements AsyncDisposable {
     this.#springOptions = springListenerOptions(kafka);
   }
 
+  /** Registers `handler` for batches of one partition. Throws a ConfigError for invalid options. */
+  listen<const T extends string | Topic>(
+    topics: ListenerTopics<T>,
+    options: ListenerOptions & { readonly batch: true },
+    handler: (
+      messages: readonly MessageOf<T>[],
+      batch: ListenerBatch<T> & TopicBatch<T>,
+    ) => unknown,
+  ): Listener;
   /**
    * Registers `handler` for each record of these topics. Consumption begins at `start`. For
    * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
@@ -46,6 +57,11 @@ export class KafkaListeners implements AsyncDisposable {
     topics: ListenerTopics<T>,
     options: ListenerOptions & { readonly batch?: Batch | undefined },
     handler: HandlerFor<T, Batch> | URL,
+  ): Listener;
+  listen(
+    topics: ListenerTopics<string | Topic>,
+    options: ListenerOptions,
+    handler: AnyHandler | URL,
   ): Listener {
     const settings = resolveListenerSettings({
       kafka: this.#kafka,

@@ -28,7 +28,7 @@ export type TopicBatchHandler<T extends string | Topic = string> = (
 export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
   Batch,
 ] extends [true]
-  ? (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
+  ? BatchHandler<T>
   : [Batch] extends [BatchOptions]
     ? TopicBatchHandler<T>
     : Handler<T>;

@@ -70,21 +70,40 @@ for (const [kind, options] of Object.entries(kinds)) {
       throw new Error("the database is down");
     });
 
-    assert.deepEqual([...new Set(failedSizes)], [100, 1]);
+    assert.ok(failedSizes.filter((size) => size > 1).length <= 3, failedSizes.join());
     assert.equal(saved.length, 100);
     assert.ok(Math.max(...sizes.slice(1)) >= 45, sizes.join());
   });
 
-  test(`with ${kind}, a batch that times out is retried one record at a time`, async () => {
-    const { sizes, failed } = await run(
+  test(`with ${kind}, a batch that times out is not halved`, async () => {
+    const { sizes, saved, failed } = await run(
       { ...options, handlerTimeoutMs: 1_000 },
-      8,
-      (numbers, clock) => (numbers.length > 1 ? clock.after(5_000) : undefined),
+      40,
+      (numbers, clock) =>
+        numbers.length > 1 && numbers.includes(39) ? clock.after(5_000) : undefined,
     );
 
-    assert.deepEqual([sizes, failed], [[8, 1, 1, 1, 1, 1, 1, 1, 1], []]);
+    assert.deepEqual([new Set(saved).size, failed], [40, []]);
+    assert.ok(sizes.filter((size) => size > 1).length <= 2, sizes.join());
   });
 }
+
+test("key-ordered records share batches again after one timeout", async () => {
+  const { sizes } = await run({ ordering: "key" }, 400, (numbers) => {
+    if (numbers.length === 400) throw new DOMException("too slow", "TimeoutError");
+  });
+
+  assert.deepEqual(sizes, [400, 1, 1, 1, 1, 1, 1, 394]);
+});
+
+test("a slow probe blocks only its key", async () => {
+  const { saved } = await run({ ordering: "key" }, 100, (numbers, clock) => {
+    if (numbers.length === 100) throw new Error("deadlock");
+    return numbers[0] === 0 ? clock.after(3_600_000) : undefined;
+  });
+
+  assert.equal(saved.length, 99);
+});
 
 test("a failing first record blocks only its key", async () => {
   const { saved, failed } = await run({ ordering: "key" }, 100, (numbers) => {
@@ -94,7 +113,7 @@ test("a failing first record blocks only its key", async () => {
   assert.deepEqual([saved.length, [...new Set(failed)]], [99, [0]]);
 });
 
-test("only one record probes at a time, however many slots are free", async () => {
+test("only one record is a probe, however many slots are free", async () => {
   const { sizes } = await run({ ordering: "key", concurrency: 50 }, 101, (numbers) => {
     if (numbers.length === 101) throw new Error("deadlock");
   });

@@ -79,3 +79,33 @@ for (const ordering of ["partition", "key"] as const) {
       }));
   }
 }
+
+test("with key order, live partitions skip the rotation, and do not stop the backlog", slow, () =>
+  withSimulatedBroker(PARTITIONS + 6, async (sim, kafka) => {
+    await fill(kafka);
+    const waitsMs: number[] = [];
+    let count = 0;
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
+      if (partition < PARTITIONS) count += values.length;
+      else waitsMs.push(sim.clock.monotonicMs() - Number(values[0]));
+      return sim.clock.after(200);
+    });
+    await listeners.start();
+
+    const producer = kafka.producer();
+    for (let round = 0; round < 600; round += 1) {
+      const value = String(sim.clock.monotonicMs());
+      const live = Array.from({ length: 6 }, (_, at) => ({
+        topic: "t",
+        partition: PARTITIONS + at,
+        value,
+      }));
+      await Promise.all([producer.send(live), sim.clock.after(200)]);
+    }
+
+    assert.equal(count, PARTITIONS * RECORDS);
+    const slowCount = waitsMs.filter((ms) => ms > 2_000).length;
+    assert.ok(slowCount < 20, `${slowCount} calls of live partitions waited over 2 s`);
+  }),
+);

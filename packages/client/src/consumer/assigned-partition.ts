@@ -63,6 +63,8 @@ export class AssignedPartition implements TopicPartition {
   logStartOffset = -1;
   /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
+  /** Whether its last batch skipped a listener's rotation, because it was live. */
+  hasSkippedRotation = false;
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
   isRecreated = false;
   /** Whether that topic is on another cluster, which may mirror the records and the offsets. */

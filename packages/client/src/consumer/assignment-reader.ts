@@ -176,13 +176,19 @@ export class AssignmentReader implements MetadataFollower {
     if (this.isDeliveryStopped || this.lease.blocksRecords()) return undefined;
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
     // Until a batch handler is free, its records stay here and can form a larger batch.
-    if (this.#memory.isRotating && flowControl.hasBacklog()) return undefined;
+    const isBusy = this.#memory.isRotating && flowControl.hasBacklog();
+    const from = isBusy ? this.#memory.livePartitions() : undefined;
+    if (from?.length === 0) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {
+      from,
       acceptedBytes: (partition) => this.#memory.queues.acceptedBytes(partition),
       recordOverheadBytes: flowControl.recordOverheadBytes,
     });
-    if (batch !== undefined) RecordView.detach(batch.records);
+    if (batch === undefined) return undefined;
+
+    batch.partition.hasSkippedRotation = isBusy;
+    RecordView.detach(batch.records);
     return batch;
   }
 

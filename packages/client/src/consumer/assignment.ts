@@ -13,6 +13,8 @@ export interface PartitionRecords {
 /** Limits a batch by its size in memory. Its first record is always delivered. */
 export interface BatchLimit {
   readonly acceptedBytes: (partition: AssignedPartition) => number;
+  /** The partitions to choose from. Default: all. */
+  readonly from?: readonly AssignedPartition[] | undefined;
   readonly recordOverheadBytes: number;
 }
 
@@ -144,9 +146,9 @@ export class Assignment {
     for (const subset of this.#subsets) subset.markRead(partition);
   }
 
-  /** Returns the next record of any partition, and tracks it as unprocessed. */
-  next(): RecordView | undefined {
-    const record = this.#next();
+  /** Returns the next record of these partitions or of any, and tracks it as unprocessed. */
+  next(from?: readonly AssignedPartition[]): RecordView | undefined {
+    const record = from === undefined ? this.#next() : this.#nextFrom(from);
     if (record !== undefined) this.takenCount += 1;
     return record;
   }
@@ -157,7 +159,7 @@ export class Assignment {
       this.unprocessed.add(this.#current!);
       return record;
     }
-    return this.#nextFromOtherPartitions();
+    return this.#nextFrom(this.buffered);
   }
 
   /**
@@ -165,7 +167,7 @@ export class Assignment {
    * fetches, and the next batch is of another partition.
    */
   nextBatch(countMax: number, limit: BatchLimit = NO_LIMIT): PartitionRecords | undefined {
-    const first = this.next();
+    const first = this.next(limit.from);
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
     if (limit !== NO_LIMIT) this.#current = undefined;
@@ -193,8 +195,8 @@ export class Assignment {
     return { partition, records };
   }
 
-  #nextFromOtherPartitions(): RecordView | undefined {
-    for (const partition of this.buffered) {
+  #nextFrom(partitions: Iterable<AssignedPartition>): RecordView | undefined {
+    for (const partition of partitions) {
       const record = partition.next("any fetch");
       if (record === undefined) continue;
 

@@ -1,11 +1,11 @@
 import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { RETRY_NOW } from "../delivery/outcome.ts";
+import { RETRY_ALONE, RETRY_NOW } from "../delivery/outcome.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import type { FailedRecord, RecordsCall } from "./failed-records.ts";
-import { isHandlerTimeout, timeoutNotice } from "./handler-timeout.ts";
+import { timeoutNotice } from "./handler-timeout.ts";
 
 /**
  * Handles the failures of every kind of batch, with one rule: the failure policy sees a record only
@@ -13,7 +13,7 @@ import { isHandlerTimeout, timeoutNotice } from "./handler-timeout.ts";
  * exceptions, because they apply to every record.
  *
  * A batch that throws is divided without using an attempt. One record runs first, and the others
- * follow in halves once a record has succeeded. An outage therefore causes no further halving.
+ * follow in halves. If that record fails too, as in an outage, the halving stops.
  */
 export class BatchFailures {
   readonly #policy: FailurePolicy;
@@ -45,19 +45,20 @@ export class BatchFailures {
       return splitByRecord(delivery).map((single) => ({ delivery: single, thrown }));
 
     // Each half that contains a hanging record would wait for the timeout again.
-    const halves = this.#mayHalve && !isHandlerTimeout(thrown);
+    const halves = this.#mayHalve && failureOf(thrown).name !== "TimeoutError";
     if (!delivery.isAbandoned) this.#log(delivery, thrown, halves);
 
-    const parts = divide(delivery, halves ? Math.floor(recordCount / 2) : 1);
-    return parts.map((part) => ({ delivery: part, thrown, usesNoAttempt: true }));
+    const parts = halves ? halve(delivery, recordCount) : separate(delivery);
+    const redelivery = halves ? RETRY_NOW : RETRY_ALONE;
+    return parts.map((part) => ({ delivery: part, thrown, redelivery }));
   }
 
   decide(failed: FailedRecord): FailureOutcome | Promise<FailureOutcome> {
-    const { delivery, thrown, usesNoAttempt } = failed;
-    if (usesNoAttempt !== true) return this.#policy.failed(delivery, thrown);
+    const { delivery, thrown, redelivery } = failed;
+    if (redelivery === undefined) return this.#policy.failed(delivery, thrown);
 
     delivery.attempt -= 1;
-    return RETRY_NOW;
+    return redelivery;
   }
 
   #log(batch: Delivery, thrown: unknown, halves: boolean): void {
@@ -71,11 +72,20 @@ export class BatchFailures {
 }
 
 /** Returns the parts of a batch. Members get a limit instead, and the scheduler regroups them. */
-function divide(batch: Delivery, sizeMax: number): readonly Delivery[] {
-  const { members } = batch;
-  if (members === undefined)
-    return sizeMax === 1 ? splitByRecord(batch) : splitAt(batch, [1, 1 + sizeMax]);
+function halve(batch: Delivery, recordCount: number): readonly Delivery[] {
+  const sizeMax = Math.floor(recordCount / 2);
+  for (const member of batch.members ?? []) member.batchSizeMax = sizeMax;
 
-  for (const member of members) member.batchSizeMax = sizeMax;
-  return members;
+  const isSplitByRecord = batch.members !== undefined || sizeMax === 1;
+  return isSplitByRecord ? splitByRecord(batch) : splitAt(batch, [1, 1 + sizeMax]);
+}
+
+/** Members share batches again after one has succeeded, unless their batch had timed out before. */
+function separate(batch: Delivery): readonly Delivery[] {
+  const singles = splitByRecord(batch);
+  for (const each of singles) {
+    if (each.hasTimedOut) each.batchSizeMax = 1;
+    each.hasTimedOut = true;
+  }
+  return singles;
 }

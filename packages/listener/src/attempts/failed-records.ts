@@ -5,8 +5,8 @@ import type { Outcome, Verdict } from "../delivery/outcome.ts";
 export interface FailedRecord {
   readonly delivery: Delivery;
   readonly thrown: unknown;
-  /** Whether the call uses no attempt, because another record of the batch may be the cause. */
-  readonly usesNoAttempt?: boolean;
+  /** Set if the call uses no attempt, because another record of the batch may be the cause. */
+  readonly redelivery?: Verdict;
 }
 
 /**

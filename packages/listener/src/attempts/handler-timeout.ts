@@ -27,12 +27,8 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
     });
 }
 
-export function isHandlerTimeout(thrown: unknown): boolean {
-  return timeouts.has(thrown as object);
-}
-
 /** Returns the sentence that the log adds to a timeout's message, or "" for any other failure. */
 export function timeoutNotice(thrown: unknown): string {
-  if (!isHandlerTimeout(thrown)) return "";
+  if (!timeouts.has(thrown as object)) return "";
   return " If the handler ignores its signal, it can still overwrite the result of a newer record.";
 }

@@ -1,18 +1,26 @@
 import type { Topic } from "@naru/client";
 import type { AnyHandler } from "../attempts/handler-call.ts";
-import type { BatchOptions } from "../listener-batch.ts";
+import type { BatchOptions, ListenerBatch, TopicBatch } from "../listener-batch.ts";
 import type { Handler, HandlerFor } from "../listener-options.ts";
+import type { MessageOf } from "../listener-record.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 
+/** Makes the method the handler for batches of one partition, once its object is registered. */
+export function KafkaListener<T extends string | Topic = string>(
+  options: KafkaListenerOptions<T> & { readonly batch: true },
+): ListenerDecorator<
+  (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
+>;
 /** Makes the method the handler for these topics, once its object is registered. */
 export function KafkaListener<
   T extends string | Topic = string,
   const Batch extends boolean | BatchOptions = false,
 >(
   options: KafkaListenerOptions<T> & { readonly batch?: Batch | undefined },
-): ListenerDecorator<HandlerFor<T, Batch>> {
+): ListenerDecorator<HandlerFor<T, Batch>>;
+export function KafkaListener(options: KafkaListenerOptions): ListenerDecorator<AnyHandler> {
   return methodDecorator({ KafkaListener: options });
 }
 

@@ -105,6 +105,8 @@ export class Delivery {
   members: readonly Delivery[] | undefined;
   /** The largest batch that it may be a member of. Each of its batches that throws halves this. */
   batchSizeMax = ANY_BATCH_SIZE;
+  /** Whether it was a member of a batch that timed out. */
+  hasTimedOut = false;
   /** Whether the last batch call that it stood for threw. */
   hasThrown = false;
   /** When it was queued, in monotonic milliseconds. Set only if batches wait to fill. */

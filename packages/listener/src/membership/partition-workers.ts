@@ -228,6 +228,7 @@ export class PartitionWorkers {
     assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
     worker.isTopicDeleted = () => !isCommittable(this.#options.metadata, assigned);
     worker.isQueueFull = () => assigned.isQueueFull;
+    worker.hasSkippedRotation = () => assigned.hasSkippedRotation;
     this.#workers.set(nameOf(partition), worker);
     this.#assigned.set(worker, assigned);
     return worker;

@@ -1,39 +1,33 @@
 import { isSuspect, type Delivery } from "../delivery/delivery.ts";
 
 /**
- * Distinguishes an outage from a bad record. After a call has thrown, one record of a failed batch
- * runs alone as a probe, and the others wait. If it succeeds, they follow in halves. If it fails,
- * they wait with the retries, which run alone until one succeeds.
+ * Distinguishes an outage from a bad record. After a batch has thrown, one of its records runs alone
+ * as a probe, and the others follow in halves. If the probe fails too, the records of failed batches
+ * wait with the retries instead, which run alone until one succeeds.
+ *
+ * No record waits for the probe's result, so a slow probe blocks only its own lane.
  */
 export class OutageProbes {
-  #running: Delivery | undefined;
-  #hasLastCallThrown = false;
-
-  mayStart(delivery: Delivery): boolean {
-    return this.#running === undefined || !this.#needsProbe(delivery);
-  }
+  /** Whether a probe has failed, and no call has succeeded since. */
+  isOutage = false;
+  #needsProbe = false;
 
   /** Returns whether the delivery is a probe. */
   start(delivery: Delivery): boolean {
-    if (this.#needsProbe(delivery)) this.#running = delivery;
-    return this.#running === delivery;
+    const isProbe = this.#needsProbe && mayProbe(delivery);
+    if (isProbe) this.#needsProbe = false;
+    return isProbe;
   }
 
-  /** Returns whether the call was a probe that failed. */
-  onCallEnded(delivery: Delivery): boolean {
-    const isProbe = this.#running === delivery;
-    if (isProbe) this.#running = undefined;
-
-    this.#hasLastCallThrown = delivery.hasThrown;
-    return isProbe && delivery.hasThrown;
+  /** Call it before the members of a batch are removed from `delivery`. */
+  onCallEnded(delivery: Delivery): void {
+    if (!delivery.hasThrown) this.isOutage = this.#needsProbe = false;
+    else if (delivery.members !== undefined) this.#needsProbe = true;
+    else if (delivery.attempt === 1 && mayProbe(delivery)) this.isOutage = true;
   }
+}
 
-  onAbandoned(delivery: Delivery): void {
-    if (this.#running === delivery) this.#running = undefined;
-  }
-
-  /** Records that must run alone anyway do not wait for each other. */
-  #needsProbe(delivery: Delivery): boolean {
-    return this.#hasLastCallThrown && isSuspect(delivery) && delivery.batchSizeMax > 1;
-  }
+/** A record that must run alone anyway is likely to be bad. */
+function mayProbe(delivery: Delivery): boolean {
+  return isSuspect(delivery) && delivery.batchSizeMax > 1;
 }

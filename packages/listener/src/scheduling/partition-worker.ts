@@ -64,6 +64,8 @@ export class PartitionWorker implements TopicPartition {
   isTopicDeleted = (): boolean => false;
   /** Returns whether the consumer delivers no more records until some are processed. */
   isQueueFull = (): boolean => false;
+  /** Returns whether its last records skipped the consumer's rotation of backlogs. */
+  hasSkippedRotation = (): boolean => false;
   /** Called when starting a delivery has drained the queue. */
   onDrained = (): void => {};
   readonly #ordering: Ordering;
@@ -244,6 +246,8 @@ export class PartitionWorker implements TopicPartition {
    * probe explains why their batches threw, so they and their lanes may form full batches again.
    */
   parkSuspects(): Delivery[] {
+    if (!this.#ready.values().some(isSuspect)) return [];
+
     const ready = Array.from({ length: this.#ready.size }, () => this.#ready.shift()!);
     for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
 
@@ -370,8 +374,7 @@ export class PartitionWorker implements TopicPartition {
     const next = this.#ready.peek();
     const retry = this.#readyRetries.peek();
     const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
-    const mayStart =
-      isNextLowest && this.offsets.hasMetadataSpace(next) && this.probes?.mayStart(next) !== false;
+    const mayStart = isNextLowest && this.offsets.hasMetadataSpace(next);
     return mayStart ? this.#ready : retry && this.#readyRetries;
   }
 }

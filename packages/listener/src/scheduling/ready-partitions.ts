@@ -25,8 +25,9 @@ export class ReadyPartitions implements SlotSource {
 
   /** Whether more first attempts than retries wait for a slot. Retries may never end. */
   get hasBacklog(): boolean {
-    const firstAttempts = [...this.#workers].filter((worker) => worker.hasFirstAttempt);
-    return firstAttempts.length > this.#workers.size / 2;
+    // Live partitions could otherwise keep the backlogs from ever getting a turn.
+    const waiting = [...this.#workers].filter((worker) => !worker.hasSkippedRotation());
+    return waiting.filter((worker) => worker.hasFirstAttempt).length > waiting.length / 2;
   }
 
   add(worker: PartitionWorker): void {

@@ -97,7 +97,6 @@ export class WorkQueue {
     for (const delivery of abandoned) {
       if (delivery.hasSlot) this.#usedSlotCount -= 1;
       delivery.hasSlot = false;
-      worker.probes?.onAbandoned(delivery);
       delivery.abortAttempt(new Error(reason));
     }
 
@@ -170,18 +169,20 @@ export class WorkQueue {
   }
 
   #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
-    const isFailedProbe = worker.probes?.onCallEnded(delivery) === true;
-    if (isFailedProbe) this.#retrySuspects(worker);
+    worker.probes?.onCallEnded(delivery);
 
     if (delivery.members !== undefined) {
-      for (const [owner, members] of this.#endBatch(worker, delivery))
+      for (const [owner, members] of this.#endBatch(worker, delivery)) {
         this.#applyToMembers(owner, members, outcome as Verdict | KeyBatchOutcome);
+        this.#retrySuspectsInOutage(owner);
+      }
     } else if (typeof outcome === "object" && "remaining" in outcome) {
       worker.split(delivery, outcome.remaining);
       this.#options.onDone(worker);
       this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
     } else {
       this.#applyVerdict(worker, delivery, outcome as Verdict);
+      this.#retrySuspectsInOutage(worker);
     }
   }
 
@@ -275,7 +276,8 @@ export class WorkQueue {
     });
   }
 
-  #retrySuspects(worker: PartitionWorker): void {
+  #retrySuspectsInOutage(worker: PartitionWorker): void {
+    if (worker.probes?.isOutage !== true) return;
     for (const suspect of worker.parkSuspects()) this.#addDueRetry(worker, suspect);
   }
 

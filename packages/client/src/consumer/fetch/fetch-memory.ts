@@ -27,6 +27,8 @@ const DISCARDED_RATIO_MAX = 0.25;
 const BATCHES_PER_PARTITION = 4;
 /** A queue gets about half of its share, so a smaller share cannot fill a handler's batch. */
 const FULL_BATCHES_PER_PARTITION = 2;
+/** A partition skips the rotation if its lag is at most this fraction of a batch. */
+const LIVE_BATCH_FRACTION = 0.1;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** The unread bytes that keep a record listener busy for a round trip. */
 const RESERVE_BYTES = 4 * 2 ** 20;
@@ -84,6 +86,19 @@ export class FetchMemory {
     const backlogCount = this.#backlogged.size;
     const neededBytes = backlogCount * FULL_BATCHES_PER_PARTITION * flowControl.fullBatchBytes();
     return backlogCount > flowControl.batchConcurrency && neededBytes > this.#budgetBytes;
+  }
+
+  /**
+   * Returns the partitions that skip the rotation, because they have only a few records. A listener
+   * of polled batches has none, since it could not join their next records to the same batch.
+   */
+  livePartitions(): AssignedPartition[] {
+    const { flowControl, maxPollRecords } = this.#settings;
+    if (flowControl?.fullBatchBytes === undefined) return [];
+
+    return [...this.#buffered].filter(
+      (each) => lagOf(each) <= maxPollRecords * LIVE_BATCH_FRACTION,
+    );
   }
 
   /** Returns which partitions may be fetched now, after discarding records if necessary. */
