@@ -30,6 +30,7 @@ const examples: Readonly<Record<string, Example>> = {
   "job-queue": { expectedOutput: /Resized 59 of 60 images/ },
   "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
   "postgres-outbox": { expectedOutput: /Invoices: tea, book\./ },
+  "postgres-sink": { expectedOutput: /"cents":450[^]*Dead letter for tea/ },
   "typed-orders": { expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/ },
 };
 

@@ -1,0 +1,53 @@
+import { serdes, topic } from "naru/client";
+import { Reject, type ListenerOptions, type TopicBatchHandler } from "naru/listener";
+import { Pool } from "pg";
+
+export const products = topic("products", {
+  key: serdes.string,
+  value: serdes.json<{ name: string; cents: number }>(),
+});
+
+export const sinkOptions = {
+  groupId: "products-sink",
+  ordering: "key",
+  concurrency: 4,
+  batch: { maxRecords: 500, maxWaitMs: 200 },
+  deadLetterTopic: true,
+  consumer: { autoOffsetReset: "earliest" },
+} as const satisfies ListenerOptions;
+
+/** A pool of `pg`, or PGlite. */
+export interface Database {
+  query(sql: string, parameters?: unknown[]): Promise<{ rows: unknown[] }>;
+}
+
+/** Creates a pool whose queries fail instead of waiting indefinitely for a lost server. */
+export function connect(connectionString: string): Pool {
+  const timeouts = { connectionTimeoutMillis: 10_000, query_timeout: 30_000 };
+  const pool = new Pool({ connectionString, ...timeouts });
+  // A database restart fails the idle connections. Without a listener, that would end the process.
+  return pool.on("error", (error) => console.warn(`Lost a database connection: ${error.message}`));
+}
+
+/** Returns a handler that applies each batch in one transaction. */
+export function writeTo(database: Database): TopicBatchHandler<typeof products> {
+  return async (_messages, { records }) => {
+    // ON CONFLICT cannot change a row twice, so each key's last record supersedes the others. If
+    // that record is bad, the listener splits the batch and delivers the earlier records again.
+    const lastByKey = new Map(records.map((record) => [record.key, record]));
+    const changes = Array.from(lastByKey.values(), ({ key, partition, offset, value }) => ({
+      id: key,
+      kafka_partition: partition,
+      kafka_offset: offset,
+      value,
+    }));
+
+    try {
+      await database.query("CALL apply_product_changes($1)", [JSON.stringify(changes)]);
+    } catch (cause) {
+      // SQLSTATE class 22 is invalid data, and 23 a constraint violation. Other errors are retried.
+      const { code = "", message } = cause as Error & { code?: string };
+      throw /^2[23]/.test(code) ? new Reject(message, { cause }) : cause;
+    }
+  };
+}
