@@ -1,4 +1,5 @@
 import { postgresOutbox } from "./applications/outbox/outbox.suite.ts";
+import { postgresSink } from "./applications/sink/sink.suite.ts";
 import { emailSend } from "./applications/examples/email-send.suite.ts";
 import { flights } from "./applications/examples/flights.suite.ts";
 import { losingABroker } from "./applications/examples/losing-a-broker.suite.ts";
@@ -254,6 +255,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     ordersAndPayments,
     flights,
     consoleSuite,
+    postgresSink,
     postgresOutbox,
     streamsTopologies,
     streamsTakeOver,

@@ -16,21 +16,40 @@ export const postgres: Prerequisite = {
     directory !== "" || (await hasCommand("initdb")) ? undefined : "there is no PostgreSQL",
 };
 
+export interface PostgresServer extends AsyncDisposable {
+  readonly url: string;
+  /** Performs a fast shutdown, which ends every connection with an error. */
+  stop(): Promise<void>;
+  /** Starts the stopped server, with the same data and port. */
+  start(): Promise<void>;
+}
+
 /** Starts a temporary PostgreSQL server on a free loopback port. */
-export async function startPostgres(): Promise<{ url: string } & AsyncDisposable> {
+export async function startPostgres(): Promise<PostgresServer> {
   const [cwd, port] = [newDirectory("postgres"), await freePort()];
   if (isRoot) await output("chown", ["postgres", cwd]);
-  await output(...commandOf("initdb", "-D . -U postgres --auth trust --no-sync"), { cwd });
+  await output(...commandOf("initdb", "-D . -U postgres -E UTF8 --auth trust --no-sync"), { cwd });
+
   const settings = `-D . -h 127.0.0.1 -p ${port} -c unix_socket_directories= -c fsync=off`;
-  const server = new RunningProcess(...commandOf("postgres", settings), { cwd });
-  await until("PostgreSQL", 60_000, () =>
-    output(...commandOf("pg_isready", `-h 127.0.0.1 -p ${port}`), { cwd }),
-  );
+  let server: RunningProcess;
+  const start = async (): Promise<void> => {
+    server = new RunningProcess(...commandOf("postgres", settings), { cwd });
+    await until("PostgreSQL", 60_000, () =>
+      output(...commandOf("pg_isready", `-h 127.0.0.1 -p ${port}`), { cwd }),
+    );
+  };
+  const stop = async (): Promise<void> => {
+    server.signal("SIGINT");
+    await server.exited;
+  };
+
+  await start();
   return {
     url: `postgres://postgres@127.0.0.1:${port}/postgres`,
+    start,
+    stop,
     async [Symbol.asyncDispose]() {
-      server.signal("SIGINT");
-      await server.exited;
+      await stop();
       removeDirectory(cwd);
     },
   };

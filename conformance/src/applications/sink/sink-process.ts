@@ -1,0 +1,27 @@
+// Runs the example's sink until SIGTERM. Arguments: DATABASE_URL BOOTSTRAP_SERVERS NAME.
+import { Kafka } from "@naru/client";
+import { KafkaListeners } from "@naru/listener";
+import {
+  connect,
+  products,
+  sinkOptions,
+  writeTo,
+} from "../../../../examples/postgres-sink/src/sink.ts";
+
+const [url, bootstrapServers, name] = process.argv.slice(2) as [string, string, string];
+const pool = connect(`${url}?application_name=${name}`);
+const kafka = new Kafka({ bootstrapServers, clientId: name });
+const listeners = new KafkaListeners(kafka);
+
+const consumer = {
+  ...sinkOptions.consumer,
+  heartbeatIntervalMs: 250,
+  // A static member replaces its killed predecessor without waiting for the session timeout.
+  groupInstanceId: /^(static-\w+)-/.exec(name)?.[1],
+};
+listeners.listen(products, { ...sinkOptions, consumer }, writeTo(pool));
+
+process.once("SIGTERM", () => {
+  void listeners.close().then(() => Promise.all([kafka.close(), pool.end()]));
+});
+await listeners.start();
