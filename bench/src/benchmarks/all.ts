@@ -1,5 +1,5 @@
 import type { Benchmark } from "../benchmark.ts";
-import { batchesBenchmark } from "./batches.ts";
+import { batchesBenchmark, topicBatchesBenchmark } from "./batches.ts";
 import { consumerTestBenchmark } from "./consumer-test.ts";
 import { growthBenchmark } from "./growth.ts";
 import { idleClusterBenchmark, idlePartitionsBenchmark } from "./idle-partitions.ts";
@@ -31,6 +31,7 @@ export const benchmarks: readonly Benchmark[] = [
   listenerBenchmark,
   parallelBenchmark,
   batchesBenchmark,
+  topicBatchesBenchmark,
   monitorBenchmark,
   streamsRestartBenchmark,
   streamsRestoreBenchmark,

@@ -94,6 +94,20 @@ test("a section whose command has never been saved is omitted", () => {
   assert.ok(!resultsPage(results).includes(keyed.title));
 });
 
+test("a column that has never been saved is omitted", () => {
+  const results = resultsWith(keyed, { Naru: [1, 1, 1], "Apache Kafka": [1, 1, 1] });
+  const { heading, contestant } = keyed.columns.find(({ isVariant }) => isVariant)!;
+  const hasColumn = () =>
+    resultsPage(results)
+      .split(`## ${keyed.title}`)[1]!
+      .split("\n## ")[0]!
+      .includes(`| ${heading} |`);
+  assert.ok(hasColumn());
+
+  for (const figures of Object.values(results.runs[keyed.run]!)) delete figures[contestant];
+  assert.ok(!hasColumn());
+});
+
 test("no measurement appears twice on the page", () => {
   const all = sections.flatMap(({ run, rows }) => rows.map((row) => `${run} ${row.measurement}`));
   assert.deepEqual(all, [...new Set(all)]);

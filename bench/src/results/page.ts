@@ -44,20 +44,25 @@ ${OTHER_MEASUREMENTS}`;
 }
 
 function sectionText(results: Results, section: Section): string {
+  const savedCells = section.rows.flatMap((row) => cellsOf(results, section, row));
+  const columns = section.columns.filter((each) =>
+    savedCells.some(({ column }) => column === each),
+  );
+
   const rows = section.rows.map((row) => {
     const cells = cellsOf(results, section, row);
     const comparison = compare(results, section, row);
     const emphasis = comparison.verdict === "worse" ? "**" : "";
     return [
       emphasis + row.label + emphasis,
-      ...section.columns
+      ...columns
         .map((column) => cellText(cells.find((cell) => cell.column === column)?.summary))
         .toSpliced(1, 0, cellText(controlOf(results, section, row))),
       emphasis + comparisonText(comparison) + emphasis,
     ];
   });
 
-  const headings = section.columns.map(({ heading }) => heading).toSpliced(1, 0, "Control");
+  const headings = columns.map(({ heading }) => heading).toSpliced(1, 0, "Control");
   const header = ["", ...headings, "Naru is"];
   const provenance = results.separateRuns?.[section.run];
   const paragraphs = [

@@ -3,7 +3,9 @@ import {
   BATCH_CONCURRENCY,
   BATCH_RATE_LIMIT,
   BATCH_SIZE,
+  BATCH_WAIT_MS,
   INSERT_MS,
+  MANY_PARTITIONS,
 } from "../load/batches/batch-load.ts";
 import { CONCURRENCY, HANDLER_MS, RATE_LIMIT } from "../load/parallel/parallel-load.ts";
 import { LIVE_RATE, RATE_PERIOD, STALL } from "../load/parallel/scenarios.ts";
@@ -118,6 +120,7 @@ const batches: Section = {
     "KafkaJS [divides each fetch among the inserts by the hash of the key](src/load/batches/run.ts).",
   columns: [
     column("Naru, key order", "naru"),
+    variant("Naru, `maxRecords` and `maxWaitMs`", "naru, filling"),
     variant("Naru, partition order", "naru, partition order"),
     column("KafkaJS `eachBatch`", "kafkajs"),
   ],
@@ -127,6 +130,23 @@ const batches: Section = {
     higherIsBetter("50 keys, records/s", "few: records/s"),
     higherIsBetter("Runs of 1,000 records per key, records/s", "runs: records/s"),
   ],
+};
+
+const topicBatches: Section = {
+  title: `Batches from ${MANY_PARTITIONS} partitions`,
+  run: "topic-batches",
+  description:
+    `The loads, the insert and the limit are those of the key-ordered batches, but the backlog has ${MANY_PARTITIONS} partitions. ` +
+    `The first column uses key order and \`batch: { maxRecords: ${BATCH_SIZE}, maxWaitMs: ${BATCH_WAIT_MS} }\`. ` +
+    `KafkaJS divides each partition's records by key, or consumes ${BATCH_CONCURRENCY} partitions concurrently.`,
+  columns: [
+    column("Naru", "naru, filling"),
+    variant("Naru, `batch: true`, key order", "naru"),
+    variant("Naru, `batch: true`, partition order", "naru, partition order"),
+    column("KafkaJS `eachBatch`, by key", "kafkajs"),
+    column("KafkaJS `eachBatch`, by partition", "kafkajs, by partition"),
+  ],
+  rows: batches.rows,
 };
 
 export const startup: Section = {
@@ -393,6 +413,7 @@ const dropIn: Section = {
 export const sections: readonly Section[] = [
   parallel,
   batches,
+  topicBatches,
   startup,
   consumerTest,
   broker,

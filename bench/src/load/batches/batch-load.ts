@@ -6,4 +6,8 @@ export const BATCH_PERIOD = { fromMs: 1_000, durationMs: 4_000 };
 /** The rate at which every insert is full and no slot is ever idle, in records/s. */
 export const BATCH_RATE_LIMIT = (1_000 * BATCH_SIZE * BATCH_CONCURRENCY) / INSERT_MS;
 
-export type BatchClient = "key" | "partition" | "kafkajs";
+export const BATCH_WAIT_MS = 100;
+export const MANY_PARTITIONS = 100;
+
+/** "filling" is key order with `batch: { maxRecords, maxWaitMs }`. */
+export type BatchClient = "key" | "partition" | "filling" | "kafkajs" | "kafkajs-partitions";

@@ -2,8 +2,9 @@
 // A value is the record's number within its key, and padding. A wrong order fails the process.
 import { setTimeout as sleep } from "node:timers/promises";
 import { crc32 } from "node:zlib";
+import type { TopicBatchHandler } from "@naru/listener";
 import { BATCH_CONCURRENCY, BATCH_PERIOD, BATCH_SIZE, INSERT_MS } from "./batch-load.ts";
-import type { BatchClient } from "./batch-load.ts";
+import { BATCH_WAIT_MS, type BatchClient } from "./batch-load.ts";
 
 interface Row {
   readonly key: Buffer | null;
@@ -16,7 +17,7 @@ const insertedByKey = new Map<string, number>();
 const firstInsert = Promise.withResolvers<void>();
 let insertedCount = 0;
 
-await (client === "kafkajs" ? runEachBatch() : listen(client));
+await (client.startsWith("kafkajs") ? runEachBatch() : listen());
 await firstInsert.promise;
 await sleep(BATCH_PERIOD.fromMs);
 
@@ -40,26 +41,35 @@ async function insert(rows: readonly Row[]): Promise<void> {
   insertedCount += rows.length;
 }
 
-async function listen(ordering: "key" | "partition"): Promise<void> {
+async function listen(): Promise<void> {
   const { Kafka } = await import("@naru/client");
   const { KafkaListeners } = await import("@naru/listener");
 
   const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap }));
   const consumer = { autoOffsetReset: "earliest", maxPollRecords: BATCH_SIZE } as const;
-  const options = { groupId, consumer, ordering, concurrency: BATCH_CONCURRENCY };
-  listeners.listen(topic, { ...options, batch: true }, (_, { records }) => insert(records));
+  const ordering = client === "partition" ? "partition" : "key";
+  const options = { groupId, consumer, ordering, concurrency: BATCH_CONCURRENCY } as const;
+  const handler: TopicBatchHandler = (_, { records }) => insert(records);
+
+  const batch = { maxRecords: BATCH_SIZE, maxWaitMs: BATCH_WAIT_MS };
+  if (client === "filling") listeners.listen(topic, { ...options, batch }, handler);
+  else listeners.listen(topic, { ...options, batch: true }, handler);
   await listeners.start();
 }
 
-/** Divides each fetch among the slots by the hash of the key. */
+/** Gives each slot a partition, or divides each fetch among the slots by the hash of the key. */
 async function runEachBatch(): Promise<void> {
   const { default: kafkajs } = await import("kafkajs");
 
   const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.NOTHING });
   const consumer = kafka.consumer({ groupId });
   await consumer.subscribe({ topics: [topic], fromBeginning: true });
+  const isByPartition = client === "kafkajs-partitions";
   await consumer.run({
+    partitionsConsumedConcurrently: isByPartition ? BATCH_CONCURRENCY : 1,
     async eachBatch({ batch }) {
+      if (isByPartition) return await insertInOrder(batch.messages);
+
       const slots = Map.groupBy(batch.messages, ({ key }) => crc32(key!) % BATCH_CONCURRENCY);
       await Promise.all([...slots.values()].map(insertInOrder));
     },
