@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { Kafka, Producer } from "@naru/client";
+import type { Kafka, Producer, RecordMetadata } from "@naru/client";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import { deadLetters } from "@naru/listener";
 import { products, type Database } from "../../../../examples/postgres-sink/src/sink.ts";
@@ -54,16 +54,17 @@ export class ProductLedger {
     return this.#sent.size;
   }
 
-  async send(changes: readonly Change[]): Promise<void> {
+  async send(changes: readonly Change[]): Promise<RecordMetadata[]> {
     const sent = await Promise.all(
       changes.map(({ key, value }) => this.#producer.send({ topic: products.name, key, value })),
     );
     for (const [index, { partition, offset }] of sent.entries())
       this.#sent.set(`${partition}:${offset}`, changes[index]!);
+    return sent;
   }
 
-  sendRandom(count: number): Promise<void> {
-    return this.send(Array.from({ length: count }, (_, at) => this.#change(this.sentCount + at)));
+  async sendRandom(count: number): Promise<void> {
+    await this.send(Array.from({ length: count }, (_, at) => this.#change(this.sentCount + at)));
   }
 
   /**

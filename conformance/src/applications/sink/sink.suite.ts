@@ -50,6 +50,7 @@ const steps: Readonly<Record<string, (fixture: Fixture) => Promise<void>>> = {
   "a rolling deployment": (fixture) => underLoad(fixture, () => deploy(fixture)),
   "kill -9": (fixture) => underLoad(fixture, () => killAndReplace(fixture)),
   "a killed sink's write that commits after newer ones": commitLate,
+  "a delete that waits for an uncommitted insert": deleteDuringInsert,
 };
 
 export const postgresSink: Suite = {
@@ -140,7 +141,7 @@ async function restartDatabase(fixture: Fixture): Promise<void> {
 
   await underLoad(fixture, async () => {
     using _delay = await delayCalls(fixture, "old-a");
-    await untilCallIsDelayed(fixture);
+    await untilCallIsBlocked(fixture, "advisory");
     await server.stop();
     await server.start();
   });
@@ -174,7 +175,7 @@ async function commitLate(fixture: Fixture): Promise<void> {
   {
     using _delay = await delayCalls(fixture, "static-a-2");
     await ledger.send(older);
-    await untilCallIsDelayed(fixture);
+    await untilCallIsBlocked(fixture, "advisory");
     await sinks.kill("static-a-2");
 
     await ledger.send(newer);
@@ -187,6 +188,26 @@ async function commitLate(fixture: Fixture): Promise<void> {
       AND application NOT IN (SELECT application_name FROM pg_stat_activity)`);
     return rowCount === 1;
   });
+}
+
+/** The test's transaction acts as a former owner, which commits while the delete waits. */
+async function deleteDuringInsert({ pool, ledger, sinks }: Fixture): Promise<void> {
+  const [position] = await ledger.send([upsert("raced", 1)]);
+  await sinks.untilCommitted(ledger.sentCount);
+  await pool.query("DELETE FROM products WHERE id = 'raced'");
+  await pool.query("DELETE FROM product_offsets WHERE id = 'raced'");
+
+  const client = await pool.connect();
+  using _client = { [Symbol.dispose]: () => client.release(true) };
+  const { partition, offset } = position!;
+  const value = { name: "raced", cents: 1 };
+  const change = { id: "raced", kafka_partition: partition, kafka_offset: offset, value };
+  await client.query("BEGIN");
+  await client.query("CALL apply_product_changes($1)", [JSON.stringify([change])]);
+
+  await ledger.send([tombstone("raced")]);
+  await untilCallIsBlocked({ pool, sinks }, "transactionid");
+  await client.query("COMMIT");
 }
 
 /** Sends records at a steady rate while `fault` runs. */
@@ -209,7 +230,13 @@ async function delayCalls({ pool }: Fixture, name: string): Promise<Disposable> 
   return { [Symbol.dispose]: () => client.release(true) };
 }
 
-function untilCallIsDelayed({ pool, sinks }: Fixture): Promise<void> {
-  const waiting = "SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted";
-  return sinks.until("a delayed call", async () => (await pool.query(waiting)).rows.length > 0);
+function untilCallIsBlocked(
+  { pool, sinks }: Pick<Fixture, "pool" | "sinks">,
+  lockType: "advisory" | "transactionid",
+): Promise<void> {
+  const waiting = "SELECT FROM pg_locks WHERE NOT granted AND locktype = $1";
+  return sinks.until(
+    "a blocked call",
+    async () => (await pool.query(waiting, [lockType])).rows.length > 0,
+  );
 }
