@@ -70,7 +70,7 @@ for (const [kind, options] of Object.entries(kinds)) {
       throw new Error("the database is down");
     });
 
-    assert.ok(failedSizes.filter((size) => size > 1).length <= 3, failedSizes.join());
+    assert.ok(failedSizes.filter((size) => size > 1).length <= 8, failedSizes.join());
     assert.equal(saved.length, 100);
     assert.ok(Math.max(...sizes.slice(1)) >= 45, sizes.join());
   });

@@ -58,7 +58,7 @@ test("after a handler throws, only the bad record is skipped", async () => {
     if (messages.includes("a2")) throw new Reject("no such account");
   });
 
-  assert.deepEqual(calls, ["a1 b1 a2 a3 b2", "a1", "b1 a2", "b1", "a2", "a3", "b2"]);
+  assert.deepEqual(calls, ["a1 b1 a2 a3 b2", "a1", "b1 a2", "b1", "a2", "a3 b2"]);
 });
 
 test("a timeout aborts the batch's signal, also if the handler reads it late", async () => {

@@ -1,9 +1,9 @@
 import { isSuspect, type Delivery } from "../delivery/delivery.ts";
 
 /**
- * Distinguishes an outage from a bad record. After a batch has thrown, one of its records runs alone
- * as a probe, and the others follow in halves. If the probe fails too, the records of failed batches
- * wait with the retries instead, which run alone until one succeeds.
+ * Distinguishes an outage from a bad record. After a batch has thrown, one of its records runs
+ * alone as a probe, and the others follow in halves. If the probe fails too, the records of failed
+ * batches wait with the retries instead, which run alone until one succeeds.
  *
  * No record waits for the probe's result, so a slow probe blocks only its own lane.
  */
