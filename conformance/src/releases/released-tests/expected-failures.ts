@@ -34,5 +34,18 @@ export const EXPECTED_FAILURES: Readonly<Record<string, readonly ExpectedFailure
       error: /\+ +'10 records, attempt 1'/,
       corrected: BLAMED_GOOD_RECORDS,
     },
+    {
+      file: "packages/listener/test/transactional-copiers.test.ts",
+      name: "listeners copy a topic exactly once under faults, with transaction.version 2, in batches",
+      error: /No seed had both a power loss and a killed process/,
+      corrected:
+        "A failed batch was retried one record at a time. The copy now ends before a power loss.",
+    },
+    {
+      file: "packages/listener/src/settings/read-listener.test.ts",
+      name: "retryableTopic is rejected when it conflicts with other options or gives an invalid chain",
+      error: /Set it, or deadLetterTopic/,
+      corrected: "The error for an unused dltHandler now also names deadLetterTopic.",
+    },
   ],
 };
