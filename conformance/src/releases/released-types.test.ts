@@ -25,7 +25,9 @@ import {
   RecordStream,
   type BatchHandler,
   type HandlerFor,
+  type KafkaListenerOptions,
   type KafkaListeners,
+  type Listener,
   type LimitedPartition,
   type ListenerBatch,
   type ListenerOptions,
@@ -300,4 +302,12 @@ test("a batch handler's unit test passes a batch with only the members of 0.8.0"
 
   assert.equal(handler([], batch), 3);
   assert.equal(listen({ listen: () => "listener" as never }, { batch: true }, typed), "listener");
+});
+
+test("the batch option and setting are read as booleans", () => {
+  const isBatch = (
+    options: ListenerOptions | KafkaListenerOptions | Listener["settings"],
+  ): boolean | undefined => options.batch;
+
+  assert.equal(isBatch({ batch: true }), true);
 });

@@ -1,5 +1,5 @@
 import { serdes, topic } from "naru/client";
-import { Reject, type ListenerOptions, type TopicBatchHandler } from "naru/listener";
+import { Reject, type TopicBatchListenerOptions, type TopicBatchHandler } from "naru/listener";
 import { Pool } from "pg";
 
 export const products = topic("products", {
@@ -14,7 +14,7 @@ export const sinkOptions = {
   batch: { maxRecords: 500, maxWaitMs: 200 },
   deadLetterTopic: true,
   consumer: { autoOffsetReset: "earliest" },
-} as const satisfies ListenerOptions;
+} as const satisfies TopicBatchListenerOptions;
 
 /** A pool of `pg`, or PGlite. */
 export interface Database {

@@ -33,6 +33,7 @@ export type {
 export type {
   BatchHandler,
   TopicBatchHandler,
+  TopicBatchListenerOptions,
   Handler,
   HandlerFor,
   ListenerOptions,

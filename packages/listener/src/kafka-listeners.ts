@@ -3,8 +3,14 @@ import { advise } from "@naru/runtime";
 import type { AnyHandler } from "./attempts/handler-call.ts";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./handler-scope.ts";
-import type { BatchOptions, ListenerBatch, TopicBatch } from "./listener-batch.ts";
-import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
+import type { ListenerBatch, TopicBatch } from "./listener-batch.ts";
+import type {
+  HandlerFor,
+  ListenerOptions,
+  ListenerTopics,
+  TopicBatchHandler,
+  TopicBatchListenerOptions,
+} from "./listener-options.ts";
 import type { MessageOf } from "./listener-record.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
@@ -39,6 +45,12 @@ export class KafkaListeners implements AsyncDisposable {
     this.#springOptions = springListenerOptions(kafka);
   }
 
+  /** Registers `handler` for batches that fill. Throws a ConfigError for invalid options. */
+  listen<const T extends string | Topic>(
+    topics: ListenerTopics<T>,
+    options: TopicBatchListenerOptions,
+    handler: TopicBatchHandler<T>,
+  ): Listener;
   /** Registers `handler` for batches of one partition. Throws a ConfigError for invalid options. */
   listen<const T extends string | Topic>(
     topics: ListenerTopics<T>,
@@ -53,14 +65,14 @@ export class KafkaListeners implements AsyncDisposable {
    * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
    * threads. Throws a ConfigError that lists every invalid option.
    */
-  listen<const T extends string | Topic, const Batch extends boolean | BatchOptions = false>(
+  listen<const T extends string | Topic, const Batch extends boolean = false>(
     topics: ListenerTopics<T>,
     options: ListenerOptions & { readonly batch?: Batch | undefined },
     handler: HandlerFor<T, Batch> | URL,
   ): Listener;
   listen(
     topics: ListenerTopics<string | Topic>,
-    options: ListenerOptions,
+    options: ListenerOptions | TopicBatchListenerOptions,
     handler: AnyHandler | URL,
   ): Listener {
     const settings = resolveListenerSettings({

@@ -24,14 +24,10 @@ export type TopicBatchHandler<T extends string | Topic = string> = (
   batch: TopicBatch<T>,
 ) => unknown;
 
-/** The handler type for a `batch` option: a batch handler only for `true` or an object. */
-export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
-  Batch,
-] extends [true]
+/** The handler type for a `batch` option: a batch handler only if its type is `true`. */
+export type HandlerFor<T extends string | Topic, Batch extends boolean> = [Batch] extends [true]
   ? BatchHandler<T>
-  : [Batch] extends [BatchOptions]
-    ? TopicBatchHandler<T>
-    : Handler<T>;
+  : Handler<T>;
 
 /** The topics to consume: one topic, a list, or a RegExp. */
 export type ListenerTopics<T extends string | Topic> = T | readonly T[] | RegExp;
@@ -87,9 +83,9 @@ export interface ListenerOptions {
   /**
    * Calls the handler with batches of up to `maxPollRecords` records from one partition. With
    * `ordering: "key"`, batches of one partition run concurrently, and never share a key.
-   * With `{ maxRecords, maxWaitMs }`, a batch waits to fill from all partitions of a topic.
+   * For batches that wait to fill, see `TopicBatchListenerOptions`.
    */
-  readonly batch?: boolean | BatchOptions | undefined;
+  readonly batch?: boolean | undefined;
   /**
    * Enables exactly-once processing. Records that the handler sends through a KafkaTemplate are
    * committed in one transaction with the consumed offsets. The transaction aborts if the handler
@@ -121,4 +117,9 @@ export interface ListenerOptions {
     | (Omit<ConsumerKeyOptions, "groupId" | "enableAutoCommit"> &
         Pick<ConsumerOptions, "pauseWithoutSession" | "assumedSessionTimeoutMs">)
     | undefined;
+}
+
+/** Options of a listener whose batches wait to fill from all partitions of a topic. */
+export interface TopicBatchListenerOptions extends Omit<ListenerOptions, "batch"> {
+  readonly batch: BatchOptions;
 }

@@ -54,7 +54,7 @@ export class Listener {
     handler: AnyHandler | URL,
     scope: HandlerScope,
   ) {
-    const { topics, consumer, groupId, orderingKey } = settings;
+    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
     const { clock } = kafka.runtime;
     const logger = listenerLogger(kafka.logger, settings.id, clock);
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
@@ -79,11 +79,11 @@ export class Listener {
 
     const container = {
       ...limitsOf(settings),
-      ...batchingOf(settings),
       name: settings.id,
       kafka,
       logger,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
+      isBatch,
       orderingKey,
       transactions: this.#processing.transactions,
       events,
@@ -111,7 +111,7 @@ export class Listener {
           });
     const policy = failurePolicyOf(container, settings, this.#retries?.policy);
 
-    const handlerSpec = { call, isBatch: container.isBatch, policy };
+    const handlerSpec = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
       settings.reply === true ? withReplies(container, handlerSpec, settings) : handlerSpec,
@@ -260,10 +260,10 @@ export class Listener {
   }
 
   #createCall(handler: AnyHandler): Call {
-    const { batch, orderingKey } = this.settings;
+    const { batch, topicBatches, orderingKey } = this.settings;
     const options = { handler, topics: this.#typedTopics };
     const target = batch
-      ? new BatchCall({ ...options, hasPartition: batch === true }, this.#logger)
+      ? new BatchCall({ ...options, hasPartition: topicBatches === undefined }, this.#logger)
       : new HandlerCall(options);
 
     const call: Call = (delivery) => target.call(delivery);
@@ -357,13 +357,13 @@ function failurePolicyOf(
   });
 }
 
-function batchingOf({
-  batch,
-}: ListenerSettings): Pick<ContainerOptions, "isBatch" | "topicBatches"> {
-  return { isBatch: Boolean(batch), topicBatches: typeof batch === "object" ? batch : undefined };
-}
-
-type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes" | "memoryShare";
+type Limit =
+  | "topicBatches"
+  | "concurrency"
+  | "ordering"
+  | "commitIntervalMs"
+  | "maxBufferedBytes"
+  | "memoryShare";
 
 function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
   const { concurrency, ordering, commitIntervalMs, maxBufferedBytes } = settings;
@@ -375,6 +375,7 @@ function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
     commitIntervalMs,
     maxBufferedBytes: maxBufferedBytes * memoryShare,
     memoryShare,
+    topicBatches: settings.topicBatches,
   };
 }
 

@@ -3,13 +3,22 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
-import { KafkaListeners, Reject, type ListenerOptions } from "@naru/listener";
+import {
+  KafkaListeners,
+  Reject,
+  type ListenerOptions,
+  type TopicBatchListenerOptions,
+} from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 
 type Handler = (numbers: readonly number[], clock: Clock) => Promise<void> | void;
 
 /** Runs a backlog of numbers, each with its own key. Returns the calls and the blamed records. */
-async function run(options: ListenerOptions, count: number, handler: Handler) {
+async function run(
+  options: ListenerOptions | TopicBatchListenerOptions,
+  count: number,
+  handler: Handler,
+) {
   const result = { calls: [] as number[][], saved: [] as number[], failed: [] as number[] };
   await withSimulatedBroker(1, async (sim, kafka) => {
     const values = Array.from({ length: count }, (_, index) => String(index));
@@ -35,7 +44,7 @@ async function run(options: ListenerOptions, count: number, handler: Handler) {
 }
 
 const batch = { maxRecords: 500, maxWaitMs: 100 };
-const kinds: Record<string, ListenerOptions> = {
+const kinds: Record<string, ListenerOptions | TopicBatchListenerOptions> = {
   "partition order": {},
   "key order": { ordering: "key" },
   transactions: { transactional: true },

@@ -12,6 +12,7 @@ import {
   KafkaListeners,
   Reject,
   type ListenerOptions,
+  type TopicBatchListenerOptions,
 } from "@naru/listener";
 import { writtenRecords } from "./written-records.ts";
 
@@ -29,7 +30,7 @@ async function messagesOf(kafka: Kafka, name: string): Promise<string[]> {
   return (await writtenRecords(kafka, name)).map(({ message }) => message);
 }
 
-const kinds: Record<string, ListenerOptions> = {
+const kinds: Record<string, ListenerOptions | TopicBatchListenerOptions> = {
   "partition order": {},
   "key order": { ordering: "key", concurrency: 4 },
   transactions: { transactional: true },

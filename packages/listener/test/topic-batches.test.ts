@@ -6,8 +6,7 @@ import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import {
   KafkaListeners,
-  type BatchOptions,
-  type ListenerOptions,
+  type TopicBatchListenerOptions,
   type TopicBatchHandler,
 } from "@naru/listener";
 
@@ -26,7 +25,7 @@ async function send(kafka: Kafka, messages: readonly string[], topic = "t"): Pro
 
 async function listen(
   kafka: Kafka,
-  options: Omit<ListenerOptions, "batch"> & { batch: BatchOptions },
+  options: TopicBatchListenerOptions,
   handler: TopicBatchHandler,
 ) {
   const { partitions } = await kafka.admin().describeTopic("t");
@@ -214,3 +213,28 @@ for (const ordering of ["partition", "key"] as const) {
     }),
   );
 }
+
+test("the guide's size of maxBufferedBytes gives full batches", slow, () =>
+  withSimulatedBroker(20, async (sim, kafka) => {
+    const [concurrency, maxRecords, recordBytes] = [2, 500, 600];
+    const value = "x".repeat(recordBytes);
+    await kafka
+      .producer()
+      .send(Array.from({ length: 20_000 }, (_, at) => ({ topic: "t", partition: at % 20, value })));
+
+    const sizes: number[] = [];
+    const maxBufferedBytes = 4 * concurrency * maxRecords * (recordBytes + 400);
+    const options = { concurrency, maxBufferedBytes, batch: { maxRecords, maxWaitMs: 500 } };
+    await listen(kafka, options, (messages) => {
+      sizes.push(messages.length);
+      return sim.clock.after(200);
+    });
+    await sim.clock.after(20_000);
+
+    assert.equal(
+      sizes.reduce((sum, size) => sum + size),
+      20_000,
+    );
+    assert.ok(sizes.length <= 44, `${sizes.length} calls`);
+  }),
+);

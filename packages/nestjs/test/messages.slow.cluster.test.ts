@@ -83,7 +83,11 @@ test("a method receives key-ordered batches with a custom ordering key", async (
 
 test("a method receives batches that fill, and @DltHandler serves deadLetterTopic", async () => {
   const options = { batch: { maxRecords: 5, maxWaitMs: 100 }, deadLetterTopic: true, json: true };
-  const { saved, dead } = await run({ options, type: Array }, ['{"id":1}', '{"id":2}', "x"]);
+  const { saved, dead } = await run({ options: options as object, type: Array }, [
+    '{"id":1}',
+    '{"id":2}',
+    "x",
+  ]);
 
   assert.deepEqual(saved, [[{ id: 1 }, { id: 2 }]]);
   assert.match(dead.join("\n"), /^x: .*cannot be deserialized.*$/);

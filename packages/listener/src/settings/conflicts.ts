@@ -116,9 +116,9 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "orderingKey", problem };
   },
 
-  ({ batch, transactional, groupType }) => {
-    if (typeof batch !== "object" || batch === null) return undefined;
-    if (batch.maxRecords === undefined || batch.maxWaitMs === undefined)
+  ({ topicBatches, transactional, groupType }) => {
+    if (topicBatches === undefined) return undefined;
+    if (topicBatches.maxRecords === undefined || topicBatches.maxWaitMs === undefined)
       return { key: "batch", problem: "batch needs both maxRecords and maxWaitMs." };
     if (transactional !== true && groupType !== "share") return undefined;
 

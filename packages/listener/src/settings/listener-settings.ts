@@ -1,3 +1,4 @@
+import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions } from "../listener-options.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { Subscription } from "./subscription.ts";
@@ -16,7 +17,12 @@ type DefaultedOption =
 /** The resolved options of a listener, with defaults applied. */
 export type ListenerSettings = Omit<ListenerOptions, DefaultedOption | "id"> & {
   readonly [Name in DefaultedOption]: NonNullable<ListenerOptions[Name]>;
-} & { readonly id: string; readonly topics: Subscription };
+} & {
+  readonly id: string;
+  readonly topics: Subscription;
+  /** The `batch` option if it was an object. `batch` is then true. */
+  readonly topicBatches?: BatchOptions | undefined;
+};
 
 export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
   concurrency: 1,

@@ -2,7 +2,11 @@ import type { Kafka, Topic } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
-import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
+import type {
+  ListenerOptions,
+  ListenerTopics,
+  TopicBatchListenerOptions,
+} from "../listener-options.ts";
 import { shareConsumerOptions } from "../share/share-group-setup.ts";
 import { findConflicts, findShareConflicts, noRetryTopicsReason } from "./conflicts.ts";
 import { listenerRules } from "./listener-rules.ts";
@@ -17,7 +21,7 @@ import { subscriptionText, subscriptionOf } from "./subscription.ts";
 export interface ListenCall {
   readonly kafka: Kafka;
   readonly topics: ListenerTopics<string | Topic>;
-  readonly options: ListenerOptions;
+  readonly options: ListenerOptions | TopicBatchListenerOptions;
   readonly handler: unknown;
   /** Options from the application's configuration that apply to all listeners. */
   readonly common: ListenerOptions;
@@ -34,7 +38,7 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
   const isTaken = others.some(({ id }) => id === name);
   const id = options.id ?? (isTaken ? `${name}/${subscriptionText(topics)}` : name);
 
-  const userOptions = definedOptions(options);
+  const userOptions = definedOptions(withBatchFlag(options));
   if (userOptions.groupType === "share") userOptions.ordering ??= "none";
   const defaults = defaultsFor({ ...userOptions, topics, groupId }, { common, handler });
   const settings = { ...defaults, ...userOptions, id, groupId, topics };
@@ -53,7 +57,7 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
 
 /** Returns a listener's defaults, without the shared options that it cannot support. */
 function defaultsFor(
-  userOptions: ListenerOptions & Pick<ListenerSettings, "topics">,
+  userOptions: ListenerOptions & Pick<ListenerSettings, "topics" | "topicBatches">,
   { common, handler }: Pick<ListenCall, "common" | "handler">,
 ): typeof defaultSettings & ListenerOptions {
   const shared = { ...definedOptions(common) };
@@ -61,15 +65,24 @@ function defaultsFor(
     delete shared.retryableTopic;
   if (userOptions.deadLetterTopic) delete shared.retryableTopic;
 
-  const { groupId, batch, ordering = "partition" } = userOptions;
+  const { groupId, topicBatches, ordering = "partition" } = userOptions;
   const supportsTransactions =
     groupId !== undefined &&
     ordering === "partition" &&
-    typeof batch !== "object" &&
+    topicBatches === undefined &&
     !(handler instanceof URL);
   if (!supportsTransactions) delete shared.transactional;
   const isTransactional = userOptions.transactional ?? shared.transactional;
   return { ...(isTransactional === true ? transactionalSettings : defaultSettings), ...shared };
+}
+
+/** Moves the object form of `batch` to `topicBatches`. */
+function withBatchFlag({
+  batch,
+  ...others
+}: ListenCall["options"]): ListenerOptions & Pick<ListenerSettings, "topicBatches"> {
+  const isObject = typeof batch === "object" && batch !== null;
+  return isObject ? { ...others, batch: true, topicBatches: batch } : { ...others, batch };
 }
 
 type DefinedOptions = {

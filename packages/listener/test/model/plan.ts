@@ -1,6 +1,6 @@
 // The options and faults that a run of the model combines. To add an option, list its values in
 // `dimensions`, its invalid pairs in `conflicts`, and pass it on in `listenerOptionsOf`.
-import type { ListenerOptions } from "@naru/listener";
+import type { BatchOptions, ListenerOptions } from "@naru/listener";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
 export class TemporaryError extends Error {}
@@ -100,7 +100,9 @@ export const conflicts: readonly Partial<Plan>[] = [
   { faults: "new topic", autoOffsetReset: "latest" },
 ];
 
-export function listenerOptionsOf(plan: Plan): ListenerOptions {
+export function listenerOptionsOf(
+  plan: Plan,
+): Omit<ListenerOptions, "batch"> & { batch: boolean | BatchOptions } {
   const { ordering, batch, transactional, concurrency, handlerTimeoutMs, maxBufferedBytes } = plan;
   return {
     ...policies[plan.policy].options,
