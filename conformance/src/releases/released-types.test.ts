@@ -311,3 +311,12 @@ test("the batch option and setting are read as booleans", () => {
 
   assert.equal(isBatch({ batch: true }), true);
 });
+
+test("listen has one signature, which a wrapper can forward", () => {
+  const groupOf = (...[, { groupId }]: Parameters<KafkaListeners["listen"]>) => groupId;
+
+  assert.equal(
+    groupOf("t", { groupId: "g" }, () => {}),
+    "g",
+  );
+});

@@ -31,6 +31,7 @@ export type {
   StuckPartition,
 } from "./listener-state.ts";
 export type {
+  AcceptedHandler,
   BatchHandler,
   TopicBatchHandler,
   TopicBatchListenerOptions,

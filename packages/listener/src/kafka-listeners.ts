@@ -1,17 +1,9 @@
 import type { Kafka, Topic } from "@naru/client";
 import { advise } from "@naru/runtime";
-import type { AnyHandler } from "./attempts/handler-call.ts";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./handler-scope.ts";
-import type { ListenerBatch, TopicBatch } from "./listener-batch.ts";
-import type {
-  HandlerFor,
-  ListenerOptions,
-  ListenerTopics,
-  TopicBatchHandler,
-  TopicBatchListenerOptions,
-} from "./listener-options.ts";
-import type { MessageOf } from "./listener-record.ts";
+import type { BatchOptions } from "./listener-batch.ts";
+import type { AcceptedHandler, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
@@ -45,35 +37,15 @@ export class KafkaListeners implements AsyncDisposable {
     this.#springOptions = springListenerOptions(kafka);
   }
 
-  /** Registers `handler` for batches that fill. Throws a ConfigError for invalid options. */
-  listen<const T extends string | Topic>(
-    topics: ListenerTopics<T>,
-    options: TopicBatchListenerOptions,
-    handler: TopicBatchHandler<T>,
-  ): Listener;
-  /** Registers `handler` for batches of one partition. Throws a ConfigError for invalid options. */
-  listen<const T extends string | Topic>(
-    topics: ListenerTopics<T>,
-    options: ListenerOptions & { readonly batch: true },
-    handler: (
-      messages: readonly MessageOf<T>[],
-      batch: ListenerBatch<T> & TopicBatch<T>,
-    ) => unknown,
-  ): Listener;
   /**
    * Registers `handler` for each record of these topics. Consumption begins at `start`. For
    * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
    * threads. Throws a ConfigError that lists every invalid option.
    */
-  listen<const T extends string | Topic, const Batch extends boolean = false>(
+  listen<const T extends string | Topic, const Batch extends boolean | BatchOptions = false>(
     topics: ListenerTopics<T>,
-    options: ListenerOptions & { readonly batch?: Batch | undefined },
-    handler: HandlerFor<T, Batch> | URL,
-  ): Listener;
-  listen(
-    topics: ListenerTopics<string | Topic>,
-    options: ListenerOptions | TopicBatchListenerOptions,
-    handler: AnyHandler | URL,
+    options: Omit<ListenerOptions, "batch"> & { readonly batch?: Batch | undefined },
+    handler: AcceptedHandler<T, Batch> | URL,
   ): Listener {
     const settings = resolveListenerSettings({
       kafka: this.#kafka,

@@ -24,10 +24,23 @@ export type TopicBatchHandler<T extends string | Topic = string> = (
   batch: TopicBatch<T>,
 ) => unknown;
 
-/** The handler type for a `batch` option: a batch handler only if its type is `true`. */
-export type HandlerFor<T extends string | Topic, Batch extends boolean> = [Batch] extends [true]
+/** The handler type for a `batch` option: a batch handler only for `true` or an object. */
+export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
+  Batch,
+] extends [true]
   ? BatchHandler<T>
-  : Handler<T>;
+  : [Batch] extends [BatchOptions]
+    ? TopicBatchHandler<T>
+    : Handler<T>;
+
+/** Like `HandlerFor`, but a handler for `batch: true` may also call `willRedeliver`. */
+export type AcceptedHandler<T extends string | Topic, Batch extends boolean | BatchOptions> = [
+  Batch,
+] extends [true]
+  ? (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
+  : [Batch] extends [BatchOptions]
+    ? TopicBatchHandler<T>
+    : Handler<T>;
 
 /** The topics to consume: one topic, a list, or a RegExp. */
 export type ListenerTopics<T extends string | Topic> = T | readonly T[] | RegExp;

@@ -14,17 +14,16 @@ export interface NestListenerOptions extends KafkaListenerOptions {
 /** The name of every decorated method in this process, by the options of its decorator. */
 export const declaredMethods = new Map<object, string>();
 
-/** Makes the method the handler for batches that fill from all partitions of a topic. */
-export function KafkaListener(
-  options: Omit<NestListenerOptions, "batch"> & { readonly batch: BatchOptions },
-): MethodDecorator;
 /**
  * Makes the method the handler for these topics. Unlike the decorator in `@naru/listener`, it does
  * not check the method's types against the topic's, because a pipe can transform the message.
  * `TypedKafkaListener` checks them.
  */
-export function KafkaListener(options: NestListenerOptions): MethodDecorator;
-export function KafkaListener(options: Omit<NestListenerOptions, "batch">): MethodDecorator {
+export function KafkaListener(
+  options: Omit<NestListenerOptions, "batch"> & {
+    readonly batch?: boolean | BatchOptions | undefined;
+  },
+): MethodDecorator {
   const { json = false, ...rest } = options;
   if (typeof json !== "boolean") throw new TypeError("@KafkaListener: json must be true or false.");
 

@@ -1,32 +1,18 @@
 import type { Topic } from "@naru/client";
 import type { AnyHandler } from "../attempts/handler-call.ts";
-import type { BatchOptions, ListenerBatch, TopicBatch } from "../listener-batch.ts";
-import type { Handler, HandlerFor, TopicBatchHandler } from "../listener-options.ts";
-import type { MessageOf } from "../listener-record.ts";
+import type { BatchOptions } from "../listener-batch.ts";
+import type { Handler, AcceptedHandler } from "../listener-options.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 
-/** Makes the method the handler for batches that fill, once its object is registered. */
-export function KafkaListener<T extends string | Topic = string>(
-  options: Omit<KafkaListenerOptions<T>, "batch"> & { readonly batch: BatchOptions },
-): ListenerDecorator<TopicBatchHandler<T>>;
-/** Makes the method the handler for batches of one partition, once its object is registered. */
-export function KafkaListener<T extends string | Topic = string>(
-  options: KafkaListenerOptions<T> & { readonly batch: true },
-): ListenerDecorator<
-  (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
->;
 /** Makes the method the handler for these topics, once its object is registered. */
 export function KafkaListener<
   T extends string | Topic = string,
-  const Batch extends boolean = false,
+  const Batch extends boolean | BatchOptions = false,
 >(
-  options: KafkaListenerOptions<T> & { readonly batch?: Batch | undefined },
-): ListenerDecorator<HandlerFor<T, Batch>>;
-export function KafkaListener(
-  options: Omit<KafkaListenerOptions, "batch">,
-): ListenerDecorator<AnyHandler> {
+  options: Omit<KafkaListenerOptions<T>, "batch"> & { readonly batch?: Batch | undefined },
+): ListenerDecorator<AcceptedHandler<T, Batch>> {
   return methodDecorator({ KafkaListener: options });
 }
 

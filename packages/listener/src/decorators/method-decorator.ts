@@ -3,7 +3,7 @@ import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 
 /** The decorator options of one method, by decorator name. */
 export interface MethodMetadata {
-  readonly KafkaListener?: KafkaListenerOptions;
+  readonly KafkaListener?: Omit<KafkaListenerOptions, "batch">;
   readonly RetryableTopic?: RetryableTopicOptions;
   readonly DltHandler?: true;
 }

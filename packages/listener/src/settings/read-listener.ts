@@ -2,11 +2,8 @@ import type { Kafka, Topic } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
-import type {
-  ListenerOptions,
-  ListenerTopics,
-  TopicBatchListenerOptions,
-} from "../listener-options.ts";
+import type { BatchOptions } from "../listener-batch.ts";
+import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
 import { shareConsumerOptions } from "../share/share-group-setup.ts";
 import { findConflicts, findShareConflicts, noRetryTopicsReason } from "./conflicts.ts";
 import { listenerRules } from "./listener-rules.ts";
@@ -21,7 +18,9 @@ import { subscriptionText, subscriptionOf } from "./subscription.ts";
 export interface ListenCall {
   readonly kafka: Kafka;
   readonly topics: ListenerTopics<string | Topic>;
-  readonly options: ListenerOptions | TopicBatchListenerOptions;
+  readonly options: Omit<ListenerOptions, "batch"> & {
+    readonly batch?: boolean | BatchOptions | undefined;
+  };
   readonly handler: unknown;
   /** Options from the application's configuration that apply to all listeners. */
   readonly common: ListenerOptions;
