@@ -5,6 +5,7 @@
 export * from "./index.ts";
 export type { Cluster } from "./cluster/cluster.ts";
 export { Consumer } from "./consumer/consumer.ts";
+export { decodeIsolatedProgress } from "./consumer/isolated-keys-metadata.ts";
 export { decodeOffsetMetadata } from "./consumer/offset-metadata.ts";
 export { Producer } from "./producer/producer.ts";
 export { clusterOf } from "./kafka-options.ts";

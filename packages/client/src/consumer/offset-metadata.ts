@@ -106,26 +106,17 @@ function encodeRanges(offset: number, processedRanges: readonly OffsetRange[]): 
 }
 
 function encodeRuns(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
-  const bytes: number[] = [];
+  const lengths: number[] = [];
   let at = offset;
   for (const { from, to } of processedRanges) {
-    pushVarint(bytes, from - at);
-    pushVarint(bytes, to - from);
+    lengths.push(from - at, to - from);
     at = to;
   }
-  return Buffer.from(bytes);
+  return encodeVarints(lengths);
 }
 
 function decodeRuns(offset: number, bytes: Buffer): OffsetRange[] {
-  const lengths: number[] = [];
-  let [length, scale] = [0, 1];
-  for (const byte of bytes) {
-    length += (byte & 0x7f) * scale;
-    scale *= 128;
-    if (byte >= 0x80) continue;
-    lengths.push(length);
-    [length, scale] = [0, 1];
-  }
+  const lengths = decodeVarints(bytes);
   const ranges: OffsetRange[] = [];
   let at = offset;
   for (let index = 0; index + 1 < lengths.length; index += 2) {
@@ -136,13 +127,26 @@ function decodeRuns(offset: number, bytes: Buffer): OffsetRange[] {
   return ranges;
 }
 
-function pushVarint(bytes: number[], value: number): void {
-  let rest = value;
-  while (rest >= 0x80) {
-    bytes.push((rest % 0x80) | 0x80);
-    rest = Math.floor(rest / 0x80);
+export function encodeVarints(values: readonly number[]): Buffer {
+  const bytes: number[] = [];
+  for (let rest of values) {
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push((rest % 0x80) | 0x80);
+    bytes.push(rest);
   }
-  bytes.push(rest);
+  return Buffer.from(bytes);
+}
+
+export function decodeVarints(bytes: Buffer): number[] {
+  const values: number[] = [];
+  let [value, scale] = [0, 1];
+  for (const byte of bytes) {
+    value += (byte & 0x7f) * scale;
+    scale *= 128;
+    if (byte >= 0x80) continue;
+    values.push(value);
+    [value, scale] = [0, 1];
+  }
+  return values;
 }
 
 function encodeBits(offset: number, processedRanges: readonly OffsetRange[]): Buffer {
