@@ -27,6 +27,7 @@ export type { AssignedPartition } from "./consumer/assigned-partition.ts";
 export { consumerSettings } from "./consumer/consumer-settings.ts";
 export type { ConsumerSettings } from "./consumer/consumer-settings.ts";
 export type { FetchedChunk } from "./consumer/fetch/fetched-chunk.ts";
+export type { Reread } from "./consumer/fetch/rereader.ts";
 export type { FetchWatch } from "./consumer/fetch/fetcher.ts";
 export { assignorNamed } from "./consumer/group/assignors/assignors.ts";
 export type {
@@ -48,6 +49,7 @@ export type {
 export { commitInterrupted, type InterruptedMember } from "./consumer/group/interrupted-member.ts";
 export type { Lease } from "./consumer/group/lease.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
+export * from "./consumer/isolated-keys-metadata.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
 export * from "./consumer/offset-metadata.ts";
 export { isCommittable } from "./consumer/topic-id.ts";

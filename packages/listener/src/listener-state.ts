@@ -33,6 +33,10 @@ export interface ListenerLoad {
   readonly waitingRecords: number;
   /** Only with `ordering: "key"` or `"none"`. Excludes paused and stopped partitions. */
   readonly limitedPartitions: readonly LimitedPartition[];
+  /** The number of keys whose waiting records stay in the log. Always set with `isolateHotKeys`. */
+  readonly isolatedKeys?: number;
+  /** The total bytes that were fetched again for such keys. Set with `isolatedKeys`. */
+  readonly rereadBytes?: number;
 }
 
 /** A snapshot of a listener, including the consumers of its retry and dead-letter topics. */

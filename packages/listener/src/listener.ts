@@ -18,7 +18,11 @@ import { withOrderingKeyErrors } from "./ordering-key.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
-import { chainOptionsOf, type ListenerSettings } from "./settings/listener-settings.ts";
+import {
+  chainOptionsOf,
+  isolatedKeysMaxOf,
+  type ListenerSettings,
+} from "./settings/listener-settings.ts";
 import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
@@ -304,6 +308,8 @@ export class Listener {
   #load(): ListenerLoad {
     const loads = this.#containers.map((each) => each.load());
     return {
+      // Only the source topics' container isolates keys.
+      ...loads[0],
       runningHandlers: loads.reduce((sum, each) => sum + each.runningHandlers, 0),
       waitingRecords: loads.reduce((sum, each) => sum + each.waitingRecords, 0),
       limitedPartitions: loads.flatMap((each) => each.limitedPartitions),
@@ -359,6 +365,7 @@ function failurePolicyOf(
 
 type Limit =
   | "topicBatches"
+  | "isolatedKeysMax"
   | "concurrency"
   | "ordering"
   | "commitIntervalMs"
@@ -376,6 +383,7 @@ function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
     maxBufferedBytes: maxBufferedBytes * memoryShare,
     memoryShare,
     topicBatches: settings.topicBatches,
+    isolatedKeysMax: isolatedKeysMaxOf(settings),
   };
 }
 

@@ -223,6 +223,8 @@ export class RetryContainers {
       concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
       isBatch: false,
       topicBatches: undefined,
+      // Records wait here for their delay, so a full queue does not mean that other keys could run.
+      isolatedKeysMax: 0,
       maxBufferedBytes: container.maxBufferedBytes / count,
       memoryShare: container.memoryShare / count,
       ordering,

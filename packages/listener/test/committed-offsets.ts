@@ -1,5 +1,10 @@
 import type { Kafka } from "@naru/client";
-import { decodeOffsetMetadata } from "@naru/client/parts";
+import {
+  decodeIsolatedProgress,
+  decodeOffsetMetadata,
+  keyHashOf,
+  type IsolatedProgress,
+} from "@naru/client/parts";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
 import type { RecordLocation } from "./written-records.ts";
 
@@ -7,10 +12,30 @@ import type { RecordLocation } from "./written-records.ts";
 export interface CommittedOffset extends RecordLocation {
   readonly ms: number;
   readonly processedRanges: readonly { readonly from: number; readonly to: number }[];
+  /** Set if the metadata has isolated keys, and belongs to `topicId`. */
+  readonly isolated?: IsolatedProgress | undefined;
+}
+
+/** Returns whether a commit lets the next owner skip a record. */
+export function isPassedBy(
+  commit: CommittedOffset,
+  offset: number,
+  key: string | undefined,
+): boolean {
+  const { isolated } = commit;
+  const hash = key === undefined ? undefined : keyHashOf(Buffer.from(key));
+  const position = isolated?.keys.find((each) => each.hash === hash);
+  if (position !== undefined) return offset < position.offset;
+
+  const ranges = isolated?.done ?? commit.processedRanges;
+  return (
+    offset < (isolated ?? commit).offset ||
+    ranges.some(({ from, to }) => from <= offset && offset < to)
+  );
 }
 
 /** Returns every offset commit of every group, read from `__consumer_offsets`. */
-export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
+export async function allCommits(kafka: Kafka, topicId?: string): Promise<CommittedOffset[]> {
   await using consumer = kafka.consumer({
     topics: ["__consumer_offsets"],
     autoOffsetReset: "earliest",
@@ -28,6 +53,7 @@ export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
       offset,
       ms,
       processedRanges: decodeOffsetMetadata(offset, metadata),
+      isolated: decodeIsolatedProgress(offset, metadata, topicId),
     });
   }
   return found;

@@ -198,6 +198,45 @@ test("gauges report a listener's load without keys, and zero after it has stoppe
     assert.deepEqual(await gauges(), expected(0, 0, 0));
   }));
 
+test("metrics report the isolated keys and the bytes that were read again, without keys", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const options = {
+      groupId: "isolating",
+      ordering: "key",
+      concurrency: 5,
+      isolateHotKeys: true,
+      maxBufferedBytes: 20_000,
+    } as const;
+    const listener = new KafkaListeners(kafka).listen("import", options, () =>
+      sim.clock.after(100),
+    );
+    await listener.start();
+    await kafka
+      .producer()
+      .send(Array.from({ length: 200 }, () => ({ topic: "import", key: "k", value: "" })));
+    await sim.clock.after(5_000);
+
+    await reader.forceFlush();
+    const found = measured
+      .getMetrics()
+      .at(-1)!
+      .scopeMetrics.flatMap((scope) => scope.metrics);
+    const pointsOf = (name: string): unknown[] =>
+      found
+        .find(({ descriptor }) => descriptor.name === name)!
+        .dataPoints.map(({ attributes, value }) => [...Object.values(attributes), value]);
+
+    const { rereadBytes } = listener.state();
+    assert.ok(rereadBytes! > 0);
+    assert.deepEqual(pointsOf("naru.listener.isolated.keys"), [
+      ["kafka", "isolating", "isolating", 1],
+    ]);
+    assert.deepEqual(pointsOf("naru.listener.reread.bytes"), [
+      ["kafka", "isolating", "isolating", rereadBytes],
+    ]);
+    await listener.stop();
+  }));
+
 test("the span of a failed send has the error's type and message", async () => {
   await withSimulatedBroker(1, async (_sim, kafka) => {
     await kafka.admin().createTopic({ name: "small", configs: { "max.message.bytes": "1" } });

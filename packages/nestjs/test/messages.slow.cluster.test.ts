@@ -81,6 +81,14 @@ test("a method receives key-ordered batches with a custom ordering key", async (
   assert.match(dead.join(), /^x: t-0 at offset 2: orderingKey failed/);
 });
 
+test("a method's isolateHotKeys reaches its listener", async () => {
+  const options = { isolateHotKeys: true, json: true } as const;
+
+  const { saved } = await run({ options: { ...options, ordering: "key", concurrency: 2 } });
+  assert.deepEqual(saved, [{ id: 1 }, { id: 2 }]);
+  await assert.rejects(run({ options }), /isolateHotKeys cannot be used: ordering is 'partition'/);
+});
+
 test("a method receives batches that fill, and @DltHandler serves deadLetterTopic", async () => {
   const options = { batch: { maxRecords: 5, maxWaitMs: 100 }, deadLetterTopic: true, json: true };
   const { saved, dead } = await run({ options: options as object, type: Array }, [

@@ -13,6 +13,7 @@ import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import { RecordView } from "./fetch/record-view.ts";
+import { Rereader } from "./fetch/rereader.ts";
 import type { QueueState } from "./flow-control.ts";
 import { Lease } from "./group/lease.ts";
 import { RecreatedTopics } from "./recreated-topics.ts";
@@ -44,6 +45,7 @@ export class AssignmentReader implements MetadataFollower {
   /** Shared by the loops that deliver these records. */
   readonly slice: TimeSlice;
   readonly lease: Lease;
+  readonly rereader: Rereader;
   readonly #options: AssignmentReaderOptions;
   readonly #memory: FetchMemory;
   readonly #fetcher: Fetcher;
@@ -82,6 +84,7 @@ export class AssignmentReader implements MetadataFollower {
       onError,
       onOutOfRange: (partition) => this.#positions.resetOutOfRange(partition),
     });
+    this.rereader = new Rereader({ cluster, settings, lane: `consumer-${readerCount}-reread` });
 
     cluster.updates.follow(this);
   }
@@ -218,6 +221,11 @@ export class AssignmentReader implements MetadataFollower {
     else this.#fetcher.wake();
   }
 
+  /** Returns the memory that a listener may queue for a partition. */
+  shareBytes(partition: AssignedPartition): number {
+    return this.#memory.queues.shareBytesOf(partition);
+  }
+
   metrics(): ConsumerMetrics {
     const partitions = [...this.assignment.partitions];
     const lags = partitions.map(({ position, highWatermark }) => highWatermark - position);
@@ -310,6 +318,7 @@ export class AssignmentReader implements MetadataFollower {
     this.#options.cluster.updates.unfollow(this);
     this.#positions.close();
     this.#fetcher.close();
+    this.rereader.close();
     this.changed();
   }
 

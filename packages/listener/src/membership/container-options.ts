@@ -17,6 +17,8 @@ export interface ContainerOptions {
   readonly concurrency: number;
   readonly ordering: Ordering;
   readonly orderingKey?: OrderingKey | undefined;
+  /** The number of keys that each partition may isolate. */
+  readonly isolatedKeysMax?: number | undefined;
   /** Whether the handler receives batches. */
   readonly isBatch: boolean;
   /** Set if batches wait to fill from all partitions of a topic. */

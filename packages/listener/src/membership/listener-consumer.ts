@@ -124,25 +124,15 @@ export class ListenerConsumer {
       events,
       ordering,
       workerOptionsOf: workerOptionsOf(options, reader.settings.maxPollRecords),
+      hasKafkaKeyLanes: ordering === "key" && !options.orderingKey && !options.hasOpenRecords,
+      isolatedKeysMax: options.isolatedKeysMax ?? 0,
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onDraining: options.onDraining,
       onFirstCommitFailed: (error) => this.#onFirstCommitFailed(error),
     });
 
-    if (this.#hasGroup) {
-      this.workers.commits = new OffsetCommits({
-        clock,
-        logger,
-        commitIntervalMs: options.commitIntervalMs,
-        testHooks,
-        consumer: this.#consumer,
-        transactions: options.transactions,
-        assignedOf: (worker) => this.workers.assignedOf(worker),
-        positionOf: (worker) => this.workers.positionOf(worker),
-        workers: () => this.workers.all,
-      });
-    }
+    if (this.#hasGroup) this.workers.commits = this.#createCommits();
 
     // Prevents an unhandled rejection if no caller awaits `started`.
     this.#started.promise.catch(() => {});
@@ -169,6 +159,21 @@ export class ListenerConsumer {
         this.#options.logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
         ),
+    });
+  }
+
+  #createCommits(): OffsetCommits {
+    const { kafka, logger, commitIntervalMs, transactions } = this.#options;
+    return new OffsetCommits({
+      clock: this.#clock,
+      logger,
+      commitIntervalMs,
+      testHooks: clusterBehind(kafka).testHooks,
+      consumer: this.#consumer,
+      transactions,
+      assignedOf: (worker) => this.workers.assignedOf(worker),
+      positionOf: (worker) => this.workers.positionOf(worker),
+      workers: () => this.workers.all,
     });
   }
 

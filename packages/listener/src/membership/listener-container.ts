@@ -41,6 +41,9 @@ export class ListenerContainer {
    */
   readonly #pauses = new Map<string, boolean>();
 
+  /** The bytes that its earlier consumers fetched again. */
+  #earlierRereadBytes = 0;
+
   constructor(options: ContainerOptions) {
     this.#options = options;
   }
@@ -53,6 +56,7 @@ export class ListenerContainer {
     const consumer = new ListenerConsumer(this.#options, (partition) =>
       this.#isPartitionPaused(partition),
     );
+    this.#earlierRereadBytes += previous?.workers.hotKeys?.rereadBytes ?? 0;
     this.#consumer = consumer;
     void consumer.run(previous?.closed);
     return consumer.started;
@@ -75,7 +79,7 @@ export class ListenerContainer {
   }
 
   *unprocessed(): Iterable<Delivery> {
-    for (const worker of this.workers) yield* worker.offsets.unprocessed();
+    for (const worker of this.workers) yield* worker.unprocessed();
   }
 
   load(): ListenerLoad {
@@ -83,7 +87,7 @@ export class ListenerContainer {
 
     for (const worker of this.workers) {
       if (!worker.isClosed) waitingRecords += worker.queuedCount;
-      for (const delivery of worker.offsets.unprocessed()) {
+      for (const delivery of worker.unprocessed()) {
         if (delivery.isInProgress) runningHandlers += Number(delivery.hasSlot);
         else if (!worker.isClosed)
           waitingRecords += delivery.members ? 1 : recordsOf(delivery).length;
@@ -91,7 +95,17 @@ export class ListenerContainer {
     }
 
     const limitedPartitions = this.#consumer?.workers.limitedPartitions() ?? [];
-    return { runningHandlers, waitingRecords, limitedPartitions };
+    return { runningHandlers, waitingRecords, limitedPartitions, ...this.#isolationLoad() };
+  }
+
+  #isolationLoad(): Pick<ListenerLoad, "isolatedKeys" | "rereadBytes"> {
+    const hotKeys = this.#consumer?.workers.hotKeys;
+    const rereadBytes = this.#earlierRereadBytes + (hotKeys?.rereadBytes ?? 0);
+    if (!hotKeys && !this.#options.isolatedKeysMax && rereadBytes === 0) return {};
+
+    const open = [...this.workers].filter(({ isClosed }) => !isClosed);
+    const isolatedKeys = open.reduce((sum, each) => sum + (each.isolatedKeys?.size ?? 0), 0);
+    return { isolatedKeys, rereadBytes };
   }
 
   /**

@@ -153,7 +153,8 @@ export class OffsetCommits {
     if (!worker.offsets.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
 
     // The position also passes trailing markers and aborted records, so that lag can reach zero.
-    const progress = worker.offsets.progress(position, this.#metadataLengthMax);
+    const { topicId } = assignedOf(worker) ?? {};
+    const progress = worker.offsets.progress(position, this.#metadataLengthMax, topicId);
     const last = worker.offsets.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
     if (!hasChanged) return [];

@@ -1,5 +1,6 @@
 import type { TopicPartition } from "@naru/client";
 import {
+  decodeIsolatedProgress,
   decodeOffsetMetadata,
   isCommittable,
   leaderEpochOfRanges,
@@ -13,7 +14,9 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import type { LimitedPartition } from "../listener-state.ts";
 import type { Ordering } from "../ordering-key.ts";
 import { PartitionWorker, type WorkerOptions } from "../scheduling/partition-worker.ts";
+import type { StartPosition } from "../scheduling/progress.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
+import { HotKeys } from "./hot-keys.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 
 export interface PartitionWorkersOptions {
@@ -26,6 +29,9 @@ export interface PartitionWorkersOptions {
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
   readonly workerOptionsOf: (topic: string) => WorkerOptions;
+  /** Whether each Kafka key has a lane. Only then can a previous owner's isolated keys continue. */
+  readonly hasKafkaKeyLanes: boolean;
+  readonly isolatedKeysMax: number;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -38,6 +44,8 @@ export interface PartitionWorkersOptions {
 export class PartitionWorkers {
   /** Commits the workers' progress. undefined without a group. */
   commits: OffsetCommits | undefined;
+  /** Set with `isolateHotKeys`, and once a partition has inherited isolated keys. */
+  hotKeys: HotKeys | undefined;
   readonly #options: PartitionWorkersOptions;
   readonly #workers = new Map<string, PartitionWorker>();
   /** The consumer's state of each worker's partition. */
@@ -48,6 +56,7 @@ export class PartitionWorkers {
 
   constructor(options: PartitionWorkersOptions) {
     this.#options = options;
+    if (options.isolatedKeysMax > 0) this.hotKeys = new HotKeys({ ...options, workers: this });
   }
 
   get all(): Iterable<PartitionWorker> {
@@ -84,14 +93,32 @@ export class PartitionWorkers {
   }
 
   #setStartPosition(worker: PartitionWorker): void {
-    const { position: offset, fetchEpoch, metadata } = this.#assigned.get(worker)!;
-    worker.offsets.startAt({
-      offset,
-      leaderEpoch: fetchEpoch,
-      done: decodeOffsetMetadata(offset, metadata),
-      doneEpoch: leaderEpochOfRanges(metadata),
-    });
+    const { position: offset, fetchEpoch, metadata, topicId } = this.#assigned.get(worker)!;
     if (metadata !== undefined) worker.offsets.committed = { offset, metadata: metadata ?? "" };
+
+    const isolated = this.#options.hasKafkaKeyLanes
+      ? decodeIsolatedProgress(offset, metadata, topicId)
+      : undefined;
+    this.#startAt(
+      worker,
+      isolated ?? {
+        offset,
+        leaderEpoch: fetchEpoch,
+        done: decodeOffsetMetadata(offset, metadata),
+        doneEpoch: leaderEpochOfRanges(metadata),
+      },
+    );
+  }
+
+  #startAt(worker: PartitionWorker, start: StartPosition): void {
+    const assigned = this.#assigned.get(worker)!;
+    if (start.offset !== assigned.position) assigned.seek(start.offset, start.leaderEpoch);
+    worker.offsets.startAt(start);
+    if (!start.keys?.length) return;
+
+    this.hotKeys ??= new HotKeys({ ...this.#options, workers: this });
+    worker.openIsolatedKeys().inherit(start);
+    this.applyBackpressure(worker);
   }
 
   /** Returns the consumer's state of a partition. Undefined once the worker has been removed. */
@@ -101,14 +128,18 @@ export class PartitionWorkers {
 
   /** Returns the partitions in which a bound prevents later records from starting. */
   limitedPartitions(): LimitedPartition[] {
-    return [...this.#assigned].flatMap(([worker, { isQueueFull }]): LimitedPartition[] => {
-      const { topic, partition } = worker;
-      if (worker.isPaused || worker.isClosed) return [];
-      if (worker.isLimitedByMetadata) return [{ topic, partition, bound: "offsetMetadata" }];
-
-      const needsRecords = worker.isDrained && !worker.hasReady;
-      return isQueueFull && needsRecords ? [{ topic, partition, bound: "memory" }] : [];
+    return [...this.#assigned.keys()].flatMap((worker) => {
+      const bound = this.boundOf(worker);
+      return bound === undefined ? [] : { topic: worker.topic, partition: worker.partition, bound };
     });
+  }
+
+  boundOf(worker: PartitionWorker): LimitedPartition["bound"] | undefined {
+    if (worker.isPaused || worker.isClosed) return undefined;
+    if (worker.isLimitedByMetadata) return "offsetMetadata";
+
+    const needsRecords = worker.isDrained && !worker.hasReady;
+    return needsRecords && worker.isQueueFull() ? "memory" : undefined;
   }
 
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
@@ -152,6 +183,7 @@ export class PartitionWorkers {
   /** Drains all workers. Partitions that are assigned afterwards are not started. */
   async close(timeoutMs: number): Promise<void> {
     this.#isClosing = true;
+    this.hotKeys?.close();
     await this.#drain([...this.all], timeoutMs);
   }
 
@@ -177,7 +209,10 @@ export class PartitionWorkers {
   /** Reports a queue's size to the consumer, which delivers no records while the queue is full. */
   applyBackpressure(worker: PartitionWorker): void {
     const assigned = this.#assigned.get(worker);
-    if (assigned !== undefined) this.#options.reader.setQueued(assigned, worker);
+    if (assigned === undefined) return;
+
+    this.#options.reader.setQueued(assigned, worker);
+    this.hotKeys?.onChange(worker);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
@@ -206,11 +241,10 @@ export class PartitionWorkers {
     if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
 
     const start = old.offsets.restartPosition(assigned.position);
-    if (start.offset !== assigned.position) assigned.seek(start.offset, start.leaderEpoch);
     this.#delete(old);
 
     const worker = this.#add(old);
-    worker.offsets.startAt(start);
+    this.#startAt(worker, start);
     worker.offsets.committed = old.offsets.committed;
     this.#applyPause(worker);
   }

@@ -5,12 +5,15 @@ import type { RawRecord } from "../delivery/delivery.ts";
 export class InheritedRanges {
   /** No processed record has a later leader epoch. -1 if it is unknown. */
   readonly leaderEpoch: number;
+  /** No record from this offset on is in the ranges. */
+  end: number;
   /** The nearest range is last. */
   readonly #ranges: OffsetRange[];
 
   constructor(ranges: readonly OffsetRange[] = [], leaderEpoch = -1) {
     this.#ranges = ranges.toReversed();
     this.leaderEpoch = leaderEpoch;
+    this.end = ranges.at(-1)?.to ?? -1;
   }
 
   get isEmpty(): boolean {
@@ -30,7 +33,7 @@ export class InheritedRanges {
   /** Passes the next records of the log, and returns whether they are processed. */
   pass({ from, to }: OffsetRange, lastLeaderEpoch: number): boolean {
     const ranges = this.#ranges;
-    if (this.#isReplacedBy(lastLeaderEpoch)) ranges.length = 0;
+    if (this.#isReplacedBy(lastLeaderEpoch)) [ranges.length, this.end] = [0, from];
     while (ranges.length > 0 && ranges.at(-1)!.to <= from) ranges.pop();
 
     const range = ranges.at(-1);

@@ -17,6 +17,15 @@ export class Lanes {
     return this.#lanes.size;
   }
 
+  get all(): Iterable<Lane> {
+    return this.#lanes.values();
+  }
+
+  /** Forgets a lane whose deliveries have moved elsewhere. */
+  delete({ name }: Lane): void {
+    this.#lanes.delete(name);
+  }
+
   /** Adds a delivery to its lane, if it has one. Returns whether no earlier delivery blocks it. */
   add(delivery: Delivery): boolean {
     const name = this.#nameOf(delivery);

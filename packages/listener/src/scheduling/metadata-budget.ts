@@ -20,6 +20,8 @@ const START_BYTES_MAX = 2 * varintBytes(Number.MAX_SAFE_INTEGER);
 const ADVANCING_BYTES_MAX = METADATA_BYTES - 48;
 
 export class MetadataBudget {
+  /** The space that the positions of isolated keys take. */
+  keyTableBytes = 0;
   /** Sorted offsets. The first is not after the first unprocessed record. */
   readonly #boundaries: number[];
   readonly #inheritedEnd: number;
@@ -33,17 +35,29 @@ export class MetadataBudget {
 
   /** Returns whether these offsets may start while `firstOffset` is the first unprocessed one. */
   allows(from: number, to: number, firstOffset: number): boolean {
-    if (this.#bytes + START_BYTES_MAX <= ADVANCING_BYTES_MAX) return true;
+    const bytes = this.#bytes + this.keyTableBytes;
+    if (bytes + START_BYTES_MAX <= ADVANCING_BYTES_MAX) return true;
 
     const lastBoundary = this.#boundaries.at(-1)!;
     const end = Math.max(to, lastBoundary);
     // An earlier release may have filled the space of the base offset.
     const spanMax = end === this.#inheritedEnd ? METADATA_SPAN_WITHOUT_BASE : METADATA_SPAN;
-    if (end - firstOffset <= spanMax) return true;
+    if (end - firstOffset <= spanMax - 8 * this.keyTableBytes) return true;
 
     const addedBytes = this.#addedBytes(from, to);
     const bytesMax = to > lastBoundary ? ADVANCING_BYTES_MAX : METADATA_BYTES;
-    return addedBytes <= 0 || this.#bytes + addedBytes <= bytesMax;
+    return addedBytes <= 0 || bytes + addedBytes <= bytesMax;
+  }
+
+  /** Returns whether the metadata would fit with this progress, and a key table of this size. */
+  wouldFit(offset: number, processedRanges: readonly OffsetRange[], tableBytes: number): boolean {
+    const copy = new MetadataBudget(this.#boundaries[0]!, []);
+    for (const boundary of this.#boundaries) copy.#insert(boundary);
+    copy.release(undefined, offset);
+    for (const { from, to } of processedRanges) copy.release(from, to);
+
+    const bitmapBytes = (copy.#boundaries.at(-1)! - offset) / 8;
+    return Math.min(copy.#bytes, bitmapBytes) + tableBytes <= METADATA_BYTES;
   }
 
   /** Reserves space for a range that may be processed. */

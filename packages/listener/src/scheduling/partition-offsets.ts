@@ -1,4 +1,9 @@
-import { encodeOffsetMetadata, METADATA_SPAN } from "@naru/client/parts";
+import {
+  encodeIsolatedProgress,
+  encodeOffsetMetadata,
+  METADATA_SPAN,
+  type KeyPosition,
+} from "@naru/client/parts";
 import { assert } from "@naru/runtime";
 import { Delivery, recordsOf, type RawRecord } from "../delivery/delivery.ts";
 import { InheritedRanges } from "./inherited-ranges.ts";
@@ -25,6 +30,8 @@ import {
 export class PartitionOffsets {
   /** The group's last commit, as far as this member knows. */
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
+  /** Returns the positions of the isolated keys, whose records count as processed here. */
+  keyPositions = (): readonly KeyPosition[] => [];
   readonly #limitsMetadata: boolean;
   #metadataBudget: MetadataBudget | undefined;
   #inherited = new InheritedRanges();
@@ -56,6 +63,11 @@ export class PartitionOffsets {
     return this.#position;
   }
 
+  /** No record before the position has a later leader epoch. -1 if it is unknown. */
+  get positionEpoch(): number {
+    return this.#positionEpoch;
+  }
+
   /** The number of unprocessed deliveries. */
   get size(): number {
     return this.#size;
@@ -69,6 +81,11 @@ export class PartitionOffsets {
   /** Whether the previous owner processed records beyond the position. */
   get hasInheritedRanges(): boolean {
     return !this.#inherited.isEmpty;
+  }
+
+  /** The offset from which the previous owner processed no record. */
+  get inheritedEnd(): number {
+    return this.#inherited.end;
   }
 
   /** Yields the unprocessed deliveries in offset order. Queued records have none yet. */
@@ -156,14 +173,35 @@ export class PartitionOffsets {
     this.#metadataBudget?.reserve(previousEnd, nextOffset);
   }
 
+  reserveKeyTable(bytes: number): void {
+    this.#metadataBudget!.keyTableBytes = bytes;
+  }
+
+  /** Whether the offset metadata has space if the next record of the log counts as processed. */
+  get maySkipRecord(): boolean {
+    if (this.#first === undefined) return true;
+    return this.#metadataBudget!.allows(
+      this.#position,
+      this.#position + 1,
+      this.#first.record.offset,
+    );
+  }
+
+  /** Returns whether the offset metadata would fit if a key table described these deliveries. */
+  fitsWithout(isRemoved: (delivery: Delivery) => boolean, keyTableBytes: number): boolean {
+    const remaining = [...this.unprocessed()].filter((each) => !isRemoved(each));
+    const { offset, done } = this.#restartOf(remaining, this.#position);
+    return this.#metadataBudget!.wouldFit(offset, done, keyTableBytes);
+  }
+
   /** Removes the offsets that the log has lost from the progress. The worker must close next. */
   truncate(offset: number): void {
     this.#truncatedAt = Math.min(offset, this.#truncatedAt ?? offset);
   }
 
   /** Returns the progress. The position may be past the last record, after markers or aborts. */
-  progress(position = this.#position, metadataLengthMax?: number): Progress {
-    return progressAt(this.restartPosition(position), metadataLengthMax);
+  progress(position = this.#position, metadataLengthMax?: number, topicId?: string): Progress {
+    return progressAt(this.restartPosition(position), metadataLengthMax, topicId);
   }
 
   /** Returns the progress once only `remaining` of this delivery is unprocessed. */
@@ -183,7 +221,10 @@ export class PartitionOffsets {
   #restartOf(unprocessed: readonly Delivery[], position: number): Required<StartPosition> {
     const [first] = unprocessed;
     const inherited = this.#inherited;
-    const offset = first?.record.offset ?? Math.max(position, this.#position);
+    const keys = this.keyPositions();
+    // A key table needs the leader epoch of its start, which is known only after a record.
+    const end = keys.length > 0 ? this.#position : Math.max(position, this.#position);
+    const offset = first?.record.offset ?? end;
     const lastEpoch = offset > this.#position ? -1 : this.#positionEpoch;
 
     const restart = {
@@ -195,6 +236,7 @@ export class PartitionOffsets {
         inherited: inherited.remaining,
       }),
       doneEpoch: inherited.isEmpty ? this.#positionEpoch : inherited.leaderEpoch,
+      keys,
     };
     return this.#truncatedAt === undefined ? restart : truncatedAt(this.#truncatedAt, restart);
   }
@@ -207,8 +249,16 @@ export class PartitionOffsets {
   }
 }
 
-function progressAt(start: Required<StartPosition>, metadataLengthMax?: number): Progress {
-  const { offset, leaderEpoch, done, doneEpoch } = start;
+function progressAt(
+  start: Required<StartPosition>,
+  metadataLengthMax?: number,
+  topicId?: string,
+): Progress {
+  const { offset, leaderEpoch, done, doneEpoch, keys } = start;
+  // A later epoch than that of the committed offset still reveals each truncation below it.
+  if (keys.length > 0)
+    return { ...encodeIsolatedProgress(start, topicId, metadataLengthMax), leaderEpoch };
+
   const metadata = encodeOffsetMetadata(offset, done, metadataLengthMax, doneEpoch);
   return { offset, leaderEpoch, metadata };
 }

@@ -7,6 +7,7 @@ import {
   type Delivery,
 } from "../delivery/delivery.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
+import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
 import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
@@ -42,6 +43,7 @@ export interface WorkerOptions {
  *   - a delivery is ready only when the previous one in its lane is processed
  *   - while records are queued, there is an unprocessed delivery, so progress never passes them
  *   - a first attempt waits for space in the offset metadata, except with open records
+ *   - each delivery is either in `offsets` or in `isolatedKeys`
  */
 export class PartitionWorker implements TopicPartition {
   readonly topic: string;
@@ -50,6 +52,8 @@ export class PartitionWorker implements TopicPartition {
   readonly offsets: PartitionOffsets;
   /** Set with `keyBatches`. */
   readonly probes: OutageProbes | undefined;
+  /** Set by `openIsolatedKeys`. */
+  isolatedKeys: IsolatedKeys | undefined;
   /** While true, no delivery is started. */
   isPaused = false;
   /** The record that stopped the partition, until the partition is resumed. */
@@ -117,7 +121,13 @@ export class PartitionWorker implements TopicPartition {
 
   /** Whether the next first attempt waits for space in the offset metadata. */
   get isLimitedByMetadata(): boolean {
-    return this.#ready.size > 0 && !this.offsets.hasMetadataSpace(this.#ready.peek()!);
+    if (this.#ready.size === 0) return this.#queued.size > 0 && !this.#maySkipIsolated();
+    return !this.offsets.hasMetadataSpace(this.#ready.peek()!);
+  }
+
+  /** The number of unprocessed deliveries. */
+  get deliveryCount(): number {
+    return this.offsets.size + (this.isolatedKeys?.deliveryCount ?? 0);
   }
 
   /** The number of records that have no delivery yet. */
@@ -132,7 +142,11 @@ export class PartitionWorker implements TopicPartition {
 
   /** Whether all received records are processed. */
   get isDone(): boolean {
-    return this.offsets.size === 0;
+    return this.offsets.size === 0 && !this.hasIsolatedKeys;
+  }
+
+  get hasIsolatedKeys(): boolean {
+    return this.isolatedKeys !== undefined && this.isolatedKeys.size > 0;
   }
 
   get hasReady(): boolean {
@@ -169,6 +183,24 @@ export class PartitionWorker implements TopicPartition {
     return this.#isClosed;
   }
 
+  /** Returns the unprocessed deliveries in offset order. Queued records have none yet. */
+  unprocessed(): Iterable<Delivery> {
+    if (this.isolatedKeys === undefined) return this.offsets.unprocessed();
+
+    const all = [...this.offsets.unprocessed(), ...this.isolatedKeys.deliveries()];
+    return all.sort((one, other) => one.nextOffset - other.nextOffset);
+  }
+
+  /** Returns the isolated keys, which only a partition that needs them has. */
+  openIsolatedKeys(): IsolatedKeys {
+    return (this.isolatedKeys ??= new IsolatedKeys({
+      offsets: this.offsets,
+      memory: this.#memory,
+      lanes: this.#lanes,
+      onReady: (delivery) => this.#ready.push(delivery),
+    }));
+  }
+
   /** Adds the deliveries of one batch, except those that the previous member processed. */
   add(deliveries: readonly Delivery[]): void {
     const memory = batchMemoryOf(deliveries[0]?.batch.records ?? [], deliveries.length);
@@ -182,7 +214,7 @@ export class PartitionWorker implements TopicPartition {
     this.#lastQueuedMs = nowMs;
     this.#queued.push(batch);
     this.#memory.bytes += batch.memory.bytes;
-    this.#readAhead();
+    this.readAhead();
   }
 
   /** Returns the next ready delivery, and marks it and any members of its batch as in progress. */
@@ -200,7 +232,7 @@ export class PartitionWorker implements TopicPartition {
     this.#start(delivery);
     if (this.keyBatches !== undefined) {
       for (const member of delivery.members?.slice(1) ?? []) this.#start(member);
-    } else if (this.#queued.size > 0) this.#readAhead();
+    } else if (this.#queued.size > 0) this.readAhead();
     else return delivery;
 
     if (this.isDrained) this.onDrained();
@@ -213,7 +245,8 @@ export class PartitionWorker implements TopicPartition {
     if (first === undefined || this.isPaused || this.#isClosed) return [];
     if (batch.size === 0 && this.probes!.start(first)) batch.sizeMax = 1;
 
-    const counts = { recordCount: this.offsets.size, keyCount: this.#lanes.size };
+    const keyCount = this.#lanes.size + (this.isolatedKeys?.size ?? 0);
+    const counts = { recordCount: this.deliveryCount, keyCount };
     const members = startMembers(batch, {
       ready: this.#ready,
       keyCountMax: keysPerBatch(counts, this.keyBatches!),
@@ -261,13 +294,10 @@ export class PartitionWorker implements TopicPartition {
   finish(delivery: Delivery): void {
     // The batch may retain this record, whose copies would survive each garbage collection.
     dropCopiesOf(delivery.record);
-    this.#memory.release(delivery);
 
-    const next = delivery.lane && this.#lanes.advance(delivery.lane);
-    // A member of the same batch is finished or parked next.
-    if (next?.isInProgress === false) this.#ready.push(next);
-    this.#remove(delivery);
-    this.#readAhead();
+    if (this.isolatedKeys?.has(delivery)) this.isolatedKeys.finish(delivery);
+    else this.#remove(delivery);
+    this.readAhead();
     this.#endInProgress(delivery);
   }
 
@@ -294,7 +324,7 @@ export class PartitionWorker implements TopicPartition {
   /** Drops waiting deliveries and starts no more. Resolves when none is in progress. */
   close(): Promise<void> {
     this.#isClosed = true;
-    for (const delivery of this.offsets.unprocessed()) delivery.retryTimer?.cancel();
+    for (const delivery of this.unprocessed()) delivery.retryTimer?.cancel();
 
     if (this.#inProgress === 0) return Promise.resolve();
     return new Promise((resolve) => {
@@ -304,7 +334,7 @@ export class PartitionWorker implements TopicPartition {
 
   /** Stops waiting for the deliveries in progress and returns them. They stay unprocessed. */
   abandon(): Delivery[] {
-    const inProgress = [...this.offsets.unprocessed()].filter(({ isInProgress }) => isInProgress);
+    const inProgress = [...this.unprocessed()].filter(({ isInProgress }) => isInProgress);
     for (const delivery of inProgress) {
       delivery.isAbandoned = true;
       this.#endInProgress(delivery);
@@ -312,20 +342,20 @@ export class PartitionWorker implements TopicPartition {
     return inProgress;
   }
 
-  #start(delivery: Delivery): void {
-    this.offsets.reserveMetadataSpace(delivery);
-    delivery.isInProgress = true;
-    this.#inProgress += 1;
-  }
-
   /** Takes deliveries from the queue until no later one could be the next to start. */
-  #readAhead(): void {
+  readAhead(): void {
     while (this.#queued.size > 0 && this.#needsDelivery()) {
       const batch = this.#queued.peek()!;
       const delivery = batch.next();
       if (delivery === undefined) this.#dequeueBatch();
       else this.#track(delivery, batch.memory);
     }
+  }
+
+  #start(delivery: Delivery): void {
+    if (!this.isolatedKeys?.has(delivery)) this.offsets.reserveMetadataSpace(delivery);
+    delivery.isInProgress = true;
+    this.#inProgress += 1;
   }
 
   #dequeueBatch(): void {
@@ -337,14 +367,22 @@ export class PartitionWorker implements TopicPartition {
     // Any later record may have the key that could not be determined.
     if (this.offsets.last?.orderingKeyError !== undefined) return false;
     // Records that the previous member processed must free their memory immediately.
-    if (this.offsets.hasInheritedRanges || this.keyBatches !== undefined) return true;
-    return this.#ordering === "partition" ? this.offsets.size === 0 : this.#ready.size === 0;
+    if (this.offsets.hasInheritedRanges || this.offsets.size === 0) return true;
+    if (this.keyBatches !== undefined) return this.#maySkipIsolated();
+    return this.#ordering !== "partition" && this.#ready.size === 0 && this.#maySkipIsolated();
+  }
+
+  /** The next record may be of an isolated key, and then adds a range as a processed one does. */
+  #maySkipIsolated(): boolean {
+    return !this.hasIsolatedKeys || this.offsets.maySkipRecord;
   }
 
   #track(delivery: Delivery, memory: BatchMemory): void {
     delivery.memory = memory;
     delivery.queuedMs = this.#lastQueuedMs;
-    if (!this.offsets.add(delivery)) return this.#memory.release(delivery);
+    const isUnprocessed = this.offsets.add(delivery);
+    if (this.isolatedKeys?.intercept(delivery)) return;
+    if (!isUnprocessed) return this.#memory.release(delivery);
 
     const isReady = this.#lanes.add(delivery);
     if (isReady) this.#ready.push(delivery);
@@ -353,7 +391,13 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #remove(delivery: Delivery): void {
-    const { previous, next, memory } = delivery;
+    const { previous, next, memory, lane } = delivery;
+    this.#memory.release(delivery);
+
+    const follower = lane && this.#lanes.advance(lane);
+    // A member of the same batch is finished or parked next.
+    if (follower?.isInProgress === false) this.#ready.push(follower);
+
     this.offsets.remove(delivery);
     this.#memory.compact(previous?.memory === memory ? previous : next);
   }

@@ -1,4 +1,4 @@
-import type { OffsetRange } from "@naru/client/parts";
+import type { KeyPosition, OffsetRange } from "@naru/client/parts";
 import type { Delivery } from "../delivery/delivery.ts";
 
 /** The progress of a partition, as it is committed. */
@@ -20,6 +20,8 @@ export interface StartPosition {
   readonly done: readonly OffsetRange[];
   /** No record in `done` has a later leader epoch. */
   readonly doneEpoch?: number;
+  /** The isolated keys. The other fields do not apply to their records. */
+  readonly keys?: readonly KeyPosition[];
 }
 
 interface PartitionState {
@@ -57,11 +59,12 @@ export function truncatedAt(
   endOffset: number,
   position: Required<StartPosition>,
 ): Required<StartPosition> {
+  const keys = position.keys.filter(({ offset }) => offset < endOffset);
   if (position.offset > endOffset)
-    return { offset: endOffset, leaderEpoch: -1, done: [], doneEpoch: -1 };
+    return { offset: endOffset, leaderEpoch: -1, done: [], doneEpoch: -1, keys };
 
   const done = position.done
     .filter(({ from }) => from < endOffset)
     .map(({ from, to }) => ({ from, to: Math.min(to, endOffset) }));
-  return { ...position, done };
+  return { ...position, done, keys };
 }

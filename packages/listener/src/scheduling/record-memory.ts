@@ -10,7 +10,7 @@ export const DELIVERY_BYTES = 400;
 /** The approximate memory that a record's own buffer adds to that. */
 export const OWN_BUFFER_BYTES = 400;
 
-const NO_BATCH: Delivery["batch"] = { records: [] };
+export const NO_BATCH: Delivery["batch"] = { records: [] };
 
 /** Only the consumer's own records have these members. Their size includes the headers. */
 type InternalRecord = RawRecord & {
@@ -31,10 +31,24 @@ export class RecordMemory {
     this.#ownBufferBytes = ownBufferBytes;
   }
 
+  /** Returns the memory of a delivery that has its own buffer. */
+  bytesAlone({ record }: Delivery): number {
+    return bytesOf(record) + this.#ownBufferBytes;
+  }
+
+  /** Moves a delivery that is not counted to its own buffer, and counts it. Returns its memory. */
+  holdAlone(delivery: Delivery): number {
+    const bytes = this.bytesAlone(delivery);
+    moveToOwnBuffer(delivery);
+    this.bytes += bytes;
+    return bytes;
+  }
+
   /** Releases the memory of a processed delivery. */
-  release({ memory, record }: Delivery): void {
+  release(delivery: Delivery): void {
+    const { memory, record } = delivery;
     if (memory === undefined) {
-      this.bytes -= bytesOf(record) + this.#ownBufferBytes;
+      this.bytes -= this.bytesAlone(delivery);
       return;
     }
 
@@ -56,14 +70,16 @@ export class RecordMemory {
 
     let each = delivery;
     while (each?.previous?.memory === memory) each = each.previous;
-    for (; each?.memory === memory; each = each.next) {
-      (each.record as InternalRecord).moveToOwnBuffer?.();
-      each.memory = undefined;
-      // Even a drained batch retains its first and last record.
-      each.batch = NO_BATCH;
-    }
+    for (; each?.memory === memory; each = each.next) moveToOwnBuffer(each);
     this.bytes += compactedBytes - memory.bytes;
   }
+}
+
+function moveToOwnBuffer(delivery: Delivery): void {
+  (delivery.record as InternalRecord).moveToOwnBuffer?.();
+  delivery.memory = undefined;
+  // Even a drained batch retains its first and last record.
+  delivery.batch = NO_BATCH;
 }
 
 export function batchMemoryOf(records: readonly RawRecord[], deliveryCount: number): BatchMemory {

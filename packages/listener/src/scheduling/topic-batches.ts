@@ -133,7 +133,7 @@ export class TopicBatches implements SlotSource {
   #fillsBatch(workers: readonly PartitionWorker[]): boolean {
     let missingCount = this.#options.maxRecords;
     // This upper bound is cheaper than the count, which visits each ready key.
-    if (workers.reduce((sum, { offsets }) => sum + offsets.size, 0) < missingCount) return false;
+    if (workers.reduce((sum, each) => sum + each.deliveryCount, 0) < missingCount) return false;
 
     return workers.some((worker) => (missingCount -= worker.countReady(missingCount)) <= 0);
   }

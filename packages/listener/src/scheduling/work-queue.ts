@@ -68,6 +68,10 @@ export class WorkQueue {
     return this.#ready.hasBacklog;
   }
 
+  get hasIdleSlot(): boolean {
+    return this.#usedSlotCount < this.#options.concurrency && !this.#isYielding;
+  }
+
   /** Schedules a partition that may have ready deliveries. */
   wake(worker: PartitionWorker): void {
     this.#ready.add(worker);

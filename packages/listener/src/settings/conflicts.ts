@@ -116,6 +116,12 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "orderingKey", problem };
   },
 
+  (listener) => {
+    const blocker = listener.isolateHotKeys ? noIsolationReason(listener) : undefined;
+    if (blocker === undefined) return undefined;
+    return { key: "isolateHotKeys", problem: `isolateHotKeys cannot be used: ${blocker}` };
+  },
+
   ({ topicBatches, transactional, groupType }) => {
     if (topicBatches === undefined) return undefined;
     if (topicBatches.maxRecords === undefined || topicBatches.maxWaitMs === undefined)
@@ -170,6 +176,15 @@ function noDeadLetterTopicReason(listener: ListenerSettings): string | undefined
   if (groupId === undefined) return "it requires a groupId.";
   if (groupType === "share") return "in a share group, use retryableTopic for dead letters.";
   if (reply === true) return "reply is set, and an error is returned to the caller.";
+  return undefined;
+}
+
+function noIsolationReason(listener: ListenerSettings): string | undefined {
+  const { groupId, groupType, ordering, orderingKey } = listener;
+  if (groupType === "share") return "a share group does not order records by key.";
+  if (ordering !== "key") return `ordering is '${ordering}', and it requires 'key'.`;
+  if (orderingKey !== undefined) return "orderingKey is set, and only Kafka keys can be isolated.";
+  if (groupId === undefined) return "it requires a groupId.";
   return undefined;
 }
 

@@ -3,6 +3,7 @@ import type { DeadLetterTopicOptions } from "../dead-letter-topic-options.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, RetryOptions } from "../listener-options.ts";
 import type { DeadLetterRoute, RetryableTopicOptions } from "../retryable-topic-options.ts";
+import { ISOLATED_KEYS } from "./listener-settings.ts";
 import {
   anyOptions,
   callback,
@@ -38,6 +39,12 @@ const topicConfigs: OptionRule = {
   isValid: (value) =>
     anyOptions.isValid(value) &&
     Object.values(value as object).every((each) => typeof each === "string"),
+};
+
+const isolatedKeyCount: OptionRule = {
+  expected: `true, false, or an integer from 0 to ${ISOLATED_KEYS.max}`,
+  isValid: (value) =>
+    flag.isValid(value) || (wholeNumber(0).isValid(value) && Number(value) <= ISOLATED_KEYS.max),
 };
 
 const routes: OptionRule = {
@@ -81,6 +88,7 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   concurrency: wholeNumber(1),
   ordering: oneOf("partition", "key", "none"),
   orderingKey: callback,
+  isolateHotKeys: isolatedKeyCount,
   retry: optionsOf<RetryOptions>({ attempts: wholeNumber(1), backoff: optionsOf(backoffRules) }),
   retryableTopic: optionsOf(retryableTopicRules),
   deadLetterTopic: flagOrOptionsOf<DeadLetterTopicOptions>({

@@ -39,6 +39,14 @@ export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
 /** After a crash, an open transaction blocks read_committed consumers until it times out. */
 export const transactionalSettings = { ...defaultSettings, handlerTimeoutMs: 10_000 };
 
+/** The positions of `max` keys take less than half of the offset metadata. */
+export const ISOLATED_KEYS = { default: 8, max: 128 };
+
+/** Returns how many keys each partition may isolate. */
+export function isolatedKeysMaxOf({ isolateHotKeys }: ListenerSettings): number {
+  return isolateHotKeys === true ? ISOLATED_KEYS.default : Number(isolateHotKeys ?? 0);
+}
+
 /** Returns the topics to which failed records go. `deadLetterTopic` is a chain without retries. */
 export function chainOptionsOf({
   retryableTopic,

@@ -165,6 +165,24 @@ test("batch needs an order, and orderingKey needs key ordering", () => {
     assert.throws(() => listeners.listen("orders", { groupId: "g", ...options }, handler), message);
 });
 
+test("isolateHotKeys needs a group and Kafka keys, and has a limit", () => {
+  const { listeners } = listenersOf();
+  const valid = { groupId: "g", ordering: "key", isolateHotKeys: true } as const;
+
+  for (const [options, message] of [
+    [{ ordering: undefined }, /ordering is 'partition', and it requires 'key'/],
+    [{ orderingKey: () => "k" }, /only Kafka keys can be isolated/],
+    [{ groupId: undefined }, /isolateHotKeys cannot be used: it requires a groupId/],
+    [{ groupType: "share", ordering: undefined }, /a share group does not order/],
+    [{ isolateHotKeys: 129 }, /expected true, false, or an integer from 0 to 128/],
+    [{ isolateHotKeys: "8" as never }, /from 0 to 128/],
+  ] as const)
+    assert.throws(() => listeners.listen("orders", { ...valid, ...options }, handler), message);
+
+  listeners.listen("orders", { ...valid, isolateHotKeys: 128 }, handler);
+  listeners.listen("payments", { isolateHotKeys: false }, handler);
+});
+
 test("batch and transactional reject incompatible options, including key ordering", () => {
   const { listeners } = listenersOf();
   const wrong = {

@@ -43,7 +43,15 @@ export class LoadMetrics {
       unit: "{partition}",
       description: "Partitions in which a bound prevents later records from starting.",
     });
-    const gauges = [running, waiting, limited];
+    const isolated = meter.createObservableGauge("naru.listener.isolated.keys", {
+      unit: "{key}",
+      description: "Keys whose waiting records stay in the log.",
+    });
+    const reread = meter.createObservableCounter("naru.listener.reread.bytes", {
+      unit: "By",
+      description: "Bytes that were fetched again for isolated keys.",
+    });
+    const instruments = [running, waiting, limited, isolated, reread];
 
     const { id, groupId } = this.#settings;
     const attributes = {
@@ -53,21 +61,24 @@ export class LoadMetrics {
     };
 
     const collect: BatchObservableCallback = (result) => {
-      const { runningHandlers, waitingRecords, limitedPartitions } = this.#readLoad();
+      const { runningHandlers, waitingRecords, limitedPartitions, isolatedKeys, rereadBytes } =
+        this.#readLoad();
       result.observe(running, runningHandlers, attributes);
       result.observe(waiting, waitingRecords, attributes);
       for (const bound of BOUNDS) {
         const { length } = limitedPartitions.filter((each) => each.bound === bound);
         result.observe(limited, length, { ...attributes, "naru.bound": bound });
       }
+      if (isolatedKeys !== undefined) result.observe(isolated, isolatedKeys, attributes);
+      if (rereadBytes !== undefined) result.observe(reread, rereadBytes, attributes);
 
       if (!this.#isStopped) return;
       this.#isRegistered = false;
       // The SDK is iterating over its callbacks.
-      queueMicrotask(() => meter.removeBatchObservableCallback(collect, gauges));
+      queueMicrotask(() => meter.removeBatchObservableCallback(collect, instruments));
     };
 
-    meter.addBatchObservableCallback(collect, gauges);
+    meter.addBatchObservableCallback(collect, instruments);
     this.#isRegistered = true;
   }
 }

@@ -1,7 +1,7 @@
 // A listener's delivery guarantees, each as a function that returns violations. The checks use only
 // handler calls and the contents of topics, never the listener's own status.
 import { groupBy } from "@naru/runtime";
-import type { CommittedOffset } from "../committed-offsets.ts";
+import { isPassedBy, type CommittedOffset } from "../committed-offsets.ts";
 import type { WrittenRecord } from "../written-records.ts";
 import {
   nameOf,
@@ -12,7 +12,7 @@ import {
   type Moment,
 } from "./handler-log.ts";
 import { BATCH_SIZE_MAX, hasDeadLetters, hasRetryTopics, policyOf, type Plan } from "./plan.ts";
-import { ABORTED, TOPIC } from "./writer.ts";
+import { ABORTED, isColliding, TOPIC } from "./writer.ts";
 
 export interface History {
   readonly plan: Plan;
@@ -155,12 +155,11 @@ function earlyCommits(history: History): string[] {
   // A commit may pass a record that was deleted before its next delivery.
   const survivors = new Set(written.map(nameOf));
 
-  return commits.flatMap(({ topic, partition, offset: committed, processedRanges, ms }) => {
+  return commits.flatMap((commit) => {
+    const { topic, partition, offset: committed, ms } = commit;
     const early = partitions.get(`${topic}-${partition}`)?.find((record) => {
-      const { offset, timestamp } = record;
-      const isPassed =
-        offset < committed || processedRanges.some(({ from, to }) => from <= offset && offset < to);
-      if (!isPassed || timestamp > ms) return false;
+      const { offset, timestamp, row } = record;
+      if (timestamp > ms || !isPassedBy(commit, offset, row)) return false;
       if (topic === TOPIC && !survivors.has(nameOf(record))) return false;
       return (finishTimes.get(nameOf(record))?.ms ?? Infinity) > ms;
     });
@@ -226,12 +225,13 @@ function invalidCalls({ log, plan }: History): string[] {
 
 /**
  * Without faults, processes still join and leave, but no record may be processed twice. A rebalance
- * can abort a transaction, whose output `inexactOutput` checks instead.
+ * can abort a transaction, whose output `inexactOutput` checks instead. A key that collides with an
+ * isolated one may be repeated.
  */
 function duplicateProcessing({ log, plan }: History): string[] {
   if (plan.faults !== "none" || plan.transactional) return [];
 
-  const done = log.handled.filter(({ outcome }) => outcome === "done");
+  const done = log.handled.filter(({ outcome, row }) => outcome === "done" && !isColliding(row));
   const first = new Map(done.toReversed().map((record) => [record.message, record]));
   const duplicates = done.filter((record) => first.get(record.message) !== record);
   return duplicates.map((record) => `${describe(record)} was already processed`);

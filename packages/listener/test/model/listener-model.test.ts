@@ -3,10 +3,12 @@
 // must also detect a program that violates its guarantee on purpose.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { keyHashOf } from "@naru/client/parts";
 import { seedsOfTest } from "@naru/harness/seed";
 import { bySize, sample, slow } from "@naru/harness/test-size";
 import { runModel, type InjectedBug } from "./listener-model.ts";
 import { conflicts, coveringSeeds, dimensions, includes, planOf, type Plan } from "./plan.ts";
+import { COLLIDING_ROWS } from "./writer.ts";
 
 const seeds = [
   ...bySize({ small: () => [5], medium: coveringSeeds })(),
@@ -37,6 +39,7 @@ const plan: Plan = {
   ordering: "partition",
   batch: false,
   hasOrderingKey: false,
+  isolateHotKeys: false,
   policy: "retries forever",
   transactional: false,
   concurrency: 3,
@@ -62,6 +65,24 @@ for (const faults of ["power loss", "unclean election", "deleted records", "new 
     assert.fail("no seed had vanished records, a power loss and a replaced process");
   });
 }
+
+for (const isolateHotKeys of [true, "with collisions"] as const) {
+  test(
+    `listeners isolate keys in the model, with isolateHotKeys ${isolateHotKeys}`,
+    slow,
+    async () => {
+      const isolating: Plan = { ...plan, ordering: "key", concurrency: 8, isolateHotKeys };
+      for (let seed = 1; seed <= SEEDS_MAX; seed += 1)
+        if ((await runModel({ seed, plan: isolating })).isolatedCommitCount > 0) return;
+      assert.fail("no seed committed an isolated key");
+    },
+  );
+}
+
+test("the colliding rows have equal hashes", () => {
+  for (const [one, other] of COLLIDING_ROWS)
+    assert.equal(keyHashOf(Buffer.from(one)), keyHashOf(Buffer.from(other)));
+});
 
 interface Plant {
   readonly differs?: Partial<Plan>;

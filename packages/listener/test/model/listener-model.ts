@@ -57,6 +57,8 @@ export interface ModelResult {
   readonly powerLossCount: number;
   /** The records that reached a handler, and are no longer in the log. */
   readonly vanishedCount: number;
+  /** The commits that list isolated keys. */
+  readonly isolatedCommitCount: number;
 }
 
 export function runModel(options: ModelOptions): Promise<ModelResult> {
@@ -77,9 +79,10 @@ class ListenerModel {
   /** The records of the source topic, once all are written. */
   #written: readonly WrittenRecord[] = [];
   #isFinished = false;
+  #isolatedCommitCount = 0;
 
-  constructor({ seed, recordCount = 240, plan = planOf(seed), injectedBug = {} }: ModelOptions) {
-    this.#recordCount = recordCount;
+  constructor({ seed, recordCount, plan = planOf(seed), injectedBug = {} }: ModelOptions) {
+    this.#recordCount = recordCount ?? (plan.isolateHotKeys ? 600 : 240);
     this.#plan = plan;
     this.#injectedBug = injectedBug;
     this.#world = new FaultyWorld({
@@ -113,6 +116,7 @@ class ListenerModel {
       processCount: world.processCount,
       powerLossCount: world.powerLosses,
       vanishedCount: without(handled, new Set(this.#written.map((it) => it.message))).length,
+      isolatedCommitCount: this.#isolatedCommitCount,
     };
   }
 
@@ -194,7 +198,7 @@ class ListenerModel {
     const dltHandler = (message: string): void => void this.#log.dead.add(message);
     const options = {
       groupId,
-      ...listenerOptionsOf(this.#plan),
+      ...listenerOptionsOf(this.#plan, this.#world.processCount),
       ...(hasDeadLetters(this.#plan) && { dltHandler }),
       ...this.#injectedBug.options,
     };
@@ -223,7 +227,10 @@ class ListenerModel {
     await this.#commitAll();
     if (plan.transactional) await this.#clock.after(OPEN_TRANSACTION_MS_MAX);
 
-    const commits = (await allCommits(kafka)).filter(({ ms }) => ms < this.#writer.firstLossMs);
+    const { topicId, firstLossMs } = this.#writer;
+    const commits = (await allCommits(kafka, topicId)).filter(({ ms }) => ms < firstLossMs);
+    this.#isolatedCommitCount = commits.filter(({ isolated }) => isolated).length;
+
     const output = (await writtenRecords(kafka, OUTPUT_TOPIC)).map(({ message }) => message);
     const written = this.#written;
     const { table, violations } = this.#sink;
@@ -236,7 +243,7 @@ class ListenerModel {
     const isExpected = (line: string): boolean =>
       EXPECTED_WARNINGS.test(line) ||
       (plan.transactional && REBALANCE_ABORT.test(line)) ||
-      (plan.maxBufferedBytes !== undefined && line.includes("REFETCHED"));
+      (listenerOptionsOf(plan).maxBufferedBytes !== undefined && line.includes("REFETCHED"));
     this.#violations.push(...warnings.filter((line) => !isExpected(line)));
   }
 

@@ -58,6 +58,8 @@ export const dimensions = {
   ordering: ["partition", "key", "none"],
   batch: [false, true, "fills"],
   hasOrderingKey: [false, true],
+  /** The processes then have different limits, and some have the option off. */
+  isolateHotKeys: [false, true, "with collisions"],
   policy: keysOf(policies),
   transactional: [false, true],
   concurrency: [1, 3, 8],
@@ -93,6 +95,12 @@ export const conflicts: readonly Partial<Plan>[] = [
   { transactional: true, ordering: "key" },
   { transactional: true, ordering: "none" },
   { transactional: true, hasOrderingKey: true },
+  ...([true, "with collisions"] as const).flatMap((isolateHotKeys): Partial<Plan>[] => [
+    { isolateHotKeys, ordering: "partition" },
+    { isolateHotKeys, ordering: "none" },
+    { isolateHotKeys, hasOrderingKey: true },
+    { isolateHotKeys, transactional: true },
+  ]),
   { faults: "none", maxPollIntervalMs: 6_500 },
   // A transaction commits an offset by topic name, so a process can commit one for the new topic
   // and exit before it finds the new ID.
@@ -100,8 +108,14 @@ export const conflicts: readonly Partial<Plan>[] = [
   { faults: "new topic", autoOffsetReset: "latest" },
 ];
 
+/** The values of `isolateHotKeys` that the processes take in turn. */
+const ISOLATION_LIMITS = [true, 1, 128, false];
+/** Small enough that a hot row fills it. */
+const ISOLATION_BUFFER_BYTES = 30_000;
+
 export function listenerOptionsOf(
   plan: Plan,
+  processIndex = 0,
 ): Omit<ListenerOptions, "batch"> & { batch: boolean | BatchOptions } {
   const { ordering, batch, transactional, concurrency, handlerTimeoutMs, maxBufferedBytes } = plan;
   return {
@@ -112,6 +126,10 @@ export function listenerOptionsOf(
     concurrency,
     handlerTimeoutMs,
     maxBufferedBytes,
+    ...(plan.isolateHotKeys && {
+      isolateHotKeys: ISOLATION_LIMITS[processIndex % ISOLATION_LIMITS.length],
+      maxBufferedBytes: maxBufferedBytes ?? ISOLATION_BUFFER_BYTES,
+    }),
     orderingKey: plan.hasOrderingKey ? ({ headers }) => headers.get("row") ?? null : undefined,
     consumer: {
       ...memberships[plan.membership],

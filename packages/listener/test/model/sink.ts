@@ -17,6 +17,7 @@ import {
   type Outcome,
 } from "./handler-log.ts";
 import { policyOf, TemporaryError, type Plan } from "./plan.ts";
+import { isColliding } from "./writer.ts";
 
 /** A transactional handler also sends the name of each record that it writes to this topic. */
 export const OUTPUT_TOPIC = "saved";
@@ -125,7 +126,7 @@ export class Sink {
   }
 
   #finish(call: HandlerCall, input: ListenerRecord | TopicBatch, result: Result): void {
-    const { thrown, failed, saved } = result;
+    const { thrown, failed } = result;
     if (input.signal.aborted) this.#log.end(call, () => "not written");
     if (thrown !== undefined) {
       this.#failCall(call, thrown);
@@ -133,22 +134,35 @@ export class Sink {
     }
     if (call.ended !== undefined) return;
 
-    if ("records" in input) this.#reportFailures(input, call.records, result);
+    const saved =
+      "records" in input ? this.#reportFailures(input, call.records, result) : result.saved;
     for (const record of saved) this.#write(record);
     this.#log.end(call, (record) => {
-      if (failed.has(record)) return this.#outcomeOf(failed.get(record)!);
+      if (
+        failed.has(record) &&
+        !("records" in input && input.willRedeliver(call.records.indexOf(record)))
+      )
+        return this.#outcomeOf(failed.get(record)!);
       return saved.includes(record) ? "done" : "not written";
     });
   }
 
-  #reportFailures(batch: TopicBatch, records: readonly HandledRecord[], result: Result): void {
+  /** Returns the records to write. */
+  #reportFailures(
+    batch: TopicBatch,
+    records: readonly HandledRecord[],
+    result: Result,
+  ): HandledRecord[] {
     for (const [record, error] of result.failed) batch.fail(records.indexOf(record), error);
 
     for (const [index, record] of records.entries()) {
       const isLeft = !result.failed.has(record) && !result.saved.includes(record);
-      if (batch.willRedeliver(index) !== isLeft)
+      // Colliding rows share a lane while one of them is isolated.
+      const mayDiffer = !isLeft && isColliding(record.row);
+      if (batch.willRedeliver(index) !== isLeft && !mayDiffer)
         this.violations.push(`willRedeliver is ${!isLeft} for ${nameOf(record)}`);
     }
+    return result.saved.filter((each) => !batch.willRedeliver(records.indexOf(each)));
   }
 
   /** A member that has lost its session cannot stop a running handler, so the table fences it. */

@@ -7,6 +7,17 @@ export const TOPIC = "numbers";
 /** The value of aborted records, which no listener may receive. */
 export const ABORTED = "aborted";
 
+/** Each pair of these rows has the same hash in the offset metadata. */
+export const COLLIDING_ROWS = [
+  ["row 1tda7p04", "row csoso0"],
+  ["row i4nletl", "row 1v45enx5"],
+  ["row 1v8mqzll", "row kx7rfsw"],
+] as const;
+
+export function isColliding(row: string | undefined): boolean {
+  return COLLIDING_ROWS.flat().some((each) => each === row);
+}
+
 const BURST_SIZE_MAX = 20;
 const PAUSE_MS_MAX = 150;
 /** How long listeners may read the records that a fault is about to remove. */
@@ -19,6 +30,8 @@ export class Writer {
   readonly partitionCount: number;
   /** When the first fault began that can reuse offsets. */
   firstLossMs = Infinity;
+  /** The ID of the topic that the first records are written to. */
+  topicId: string | undefined;
   /** The messages are the numbers below this one. */
   writtenCount = 0;
   readonly #world: FaultyWorld;
@@ -37,13 +50,14 @@ export class Writer {
   async createTopic(): Promise<void> {
     const { partitionCount: length } = this;
     const replicasAssignments = Array.from({ length }, () => REPLICAS);
-    await this.#kafka
+    const { topicId } = await this.#kafka
       .admin()
       .createTopic(
         this.#plan.faults === "unclean election"
           ? { name: TOPIC, replicasAssignments, configs: uncleanConfigs }
           : { name: TOPIC, numPartitions: length },
       );
+    this.topicId ??= topicId;
   }
 
   /** Produces bursts of numbers up to `count`. A failure can produce duplicates. */
@@ -53,7 +67,8 @@ export class Writer {
       const records = this.#nextBurst();
       if (this.#plan.hasAbortedInput) await this.#writeTransaction(records);
       else await producer.send(records);
-      await this.#sleepAtMost(PAUSE_MS_MAX * records.length);
+      // Only a backlog makes a listener isolate keys.
+      await this.#sleepAtMost(PAUSE_MS_MAX * (this.#plan.isolateHotKeys ? 2 : records.length));
     }
   }
 
@@ -138,12 +153,10 @@ export class Writer {
     }
   }
 
-  /** One record in ten has no row, and two have the same hot row. */
   #nextBurst(): ProducerRecord[] {
     const { random } = this.#world;
     return Array.from({ length: 1 + random.integer(BURST_SIZE_MAX) }, () => {
-      const kind = random.integer(10);
-      const row = kind === 0 ? null : `row ${kind < 3 ? "hot" : random.integer(this.#rowCount)}`;
+      const row = this.#nextRow();
       return {
         topic: TOPIC,
         partition: random.integer(this.partitionCount),
@@ -152,6 +165,18 @@ export class Writer {
         headers: row === null ? {} : { row },
       };
     });
+  }
+
+  /** One record in ten has no row. Two have the same hot row, or five with `isolateHotKeys`. */
+  #nextRow(): string | null {
+    const { random } = this.#world;
+    const { isolateHotKeys } = this.#plan;
+    const kind = random.integer(10);
+    if (kind === 0) return null;
+
+    const index = kind < (isolateHotKeys ? 6 : 3) ? 0 : 1 + random.integer(this.#rowCount);
+    const collidingRows = isolateHotKeys === "with collisions" ? COLLIDING_ROWS.flat() : [];
+    return collidingRows[index] ?? `row ${index}`;
   }
 
   async #hasOpenTransaction(): Promise<boolean> {

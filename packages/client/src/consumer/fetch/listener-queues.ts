@@ -31,6 +31,10 @@ export class ListenerQueues {
     return this.#sizes.size;
   }
 
+  shareBytesOf(partition: AssignedPartition): number {
+    return this.#shareBytes(this.#sizes.get(partition) ?? 0);
+  }
+
   /** Returns how many more bytes a partition may queue in one batch. */
   acceptedBytes(partition: AssignedPartition): number {
     const bytes = this.#sizes.get(partition) ?? 0;

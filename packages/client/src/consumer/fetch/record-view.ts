@@ -112,12 +112,14 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
 
   static *#unpack(batches: [first: RecordView, count: number][]): Generator<RecordView, undefined> {
     for (const [first, count] of batches) {
+      // The caller may move the first record to its own buffer.
+      const source = first.#source;
+      const cursor = new RecordCursor(source.bytes, first.#keyAt + first.#sizeBytes);
       yield first;
 
-      const cursor = new RecordCursor(first.#source.bytes, first.#keyAt + first.#sizeBytes);
       for (let index = 1; index < count; index += 1) {
         cursor.next();
-        yield new RecordView(first.#source, cursor);
+        yield new RecordView(source, cursor);
       }
     }
   }

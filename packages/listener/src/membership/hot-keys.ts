@@ -1,0 +1,164 @@
+import { ErrorReporter, type AssignedPartition, type AssignmentReader } from "@naru/client/parts";
+import type { Clock, Logger, Timer } from "@naru/runtime";
+import type { LimitedPartition } from "../listener-state.ts";
+import type { IsolatedKeys } from "../scheduling/hot-keys/isolated-keys.ts";
+import { Refills } from "../scheduling/hot-keys/refills.ts";
+import type { PartitionWorker } from "../scheduling/partition-worker.ts";
+import type { WorkQueue } from "../scheduling/work-queue.ts";
+import type { OffsetCommits } from "./offset-commits.ts";
+
+/** A partition that receives records within this time is not stalled. */
+const CHECK_MS = 100;
+const RETRY_MS = 500;
+
+/** The workers of a consumer's partitions. */
+interface Workers {
+  readonly commits: OffsetCommits | undefined;
+  assignedOf(worker: PartitionWorker): AssignedPartition | undefined;
+  boundOf(worker: PartitionWorker): LimitedPartition["bound"] | undefined;
+  applyBackpressure(worker: PartitionWorker): void;
+}
+
+export interface HotKeysOptions {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly reader: AssignmentReader;
+  readonly workers: Workers;
+  readonly queue: WorkQueue;
+  /** Per partition. With 0, only the keys of a previous owner are continued. */
+  readonly isolatedKeysMax: number;
+}
+
+/** The state of a partition that has unprocessed records. */
+interface Watched {
+  /** Its position at the last check, if a bound limited it then. */
+  limitedAt: number | undefined;
+  /** Whether it has changed since it was last searched for long lanes, which is expensive. */
+  hasChanged: boolean;
+  refills: Refills | undefined;
+  /** The earliest time of its next fetch. Infinity while one is in flight. */
+  fetchAtMs: number;
+}
+
+/** Isolates keys when their partition stalls beside an idle slot, and fetches their records. */
+export class HotKeys {
+  /** The size of the record batches that were fetched again. */
+  rereadBytes = 0;
+  readonly #options: HotKeysOptions;
+  readonly #errors: ErrorReporter;
+  readonly #watched = new Map<PartitionWorker, Watched>();
+  #timer: Timer | undefined;
+
+  constructor(options: HotKeysOptions) {
+    this.#options = options;
+    this.#errors = new ErrorReporter(options.logger, "listener: isolated keys", options.clock);
+  }
+
+  /** Call it when a partition has received, started or processed records. */
+  onChange(worker: PartitionWorker): void {
+    const hasKeys = worker.hasIsolatedKeys;
+    if (worker.isClosed || (!hasKeys && this.#options.isolatedKeysMax === 0)) return;
+
+    let watched = this.#watched.get(worker);
+    if (watched === undefined) {
+      watched = { limitedAt: undefined, hasChanged: true, refills: undefined, fetchAtMs: 0 };
+      this.#watched.set(worker, watched);
+      this.#scheduleCheck();
+    }
+
+    watched.hasChanged = true;
+    if (hasKeys && watched.fetchAtMs === 0) void this.#refill(worker, watched);
+  }
+
+  /** Call it when every worker closes. */
+  close(): void {
+    this.#timer?.cancel();
+  }
+
+  #scheduleCheck(): void {
+    this.#timer ??= this.#options.clock.schedule(CHECK_MS, () => {
+      this.#timer = undefined;
+      for (const [worker, watched] of this.#watched) {
+        if (worker.isDone || worker.isClosed) this.#watched.delete(worker);
+        else this.#check(worker, watched);
+      }
+      if (this.#watched.size > 0) this.#scheduleCheck();
+    });
+  }
+
+  #check(worker: PartitionWorker, watched: Watched): void {
+    const { clock, reader, workers } = this.#options;
+    const isStalled = this.#isStalled(worker, watched);
+    if (!isStalled && !worker.hasIsolatedKeys) return;
+
+    const assigned = workers.assignedOf(worker)!;
+    const keys = worker.openIsolatedKeys();
+    keys.shareBytes = reader.shareBytes(assigned);
+
+    // Only the consumer's position passes transaction markers and deleted records.
+    const position = worker.offsets.size === 0 ? assigned.position : worker.offsets.position;
+    const hasRetired = keys.retireCaughtUp(position);
+    const hasFreed = isStalled && this.#relieve(keys, watched);
+
+    if (watched.fetchAtMs <= clock.monotonicMs()) watched.fetchAtMs = 0;
+    if (hasRetired || hasFreed) this.#resume(worker);
+    else if (watched.fetchAtMs === 0) void this.#refill(worker, watched);
+  }
+
+  /** Isolates more keys, and drops records. Returns whether it did either. */
+  #relieve(keys: IsolatedKeys, watched: Watched): boolean {
+    const hasIsolated = watched.hasChanged && keys.isolateLongLanes(this.#options.isolatedKeysMax);
+    watched.hasChanged = false;
+    return keys.trim() || hasIsolated;
+  }
+
+  #isStalled(worker: PartitionWorker, watched: Watched): boolean {
+    const { workers, queue } = this.#options;
+    const bound = workers.boundOf(worker);
+    const hasWaited = watched.limitedAt === worker.position;
+    watched.limitedAt = bound && worker.position;
+
+    if (bound === undefined || !queue.hasIdleSlot) return false;
+    // A queue is also full for a moment whenever the consumer has filled it.
+    return hasWaited || bound === "offsetMetadata" || worker.hasIsolatedKeys;
+  }
+
+  /** Fetches dropped records if a key runs low. A partition has one fetch in flight. */
+  async #refill(worker: PartitionWorker, watched: Watched): Promise<void> {
+    const { clock, reader, workers } = this.#options;
+    const assigned = workers.assignedOf(worker)!;
+    const keys = worker.isolatedKeys!;
+    keys.shareBytes = reader.shareBytes(assigned);
+
+    watched.refills ??= new Refills(keys);
+    const reread = watched.refills.next();
+    if (reread === undefined || reader.isClosed) return;
+
+    watched.fetchAtMs = Infinity;
+    let isRefilled = false;
+    try {
+      const chunk = await reader.rereader.read(assigned, reread);
+      if (worker.isClosed || assigned.isRecreated) return;
+
+      this.rereadBytes += chunk.sizeBytes;
+      // After a truncation, the keys wait until the consumer finds it and restarts the partition.
+      isRefilled = watched.refills.refill(reread.offset, chunk, worker.offsets.positionEpoch);
+      this.#errors.recovered(assigned.name);
+    } catch (error) {
+      if (worker.isClosed || reader.isClosed) return;
+      this.#errors.failed(error, assigned.name);
+    }
+
+    watched.fetchAtMs = isRefilled ? 0 : clock.monotonicMs() + RETRY_MS;
+    this.#resume(worker);
+  }
+
+  /** Continues a partition whose isolated keys have changed. */
+  #resume(worker: PartitionWorker): void {
+    const { workers, queue } = this.#options;
+    worker.readAhead();
+    workers.applyBackpressure(worker);
+    workers.commits?.commitSoon();
+    queue.wake(worker);
+  }
+}

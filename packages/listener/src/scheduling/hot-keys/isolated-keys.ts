@@ -1,0 +1,208 @@
+import { keyHashOf, keyTableBytes, type KeyPosition } from "@naru/client/parts";
+import { assert } from "@naru/runtime";
+import type { Delivery, Lane, RawRecord } from "../../delivery/delivery.ts";
+import type { Lanes } from "../lanes.ts";
+import type { PartitionOffsets } from "../partition-offsets.ts";
+import type { StartPosition } from "../progress.ts";
+import { dropCopiesOf, type RecordMemory } from "../record-memory.ts";
+import { IsolatedKey } from "./isolated-key.ts";
+import { hashOfLane, longLanes } from "./long-lanes.ts";
+
+/** The parts of a partition's worker that its isolated keys share. */
+export interface WorkerParts {
+  readonly offsets: PartitionOffsets;
+  readonly memory: RecordMemory;
+  readonly lanes: Lanes;
+  readonly onReady: (delivery: Delivery) => void;
+}
+
+/**
+ * The isolated keys of a partition. Their deliveries are not in the partition's offsets, whose
+ * ranges count them as processed. Each commit lists the keys' positions as exceptions.
+ */
+export class IsolatedKeys {
+  /** The partition's share of the memory. The keys divide half of it. */
+  shareBytes = 0;
+  readonly #parts: WorkerParts;
+  readonly #byHash = new Map<number, IsolatedKey>();
+  readonly #byLane = new Map<Lane | undefined, IsolatedKey>();
+  #bytes = 0;
+  /** Whether the position of an inherited key may be ahead of the partition's. */
+  #mayBeAhead = false;
+
+  constructor(parts: WorkerParts) {
+    this.#parts = parts;
+    parts.offsets.keyPositions = () => this.#positions();
+  }
+
+  get size(): number {
+    return this.#byHash.size;
+  }
+
+  get all(): IsolatedKey[] {
+    return [...this.#byHash.values()];
+  }
+
+  get deliveryCount(): number {
+    return this.all.reduce((sum, { deliveryCount }) => sum + deliveryCount, 0);
+  }
+
+  deliveries(): Delivery[] {
+    return this.all.flatMap(({ head, lane }) => (head ? [head, ...lane.waiting] : []));
+  }
+
+  has({ lane }: Delivery): boolean {
+    return this.#byLane.has(lane);
+  }
+
+  find(record: RawRecord): IsolatedKey | undefined {
+    return record.key === null ? undefined : this.#byHash.get(keyHashOf(record.key));
+  }
+
+  /** Continues the keys of the partition's previous owner. */
+  inherit({ offset: start, keys = [] }: StartPosition): void {
+    this.#mayBeAhead = true;
+    for (const { hash, offset } of keys)
+      Object.assign(this.#add(new IsolatedKey(hash)), { readTo: offset, droppedTo: start });
+  }
+
+  /** Isolates the keys with the longest lanes, if the metadata fits. Returns whether it did. */
+  isolateLongLanes(keyCountMax: number): boolean {
+    const { offsets, memory, lanes } = this.#parts;
+    const chosen = new Set<Lane | undefined>(longLanes(lanes, keyCountMax - this.size));
+    if (chosen.size === 0) return false;
+
+    const isChosen = ({ lane }: Delivery): boolean => chosen.has(lane);
+    if (!offsets.fitsWithout(isChosen, keyTableBytes(this.size + chosen.size))) return false;
+
+    for (const lane of chosen as Set<Lane>) {
+      lanes.delete(lane);
+      this.#add(new IsolatedKey(hashOfLane(lane), lane)).isolatedAt = offsets.position;
+    }
+    for (const delivery of [...offsets.unprocessed()].filter(isChosen)) {
+      offsets.remove(delivery);
+      memory.release(delivery);
+      this.#hold(this.#byLane.get(delivery.lane)!, delivery);
+    }
+    for (const delivery of offsets.unprocessed()) memory.compact(delivery);
+    return true;
+  }
+
+  /** Drops the waiting deliveries beyond each key's quota. Returns whether there were any. */
+  trim(): boolean {
+    const { position, inheritedEnd } = this.#parts.offsets;
+    const bytes = this.#bytes;
+
+    for (const key of this.#byHash.values()) {
+      const isTooLarge = (): boolean => key.bytes > this.#quotaBytes;
+      if (isTooLarge()) key.dropWaiting(isTooLarge, (each) => this.#release(key, each));
+
+      // An owner with another ordering may have processed some of the dropped range. Those records
+      // are now repeated, so the later ones that it processed must follow them.
+      if (key.hasDropped) key.droppedTo = Math.max(key.droppedTo, Math.min(position, inheritedEnd));
+    }
+    return this.#bytes < bytes;
+  }
+
+  /** Takes the delivery that the offsets added last, if its key is isolated. Returns if it is. */
+  intercept(delivery: Delivery): boolean {
+    const { offsets, memory } = this.#parts;
+    const { record } = delivery;
+    if (this.size === 0) return false;
+    if (this.#mayBeAhead && !offsets.hasInheritedRanges) this.#endInheritanceAt(record);
+
+    const key = this.find(record);
+    if (key === undefined) return false;
+
+    if (offsets.last === delivery) offsets.remove(delivery);
+    memory.release(delivery);
+
+    // The previous owner has processed it.
+    if (record.offset < key.readTo) return true;
+
+    if (key.hasDropped || !this.hasRoom(key)) key.drop(delivery);
+    else this.append(key, delivery);
+    return true;
+  }
+
+  /** Returns whether a key uses less than this part of its quota. */
+  hasRoom(key: IsolatedKey, quotaRatio = 1): boolean {
+    return key.bytes < this.#quotaBytes * quotaRatio && this.#bytes < this.shareBytes;
+  }
+
+  /** Queues the next record of a key. */
+  append(key: IsolatedKey, delivery: Delivery): void {
+    delivery.lane = key.lane;
+    this.#hold(key, delivery);
+
+    if (key.head === delivery) this.#parts.onReady(delivery);
+    else key.lane.waiting.push(delivery);
+  }
+
+  /** Marks the head of a key as processed. */
+  finish(delivery: Delivery): void {
+    const key = this.#byLane.get(delivery.lane)!;
+    assert(key.head === delivery, "the records of a key complete in order");
+
+    this.#release(key, delivery);
+    key.head = key.lane.waiting.shift();
+    // A member of the same batch is finished or parked next.
+    if (key.head?.isInProgress === false) this.#parts.onReady(key.head);
+    else if (key.isCaughtUp) this.retireCaughtUp(this.#parts.offsets.position);
+  }
+
+  /** Forgets the keys that have caught up with `position`. Returns whether there were any. */
+  retireCaughtUp(position: number): boolean {
+    // The inherited ranges would hide the keys' later records.
+    if (position < this.#parts.offsets.inheritedEnd) return false;
+
+    const caughtUp = this.all.filter(({ isCaughtUp }) => isCaughtUp);
+    for (const { hash, lane } of caughtUp) {
+      this.#byHash.delete(hash);
+      this.#byLane.delete(lane);
+    }
+    this.#parts.offsets.reserveKeyTable(keyTableBytes(this.size));
+    return caughtUp.length > 0;
+  }
+
+  get #quotaBytes(): number {
+    return this.shareBytes / 2 / this.size;
+  }
+
+  #positions(): KeyPosition[] {
+    const { position } = this.#parts.offsets;
+    return this.all.map((key) => ({ hash: key.hash, offset: key.positionWithin(position) }));
+  }
+
+  /** The inherited ranges end early if the log has replaced their records. So do the positions. */
+  #endInheritanceAt({ offset }: RawRecord): void {
+    this.#mayBeAhead = false;
+    for (const key of this.#byHash.values()) key.readTo = Math.min(key.readTo, offset);
+  }
+
+  #add(key: IsolatedKey): IsolatedKey {
+    this.#byHash.set(key.hash, key);
+    this.#byLane.set(key.lane, key);
+    this.#parts.offsets.reserveKeyTable(keyTableBytes(this.size));
+    return key;
+  }
+
+  #hold(key: IsolatedKey, delivery: Delivery): void {
+    if (!delivery.isInProgress) dropCopiesOf(delivery.record);
+    const bytes = this.#parts.memory.holdAlone(delivery);
+
+    key.head ??= delivery;
+    key.readTo = delivery.nextOffset;
+    key.bytes += bytes;
+    this.#bytes += bytes;
+  }
+
+  #release(key: IsolatedKey, delivery: Delivery): void {
+    const { memory } = this.#parts;
+    const bytes = memory.bytesAlone(delivery);
+
+    memory.release(delivery);
+    key.bytes -= bytes;
+    this.#bytes -= bytes;
+  }
+}
