@@ -134,6 +134,13 @@ export interface GroupLag extends GroupSummary {
   readonly partitions: readonly PartitionLag[];
 }
 
+/** The keys that a listener with `isolateHotKeys` processes behind the others of a partition. */
+export interface IsolatedKeys {
+  readonly count: number;
+  /** The records of all other keys are complete before this offset. */
+  readonly othersOffset: number;
+}
+
 /** The details for each kind of cause. A `partition` has the form `orders-3`. */
 export interface CauseFacts {
   recordsLost: { partition: string; records: number };
@@ -143,7 +150,7 @@ export interface CauseFacts {
   otherTopics: { topic: string };
   openTransaction: { partition: string; offset: number; owner: string | null };
   rebalances: { count: number; withinMs: number };
-  /** `commits` is null without access to `__consumer_offsets`, and with `laterCompleted`. */
+  /** `commits` is null without access to `__consumer_offsets`, and with later progress. */
   standsStill: {
     partition: string;
     offset: number;
@@ -162,12 +169,15 @@ export interface CauseFacts {
     rebalances?: number;
     /** The number of later offsets that a listener has completed out of order. */
     laterCompleted?: number;
+    /** Replaces `laterCompleted`, which is then unknown. */
+    isolatedKeys?: IsolatedKeys;
   };
   hotPartition: { partition: string; percent: number };
   slowMember: { member: string; out: number; othersOut: number };
   idleMembers: { members: number; partitions: number };
   rates: { in: number; out: number };
-  late: { waitingMs: number };
+  /** `hotKey` is present if the oldest record is of an isolated key, and the others are ahead. */
+  late: { waitingMs: number; hotKey?: { partition: string; offset: number } & IsolatedKeys };
   noLeader: { partition: string };
   noAnswer: { partition: string | null };
   fewInSync: { partition: string; inSync: number; needed: number };
@@ -196,6 +206,7 @@ export type Cause = {
 export type Suspect =
   | "failingHandler"
   | "longRecord"
+  | "hotKey"
   | "paused"
   | "slowBatch"
   | "timeout"

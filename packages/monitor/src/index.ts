@@ -8,6 +8,7 @@ export type {
   GroupSummary,
   Health,
   HistoryPoint,
+  IsolatedKeys,
   LagFigures,
   LagHistory,
   Member,

@@ -5,6 +5,7 @@ import type {
   CauseFacts,
   GroupLimitWarning,
   GroupSummary,
+  IsolatedKeys,
   LagFigures,
   MonitorStatus,
   Notice,
@@ -118,9 +119,7 @@ export const english: LagWords & {
       `The group has more members (${members}) than partitions (${partitions}), so some members are idle.`,
     rates: (rates) =>
       `${countText(rates.in)} records/s are produced and ${countText(rates.out)} records/s are committed.`,
-    late: ({ waitingMs }) =>
-      `The oldest unconsumed record is ${durationText(waitingMs)} old. The trend is available after the next poll. ` +
-      "If producers set event timestamps, the record may have arrived later.",
+    late: lateText,
     noLeader: ({ partition }) => `${partition} has no leader.`,
     noAnswer: ({ partition }) =>
       `The ${partition === null ? "group's coordinator" : `leader of ${partition}`} did not return offsets.`,
@@ -202,6 +201,7 @@ function stallText(facts: CauseFacts["standsStill"]): string {
     `${partition} ${state}${memberText(facts)}.`,
     laterCompleted &&
       `${countText(laterCompleted)} later ${laterCompleted === 1 ? "offset is" : "offsets are"} complete.`,
+    facts.isolatedKeys && isolatedKeysText(facts.isolatedKeys, offset),
     facts.isLastRecord && "Only the end of the partition is uncommitted.",
     facts.othersAdvance && "Its other partitions advance.",
     alsoStuck && `In all, ${alsoStuck + 1} partitions are stuck.`,
@@ -209,6 +209,25 @@ function stallText(facts: CauseFacts["standsStill"]): string {
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+function lateText({ waitingMs, hotKey }: CauseFacts["late"]): string {
+  const age = durationText(waitingMs);
+  if (hotKey !== undefined) {
+    const record = `The record at offset ${hotKey.offset} of ${hotKey.partition} has waited ${age}.`;
+    return `${record} ${isolatedKeysText(hotKey, hotKey.offset)}`;
+  }
+
+  return (
+    `The oldest unconsumed record is ${age} old. The trend is available after the next poll. ` +
+    "If producers set event timestamps, the record may have arrived later."
+  );
+}
+
+function isolatedKeysText({ count, othersOffset }: IsolatedKeys, offset: number): string {
+  const others =
+    othersOffset > offset ? `, and has completed the other keys up to offset ${othersOffset}` : "";
+  return `The listener has isolated ${count} ${count === 1 ? "key" : "keys"}${others}.`;
 }
 
 function memberText({ member, commits, isUncommitted }: CauseFacts["standsStill"]): string {

@@ -9,7 +9,7 @@ export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
   /** The optional suspects default to the English message. */
-  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord"> &
+  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord" | "hotKey"> &
     Partial<SuspectTexts>;
 }
 
@@ -32,6 +32,12 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
     longRecord: {
       explanation: "the record at that offset takes a long time to process",
       step: "If the record is still being processed, the offset advances when it is complete.",
+    },
+    hotKey: {
+      explanation: "a key has more records than one handler call at a time keeps up with",
+      step:
+        "More members, partitions or concurrency do not speed up one key. Process its records in " +
+        "batches, or make the handler faster.",
     },
     paused: {
       explanation: "the application has paused the partition",

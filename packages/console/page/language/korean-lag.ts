@@ -1,4 +1,10 @@
-import { countText, durationText, SECOND_MS, type LagWords } from "@naru/monitor/words";
+import {
+  countText,
+  durationText,
+  SECOND_MS,
+  type IsolatedKeys,
+  type LagWords,
+} from "@naru/monitor/words";
 import { koreanSuspects } from "./korean-suspects.ts";
 
 export function koreanDuration(ms: number): string {
@@ -40,6 +46,7 @@ export const koreanLagMessages: LagWords = {
         `${partition} 파티션이 ${location} ${koreanDuration(forMs)}째 멈춰 있습니다.${commitText}${memberLabel}`,
         rest.laterCompleted &&
           `이후 오프셋 ${countText(rest.laterCompleted)}개는 처리가 끝났습니다.`,
+        rest.isolatedKeys && isolatedKeysText(rest.isolatedKeys, offset),
         rest.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
         rest.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
         rest.alsoStuck && `멈춘 파티션은 모두 ${rest.alsoStuck + 1}개입니다.`,
@@ -56,9 +63,12 @@ export const koreanLagMessages: LagWords = {
       `멤버(${members})가 파티션(${partitions})보다 많아 일부는 읽을 것이 없습니다.`,
     rates: (rates) =>
       `초당 ${countText(rates.in)}건이 들어오고 ${countText(rates.out)}건이 커밋됩니다.`,
-    late: ({ waitingMs }) =>
-      `레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다. 추세는 다음 조회부터 알 수 있습니다. ` +
-      "프로듀서가 이벤트 시각을 타임스탬프로 쓰면 실제 도착은 더 늦을 수 있습니다.",
+    late: ({ waitingMs, hotKey }) =>
+      hotKey
+        ? `${hotKey.partition} 파티션의 오프셋 ${hotKey.offset} 레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다. ` +
+          isolatedKeysText(hotKey, hotKey.offset)
+        : `레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다. 추세는 다음 조회부터 알 수 있습니다. ` +
+          "프로듀서가 이벤트 시각을 타임스탬프로 쓰면 실제 도착은 더 늦을 수 있습니다.",
     noLeader: ({ partition }) => `${partition} 파티션에 리더가 없습니다.`,
     noAnswer: ({ partition }) =>
       `${partition === null ? "그룹 코디네이터" : `${partition}의 리더`}가 오프셋을 알려 주지 않습니다.`,
@@ -124,3 +134,9 @@ export const koreanLagMessages: LagWords = {
       : `이 속도라면 ${koreanDuration(remainingMs)} 뒤부터 읽지 않은 레코드가 삭제됩니다.`,
   caughtUp: (remainingMs) => `이 속도라면 ${koreanDuration(remainingMs)} 뒤에 따라잡습니다.`,
 };
+
+function isolatedKeysText({ count, othersOffset }: IsolatedKeys, offset: number): string {
+  const others =
+    othersOffset > offset ? ` 다른 키는 오프셋 ${othersOffset} 앞까지 처리가 끝났습니다.` : "";
+  return `리스너가 키 ${count}개를 격리했습니다.${others}`;
+}

@@ -22,6 +22,12 @@ export const koreanSuspects: SuspectWords = {
       explanation: "해당 오프셋의 레코드를 처리하는 데 오래 걸림",
       step: "아직 처리 중이라면 처리가 끝난 뒤 오프셋이 진행됩니다.",
     },
+    hotKey: {
+      explanation: "한 키의 레코드가 많아 순서대로 하나씩 처리해서는 따라잡지 못함",
+      step:
+        "멤버, 파티션, 동시성을 늘려도 한 키는 빨라지지 않습니다. 그 키의 레코드를 배치로 " +
+        "처리하거나 핸들러를 더 빠르게 만드세요.",
+    },
     paused: {
       explanation: "애플리케이션이 파티션을 일시 중지함",
       step: "파티션이 일시 중지되어 있으면 재개하세요.",

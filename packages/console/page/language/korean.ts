@@ -116,6 +116,7 @@ export const korean = {
   "Possibly throttled by a quota": "쿼터로 제한되었을 수 있음",
   "Last record not committed": "마지막 레코드 커밋 안 됨",
   "Consuming too slowly": "처리 속도 부족",
+  "Hot key": "핫 키",
   "Uneven assignment": "고르지 않은 할당",
   "{0} more": "외 {0}개",
   "Data loss in {0}": "{0} 뒤 유실",

@@ -31,6 +31,7 @@ const causeLabels: Readonly<Record<Cause["kind"], Text>> = {
 const suspectLabels: Readonly<Partial<Record<Suspect, Text>>> = {
   newPartitions: "New partition not consumed",
   quota: "Possibly throttled by a quota",
+  hotKey: "Hot key",
   offByOne: "Last record not committed",
   tooFewMembers: "Consuming too slowly",
   tooFewPartitions: "Consuming too slowly",

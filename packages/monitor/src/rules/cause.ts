@@ -28,6 +28,8 @@ const HOT_FACTOR = 3;
 const SLOW_SHARE = 0.8;
 /** Members keep up if they commit at least this fraction of the arriving records. */
 const KEEPING_UP_SHARE = 0.95;
+/** Isolated keys explain a lag only if the other keys have at most this fraction of it. */
+const OTHER_KEYS_LAG_SHARE = 0.5;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
 type Rule = (context: DiagnosisContext, worst: Position) => Cause | undefined;
@@ -113,9 +115,10 @@ const rebalances: Rule = ({ group, nowMs }) => {
 
 /** With key ordering, a listener completes later records while one record holds the offset. */
 const incompleteRecord: Rule = ({ nowMs }, worst) => {
-  const { log, found, offset, movedMs, offsetChangedMs, completedCount } = worst;
+  const { log, found, offset, movedMs, offsetChangedMs, completedCount, isolatedKeys } = worst;
   const forMs = Math.min(nowMs - offsetChangedMs, found.waitingMs!);
-  if (completedCount === 0 || movedMs <= offsetChangedMs) return undefined;
+  if ((completedCount === 0 && isolatedKeys === undefined) || movedMs <= offsetChangedMs)
+    return undefined;
   // The offset of a listener that is only slow also pauses, but for a small part of the wait.
   if (forMs <= Math.min(5 * MINUTE_MS, found.waitingMs! / 2)) return undefined;
 
@@ -126,8 +129,18 @@ const incompleteRecord: Rule = ({ nowMs }, worst) => {
     forMs,
     member: found.member && nameOf(found.member),
     commits: null,
-    laterCompleted: completedCount,
+    ...(isolatedKeys === undefined ? { laterCompleted: completedCount } : { isolatedKeys }),
   };
+};
+
+/** An isolated key advances at the pace of one handler, which says nothing about the others. */
+const hotKey: Rule = (_, { log, found, offset, isolatedKeys }) => {
+  if (isolatedKeys === undefined || log.endOffset === null) return undefined;
+  if (log.endOffset - isolatedKeys.othersOffset > OTHER_KEYS_LAG_SHARE * (log.endOffset - offset!))
+    return undefined;
+
+  const facts = { partition: log.name, offset: offset!, ...isolatedKeys };
+  return { kind: "late", waitingMs: found.waitingMs ?? 0, hotKey: facts };
 };
 
 const stuckPartition: Rule = (context, worst) => {
@@ -300,6 +313,7 @@ const rules = {
     incompleteRecord,
     stuckPartition,
     rebalances,
+    hotKey,
     hotPartition,
     slowMember,
     idleMembers,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encodeOffsetMetadata } from "@naru/client/parts";
+import { encodeIsolatedProgress, encodeOffsetMetadata } from "@naru/client/parts";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { evaluateGroup } from "./evaluate-group.ts";
@@ -107,6 +107,39 @@ test("a record that holds a listener's offset is named, and alerts like any othe
     assert.deepEqual(listener!.alertLog, ["began behind"]);
     assert.equal(listener!.alerts[0]!.minute, other!.alerts[0]!.minute);
   }
+});
+
+/** Returns the metadata of a listener whose isolated key holds the offset. */
+const isolatedKey =
+  (othersAt: (second: number, offset: number) => number) => (second: number, offset: number) => {
+    const others = { offset: othersAt(second, offset), leaderEpoch: 0, done: [], doneEpoch: 0 };
+    return encodeIsolatedProgress({ ...others, keys: [{ hash: 1, offset }] }, "id").metadata;
+  };
+const othersKeepUp = isolatedKey((second) => second * 100);
+
+test("a hot key is named instead of a slow member, while the other keys keep up", () => {
+  const model = new ModelledGroup();
+  const { reason, suspects } = model.simulate(20, { in: 100, out: 20, metadata: othersKeepUp });
+
+  assert.deepEqual(suspects, ["hotKey", "failingHandler"]);
+  assert.match(reason, /^The record at offset 2\d{4} of orders-0 has waited 1\d min/);
+  assert.match(reason, /isolated 1 key, and has completed the other keys up to offset 1\d{5}\./);
+  assert.deepEqual(model.alertLog, ["began behind"]);
+});
+
+test("a failing isolated key is named as a stuck record", () => {
+  const model = new ModelledGroup();
+  model.simulate(1, KEEPING_UP);
+  const { reason, suspects } = model.simulate(15, { in: 100, out: 0, metadata: othersKeepUp });
+
+  assert.deepEqual(suspects, ["failingHandler", "longRecord"]);
+  assert.match(reason, /^orders-0 has been stuck at offset 6000 .* has isolated 1 key, and/);
+});
+
+test("a listener with an isolated key is still slow if the other keys are behind too", () => {
+  const metadata = isolatedKey((_, offset) => offset + 1_000);
+  const { suspects } = new ModelledGroup().simulate(15, { in: 100, out: 50, metadata });
+  assert.deepEqual(suspects, ["tooFewPartitions"]);
 });
 
 test("a slow listener whose offset advances is not reported as stuck", () => {

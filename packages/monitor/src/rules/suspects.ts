@@ -66,8 +66,9 @@ function consumerSuspects(cause: Cause, context: DiagnosisContext, worst: Positi
         ? ["restarts", "timeout", "overloaded"]
         : ["restarts", "timeout"];
     case "rates":
-    case "late":
       return backlogSuspects(context, worst);
+    case "late":
+      return cause.hotKey ? ["hotKey", "failingHandler"] : backlogSuspects(context, worst);
     default:
       return [];
   }
@@ -81,7 +82,8 @@ function stallSuspects(
   const { group, nowMs, positions } = context;
   const sinceMs = nowMs - stallDurationMs(worst, nowMs);
 
-  if (cause.laterCompleted !== undefined) return ["failingHandler", "longRecord"];
+  if ((cause.laterCompleted ?? cause.isolatedKeys) !== undefined)
+    return ["failingHandler", "longRecord"];
 
   if (cause.isLastRecord === true) {
     // A failing handler does not commit the record that it fails on, and seldom fails on several.

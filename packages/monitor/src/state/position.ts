@@ -1,5 +1,6 @@
-import { decodeOffsetMetadata } from "@naru/client/tools";
-import type { LagFigures, Member, PartitionLag } from "../findings.ts";
+import { decodeIsolatedProgress, decodeOffsetMetadata } from "@naru/client/tools";
+import { ZERO_UUID } from "@naru/protocol";
+import type { IsolatedKeys, LagFigures, Member, PartitionLag } from "../findings.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
 import { Rows } from "./rows.ts";
 import type { PartitionState } from "./topic-state.ts";
@@ -177,6 +178,16 @@ export class Position {
     if (this.offset === null) return 0;
     const ranges = decodeOffsetMetadata(this.offset, this.#metadata);
     return ranges.reduce((count, { from, to }) => count + to - from, 0);
+  }
+
+  /** Set if a listener's metadata has isolated keys. */
+  get isolatedKeys(): IsolatedKeys | undefined {
+    if (this.offset === null) return undefined;
+
+    const { topicId } = this.log.topic;
+    const knownId = topicId === ZERO_UUID ? undefined : topicId;
+    const progress = decodeIsolatedProgress(this.offset, this.#metadata, knownId);
+    return progress && { count: progress.keys.length, othersOffset: progress.offset };
   }
 
   /** The last ten commits, oldest first. */
