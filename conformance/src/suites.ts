@@ -4,6 +4,7 @@ import { emailSend } from "./applications/examples/email-send.suite.ts";
 import { flights } from "./applications/examples/flights.suite.ts";
 import { losingABroker } from "./applications/examples/losing-a-broker.suite.ts";
 import { ordersAndPayments } from "./applications/examples/orders-and-payments.suite.ts";
+import { hotKeys, mirroredHotKeys } from "./applications/listener/hot-keys.suite.ts";
 import { keyOrder } from "./applications/listener/key-order.suite.ts";
 import { listener } from "./applications/listener/listener.suite.ts";
 import { nestjs } from "./applications/listener/nestjs.suite.ts";
@@ -265,6 +266,8 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     requestAndReply,
     listener,
     keyOrder,
+    hotKeys,
+    mirroredHotKeys,
     monitor,
     monitorExporters,
     brokerAlerts,

@@ -1,18 +1,17 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { RunningBroker } from "@naru/harness/brokers/target";
 import { within, until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, createTopic, produce, readAll, textRecord } from "@naru/harness/wire/topic";
 import { mirrorMaker, startMirrorMaker } from "./mirror-maker-jars.ts";
+import { GROUP, mirrorSettings } from "./mirror-settings.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const RECORDS = 100;
 const COPY_LIMIT_MS = 60_000;
 const STOP_LIMIT_MS = 30_000;
-const GROUP = "readers";
 
 /** Runs MirrorMaker 2 between two brokers, as in a cluster migration. */
 export const mirrorMakerSuite: Suite = {
@@ -35,7 +34,7 @@ export const mirrorMakerSuite: Suite = {
     await commit(source, RECORDS);
 
     const properties = path.join(directory, "mirror.properties");
-    fs.writeFileSync(properties, settings(from, to));
+    fs.writeFileSync(properties, mirrorSettings(from, to));
     const mirror = startMirrorMaker(properties);
     await check("the topic is mirrored with its records and settings", async () => {
       const copied = await until("all records", COPY_LIMIT_MS, async () => {
@@ -68,40 +67,6 @@ export const mirrorMakerSuite: Suite = {
     });
   },
 };
-
-function settings(from: RunningBroker, to: RunningBroker): string {
-  const internalTopics = ["checkpoints", "heartbeats", "offset-syncs"].map(
-    (name) => `${name}.topic`,
-  );
-  const storage = ["offset", "status", "config"].map((name) => `${name}.storage`);
-  return Object.entries({
-    clusters: "from, to",
-    "from.bootstrap.servers": from.bootstrap,
-    "to.bootstrap.servers": to.bootstrap,
-    "from->to.enabled": "true",
-    "to->from.enabled": "false",
-    "to->from.emit.heartbeats.enabled": "false",
-    "to.plugin.discovery": "service_load",
-    "from->to.topics": "orders",
-    "from->to.groups": GROUP,
-    "replication.factor": "1",
-    ...Object.fromEntries(
-      [...internalTopics, ...storage].map((name) => [`${name}.replication.factor`, "1"]),
-    ),
-    "refresh.topics.interval.seconds": "1",
-    "refresh.groups.interval.seconds": "1",
-    "sync.topic.configs.interval.seconds": "1",
-    "sync.group.offsets.enabled": "true",
-    "sync.group.offsets.interval.seconds": "1",
-    "emit.checkpoints.interval.seconds": "1",
-    // Write offset syncs as often as possible, so that translated offsets are exact.
-    "offset.lag.max": "0",
-    "to.offset.flush.interval.ms": "1000",
-    "dedicated.mode.enable.internal.rest": "false",
-  })
-    .map(([key, value]) => `${key} = ${value}\n`)
-    .join("");
-}
 
 async function commit(connection: WireConnection, committedOffset: number): Promise<void> {
   const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "" }];

@@ -1,16 +1,13 @@
 import assert from "node:assert/strict";
-import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { RunningProcess } from "@naru/harness/processes";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import { newDirectory } from "@naru/harness/temp-directories";
-import { until } from "@naru/harness/waiting";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
+import { VersionLedger } from "./version-ledger.ts";
 
+const PROGRAM = path.join(import.meta.dirname, "key-order-process.ts");
 const TOPIC = "documents";
 const [RECORD_COUNT, DOCUMENT_COUNT, PROCESS_COUNT] = [8_000, 120, 4];
-const WAIT_MS = 60_000;
 
 export const keyOrder: Suite = {
   name: "key-order",
@@ -26,20 +23,16 @@ export const keyOrder: Suite = {
     await check("each document gets all its versions in order", async () => {
       await send(broker.bootstrap);
 
-      const applied = new Set<string>();
-      let lineCount = 0;
+      const ledger = new VersionLedger();
       for (let round = 1; round <= PROCESS_COUNT; round += 1) {
-        const wantedCount = (RECORD_COUNT * round) / PROCESS_COUNT;
-        const lines = await runUntilKilled(
-          broker.bootstrap,
-          (written) => new Set([...applied, ...written]).size >= wantedCount,
+        await ledger.runUntilKilled(
+          (file) => [PROGRAM, broker.bootstrap, TOPIC, file],
+          ({ size }) => size >= (RECORD_COUNT * round) / PROCESS_COUNT,
         );
-        audit(lines, applied);
-        lineCount += lines.length;
       }
 
-      note(`${lineCount - RECORD_COUNT} records were repeated after ${PROCESS_COUNT - 1} kills`);
-      assert.equal(applied.size, RECORD_COUNT);
+      note(`${ledger.repeatCount} records were repeated after ${PROCESS_COUNT - 1} kills`);
+      assert.equal(ledger.applied.size, RECORD_COUNT);
     });
   },
 };
@@ -57,38 +50,4 @@ async function send(bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   await kafka.admin().createTopic({ name: TOPIC, numPartitions: 1 });
   await kafka.producer().sendAll(records);
-}
-
-async function runUntilKilled(
-  bootstrap: string,
-  isEnough: (lines: readonly string[]) => boolean,
-): Promise<string[]> {
-  const file = path.join(newDirectory("key-order"), "ledger");
-  const lines = (): string[] => fs.readFileSync(file, "utf8").split("\n").slice(0, -1);
-  fs.writeFileSync(file, "");
-
-  const program = path.join(import.meta.dirname, "key-order-process.ts");
-  const args = ["--conditions=@naru/source", program, bootstrap, TOPIC, file];
-  const listener = new RunningProcess(process.execPath, args, { limitMs: WAIT_MS });
-  try {
-    await until("processed records", WAIT_MS, async () => isEnough(lines()) || undefined);
-  } finally {
-    listener.signal("SIGKILL");
-    await listener.exited;
-  }
-  return lines();
-}
-
-/** A process may resume a document at an earlier version, but never skips or repeats one. */
-function audit(lines: readonly string[], applied: Set<string>): void {
-  const latest = new Map<number, number>();
-
-  for (const line of lines) {
-    const [document, version] = line.split(" ").map(Number) as [number, number];
-    assert.ok(version === 1 || applied.has(`${document} ${version - 1}`), `${line} is early`);
-    assert.equal(version - 1, latest.get(document) ?? version - 1, `${line} is out of order`);
-
-    latest.set(document, version);
-    applied.add(line);
-  }
 }
