@@ -8,11 +8,13 @@ import { buildConsumers, type ConsumerCommand } from "../load/parallel/consumers
 import { Ledger } from "../load/parallel/ledger.ts";
 import { HANDLER_MS, VALUE_BYTES } from "../load/parallel/parallel-load.ts";
 import { type Scenario, scenarios } from "../load/parallel/scenarios.ts";
+import { writtenBytesOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
 import { interleave } from "../table/table-config.ts";
 
 interface Testbed {
   readonly bootstrap: string;
+  readonly brokerPid: number;
   readonly consumers: ReadonlyMap<string, ConsumerCommand>;
   readonly rounds: number;
 }
@@ -26,7 +28,7 @@ export const parallelBenchmark: Benchmark = {
     const consumers = await buildConsumers(report);
     const settings = { "group.initial.rebalance.delay.ms": "0" };
     const { broker } = (await startAll(await availableBrokers(report, [naruOnDisk]), settings))[0]!;
-    const testbed = { bootstrap: broker.bootstrap, consumers, rounds };
+    const testbed = { bootstrap: broker.bootstrap, brokerPid: broker.pid, consumers, rounds };
 
     for (const [part, scenario] of Object.entries(scenarios)) {
       if (only.length > 0 && !only.includes(part)) continue;
@@ -47,7 +49,7 @@ export const parallelBenchmark: Benchmark = {
 
 async function measureScenario(
   scenario: Scenario,
-  { bootstrap, consumers, rounds }: Testbed,
+  { bootstrap, brokerPid, consumers, rounds }: Testbed,
 ): Promise<{ metrics: string[]; spreads: Spreads }> {
   const { jobCount, partitionCount } = scenario;
   const random = new SeededRandom(1);
@@ -56,8 +58,12 @@ async function measureScenario(
     const { key, handlerMs } = jobs[index]!;
     return { topic, key, value: `${index} ${handlerMs} `.padEnd(VALUE_BYTES, "x") };
   };
+  function* recordsFrom(topic: string, first: number) {
+    for (let index = first; index < jobCount; index += 1) yield recordOf(topic, index);
+  }
 
   await using kafka = new Kafka({ bootstrapServers: bootstrap });
+  await using importer = new Kafka({ bootstrapServers: bootstrap });
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   const createTopic = async (): Promise<string> => {
     const name = randomUUID();
@@ -65,21 +71,25 @@ async function measureScenario(
     return name;
   };
   const backlog = scenario.isLive ? undefined : await createTopic();
-  if (backlog !== undefined) await producer.sendAll(jobs.map((_, at) => recordOf(backlog, at)));
+  if (backlog !== undefined) await producer.sendAll(recordsFrom(backlog, 0));
 
   const spreads = new Spreads();
   let figures: Record<string, number> = {};
   for (const [count, [name, commandOf]] of interleave([...consumers], rounds).entries()) {
     const [topic, groupId] = [backlog ?? (await createTopic()), randomUUID()];
     const command = commandOf({ bootstrap, topic, groupId, partitionCount });
+    const bytesBefore = writtenBytesOf(brokerPid);
     figures = await scenario.measure({
       jobCount,
       phase: (Math.floor(count / consumers.size) + 0.5) / rounds,
       startConsumer: (earlier) => new ConsumerProcess(command, new Ledger(jobs, earlier)),
       send: (index) => producer.send(recordOf(topic, index)),
+      sendRest: (index) => importer.producer().sendAll(recordsFrom(topic, index)),
+      brokerBytes: () => writtenBytesOf(brokerPid) - bytesBefore,
       removeMembers: () => admin.removeMembersFromConsumerGroup(groupId),
     });
     for (const [metric, value] of Object.entries(figures)) spreads.of(name, metric).add(value);
+    if (backlog === undefined) await admin.deleteTopics([topic]);
   }
   return { metrics: Object.keys(figures), spreads };
 }

@@ -38,6 +38,7 @@ export async function buildConsumers(report: Report): Promise<Map<string, Consum
     ["naru", node("naru")],
     [CONTROL, node("naru")],
     ["naru, 64 MiB", node("naru", 64 * 2 ** 20)],
+    ["naru, isolateHotKeys", node("naru-isolating")],
     ["kafkajs", node("kafkajs")],
     ["kafkajs, tuned", node("kafkajs", LISTENER_DEFAULTS.maxBufferedBytes)],
     ...(await buildParallelConsumers(report)),

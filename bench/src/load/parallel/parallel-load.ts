@@ -10,6 +10,9 @@ export const LISTENER_DEFAULTS = { maxBufferedBytes: 16 * 2 ** 20, commitInterva
 /** The handler time of a record that always fails. */
 export const FAILS = -1;
 
+/** One key's bulk import, which follows the jobs of the live traffic. */
+export const IMPORT = { from: 6_500, count: 100_000 };
+
 const KEY_COUNT = 100_000;
 
 /** The settings of one consumer process. */
@@ -38,6 +41,8 @@ export const jobs = {
   zipf: (random) => jobOf(Math.floor(KEY_COUNT ** random.next())),
   runs: (_, index) => jobOf(Math.floor(index / 1_000)),
   hot: (random, index) => (random.chance(0.2) ? jobOf("hot") : uniform(random, index)),
+  /** The jobs from `IMPORT.from` on are the import. */
+  import: (random, index) => (index >= IMPORT.from ? jobOf("import") : uniform(random, index)),
   failing: (random, index) =>
     random.chance(0.02) ? { key: `failing-${index}`, handlerMs: FAILS } : uniform(random, index),
   /** A Pareto distribution from 20 ms to 3 s, with a mean of 57 ms. */

@@ -16,7 +16,7 @@ const { bootstrap, topic, groupId, partitionCount } = JSON.parse(settings) as Co
 let freeSlotCount = CONCURRENCY;
 const slotWaiters: (() => void)[] = [];
 
-await (client === "naru" ? listen() : runEachBatch());
+await (client === "kafkajs" ? runEachBatch() : listen());
 
 async function handle(value: string): Promise<void> {
   const [index, handlerMs] = value.split(" ", 2).map(Number);
@@ -35,7 +35,8 @@ async function listen(): Promise<void> {
   const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap, logger }));
   const consumer = { autoOffsetReset: "earliest" } as const;
   const options = { groupId, consumer, ordering: "key", concurrency: CONCURRENCY } as const;
-  listeners.listen(topic, { ...options, maxBufferedBytes: bufferBytes }, handle);
+  const tuning = { maxBufferedBytes: bufferBytes, isolateHotKeys: client === "naru-isolating" };
+  listeners.listen(topic, { ...options, ...tuning }, handle);
   await listeners.start();
 }
 
