@@ -28,7 +28,7 @@ interface Scenario {
   readonly producer: PipeliningProducer;
 }
 
-/** Follows "Disk full" in docs/operating/data-directory.md. All checks share one cluster. */
+/** Follows "Disk full" in docs/operating/disk-space.md. All checks share one cluster. */
 export const fullVolumes: Suite = {
   name: "full-volumes",
   about: "three combined nodes lose and duplicate nothing when their ext4 volumes fill",

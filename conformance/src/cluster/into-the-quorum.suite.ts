@@ -11,7 +11,7 @@ import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const METADATA = "__cluster_metadata-0";
 
-/** Runs the commands of docs/operating/cluster.md on other ports. */
+/** Runs the commands of docs/operating/kraft-quorum.md on other ports. */
 export const intoTheQuorum: Suite = {
   name: "into-the-quorum",
   about: "a node under load migrates to an Apache Kafka quorum and grows to three brokers",
