@@ -85,6 +85,7 @@ import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
 import { publishing } from "./packaging/publishing.suite.ts";
+import { readme } from "./packaging/readme.suite.ts";
 import { site } from "./packaging/site.suite.ts";
 import { types } from "./packaging/types.suite.ts";
 import { testRunners } from "./packaging/test-runners.suite.ts";
@@ -142,7 +143,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     toolchains,
     nestjs,
   ],
-  distribution: [site, publishing, runtimes, container],
+  distribution: [site, publishing, readme, runtimes, container],
   cluster: [
     fullVolumes,
     combinedNodes,

@@ -68,13 +68,6 @@ export function undocumentedTest(name: string): TestFile {
   return { name, text: runner.imports + text, runner };
 }
 
-/** Returns the README's two programs. */
-export function readmePrograms(): Record<"orders" | "billingTest", string> {
-  const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
-  const [orders, billingTest] = readme.matchAll(/^```ts\n(.*?)^```$/gms);
-  return { orders: orders![1]!, billingTest: billingTest![1]! };
-}
-
 /** Returns the guide's first test file, with its imports. */
 export function billingTestAsWritten(): string {
   return guideFiles().get("vitest.test.mts")!;

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { repository, startNaru } from "@naru/harness/brokers/naru";
+import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
 import { type ProcessResult, output, run, RunningProcess } from "@naru/harness/processes";
 import { PermanentError, until } from "@naru/harness/waiting";
 import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
-import { billingTestAsWritten, readmePrograms, writeServices } from "./documented-tests.ts";
+import { billingTestAsWritten, writeServices } from "./documented-tests.ts";
 import { type NpmRegistry, startNpmRegistry, verdaccio } from "./npm-registry.ts";
 import { nestPackages, ownNestVersion, packedProject, testRunners, toolFile } from "./project.ts";
 import { vitest } from "./test-runner.ts";
@@ -61,11 +61,9 @@ export const publishing: Suite = {
     await check("npx naru start serves npx naru produce and consume", () =>
       useNpx(emptyDirectory("npx"), release),
     );
-    const project = emptyDirectory("project");
     await check("the guide's test passes with kafkajs@npm:@naru/kafkajs", () =>
-      runBillingTest(project),
+      runBillingTest(emptyDirectory("project")),
     );
-    await check("the README's programs run", () => runReadmePrograms(project));
     await check("every @naru package installs by name and loads", () =>
       importScopedPackages(emptyDirectory("scoped"), tarballs),
     );
@@ -151,26 +149,6 @@ async function runBillingTest(shell: Shell): Promise<void> {
   fs.writeFileSync(path.join(shell.cwd, "billing.test.mjs"), billingTestAsWritten());
   const args = [...vitest.args("billing.test.mjs"), `--testTimeout=${LIMIT_MS}`];
   assert.match(await output(process.execPath, args, shell), /1 passed/);
-}
-
-async function runReadmePrograms(shell: Shell): Promise<void> {
-  const { orders, billingTest } = readmePrograms();
-  fs.writeFileSync(path.join(shell.cwd, "billing.test.mts"), billingTest);
-  assert.match(await output(process.execPath, ["billing.test.mts"], shell), /pass 1\b/);
-
-  await using broker = await startNaru({ settings: { "group.initial.rebalance.delay.ms": "0" } });
-  const text = orders.replace("localhost:9092", broker.bootstrap);
-  fs.writeFileSync(path.join(shell.cwd, "orders.mts"), text);
-  const program = new RunningProcess(process.execPath, ["orders.mts"], shell);
-  await until(
-    "the last order",
-    LIMIT_MS,
-    () => /lamp/.test(program.stdout) || !program.isRunning || undefined,
-  );
-
-  program.signal("SIGINT");
-  const { code, stdout, stderr } = await program.finish();
-  assert.deepEqual([code, stdout, stderr], [0, "ana: book\nben: desk\nana: lamp\n", ""]);
 }
 
 async function importScopedPackages(shell: Shell, tarballs: readonly string[]): Promise<void> {

@@ -1,0 +1,191 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { repository } from "@naru/harness/brokers/naru";
+import { freePort, freePorts } from "@naru/harness/ports";
+import { output, RunningProcess } from "@naru/harness/processes";
+import { PermanentError, until } from "@naru/harness/waiting";
+import type { Suite } from "../runner/suite.ts";
+import { install, packedTarball } from "./project.ts";
+
+const LIMIT_MS = 120_000;
+const DEFAULT_ADDRESS = "localhost:9092";
+/** `naru start --brokers 3` listens on four of five consecutive ports. */
+const CLUSTER_PORT_COUNT = 5;
+
+/** A project that has installed `naru`, and the address of its broker. */
+interface Project {
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string>>;
+  readonly limitMs: number;
+  readonly bootstrap: string;
+}
+
+interface Task {
+  readonly prints: RegExp;
+  /** Whether the command runs until Ctrl-C. */
+  readonly isEndless?: true;
+}
+
+/** The expected result of each command in the README's task table, by its first words. */
+const tasks: Readonly<Record<string, Task>> = {
+  "naru topic create": { prints: /Created.*demo/ },
+  "seq 9 | naru produce": { prints: /\[1 4 7\].*\[2 5 8\].*\[3 6 9\]/s },
+  "naru lag": { prints: /^shipping +0 .* ok /m },
+  "naru monitor": { prints: /http:\/\/localhost:\d+/, isEndless: true },
+  "naru backup": { prints: /^Backed up \d+ files/ },
+  "naru lab profile": { prints: /linger\.ms/ },
+  "naru lab size": { prints: /partitions/i },
+  "naru start --brokers": { prints: /(localhost:\d+,){2}localhost:\d+/, isEndless: true },
+  "naru consume": { prints: /^piano\nlamp\ndesk\n$/, isEndless: true },
+};
+
+/** Follows the README from top to bottom in a project that has installed the packed package. */
+export const readme: Suite = {
+  name: "readme",
+  about: "the programs and task rows of the README, in order, and the quick start's program",
+  targets: ["naru"],
+  buildsPackages: true,
+  needs: [],
+  limitMs: 900_000,
+  checkLimitMs: LIMIT_MS,
+  async run({ check }) {
+    const page = readPage("README.md");
+    const project = await createProject();
+    await using stack = new AsyncDisposableStack();
+
+    const dev = /^npx (naru dev .*?) +#/m.exec(page)![1]!;
+    const port = project.bootstrap.split(":")[1];
+    const broker = start(
+      project,
+      `${dev} --port=${port} --console-port=0 --schema-registry-port=0`,
+    );
+    stack.defer(async () => void (await interrupt(broker)));
+    await waitForOutput(broker, (text) => text.includes(project.bootstrap));
+
+    await check("orders.mts prints the output that the README shows", async () => {
+      const shown = shownOutput(page);
+      const program = start(project, saveProgram(project, page, "orders.mts"));
+      await waitForOutput(program, (text) => text.split("\n").length >= shown.split("\n").length);
+      assert.deepEqual(await interrupt(program), { code: 0, stdout: shown, stderr: "" });
+    });
+    await check("billing.test.mts passes", async () => {
+      const command = saveProgram(project, page, "billing.test.mts");
+      assert.match(await runToEnd(project, command), /pass 1\b/);
+    });
+
+    const spans = taskSpans(page);
+    const commands = spans.filter((span) => /(^|\| )naru /.test(span));
+    await check("every task command has one expected result", () =>
+      assert.deepEqual(commands.map(taskNameOf), Object.keys(tasks)),
+    );
+    for (const command of commands) await check(command, () => runTask(project, command));
+    await check("the entry points in the task table load", async () => {
+      const imports = spans.filter((span) => span.startsWith("naru/") && span !== "naru/nestjs");
+      assert.ok(imports.length > 0);
+      // naru/nestjs needs NestJS, so the nestjs suite loads it.
+      const program = imports.map((name) => `import "${name}";`).join("");
+      await output(process.execPath, ["--input-type=module", "--eval", program], project);
+    });
+
+    await check("hello.mts prints the output that the quick start shows", async () => {
+      const quickStart = readPage("docs/start/quick-start.md");
+      const command = saveProgram(project, quickStart, "hello.mts");
+      assert.equal(await runToEnd(project, command), shownOutput(quickStart));
+    });
+  },
+};
+
+function readPage(file: string): string {
+  return fs.readFileSync(path.join(repository, file), "utf8");
+}
+
+function shownOutput(page: string): string {
+  return /^```text\n(.*?)^```$/ms.exec(page)![1]!;
+}
+
+/** Returns the code spans in the column "Start with" of the task table, in order. */
+function taskSpans(page: string): string[] {
+  const rows = /^\| Task \| Start with .*\n((?:\|.*\n)+)/m.exec(page)![1]!.split("\n");
+  return rows
+    .flatMap((row) => row.split(" | ")[1]?.match(/`.*?`/g) ?? [])
+    .map((span) => span.slice(1, -1).replaceAll("\\|", "|"));
+}
+
+function taskNameOf(command: string): string {
+  return Object.keys(tasks).find((name) => command.startsWith(name)) ?? command;
+}
+
+/** The commands find the broker through `NARU_COMMAND_CONFIG`, so they run without extra flags. */
+async function createProject(): Promise<Project> {
+  const cwd = await install("readme", [await packedTarball("naru")]);
+  const bootstrap = `localhost:${await freePort()}`;
+  const config = path.join(cwd, "client.properties");
+  fs.writeFileSync(config, `bootstrap.servers=${bootstrap}\n`);
+
+  const commandDirectories = [path.join(cwd, "node_modules/.bin"), path.dirname(process.execPath)];
+  const env = {
+    PATH: [...commandDirectories, process.env["PATH"]].join(path.delimiter),
+    NARU_COMMAND_CONFIG: config,
+    XDG_STATE_HOME: path.join(cwd, "state"),
+  };
+  return { cwd, env, limitMs: LIMIT_MS, bootstrap };
+}
+
+/** Saves the program that follows the instruction to run a file, and returns that command. */
+function saveProgram(project: Project, page: string, file: string): string {
+  const command = `node ${file}`;
+  const instructionIndex = page.indexOf(`\`${command}\``);
+  assert.ok(instructionIndex >= 0, `the page does not contain \`${command}\`.`);
+
+  const program = /^```ts\n(.*?)^```$/ms.exec(page.slice(instructionIndex))![1]!;
+  const text = program.replaceAll(DEFAULT_ADDRESS, project.bootstrap);
+  fs.writeFileSync(path.join(project.cwd, file), text);
+  return command;
+}
+
+async function runTask(project: Project, written: string): Promise<void> {
+  const { prints, isEndless } = tasks[taskNameOf(written)]!;
+  const command = written
+    .replace(/(?<=--listen localhost:)\d+/, String(await freePort()))
+    .replace(/(?<=--port )\d+/, String(await freePorts(CLUSTER_PORT_COUNT)));
+  if (isEndless === undefined)
+    return assert.match(await runToEnd(project, `${command} 2>&1`), prints);
+
+  const running = start(project, command);
+  await waitForOutput(running, (text) => prints.test(text));
+  assert.equal((await interrupt(running)).code, 0, running.output);
+}
+
+function runToEnd(project: Project, command: string): Promise<string> {
+  return output("sh", ["-c", command], project);
+}
+
+function start({ cwd, env }: Project, command: string): RunningProcess {
+  return new RunningProcess("sh", ["-c", `exec ${command}`], { cwd, env });
+}
+
+/** Interrupts the process if the output does not appear, so that it cannot affect later checks. */
+async function waitForOutput(
+  running: RunningProcess,
+  isComplete: (stdout: string) => boolean,
+): Promise<void> {
+  try {
+    await until("the expected output", LIMIT_MS / 2, () => {
+      if (isComplete(running.stdout)) return true;
+      if (!running.isRunning) throw new PermanentError("the process exited.");
+      return undefined;
+    });
+  } catch (cause) {
+    await interrupt(running);
+    throw new Error(`The expected output is missing from:\n${running.output}`, { cause });
+  }
+}
+
+async function interrupt(
+  running: RunningProcess,
+): Promise<{ code: number | null; stdout: string; stderr: string }> {
+  running.signal("SIGINT");
+  const { code, stdout, stderr } = await running.finish();
+  return { code, stdout, stderr };
+}
