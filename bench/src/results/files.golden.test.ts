@@ -10,7 +10,8 @@ const read = (file: string) => fs.readFileSync(path.join(repository, file), "utf
 const performanceRows = read("README.md")
   .split(/^## Performance$|^## Status$/m)[1]!
   .split("\n")
-  .filter((line) => line.startsWith("| "))
+  // A header row is followed by a separator.
+  .filter((line, index, lines) => line.startsWith("| ") && !lines[index + 1]!.startsWith("|-"))
   .map((line) => line.slice(2, -2).split(" | "));
 
 test("the results page, its charts and the README match the stored figures (npm run gen rewrites them)", () => {
@@ -19,7 +20,7 @@ test("the results page, its charts and the README match the stored figures (npm 
 
 test("every figure in the README's performance tables is a median on the results page, under a command", () => {
   const figures = performanceRows
-    .flatMap((cells) => cells.slice(1).filter((cell) => !cell.includes("×")))
+    .flatMap((cells) => cells.slice(1))
     .flatMap((cell) => cell.replaceAll(/`.*?`/g, "").match(/\d(?:[\d,.]*\d)?/g) ?? []);
   const sections = read("bench/RESULTS.md")
     .split("\n## ")
@@ -30,16 +31,5 @@ test("every figure in the README's performance tables is a median on the results
       sections.some((section) => section.includes(`| ${figure} (`)),
       figure,
     );
-  }
-});
-
-test("every ratio in the README follows from the two figures beside it", () => {
-  const rows = performanceRows.filter((cells) => cells[3]!.includes("×"));
-  assert.ok(rows.length >= 4);
-
-  for (const [label, ...cells] of rows) {
-    const [naru, peer, ratio] = cells.map((cell) => Number.parseFloat(cell.replaceAll(",", "")));
-    const factor = Math.max(naru! / peer!, peer! / naru!);
-    assert.equal(ratio, Number(factor.toFixed(factor < 10 ? 1 : 0)), label);
   }
 });

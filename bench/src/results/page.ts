@@ -86,7 +86,7 @@ function cellText(summary: Summary | undefined): string {
   return `${median} (${min}–${max})`;
 }
 
-export function comparisonText({ advantage, verdict }: Comparison): string {
+function comparisonText({ advantage, verdict }: Comparison): string {
   if (verdict !== "better" && verdict !== "worse") return verdict;
 
   const factor = factorOf(advantage);

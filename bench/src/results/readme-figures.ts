@@ -1,66 +1,140 @@
 import { formatNumber } from "../measure/spread.ts";
-import { compare } from "./comparison.ts";
-import { comparisonText, markdownTable } from "./page.ts";
-import { type Cell, cellsOf, type Results } from "./results.ts";
+import { markdownTable } from "./page.ts";
+import { cellsOf, type Results } from "./results.ts";
 import {
   broker,
   clients,
   consumerTest,
   keyed,
   parallel,
-  type Row,
   type Section,
   serviceConsuming,
   serviceSending,
   startup,
 } from "./sections.ts";
 
-const HEADLINE = /processes [\d,.]+ records\/s where .*?\*\*/;
-const PARALLEL_TABLE = /^\| 100 handlers.*\n(?:\|.*\n)+/m;
-const TABLE = /^\| Medians on.*\n(?:\|.*\n)+/m;
-const START_TIME = /starts in [\d,]+ ms/;
+/** A table of the README. Each column is one configuration, in every row. */
+interface Table {
+  /** The first header cell, by which the table is found. */
+  readonly title: string;
+  /** Each column's heading in the README, and its heading on the results page. */
+  readonly columns: readonly (readonly [string, string])[];
+  /** Each row's label in the README, its section, and the start of its label there. */
+  readonly rows: readonly (readonly [string, Section, string])[];
+}
 
-/** Each row's label in the README, its section, and the start of its label there. */
-const ROWS: readonly (readonly [string, Section, string])[] = [
-  ["Sending a JSON event, CPU µs", serviceSending, "uncompressed, CPU"],
-  ["Consuming a JSON event, CPU µs", serviceConsuming, "uncompressed, CPU"],
-  ["Consuming 100 B records, records/s", clients, "Consume, records/s"],
-  ["Broker start to first record, ms", startup, "First start"],
-  ["Idle broker, MB", startup, "Idle memory"],
-  ["A process's first consumer test, beside a running Kafka, ms", consumerTest, "First test"],
-  ["Each later test, ms", consumerTest, "Each later test"],
-  [
-    "MB produced per broker CPU-second, `acks=1`",
-    broker,
-    "Produce 100 B records, `acks=1`, MB per",
-  ],
-  ["`acks=all` on 50 partitions, where only Naru syncs to disk, records/s", keyed, "50 partitions"],
+/** Stands for a section's first column, which is Naru with its defaults. */
+const NARU = "Naru";
+const EACH_BATCH = "KafkaJS `eachBatch`";
+
+const TABLES: readonly Table[] = [
+  {
+    title: "100 concurrent handlers",
+    columns: [
+      ["Naru", NARU],
+      ["Naru, opt-in 64 MiB buffer", "Naru with 64 MiB"],
+      ["KafkaJS `eachBatch` by key", EACH_BATCH],
+      ["The same, tuned", "KafkaJS `eachBatch`, tuned"],
+      ["Parallel Consumer (Java), tuned", "Parallel Consumer, tuned"],
+    ],
+    rows: [
+      ["Live traffic, p99 wait in ms", parallel, "Live traffic"],
+      ["Uniform keys, records/s", parallel, "Uniform keys"],
+      ["Skewed (Zipf) keys, records/s", parallel, "Zipf keys"],
+      ["Runs of 1,000 records per key, records/s", parallel, "Runs"],
+      ["Records processed before a hot key stalls its partition", parallel, "A hot key, records"],
+      ["Peak memory with that hot key, MB", parallel, "A hot key, peak"],
+      [
+        "Records processed before 2% failing records stall it",
+        parallel,
+        "Failing records, records",
+      ],
+      ["Records repeated after `kill -9`", parallel, "Records repeated"],
+    ],
+  },
+  {
+    title: "JSON events",
+    columns: [
+      ["Naru", NARU],
+      ["KafkaJS, batched", "KafkaJS, batched"],
+      ["kafka-ts, batched", "kafka-ts"],
+      ["Confluent's callback API", "Confluent's callback API"],
+    ],
+    rows: [
+      ["CPU to send one, µs", serviceSending, "uncompressed, CPU"],
+      ["CPU to consume and parse one, µs", serviceConsuming, "uncompressed, CPU"],
+      ["Peak memory while consuming, MB", serviceConsuming, "uncompressed, peak"],
+    ],
+  },
+  {
+    title: "100 B records",
+    columns: [
+      ["Naru", NARU],
+      ["KafkaJS", "KafkaJS"],
+      ["kafka-ts", "kafka-ts"],
+      ["Java's client", "Java"],
+    ],
+    rows: [
+      ["Sent one per call, records/s", clients, "1 record per send"],
+      ["Consumed, records/s", clients, "Consume, records/s"],
+    ],
+  },
+  {
+    title: "One broker",
+    columns: [
+      ["Naru", NARU],
+      ["Apache Kafka", "Apache Kafka"],
+    ],
+    rows: [
+      ["Start to the first record, ms", startup, "First start"],
+      ["Idle memory, MB", startup, "Idle memory"],
+      ["MB produced per CPU-second, `acks=1`", broker, "Produce 100 B records, `acks=1`, MB per"],
+      ["`acks=all` on 50 partitions, where only Naru syncs, records/s", keyed, "50 partitions"],
+    ],
+  },
+  {
+    title: "A KafkaJS consumer test",
+    columns: [
+      ["Naru, a new broker per test", NARU],
+      ["A running Kafka", "Apache Kafka"],
+      ["The same, with `maxWaitTimeInMs: 20`", "Kafka with `maxWaitTimeInMs: 20`"],
+    ],
+    rows: [
+      ["First test in a process, ms", consumerTest, "First test"],
+      ["Each later test, ms", consumerTest, "Each later test"],
+    ],
+  },
 ];
-
-/** Each row's label in the README, and the start of its label in the parallel section. */
-const PARALLEL_ROWS = [
-  ["Uniform keys, records/s", "Uniform keys"],
-  ["Zipf keys, records/s", "Zipf keys"],
-  ["Runs of 1,000 records per key, records/s", "Runs"],
-  ["Records processed before a hot key stalls its partition", "A hot key, records"],
-  ["The same with 2% failing records", "Failing records, records"],
-  ["Live traffic with some slow handlers, p99 wait in ms", "Live traffic"],
-  ["Records repeated after `kill -9`", "Records repeated"],
-] as const;
 
 /** Replaces the README's figures with those of the results page. */
 export function withFigures(readme: string, results: Results): string {
-  const [zipfRate, eachBatchRate] = parallelFigures(results, "Zipf keys");
-  const [start] = cellsOf(results, startup, rowOf(startup, "First start"));
-  const replacements = [
+  const figure = (section: Section, labelStart: string, heading: string): string =>
+    formatNumber(medianOf(results, section, labelStart, heading));
+  const wait = (heading: string): string => figure(parallel, "Live traffic", heading);
+  const memory = (heading: string): string =>
+    figure(serviceConsuming, "uncompressed, peak", heading);
+  const rate = (heading: string): number =>
+    medianOf(results, serviceConsuming, "uncompressed, records/s", heading);
+
+  const tableOf = ({ title, columns, rows }: Table): string =>
+    markdownTable([
+      [title, ...columns.map(([heading]) => heading)],
+      ...rows.map(([label, section, labelStart]) => [
+        label,
+        ...columns.map(([, heading]) => figure(section, labelStart, heading)),
+      ]),
+    ]);
+
+  const speedup = (rate("@naru/kafkajs") / rate("KafkaJS")).toFixed(1);
+  const replacements: readonly (readonly [RegExp, string])[] = [
+    [/[\d,.]+ ms, against [\d,.]+ ms/, `${wait(NARU)} ms, against ${wait(EACH_BATCH)} ms`],
     [
-      HEADLINE,
-      `processes ${zipfRate} records/s where KafkaJS's \`eachBatch\`, grouped by key, processes ${eachBatchRate}**`,
+      /[\d.]+× as fast, in [\d,.]+ MB instead of [\d,.]+ MB/,
+      `${speedup}× as fast, in ${memory("@naru/kafkajs")} MB instead of ${memory("KafkaJS")} MB`,
     ],
-    [START_TIME, `starts in ${medianOf(start)} ms`],
-    [PARALLEL_TABLE, `${parallelTableOf(results)}\n`],
-    [TABLE, `${tableOf(results)}\n`],
-  ] as const;
+    [/starts in [\d,]+ ms/, `starts in ${figure(startup, "First start", NARU)} ms`],
+    ...TABLES.map((table) => [tablePattern(table), `${tableOf(table)}\n`] as const),
+  ];
 
   return replacements.reduce((text, [pattern, replacement]) => {
     if (!pattern.test(text)) throw new Error(`The README has no match for ${pattern}.`);
@@ -68,45 +142,14 @@ export function withFigures(readme: string, results: Results): string {
   }, readme);
 }
 
-function parallelTableOf(results: Results): string {
-  const rows = PARALLEL_ROWS.map(([label, rowLabel]) => [
-    label,
-    ...parallelFigures(results, rowLabel),
-  ]);
-  const peers = ["KafkaJS `eachBatch`, grouped by key", "Parallel Consumer (Java)"];
-  return markdownTable([["100 handlers of 50 ms", "Naru", ...peers], ...rows]);
+function tablePattern({ title }: Table): RegExp {
+  return new RegExp(`^\\| ${title} \\|.*\\n(?:\\|.*\\n)+`, "m");
 }
 
-/** Returns the medians of Naru, and of each peer with its better settings. */
-function parallelFigures(results: Results, labelStart: string): string[] {
-  const row = rowOf(parallel, labelStart);
-  const cells = cellsOf(results, parallel, row);
-  const bestOf = (peer: string): Cell =>
-    cells
-      .filter(({ column }) => column.contestant.startsWith(peer))
-      .toSorted((a, b) => a.summary[0] - b.summary[0])
-      .at(row.better === "higher" ? -1 : 0)!;
-
-  return [cells[0], bestOf("kafkajs"), bestOf("parallel consumer")].map(medianOf);
-}
-
-function tableOf(results: Results): string {
-  const rows = ROWS.map(([label, section, rowLabel]) => {
-    const row = rowOf(section, rowLabel);
-    const [naru] = cellsOf(results, section, row);
-    const comparison = compare(results, section, row);
-    const peer = `${medianOf(comparison.peer)} (${comparison.peer.column.heading})`;
-    return [label, medianOf(naru), peer, comparisonText(comparison)];
-  });
-
-  const [cores] = results.machine.split(" (");
-  return markdownTable([[`Medians on ${cores}`, "Naru", "Best measured peer", "Naru is"], ...rows]);
-}
-
-function rowOf(section: Section, labelStart: string): Row {
-  return section.rows.find(({ label }) => label.startsWith(labelStart))!;
-}
-
-function medianOf({ summary }: Cell): string {
-  return formatNumber(summary[0]);
+function medianOf(results: Results, section: Section, labelStart: string, heading: string): number {
+  const row = section.rows.find(({ label }) => label.startsWith(labelStart))!;
+  const cells = cellsOf(results, section, row);
+  const cell = heading === NARU ? cells[0] : cells.find(({ column }) => column.heading === heading);
+  if (cell === undefined) throw new Error(`'${row.label}' has no figure for '${heading}'.`);
+  return cell.summary[0];
 }
