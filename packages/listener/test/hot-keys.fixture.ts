@@ -64,7 +64,9 @@ export class HotPartition {
 
   /** The rows that do not end at their last record. */
   get staleRows(): string[] {
-    return [...this.#lastOfRow].flatMap(([row, last]) => (this.table.get(row) === last ? [] : row));
+    return [...this.#lastOfRow].flatMap(([row, last]) =>
+      last.isGone || this.table.get(row) === last ? [] : row,
+    );
   }
 
   sleep(ms: number): Promise<void> {

@@ -196,11 +196,13 @@ for (const [kind, options] of Object.entries(kinds).slice(0, 2)) {
     () =>
       HotPartition.run(async (partition) => {
         await partition.send(10_000, () => "hot");
-        // Only the records of the isolated key divide the failing ones.
-        await partition.send(40_000, (index) => (index % 20 === 0 ? `failing-${index}` : "hot"));
-        await partition.send(50, (index) => `key-${index}`);
+        // The isolated key's records add ranges, also between records that have not started.
+        const others = ["failing", "key"];
+        await partition.send(40_000, (index) =>
+          index % 10 === 0 ? `${others[(index / 10) % 2]}-${index}` : "hot",
+        );
         partition.fails = ({ key }) => !key.startsWith("key");
-        const slowRetries = { retry: { backoff: { delay: 20_000 } }, maxBufferedBytes: 6e6 };
+        const slowRetries = { retry: { backoff: { delay: 20_000 } }, maxBufferedBytes: 8e6 };
         const first = await partition.join({ ...options, ...slowRetries });
         await partition.sleep(15_000);
 
@@ -213,12 +215,38 @@ for (const [kind, options] of Object.entries(kinds).slice(0, 2)) {
         await partition.join({
           batch: true,
           consumer: { maxPollRecords: 500 },
-          maxBufferedBytes: 6e6,
+          maxBufferedBytes: 8e6,
         });
         await assertFinishes(partition);
       }),
   );
 }
+
+test("no key is isolated if its position does not fit in the offset metadata", slow, () =>
+  HotPartition.run(async (partition) => {
+    await partition.send(81, (index) => (index === 0 ? "failing" : `hot-${index % 8}`));
+    await partition.send(26_000, (index) =>
+      index % 12 === 0 ? `failing-${index}` : `key-${index}`,
+    );
+    partition.fails = ({ key }) => !key.startsWith("key");
+    const options = {
+      concurrency: 500,
+      retry: { backoff: { delay: 20_000 } },
+      maxBufferedBytes: 2e7,
+    };
+    const first = await partition.join(options);
+    await partition.sleep(10_000);
+
+    assert.partialDeepStrictEqual(first.state(), {
+      isolatedKeys: 0,
+      limitedPartitions: [{ bound: "offsetMetadata" }],
+    });
+    await first.stop();
+
+    await partition.join(options);
+    await assertFinishes(partition);
+  }),
+);
 
 test("a broker with a small metadata limit causes repeats, but no loss", () =>
   HotPartition.run(
