@@ -32,13 +32,14 @@ const TABLES: readonly Table[] = [
     title: "100 concurrent handlers",
     columns: [
       ["Naru", NARU],
-      ["Naru, opt-in 64 MiB buffer", "Naru with 64 MiB"],
+      ["Naru, opt-in `isolateHotKeys`", "Naru with `isolateHotKeys`"],
       ["KafkaJS `eachBatch` by key", EACH_BATCH],
       ["The same, tuned", "KafkaJS `eachBatch`, tuned"],
       ["Parallel Consumer (Java), tuned", "Parallel Consumer, tuned"],
     ],
     rows: [
       ["Live traffic, p99 wait in ms", parallel, "Live traffic"],
+      ["The same during one key's bulk import", parallel, "A bulk import, p99"],
       ["Uniform keys, records/s", parallel, "Uniform keys"],
       ["Skewed (Zipf) keys, records/s", parallel, "Zipf keys"],
       ["Runs of 1,000 records per key, records/s", parallel, "Runs"],

@@ -7,7 +7,7 @@ import {
   INSERT_MS,
   MANY_PARTITIONS,
 } from "../load/batches/batch-load.ts";
-import { CONCURRENCY, HANDLER_MS, RATE_LIMIT } from "../load/parallel/parallel-load.ts";
+import { CONCURRENCY, HANDLER_MS, IMPORT, RATE_LIMIT } from "../load/parallel/parallel-load.ts";
 import { LIVE_RATE, RATE_PERIOD, STALL } from "../load/parallel/scenarios.ts";
 import {
   CALLER_COUNT,
@@ -74,7 +74,7 @@ export const parallel: Section = {
     `Each consumer keeps the records of a key in order, with ${CONCURRENCY} concurrent handlers that wait ${HANDLER_MS} ms. ` +
       `The limit is therefore ${RATE_LIMIT.toLocaleString("en")} records/s. Records have 1 KiB and 100,000 possible keys. ` +
       "A run fails if the records of a key overlap, or are reordered, repeated or skipped.\n",
-    '- **Naru** is a listener with `ordering: "key"` and its defaults. Its second column raises `maxBufferedBytes`.',
+    '- **Naru** is a listener with `ordering: "key"` and its defaults. Its other columns raise `maxBufferedBytes`, or set `isolateHotKeys: true`.',
     "- **KafkaJS** runs [`eachBatch`, grouped by key](src/load/parallel/run.ts), on all partitions concurrently. " +
       "Tuned, it fetches 16 MiB at a time.",
     "- **Parallel Consumer** is Confluent's Java library, with key order and a heap of 256 MB. " +
@@ -84,13 +84,19 @@ export const parallel: Section = {
       "The most frequent Zipf key has 6% of the records, so an endless backlog would slow every consumer to that key's pace.\n",
     "The hot key has 20% of one partition's records. In the failing rows, 2% of one partition's records always fail. " +
       `Both loads run until the rate has been below ${STALL.rate} records/s for ${STALL.durationMs / 1_000} s. ` +
-      "Naru has then reached [its memory bound or its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure).\n",
+      "Naru has then reached [its memory bound or its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure). " +
+      "With `isolateHotKeys`, the hot key's run ends only because the backlog of 200,000 records has no others left.\n",
+    "The bytes fetched are all that the broker wrote during a run, so they include the records that still wait in a buffer. " +
+      "They exclude what an isolated key would fetch after the run.\n",
+    `The import is ${IMPORT.count.toLocaleString("en")} records of one key, sent at once amid ${LIVE_RATE} live records/s on one partition. ` +
+      "The run ends 11 s later, and a live record that has not started counts with its wait until then. A wait near 11 s therefore means a stall.\n",
     `Live traffic is ${LIVE_RATE} records/s, with Pareto-distributed handler times from 20 ms to 3 s. ` +
       "The wait lasts from the send to the handler call. The kill comes after 5 to 10 s of a uniform backlog.",
   ].join("\n"),
   columns: [
     column("Naru's listener", "naru"),
     variant("Naru with 64 MiB", "naru, 64 MiB"),
+    variant("Naru with `isolateHotKeys`", "naru, isolateHotKeys"),
     column("KafkaJS `eachBatch`", "kafkajs"),
     column("KafkaJS `eachBatch`, tuned", "kafkajs, tuned"),
     column("Parallel Consumer", "parallel consumer"),
@@ -100,9 +106,19 @@ export const parallel: Section = {
     higherIsBetter("Uniform keys, records/s", "uniform: records/s"),
     higherIsBetter("Zipf keys, records/s", "zipf: records/s"),
     higherIsBetter("Runs of 1,000 records per key, records/s", "runs: records/s"),
+    lowerIsBetter(
+      "The same runs, bytes fetched per byte processed",
+      "runs: bytes fetched per byte processed",
+    ),
     higherIsBetter("A hot key, records until a stall", "hot: records until a stall"),
     higherIsBetter("A hot key, seconds until a stall", "hot: seconds until a stall"),
     lowerIsBetter("A hot key, peak MB", "hot: peak MB"),
+    lowerIsBetter(
+      "A hot key, bytes fetched per byte processed",
+      "hot: bytes fetched per byte processed",
+    ),
+    lowerIsBetter("A bulk import, p99 wait of other keys in ms", "import: p99 wait, ms"),
+    lowerIsBetter("A bulk import, peak MB", "import: peak MB"),
     higherIsBetter("Failing records, records until a stall", "failing: records until a stall"),
     higherIsBetter("Failing records, seconds until a stall", "failing: seconds until a stall"),
     lowerIsBetter("Live traffic, p99 wait in ms", "live: p99 wait, ms"),
