@@ -1,7 +1,9 @@
 import type { ApiCall, BrokerAddress, BrokerConnection, ConnectionOptions } from "@naru/connection";
 import {
   isErrorNamed,
+  messageOf,
   silentLogger,
+  toError,
   type Logger,
   type Runtime,
   type TlsOptions,
@@ -60,6 +62,8 @@ const defaults = {
   connectionsMaxIdleMs: 540_000,
 };
 const METADATA_MAX_AGE_MS = 300_000;
+/** Maximum number of connection failures that one error message lists. */
+const LISTED_FAILURES_MAX = 3;
 
 export interface NodeRequestOptions {
   readonly timeoutMs?: number;
@@ -94,6 +98,7 @@ export class Cluster {
   readonly adminOutages: ErrorReporter;
   /** False after a request has failed on every known address, until any broker responds. */
   isReachable = true;
+  #lastOutage: Error | undefined;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #usesControllers: boolean;
@@ -137,6 +142,16 @@ export class Cluster {
     return this.#bootstrap.map(nameOf).join(", ");
   }
 
+  /** The error of the request that failed on every known address, until any broker responds. */
+  get outage(): Error | undefined {
+    return this.isReachable ? undefined : this.#lastOutage;
+  }
+
+  /** The addresses with a pending attempt and no open connection, as `host:port`. */
+  get connectingAddresses(): string[] {
+    return this.#connections.connectingAddresses();
+  }
+
   /** Retries transient failures according to the cluster's retry policy. */
   withRetries<T>(
     operation: string,
@@ -160,7 +175,7 @@ export class Cluster {
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response> {
-    let lastError: unknown;
+    const failures: Error[] = [];
     for (let addresses = this.#addresses(); addresses.length > 0;) {
       const result = await this.#connectToAny(addresses);
       const name = nameOf(result.address);
@@ -175,7 +190,7 @@ export class Cluster {
       } catch (error) {
         if (isErrorNamed(error, "TimeoutError")) this.#timedOutAddresses.add(name);
         else if (!isConnectionError(error)) throw error;
-        lastError = error;
+        failures.push(toError(error));
       }
     }
 
@@ -183,13 +198,25 @@ export class Cluster {
     if (this.#rebootstrap !== undefined) {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
+
+    this.#lastOutage = this.#outageError(failures);
+    throw this.#lastOutage;
+  }
+
+  #outageError(failures: readonly Error[]): Error {
+    const lastError = failures.at(-1);
     // A broker was reached, so the last error is more specific than the generic one below.
     const wasReached =
       isErrorNamed(lastError, "ConnectionError") && !isErrorNamed(lastError.cause, "NetworkError");
-    if (wasReached || isErrorNamed(lastError, "TimeoutError")) throw lastError;
-    throw new ConnectionError(
+    if (wasReached || isErrorNamed(lastError, "TimeoutError")) return lastError;
+
+    const reasons = failures
+      .slice(-LISTED_FAILURES_MAX)
+      .map((error) => messageOf(isErrorNamed(error.cause, "NetworkError") ? error.cause : error));
+    const label = reasons.length === 1 ? "Last error" : "Last errors";
+    return new ConnectionError(
       `no bootstrap server responded (${this.bootstrapServers}). Check that a Kafka broker ` +
-        "is running at one of these addresses.",
+        `is running at one of these addresses. ${label}: ${reasons.join(" ")}`,
       { cause: lastError },
     );
   }

@@ -67,6 +67,17 @@ export class Connections {
     return slots.map(({ address }) => `${address.host}:${address.port}`);
   }
 
+  /** Returns the addresses with a pending attempt and no open connection, as `host:port`. */
+  connectingAddresses(): string[] {
+    const slots = [...this.#slots.values()];
+    const addressesOf = (matches: (slot: Slot) => boolean): Set<string> =>
+      new Set(slots.filter(matches).map(({ address }) => `${address.host}:${address.port}`));
+
+    const open = addressesOf(({ connection }) => connection?.isOpen === true);
+    const opening = addressesOf((slot) => slot.opening !== undefined);
+    return [...opening].filter((address) => !open.has(address));
+  }
+
   /**
    * Returns the open connection synchronously, or a promise of a new one. A new attempt first waits
    * for the reconnect backoff.

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
+import { exponentialBackoffMs, toError } from "@naru/runtime";
 import { apis, codeOf, errorByCode, TimeoutError, type ErrorPlace } from "@naru/protocol";
 import type {
   ProduceRequestDraft,
@@ -17,6 +17,7 @@ import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
+import { sendDelayOf } from "./send-delay.ts";
 import { REJECTED_BEFORE_APPEND } from "./send-error.ts";
 
 const batchChannel = diagnostics["naru:client:batch"];
@@ -340,12 +341,12 @@ export class BatchOutcomes {
     const { topic, partition, lastError } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
     const caveat = batch.mayHaveBeenWritten ? " They may have been written." : "";
-    const lastErrorText = lastError === undefined ? "" : ` Last error: ${messageOf(lastError)}`;
+    const { text, cause } = sendDelayOf(this.#options.cluster, lastError);
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
-        `records have expired.${caveat}${lastErrorText}`,
-      { ...this.#errorLocationOf(batch), cause: lastError },
+        `records have expired.${caveat}${text}`,
+      { ...this.#errorLocationOf(batch), cause },
     );
   }
 }

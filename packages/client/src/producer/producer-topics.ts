@@ -5,6 +5,7 @@ import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import { ProducerTopic } from "./producer-topic.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
+import { queuedPartitionError, sendDelayOf } from "./send-delay.ts";
 
 /** A topic without new records is dropped after this time (Kafka's `metadata.max.idle.ms`). */
 const IDLE_MS = 300_000;
@@ -59,25 +60,31 @@ export class ProducerTopics {
    * Returns the error for a record of this topic that could not be appended within `max.block.ms`.
    */
   blockedError(name: string): Error {
-    const error = this.#options.cluster.metadata.errorOf(name);
-    const { maxBlockMs } = this.#options.settings;
+    const { cluster, accumulator, settings } = this.#options;
+    const error = cluster.metadata.errorOf(name);
+    const { maxBlockMs } = settings;
 
     if (error !== undefined) {
       return new ProtocolError(error, `topic ${name}: the cluster returned ${error}.`, {
         topic: name,
       });
     }
+
     if (!this.#topics.has(name)) {
+      const { text, cause } = sendDelayOf(cluster);
       return new TimeoutError(
-        `topic ${name}: no metadata was received within ${maxBlockMs} ms (max.block.ms).`,
-        { topic: name },
+        `topic ${name}: no metadata was received within ${maxBlockMs} ms (max.block.ms).${text}`,
+        { topic: name, cause },
       );
     }
+
+    // The batches of any topic can fill the buffer.
+    const { text, cause } = sendDelayOf(cluster, queuedPartitionError(accumulator));
     return new TimeoutError(
       `topic ${name}: the producer's buffer stayed full for ${maxBlockMs} ms ` +
         "(max.block.ms). Records are being sent faster than the brokers accept them. Await " +
-        "each send, or increase buffer.memory.",
-      { topic: name },
+        `each send, or increase buffer.memory.${text}`,
+      { topic: name, cause },
     );
   }
 

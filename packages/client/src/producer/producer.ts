@@ -21,6 +21,7 @@ import { ProducerTopics } from "./producer-topics.ts";
 import { RecordAccumulator } from "./record-accumulator.ts";
 import { RecordIntake } from "./record-intake.ts";
 import type { RecordSource } from "./send-all.ts";
+import { queuedPartitionError, sendDelayOf } from "./send-delay.ts";
 import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions, SendRecords } from "./send-records.ts";
 import { Sender } from "./sender.ts";
@@ -290,8 +291,10 @@ export class Producer implements MetadataFollower {
     const { isBrokerClosed } = this.#cluster.testHooks;
     const timing = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
     const message = `the producer was closed, and this record was not delivered ${timing}.`;
-    const notWrittenError = new ClosedError(message);
-    const maybeWrittenError = new ClosedError(`${message} It may have been written.`);
+    const delay = sendDelayOf(this.#cluster, queuedPartitionError(this.#accumulator));
+    const reason = isBrokerClosed ? "" : delay.text;
+    const notWrittenError = new ClosedError(message + reason);
+    const maybeWrittenError = new ClosedError(`${message} It may have been written.${reason}`);
 
     this.#intake.waiting.fail(notWrittenError);
     for (const batch of this.#accumulator.incomplete)

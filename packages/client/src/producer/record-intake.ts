@@ -21,6 +21,7 @@ import type { RecordAccumulator } from "./record-accumulator.ts";
 import { recordBytes, recordBytesAtMost } from "./record-bytes.ts";
 import { sendAllOf, type RecordSource } from "./send-all.ts";
 import { MultiSend, SingleSend } from "./send-calls.ts";
+import { queuedPartitionError, sendDelayOf, type SendDelay } from "./send-delay.ts";
 import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
 import { sendWithTimeout } from "./send-timeout.ts";
@@ -70,7 +71,19 @@ export class RecordIntake {
     const timeoutMs = options?.timeoutMs;
     if (timeoutMs === undefined) return this.#send(records, signal);
 
-    return sendWithTimeout(this.#clock, { timeoutMs, signal }, this.#send.bind(this, records));
+    const timeout = { timeoutMs, signal, describeDelay: () => this.#delayOf(records) };
+    return sendWithTimeout(this.#clock, timeout, this.#send.bind(this, records));
+  }
+
+  #delayOf(records: AnyRecords): SendDelay {
+    const { cluster, accumulator } = this.#options;
+    // This runs in a timer, so it must not throw for an invalid record.
+    const names = [records]
+      .flat()
+      .map((record: Partial<ProducerRecord<string | Topic>> | undefined) =>
+        typeof record?.topic === "string" ? record.topic : record?.topic?.name,
+      );
+    return sendDelayOf(cluster, queuedPartitionError(accumulator, new Set(names)));
   }
 
   #send(

@@ -18,7 +18,7 @@ import { descriptorsMax } from "./descriptors.ts";
 import { listenOn } from "./listen-on.ts";
 import { NodeClock } from "./node-clock.ts";
 import { NodeConnection } from "./node-connection.ts";
-import { toNetworkError } from "./network-failure.ts";
+import { INCOMPLETE_HANDSHAKE, toNetworkError } from "./network-failure.ts";
 import { OnRead } from "./on-read.ts";
 import { openSocket, openSocketWithFactory, type SocketFactory } from "./open-socket.ts";
 
@@ -86,6 +86,9 @@ export class NodeNetwork implements Network {
           ? openSocket(address, onread)
           : openSocketWithFactory(factory, address);
 
+      let isInHandshake = false;
+      if (readyEvent === "secureConnect") socket.once("connect", () => (isInHandshake = true));
+
       const cleanUp = (): void => {
         timeout.cancel();
         keepAliveTimer.cancel();
@@ -100,14 +103,15 @@ export class NodeNetwork implements Network {
       };
       const onError = (error: Error): void => {
         cleanUp();
-        reject(toNetworkError(`cannot connect to ${endpoint}`, error));
+        reject(toNetworkError(`cannot connect to ${endpoint}`, error, { isInHandshake }));
       };
       const onAbort = (): void => fail(signal?.reason);
 
       const keepAliveTimer = this.#clock.keepAlive();
       const timeout = scheduleExpiry(this.#clock, timeoutMs, () => {
-        const reason = `no response within ${timeoutMs} ms`;
-        fail(new NetworkError(`cannot connect to ${endpoint}: ${reason}.`, { code: "TIMEOUT" }));
+        const message = `cannot connect to ${endpoint}: no response within ${timeoutMs} ms.`;
+        const hint = isInHandshake ? ` ${INCOMPLETE_HANDSHAKE}` : "";
+        fail(new NetworkError(message + hint, { code: "TIMEOUT" }));
       });
 
       signal?.addEventListener("abort", onAbort);
