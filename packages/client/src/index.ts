@@ -13,6 +13,7 @@ export { mskIamToken } from "@naru/connection";
 export type { AwsCredentials, OAuthToken, SaslOptions } from "@naru/connection";
 export type { TimestampType } from "@naru/protocol";
 export type { Logger } from "@naru/runtime";
+export type { CreateSocket, SocketTarget } from "@naru/runtime/node";
 export { Kafka } from "./kafka.ts";
 export type { KafkaDefaults } from "./kafka.ts";
 export type { KafkaOptions } from "./kafka-options.ts";

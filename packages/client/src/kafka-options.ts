@@ -1,7 +1,12 @@
-import { readOptions } from "@naru/config";
+import { ConfigError, readOptions } from "@naru/config";
 import type { SaslOptions } from "@naru/connection";
 import { advise, type Logger, type Runtime, type TlsOptions } from "@naru/runtime";
-import { nodeRuntime, stderrLogger } from "@naru/runtime/node";
+import {
+  nodeRuntime,
+  stderrLogger,
+  withCustomSockets,
+  type CreateSocket,
+} from "@naru/runtime/node";
 import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
 import { completeLogger } from "./complete-logger.ts";
 import type { ClientKeyOptions, ConsumerKeyOptions } from "./generated/options.ts";
@@ -14,6 +19,11 @@ export interface KafkaOptions extends ClientKeyOptions {
   readonly ssl?: boolean | TlsOptions | undefined;
   /** SASL mechanism and credentials. */
   readonly sasl?: SaslOptions | undefined;
+  /**
+   * Opens the socket of each broker connection, for example through a proxy or an SSH tunnel. The
+   * client adds TLS, and verifies the broker's host name. Replaces the network of `runtime`.
+   */
+  readonly createSocket?: CreateSocket | undefined;
   /** A logger such as `console` or pino. By default, warnings are written to stderr. */
   readonly logger?: Logger | undefined;
   /** Clock, network and randomness. Tests can pass a simulated runtime to use virtual time. */
@@ -33,7 +43,7 @@ export function clusterOf(
   options: KafkaOptions,
   endpoints: ClusterOptions["endpoints"] = "brokers",
 ): Cluster {
-  const { ssl, sasl, logger, runtime, ...rest } = options;
+  const { ssl, sasl, logger, runtime, createSocket, ...rest } = options;
   const { producer: _p, consumer: _c, spring: _s, schemaRegistry: _r, ...keys } = rest;
   const { values, notes } = readOptions(clientConfigs, keys, { place: "Kafka options" });
 
@@ -46,7 +56,7 @@ export function clusterOf(
       backoffMaxMs: values.retryBackoffMaxMs,
       timeoutMs: values.defaultApiTimeoutMs,
     },
-    runtime: runtime ?? nodeRuntime(),
+    runtime: runtimeOf(runtime ?? nodeRuntime(), createSocket),
     logger: completeLogger(logger ?? stderrLogger(), stderrLogger()),
     tls: ssl === true ? {} : ssl === false ? undefined : ssl,
     sasl,
@@ -54,4 +64,12 @@ export function clusterOf(
 
   for (const note of notes) advise(cluster, "NARU_CONFIGURATION", note);
   return cluster;
+}
+
+function runtimeOf(runtime: Runtime, createSocket: CreateSocket | undefined): Runtime {
+  if (createSocket === undefined) return runtime;
+  if (typeof createSocket === "function") return withCustomSockets(runtime, createSocket);
+
+  const problem = `createSocket is of type ${typeof createSocket}, expected a function that returns a socket.`;
+  throw new ConfigError([{ key: "createSocket", source: "Kafka options", problem }]);
 }

@@ -17,7 +17,8 @@ const KEEP_ALIVE_DELAY_MS = 60_000;
 /** A connecting socket, and the event that signals that it is ready. */
 export interface OpeningSocket {
   readonly socket: net.Socket;
-  readonly readyEvent: string;
+  /** Missing if the socket is ready. */
+  readonly readyEvent?: string;
 }
 
 /** Creates a socket, for example through a proxy, and calls `onConnect` when it is writable. */
@@ -52,10 +53,24 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
   };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
 
+  const opening = openTlsSocket({ host, port, tls: address.tls }, options);
+  // `tls.connect` ignores these options.
+  setSocketDefaults(opening.socket);
+  return opening;
+}
+
+/** Disables Nagle's algorithm, and enables keep-alive probes. */
+export function setSocketDefaults(socket: net.Socket): void {
+  socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_DELAY_MS);
+}
+
+/** Starts a TLS connection that verifies `host`, even if `options.socket` leads to a proxy. */
+export function openTlsSocket(
+  { host, port, tls: tlsOptions }: Required<Pick<ConnectAddress, "host" | "port" | "tls">>,
+  options: tls.ConnectionOptions,
+): OpeningSocket {
   try {
-    const socket = nodeTls().connect({ ...options, ...nodeTlsOptions(address.tls, host) });
-    // `tls.connect` ignores these options.
-    socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_DELAY_MS);
+    const socket = nodeTls().connect({ ...options, host, ...nodeTlsOptions(tlsOptions, host) });
     return { socket, readyEvent: "secureConnect" };
   } catch (cause) {
     const reason = `ca, cert, key or pfx cannot be read, expected PEM, for pfx PKCS#12: ${messageOf(cause)}`;
