@@ -11,6 +11,7 @@ import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
 import { completeLogger } from "./complete-logger.ts";
 import type { ClientKeyOptions, ConsumerKeyOptions } from "./generated/options.ts";
 import { clientConfigs } from "./options/client-configs.ts";
+import { kafkaOptionHint } from "./options/option-hints.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
 
 /** Connection options, and defaults for the producers and consumers of a `Kafka`. */
@@ -45,7 +46,10 @@ export function clusterOf(
 ): Cluster {
   const { ssl, sasl, logger, runtime, createSocket, ...rest } = options;
   const { producer: _p, consumer: _c, spring: _s, schemaRegistry: _r, ...keys } = rest;
-  const { values, notes } = readOptions(clientConfigs, keys, { place: "Kafka options" });
+  const { values, notes } = readOptions(clientConfigs, keys, {
+    place: "Kafka options",
+    hintFor: kafkaOptionHint,
+  });
 
   const cluster = new Cluster({
     ...values,

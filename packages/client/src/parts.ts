@@ -57,6 +57,7 @@ export { warnWhileWaiting } from "./consumer/partition-wait.ts";
 export { exemptFromStopDelivery, stopDelivery } from "./consumer/stop-delivery.ts";
 export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
 export { consumerConfigs } from "./options/consumer-configs.ts";
+export { connectionHint, nestedConsumerHint } from "./options/option-hints.ts";
 export { producerConfigs } from "./options/producer-configs.ts";
 export { keyHash } from "./producer/key-hash.ts";
 export { PartitionProducer } from "./producer/partition-producer.ts";

@@ -17,6 +17,8 @@ export interface OptionsReader<Values> {
   /** The source to name in errors, such as "producer options". */
   readonly place: string;
   readonly checks?: readonly ConfigCheck<Values>[];
+  /** Returns advice for an unknown option. Without advice, the error suggests a similar name. */
+  readonly hintFor?: (name: string) => string | undefined;
 }
 
 /** Options with the defaults filled in. */
@@ -39,14 +41,16 @@ export interface ReadOptions<Values> {
 export function readOptions<const Table extends ConfigTable>(
   table: Table,
   options: object,
-  { place: source, checks = [] }: OptionsReader<ConfigValues<Table>>,
+  { place: source, checks = [], hintFor }: OptionsReader<ConfigValues<Table>>,
 ): ReadOptions<ConfigValues<Table>> {
   const keys = new Map(Object.keys(table).map((key) => [camelCase(key), key]));
   const definedEntries = Object.entries(options).filter(([, value]) => value !== undefined);
   const findings = definedEntries.map(([name, value]) => {
     const definition = table[keys.get(name) ?? ""];
     if (definition !== undefined) return checkOption({ name, value, source }, definition);
-    return { problem: { key: name, source, problem: unknownOptionMessage(name, keys.keys()) } };
+
+    const problem = unknownOptionMessage(name, keys.keys(), hintFor?.(name));
+    return { problem: { key: name, source, problem } };
   });
   const problems = findings.flatMap(({ problem }) => problem ?? []);
 
@@ -101,7 +105,10 @@ function kindOf(value: unknown): string {
   return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }
 
-function unknownOptionMessage(name: string, known: Iterable<string>): string {
+function unknownOptionMessage(name: string, known: Iterable<string>, hint?: string): string {
+  const problem = `${name} is not a known option.`;
+  if (hint !== undefined) return `${problem} ${hint}`;
+
   const nearest = suggestKey(name, known);
-  return `${name} is not a known option.${nearest === undefined ? "" : ` Did you mean ${nearest}?`}`;
+  return nearest === undefined ? problem : `${problem} Did you mean ${nearest}?`;
 }

@@ -3,6 +3,7 @@ import { DECOMPRESSION_BUDGET_BYTES } from "@naru/protocol";
 import type { Logger } from "@naru/runtime";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
+import { consumerOptionHint } from "../options/option-hints.ts";
 import type { FlowControl } from "./flow-control.ts";
 import { assignorNamed, assignorNames } from "./group/assignors/assignors.ts";
 import type { OpaqueAssignor, PartitionAssignor } from "./group/assignors/partition-assignor.ts";
@@ -122,6 +123,7 @@ export function consumerSettings(
     },
     {
       place: "consumer options",
+      hintFor: consumerOptionHint,
       checks:
         options.groupProtocol === "consumer"
           ? [resetCheck, ...brokerControlledChecks(options)]

@@ -53,11 +53,7 @@ export function outgoingRecord(
   const { topic } = input;
   const timestamp = optionalInteger(input, "timestamp") ?? nowMs;
   const partition = optionalInteger(input, "partition") ?? -1;
-  if (input.value === undefined) {
-    throw new TypeError(
-      `topic ${topicNameOf(input)}: a record has no value. Use null for a tombstone.`,
-    );
-  }
+  if (input.value === undefined) throw missingValueError(input);
 
   warnOfLazyCopy(input);
   const originalKey = forwardedKey(input);
@@ -101,6 +97,16 @@ export function outgoingRecord(
 
   setKeyAndValue(record, topic.name, key, value);
   return record;
+}
+
+function missingValueError(record: ProducerRecord<string | Topic>): TypeError {
+  const hint =
+    "messages" in record
+      ? " The messages field of KafkaJS is not supported. Send { topic, key, value }, or an array of such records with producer.send."
+      : "";
+  return new TypeError(
+    `topic ${topicNameOf(record)}: a record has no value. Use null for a tombstone.${hint}`,
+  );
 }
 
 function serializePart(

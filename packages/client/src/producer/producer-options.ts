@@ -1,6 +1,7 @@
 import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import { hasZstd, type CompressionType } from "@naru/protocol";
 import type { ProducerOptions as KeyOptions } from "../generated/options.ts";
+import { producerOptionHint } from "../options/option-hints.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
 import { grownBatchBytes } from "./batch-growth.ts";
 import type { PartitionerFactory } from "./partitioners/partitioner.ts";
@@ -89,6 +90,7 @@ export function producerSettings(
     {
       place: "producer options",
       checks: checksOf(options),
+      hintFor: producerOptionHint,
     },
   );
 

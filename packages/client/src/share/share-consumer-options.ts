@@ -3,6 +3,7 @@ import type { Logger } from "@naru/runtime";
 import { checkedBatchLimit } from "../consumer/consumer-settings.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ShareConsumerKeyOptions } from "../generated/options.ts";
+import { connectionHint } from "../options/option-hints.ts";
 import { shareConsumerConfigs } from "../options/share-consumer-configs.ts";
 import type { Topic } from "../serdes/topic.ts";
 
@@ -79,10 +80,15 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
     throw new ConfigError(problems.map((each) => ({ ...each, source: SOURCE })));
 
   return {
-    ...readOptions(shareConsumerConfigs, keys, { place: SOURCE }).values,
+    ...readOptions(shareConsumerConfigs, keys, { place: SOURCE, hintFor: shareOptionHint }).values,
     groupId: keys.groupId,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
   };
+}
+
+function shareOptionHint(name: string): string | undefined {
+  if (name !== "fromBeginning") return connectionHint(name);
+  return "Set share.auto.offset.reset=earliest in the group's configuration.";
 }
 
 /** Returns the consumer defaults of a `Kafka` that also apply to its share consumers. */

@@ -76,11 +76,18 @@ export const anyOptions: OptionRule = {
   isValid: (value) => typeof value === "object" && value !== null && !Array.isArray(value),
 };
 
+interface OptionsContext {
+  /** The prefix of nested options, such as "retry.". */
+  readonly path?: string;
+  /** Returns advice for an unknown option. Without advice, the error suggests a similar name. */
+  readonly hintFor?: (name: string) => string | undefined;
+}
+
 /** Validates each option against its rule. An undefined option counts as unset. */
 export function validateOptions(
   options: object,
   rules: Readonly<Record<string, OptionRule>>,
-  path = "",
+  { path = "", hintFor }: OptionsContext = {},
 ): ConfigProblem[] {
   const definedEntries = Object.entries(options).filter(([, value]) => value !== undefined);
 
@@ -89,15 +96,15 @@ export function validateOptions(
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
     if (rule === undefined) {
       const nearest = suggestKey(name, Object.keys(rules));
-      const hint = nearest === undefined ? "" : ` Did you mean ${path}${nearest}?`;
-      return { key, problem: `${key} is not a known option.${hint}` };
+      const hint = hintFor?.(name) ?? (nearest && `Did you mean ${path}${nearest}?`);
+      return { key, problem: `${key} is not a known option.${hint ? ` ${hint}` : ""}` };
     }
     if (!rule.isValid(value)) {
       return { key, problem: `${key} is ${describeValue(value)}, expected ${rule.expected}.` };
     }
     return rule.nestedRules === undefined || typeof value !== "object"
       ? []
-      : validateOptions(value as object, rule.nestedRules, `${key}.`);
+      : validateOptions(value as object, rule.nestedRules, { path: `${key}.` });
   });
 }
 

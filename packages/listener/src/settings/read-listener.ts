@@ -12,6 +12,7 @@ import {
   transactionalSettings,
   type ListenerSettings,
 } from "./listener-settings.ts";
+import { listenerOptionHint } from "./option-hints.ts";
 import { validateOptions } from "./option-rules.ts";
 import { subscriptionText, subscriptionOf } from "./subscription.ts";
 
@@ -43,7 +44,7 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
   const settings = { ...defaults, ...userOptions, id, groupId, topics };
 
   const problems = [
-    ...validateOptions(options, listenerRules),
+    ...validateOptions(options, listenerRules, { hintFor: listenerOptionHint }),
     ...validateHandler(handler, settings),
     ...findConflicts(settings, others),
     ...findShareConflicts(settings, userOptions),

@@ -3,6 +3,7 @@ import { ConfigError } from "@naru/config";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
 import { listenerRules } from "../settings/listener-rules.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
+import { streamOptionHint } from "../settings/option-hints.ts";
 import { validateOptions, wholeNumber, type OptionRules } from "../settings/option-rules.ts";
 import { resolveListenerSettings } from "../settings/read-listener.ts";
 
@@ -42,7 +43,7 @@ export function streamSettings(
   topics: ListenerTopics<string | Topic>,
   options: RecordStreamOptions,
 ): StreamSettings {
-  const problems = validateOptions(options, streamRules);
+  const problems = validateOptions(options, streamRules, { hintFor: streamOptionHint });
   if (options.groupId === undefined)
     problems.push({ key: "groupId", problem: "groupId is required to commit offsets." });
   if (problems.length > 0)

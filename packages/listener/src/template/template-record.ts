@@ -50,6 +50,9 @@ export function isRecord(recordOrTopic: RecordOrTopic, args: readonly unknown[])
 
 function clientRecord(record: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {
   const { topic, value } = record;
+  // The producer's error for the `messages` of KafkaJS says what to write instead.
+  if (value === undefined && "messages" in record) return record as AnyRecord;
+
   return typeof topic === "string"
     ? { ...record, value: payloadOf(topic, value, options) }
     : (record as AnyRecord);

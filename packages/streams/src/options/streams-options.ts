@@ -1,4 +1,5 @@
 import type { ConsumerKeyOptions, ProducerOptions, RecordHeaders } from "@naru/client";
+import { connectionHint } from "@naru/client/parts";
 import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import type { StreamsKeyOptions } from "../generated/options.ts";
 import type { Storage } from "../state/storage.ts";
@@ -114,6 +115,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     Object.fromEntries(configured.filter((each) => !handlerFunctions.includes(each))),
     {
       place: "streams options",
+      hintFor: streamsOptionHint,
       checks: [...checks, commitIntervalCheck, ...reservedChecks(options)],
     },
   );
@@ -175,4 +177,10 @@ function check<Key extends keyof Values>(
   problem: (value: Values[Key]) => string | false,
 ): ConfigCheck<Values> {
   return { options: [key], broken: (values) => problem(values[key]) || undefined };
+}
+
+function streamsOptionHint(name: string): string | undefined {
+  if (name === "fromBeginning") return 'Use autoOffsetReset: "earliest".';
+  if (name === "groupId") return "Use applicationId, which also names the consumer group.";
+  return connectionHint(name);
 }
