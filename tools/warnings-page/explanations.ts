@@ -127,6 +127,11 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "New records have timestamps that are older than `retention.ms`.",
     "Send timestamps in milliseconds, or raise `retention.ms`.",
   ],
+  NARU_ORDERING_WITHOUT_CONCURRENCY: [
+    'A listener has `ordering: "key"` or `"none"` and no `concurrency`, so it processes one record at a time. ' +
+      "Batch listeners and share groups get no warning.",
+    "Set `concurrency`. If one record at a time is intended, set it to 1.",
+  ],
   NARU_OVERLAPPING_TRANSACTIONS: [
     "A template relied on the async context while transactions overlapped. " +
       "Directly awaited sends are safe, but Naru cannot distinguish them from sends through a shared queue.",

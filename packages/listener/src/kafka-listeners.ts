@@ -6,6 +6,7 @@ import type { BatchOptions } from "./listener-batch.ts";
 import type { AcceptedHandler, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
+import { adviseOnDefaultConcurrency } from "./settings/concurrency-advice.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
@@ -66,6 +67,9 @@ export class KafkaListeners implements AsyncDisposable {
           "To read without a group, omit groupId.",
       );
     }
+
+    if ((options.concurrency ?? this.#springOptions.concurrency) === undefined)
+      adviseOnDefaultConcurrency(this.#kafka, settings);
 
     const scope = new HandlerScope();
     const listener = new Listener(this.#kafka, settings, handler, scope);

@@ -46,6 +46,7 @@ export const warningCodes = {
   NARU_NO_DEAD_LETTER_TOPIC: {},
   NARU_NO_WORKER_THREADS: { oncePer: "process" },
   NARU_OLD_TIMESTAMP: { oncePer: "partition" },
+  NARU_ORDERING_WITHOUT_CONCURRENCY: { oncePer: "client and listener" },
   NARU_OVERLAPPING_TRANSACTIONS: { oncePer: "client" },
   NARU_PRODUCER_LIMIT_NEAR: { oncePer: "broker", intervalMs: 60_000 },
   NARU_RECORDS_REFETCHED: { oncePer: "consumer of a listener" },
