@@ -44,7 +44,7 @@ export async function runServerlessProducer(project: string, directory: string):
     assert.deepEqual(keys, ids.slice(0, index + 1));
   }
 
-  // An idle producer must not keep the process alive.
+  // The broker has closed the producer's connections, so the process can exit.
   host.signal("SIGCONT");
   assert.equal((await host.finish()).code, 0, host.output);
   assertNoWarnings(host.output, UNCODED_WARNINGS);
