@@ -205,6 +205,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A source topic is the changelog of its table, but retention can delete its records.",
     "Set `cleanup.policy=compact`.",
   ],
+  NARU_TIMESTAMPS_REPLACED: [
+    "`naru produce` sent the timestamps of its input, but the topic stores its own append time.",
+    "Write to a topic with `message.timestamp.type=CreateTime`.",
+  ],
   NARU_UNKNOWN_FIELD: [
     "`naru produce` dropped a field that the schema does not have.",
     "Correct the input or the schema, or use `--strict`.",

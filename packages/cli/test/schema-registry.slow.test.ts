@@ -185,3 +185,26 @@ test("naru produce warns once about each unknown field, and --strict rejects the
   ]);
   assert.equal((await broker.records("t")).length, 4);
 });
+
+test("decoded records are marked, and are copied only with a schema", async () => {
+  await using broker = await startTestBroker({ topics: ["t", "copy"], schemaRegistry: true });
+  const url = broker.schemaRegistryUrl!;
+  const server = `--bootstrap-server ${broker.bootstrapServers}`;
+  const schema = '"int"';
+  await new RestClient({ url }).request("POST", "/subjects/r/versions", { schema });
+  const withSchema = `--input-format json --value-schema r --schema-registry ${url} ${server}`;
+  const staleHeader = '{"key":"__value_schema_id","value":"old"}';
+  write("in", `{"key":"k","value":"7","headers":[${staleHeader}]}\n{"key":"k","value":null}\n`);
+  await naru(`produce t --file in ${withSchema}`);
+
+  const consume = `--from-beginning --exit-at-end --json ${server}`;
+  const decoded = await naru(`consume t ${consume} --schema-registry ${url}`);
+  write("decoded", decoded);
+  const rejection = await naru(`produce copy --file decoded --input-format json ${server}`, 1);
+  await naru(`produce copy --file decoded ${withSchema}`);
+
+  assert.match(decoded, /"value":"7","headers":\[\],"decoded":\["value"\]}\n.*"headers":\[\]}\n$/);
+  assert.match(rejection, /Line 1 .* The value was decoded with a schema/);
+  const original = await naru(`consume t ${consume}`);
+  assert.equal(await naru(`consume copy ${consume}`), original.replaceAll('"t"', '"copy"'));
+});

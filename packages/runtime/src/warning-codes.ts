@@ -65,6 +65,7 @@ export const warningCodes = {
   NARU_STREAMS_JSON_LOSS: {},
   NARU_STREAMS_KEY_MISMATCH: {},
   NARU_STREAMS_TOPIC_NOT_COMPACTED: {},
+  NARU_TIMESTAMPS_REPLACED: { oncePer: "command" },
   NARU_UNKNOWN_FIELD: { oncePer: "command and field" },
   NARU_UNKNOWN_SETTING: {},
   NARU_UNSUPPORTED_OPENTELEMETRY: { oncePer: "process" },

@@ -72,7 +72,9 @@ export const consumeDeclaration = {
     {
       name: "json",
       kind: "switch",
-      doc: "Print one JSON object per line. Data that is not valid UTF-8 appears as keyBase64 or valueBase64.",
+      doc:
+        "Print one JSON object per line. Data that is not valid UTF-8 appears as keyBase64 or valueBase64. " +
+        "'naru produce --input-format json' reads this output.",
     },
     {
       name: "decode",

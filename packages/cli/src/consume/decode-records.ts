@@ -8,6 +8,7 @@ import {
 } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
+import type { DecodedRecord } from "./json-record.ts";
 
 const WARNING_COUNT_MAX = 10;
 
@@ -19,18 +20,22 @@ export async function recordDecoder(
   url: string | undefined,
   settings: KafkaOptions,
   io: Io,
-): Promise<(records: readonly ConsumerRecord[]) => Promise<ConsumerRecord[]>> {
+): Promise<(records: readonly ConsumerRecord[]) => Promise<DecodedRecord[]>> {
   const serde = (await loadJsonText()).jsonTextSerde(
     new RestClient(registryConnection(url, settings)),
   );
   let warningCount = 0;
 
-  const decode = async (record: ConsumerRecord, part: "key" | "value"): Promise<Buffer | null> => {
+  /** Returns undefined if the part stays unchanged. */
+  const decode = async (
+    record: ConsumerRecord,
+    part: "key" | "value",
+  ): Promise<Buffer | undefined> => {
     const { topic, partition, offset, headers, [part]: bytes } = record;
     const context = { topic, headers, isKey: part === "key" };
     // Require a valid schema ID, because a small Java long looks like a prefix with schema ID 0.
     if (bytes === null || !findSchemaId(headers.get(schemaHeaderName(context)) ?? bytes))
-      return bytes;
+      return undefined;
 
     try {
       return Buffer.from(await serde.deserialize(bytes, context));
@@ -42,7 +47,7 @@ export async function recordDecoder(
           `The ${part} at offset ${offset} of ${topic}-${partition} is printed unchanged. ${messageOf(error)}`,
         );
       if (warningCount === WARNING_COUNT_MAX) io.err("Further decoding errors are not reported.");
-      return bytes;
+      return undefined;
     }
   };
 
@@ -52,6 +57,7 @@ export async function recordDecoder(
       const { topic, partition, offset, timestamp, timestampType, leaderEpoch, headers, raw } =
         record;
       const { serializedKeySize, serializedValueSize } = record;
+      const json = { key: await decode(record, "key"), value: await decode(record, "value") };
       decoded.push({
         topic,
         partition,
@@ -63,8 +69,9 @@ export async function recordDecoder(
         raw,
         serializedKeySize,
         serializedValueSize,
-        key: await decode(record, "key"),
-        value: await decode(record, "value"),
+        key: json.key ?? record.key,
+        value: json.value ?? record.value,
+        decoded: (["key", "value"] as const).filter((part) => json[part] !== undefined),
       });
     }
     return decoded;

@@ -1,13 +1,18 @@
 import { isUtf8 } from "node:buffer";
 import type { ConsumerRecord } from "@naru/client";
 
+/** A record in which the parts in `decoded` are JSON text instead of their original bytes. */
+export interface DecodedRecord extends ConsumerRecord {
+  readonly decoded?: readonly ("key" | "value")[] | undefined;
+}
+
 /** Formats a record as one line of JSON. */
-export function jsonRecord(record: ConsumerRecord): Uint8Array {
+export function jsonRecord(record: DecodedRecord): Uint8Array {
   return Buffer.from(`${JSON.stringify(jsonOfRecord(record))}\n`);
 }
 
 /** Converts a record to a JSON object. Non-UTF-8 data goes in `keyBase64` or `valueBase64`. */
-export function jsonOfRecord(record: ConsumerRecord): object {
+export function jsonOfRecord(record: DecodedRecord): object {
   const { topic, partition, offset, timestamp, leaderEpoch } = record;
   const headers = record.headers.map(([key, value]) => ({ key, ...payload("value", value) }));
   return {
@@ -19,6 +24,7 @@ export function jsonOfRecord(record: ConsumerRecord): object {
     ...payload("key", record.key),
     ...payload("value", record.value),
     headers,
+    ...(record.decoded?.length ? { decoded: record.decoded } : {}),
   };
 }
 

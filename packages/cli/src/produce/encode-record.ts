@@ -1,17 +1,24 @@
 import type { KafkaOptions, Payload, ProducerRecord } from "@naru/client";
-import { advise, messageOf } from "@naru/runtime";
-import { loadJsonText, RestClient } from "@naru/schema-registry/tools";
+import { advise } from "@naru/runtime";
+import { loadJsonText, RestClient, schemaHeaderName } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
-import type { ProduceOptions } from "./produce-options.ts";
+import { lineError } from "./json-input.ts";
+import { schemasOf, type ProduceOptions } from "./produce-options.ts";
+
+export type RecordEncoder = (
+  record: ProducerRecord,
+  lineNumber: number,
+) => Promise<ProducerRecord | undefined>;
 
 /** Returns a function that serializes a line's JSON with its schema, and skips blank lines. */
 export async function recordEncoder(
-  { strict, schemaRegistry, keySchema, valueSchema, keySeparator }: ProduceOptions,
+  options: ProduceOptions,
   settings: KafkaOptions,
   io: Io,
-): Promise<(record: ProducerRecord, lineNumber: number) => Promise<ProducerRecord | undefined>> {
-  if (keySchema !== undefined && keySeparator === undefined)
+): Promise<RecordEncoder> {
+  const { strict, schemaRegistry, keySchema, keySeparator, inputFormat } = options;
+  if (keySchema !== undefined && keySeparator === undefined && inputFormat !== "json")
     throw new Error("--key-schema requires --key-separator.");
 
   let currentLine = 0;
@@ -29,9 +36,8 @@ export async function recordEncoder(
   };
 
   const registryClient = new RestClient(registryConnection(schemaRegistry, settings));
-  const value = valueSchema ?? (keySchema === undefined ? "latest" : undefined);
   const encode = (await loadJsonText()).jsonRecordEncoder(registryClient, {
-    schemas: { key: keySchema, value },
+    schemas: schemasOf(options),
     isStrict: strict,
     onUnknownField,
   });
@@ -41,14 +47,21 @@ export async function recordEncoder(
       return undefined;
     currentLine = lineNumber;
     try {
-      return await encode(record);
+      return await encode(inputFormat === "json" ? withoutSchemaHeaders(record, options) : record);
     } catch (cause) {
-      throw new Error(
-        `Line ${lineNumber} and the lines after it were not written. ${messageOf(cause)}`,
-        { cause },
-      );
+      throw lineError(lineNumber, cause);
     }
   };
+}
+
+/** A deserializer would prefer the source's schema ID in a header to the ID of the new bytes. */
+function withoutSchemaHeaders(record: ProducerRecord, options: ProduceOptions): ProducerRecord {
+  const staleNames = Object.entries(schemasOf(options))
+    .filter(([, schema]) => schema !== undefined)
+    .map(([part]): string => schemaHeaderName({ isKey: part === "key" }));
+
+  const headers = record.headers as readonly [string, Payload | null][];
+  return { ...record, headers: headers.filter(([name]) => !staleNames.includes(name)) };
 }
 
 function textOf(payload: Payload): string {

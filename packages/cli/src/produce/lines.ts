@@ -5,6 +5,11 @@ const CARRIAGE_RETURN = 13;
 /** 64 MiB. A longer line is rejected, because the input is probably not line-delimited. */
 const LINE_BYTES_MAX = 67_108_864;
 
+/** The code marks the error as expected, so that it is printed without a stack. */
+export class LongLineError extends Error {
+  readonly code = "LINE_TOO_LONG";
+}
+
 /**
  * Yields the lines of a text file as UTF-8, without a byte order mark or line endings. A carriage
  * return alone ends a line only in a file that has no line feed, as Excel for Mac can save it.
@@ -47,7 +52,7 @@ export async function* rawLines(
 
     rest = bytes.subarray(start);
     if (rest.length > LINE_BYTES_MAX) {
-      throw new Error(
+      throw new LongLineError(
         `input: found ${rest.length} bytes without a line feed, expected lines of at most ${LINE_BYTES_MAX}.`,
       );
     }

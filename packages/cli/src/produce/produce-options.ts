@@ -16,6 +16,21 @@ export const produceDeclaration = {
       doc: "Read from this file instead of standard input.",
     },
     {
+      name: "input-format",
+      kind: "text",
+      value: "FORMAT",
+      default: "text",
+      choices: ["text", "json"],
+      doc:
+        "Format of a line. text is a value. json is a record as 'naru consume --json' prints it, " +
+        "with its key, value, headers and timestamp.",
+    },
+    {
+      name: "keep-partitions",
+      kind: "switch",
+      doc: "Write each record to the partition that its line names. Requires --input-format json.",
+    },
+    {
       name: "raw",
       kind: "switch",
       doc:
@@ -118,7 +133,21 @@ export const produceDeclaration = {
       line: "naru produce orders --key-separator : --file orders.txt",
       doc: "Use the text before the first colon as the key.",
     },
+    {
+      line: "naru produce orders-copy --input-format json --keep-partitions --file orders.ndjson",
+      doc: "Copy the records that 'naru consume --json' has printed.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export type ProduceOptions = OptionsOf<typeof produceDeclaration>;
+
+/** Returns the schemas that serialize keys and values. A registry URL alone selects "latest". */
+export function schemasOf({
+  keySchema,
+  valueSchema,
+  schemaRegistry,
+}: ProduceOptions): Record<"key" | "value", string | undefined> {
+  const isImplied = schemaRegistry !== undefined && keySchema === undefined;
+  return { key: keySchema, value: valueSchema ?? (isImplied ? "latest" : undefined) };
+}

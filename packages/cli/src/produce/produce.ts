@@ -1,24 +1,29 @@
-import {
-  Producer,
-  type KafkaOptions,
-  type ProducerOptions,
-  type ProducerRecord,
-} from "@naru/client/tools";
-import { deferred, type Deferred } from "@naru/runtime";
+import { Producer, type KafkaOptions, type ProducerOptions } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
 import { batchReport } from "./batch-report.ts";
-import { lines, rawLines } from "./lines.ts";
-import type { ProduceOptions } from "./produce-options.ts";
+import type { RecordEncoder } from "./encode-record.ts";
+import { checkInputOptions, JsonInput, lineError } from "./json-input.ts";
+import { lines, LongLineError, rawLines } from "./lines.ts";
+import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
+import { RecordSender } from "./record-sender.ts";
 import { untilStopped } from "./until-stopped.ts";
 
-/** Maximum number of records in flight. More would only be buffered in memory. */
-const IN_FLIGHT_MAX = 50_000;
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
 const BATCH_BYTES = 65_536;
 const LINGER_MS = 5;
+
+/** The steps that a line passes through. */
+interface Pipeline {
+  readonly input: AsyncIterable<Uint8Array>;
+  readonly stop: AbortSignal;
+  /** Undefined if the input format is text. */
+  readonly json: JsonInput | undefined;
+  readonly encode: RecordEncoder | undefined;
+  readonly sender: RecordSender;
+}
 
 /** Runs `produce`. Returns 0 if every line was written. */
 export async function produce(
@@ -26,33 +31,27 @@ export async function produce(
   services: Services,
   io: Io,
 ): Promise<number> {
+  checkInputOptions(options);
   const input = options.file === undefined ? io.input : services.readFile(options.file);
   const progress = new Progress(io, services.runtime.clock, "Wrote");
-  const split = options.raw ? rawLines : lines;
-  const toRecord = recordOfLine(options);
 
   const failure = await withCluster(services, options, async (cluster, settings) => {
     const encode = await encoderFor(options, settings, io);
-    let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
-    const sender = new RecordSender(producer, progress);
+    const sender = new RecordSender(producer, progress, io);
+    const json = options.inputFormat === "json" ? new JsonInput(options, producer) : undefined;
 
     try {
-      for await (const chunk of split(untilStopped(input, services.stop))) {
-        for (const line of chunk) {
-          if (sender.inFlightCount >= IN_FLIGHT_MAX) await sender.waitForCapacity();
-          if (sender.failure !== undefined) break;
-          lineNumber += 1;
-          const rawRecord = toRecord(line);
-          const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
-          if (record !== undefined) sender.send(record);
-        }
-        if (sender.failure !== undefined) break;
-      }
-    } finally {
-      // Closing flushes the records that preceded an invalid line.
+      await sendLines(options, { input, stop: services.stop, json, encode, sender });
+      // On a slow link, the end of a copy can take longer than `close` waits. Only a signal rejects.
+      if (json !== undefined) await producer.flush({ signal: services.stop }).catch(() => {});
+    } catch (error) {
+      // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();
+      if (sender.failure !== undefined) io.err(failureMessage(sender.failure, progress));
+      throw error;
     }
+    await producer.close();
 
     const report = options.report ? producer.report(options.topic) : undefined;
     if (report !== undefined) for (const line of batchReport(report)) io.out(line);
@@ -63,13 +62,64 @@ export async function produce(
   if (options.json) io.out(JSON.stringify(progress.totals(options.topic)));
   if (failure === undefined) return 0;
 
-  io.err(`${failure.message} ${progress.records} records were written.`);
+  io.err(failureMessage(failure, progress));
   return 1;
 }
 
+/** Sends lines until the input ends or a send fails. Throws for an invalid line. */
+async function sendLines(
+  options: ProduceOptions,
+  { input, stop, json, encode, sender }: Pipeline,
+): Promise<void> {
+  const split = options.raw ? rawLines : lines;
+  const recordOfText = recordOfLine(options);
+  let lineNumber = 0;
+
+  try {
+    for await (const chunk of split(untilStopped(input, stop))) {
+      // After an interruption, the last line may be incomplete.
+      if (json !== undefined && stop.aborted) break;
+
+      for (const line of chunk) {
+        if (sender.isFull) await sender.waitForCapacity();
+        if (sender.failure !== undefined) return;
+        lineNumber += 1;
+
+        const rawRecord = json ? await json.recordOf(line, lineNumber) : recordOfText(line);
+        const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
+        if (record !== undefined) sender.send(record, lineNumber);
+      }
+      if (sender.failure !== undefined) return;
+    }
+  } catch (error) {
+    throw json !== undefined && error instanceof LongLineError
+      ? lineError(lineNumber + 1, error)
+      : error;
+  }
+
+  // An incomplete copy must not look like a complete one.
+  if (json !== undefined && stop.aborted)
+    throw lineError(lineNumber + 1, "The command was interrupted.");
+}
+
+function failureMessage(
+  { error, lineNumber }: NonNullable<RecordSender["failure"]>,
+  { records }: Progress,
+): string {
+  return (
+    `${error.message} ${records} records were written.\n` +
+    `Line ${lineNumber} is the first that failed. Later lines may have been written.`
+  );
+}
+
 /** Loads the serdes only if an option needs them. */
-async function encoderFor(options: ProduceOptions, settings: KafkaOptions, io: Io) {
-  if ((options.schemaRegistry ?? options.valueSchema ?? options.keySchema) !== undefined)
+async function encoderFor(
+  options: ProduceOptions,
+  settings: KafkaOptions,
+  io: Io,
+): Promise<RecordEncoder | undefined> {
+  const { key, value } = schemasOf(options);
+  if ((key ?? value) !== undefined)
     return (await import("./encode-record.ts")).recordEncoder(options, settings, io);
   if (options.strict) throw new Error("--strict requires --value-schema or --key-schema.");
   return undefined;
@@ -80,54 +130,18 @@ function producerOptions(
   options: ProduceOptions,
   fileOptions: ProducerOptions = {},
 ): ProducerOptions {
+  const acks = options.acks ?? fileOptions.acks;
+  // Without idempotence, a retried request could overtake the next one, and reorder a copy.
+  const mayReorder = String(acks) === "1" || fileOptions.enableIdempotence === false;
+  const isSerial = options.inputFormat === "json" && mayReorder;
+
   return {
+    ...(isSerial && { maxInFlightRequestsPerConnection: 1 }),
     ...fileOptions,
-    acks: options.acks ?? fileOptions.acks,
+    acks,
     compressionType: options.compression ?? fileOptions.compressionType,
     batchSize: options.batchSize ?? fileOptions.batchSize ?? BATCH_BYTES,
     lingerMs: options.lingerMs ?? fileOptions.lingerMs ?? LINGER_MS,
     partitionerClass: options.partitioner ?? fileOptions.partitionerClass,
   };
-}
-
-/** Tracks the records in flight and the first send failure. */
-class RecordSender {
-  readonly #producer: Producer;
-  readonly #progress: Progress;
-  #capacity: Deferred<void> | undefined;
-  inFlightCount = 0;
-  failure: Error | undefined;
-
-  constructor(producer: Producer, progress: Progress) {
-    this.#producer = producer;
-    this.#progress = progress;
-  }
-
-  send(record: ProducerRecord): void {
-    this.inFlightCount += 1;
-    const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
-    this.#producer.send(record).then(
-      ({ partition }) => {
-        this.#progress.count(partition, bytes);
-        this.#onSettled();
-      },
-      (error: Error) => {
-        this.failure ??= error;
-        this.#onSettled();
-      },
-    );
-  }
-
-  /** Resolves when the number of records in flight has dropped to half of the maximum. */
-  waitForCapacity(): Promise<void> {
-    this.#capacity ??= deferred();
-    return this.#capacity.promise;
-  }
-
-  #onSettled(): void {
-    this.inFlightCount -= 1;
-    if (this.#capacity === undefined || this.inFlightCount > IN_FLIGHT_MAX / 2) return;
-    this.#capacity.resolve();
-    this.#capacity = undefined;
-  }
 }

@@ -22,7 +22,8 @@ export function recordOfLine(
   };
 }
 
-function headersOf(args: readonly string[]): [string, string][] | undefined {
+/** Parses the --header options. */
+export function headersOf(args: readonly string[]): [string, string][] | undefined {
   if (args.length === 0) return undefined;
   return args.map((arg) => {
     const equals = arg.indexOf("=");

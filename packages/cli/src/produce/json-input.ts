@@ -1,0 +1,98 @@
+import type { Producer, ProducerRecord } from "@naru/client/tools";
+import { messageOf } from "@naru/runtime";
+import { parseJsonLine, type JsonLine } from "./json-line.ts";
+import { schemasOf, type ProduceOptions } from "./produce-options.ts";
+import { headersOf } from "./record-of-line.ts";
+
+/** Throws if an option conflicts with the input format. */
+export function checkInputOptions(options: ProduceOptions): void {
+  const { inputFormat, keepPartitions } = options;
+  if (inputFormat !== "json") {
+    if (keepPartitions) throw new Error("--keep-partitions requires --input-format json.");
+    return;
+  }
+
+  const conflicts = [
+    ["--raw", "--input-format json", options.raw],
+    ["--key-separator", "--input-format json", options.keySeparator !== undefined],
+    ["--null-marker", "--input-format json", options.nullMarker !== undefined],
+    ["--partition", "--keep-partitions", keepPartitions && options.partition !== undefined],
+    ["--partitioner", "--keep-partitions", keepPartitions && options.partitioner !== undefined],
+  ] as const;
+  for (const [flag, other, isConflict] of conflicts)
+    if (isConflict) throw new Error(`${flag} cannot be used with ${other}.`);
+}
+
+/** Converts the lines of `naru consume --json` to records. */
+export class JsonInput {
+  readonly #options: ProduceOptions;
+  readonly #producer: Producer;
+  readonly #addedHeaders: JsonLine["headers"] | [string, string][];
+  /** Zero until a line needs it. */
+  #partitionCount = 0;
+
+  constructor(options: ProduceOptions, producer: Producer) {
+    this.#options = options;
+    this.#producer = producer;
+    this.#addedHeaders = headersOf(options.header) ?? [];
+  }
+
+  /** Returns the record of a line, or undefined for a blank line. Throws if it is invalid. */
+  async recordOf(bytes: Uint8Array, lineNumber: number): Promise<ProducerRecord | undefined> {
+    try {
+      const line = parseJsonLine(bytes);
+      if (line === undefined) return undefined;
+      this.#checkDecoded(line);
+
+      const { topic, keepPartitions } = this.#options;
+      const partition = keepPartitions ? await this.#keptPartition(line) : this.#options.partition;
+      const { key, value, timestamp } = line;
+      return {
+        topic,
+        partition,
+        timestamp,
+        key,
+        value,
+        headers: [...line.headers, ...this.#addedHeaders],
+      };
+    } catch (cause) {
+      throw lineError(lineNumber, cause);
+    }
+  }
+
+  /** The JSON text of a decoded part would be unreadable for the topic's deserializers. */
+  #checkDecoded({ decoded }: JsonLine): void {
+    const part = decoded.find((each) => schemasOf(this.#options)[each] === undefined);
+    if (part === undefined) return;
+
+    throw new Error(
+      `The ${part} was decoded with a schema, so the line lacks its original bytes. For an exact copy, ` +
+        `consume without --decode and --schema-registry. To serialize it again, pass --${part}-schema.`,
+    );
+  }
+
+  async #keptPartition({ partition }: JsonLine): Promise<number> {
+    if (partition === undefined || partition < 0)
+      throw new Error(
+        `partition is ${partition ?? "missing"}, but --keep-partitions requires 0 or more.`,
+      );
+
+    const { topic } = this.#options;
+    if (partition >= this.#partitionCount)
+      this.#partitionCount = (await this.#producer.partitionsFor(topic)).length;
+    if (partition < this.#partitionCount) return partition;
+
+    throw new Error(
+      `partition is ${partition}, but the partition count of topic ${topic} is ${this.#partitionCount}. ` +
+        "Give the topic as many partitions as the source has, or omit --keep-partitions.",
+    );
+  }
+}
+
+/** Returns the error for a line that ends the command. */
+export function lineError(lineNumber: number, cause: unknown): Error {
+  return new Error(
+    `Line ${lineNumber} and the lines after it were not written. ${messageOf(cause)}`,
+    { cause },
+  );
+}
