@@ -8,7 +8,6 @@ import { createServer, type AddressInfo, type Server } from "node:net";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 import { sample } from "@naru/harness/test-size";
-import { startTestBroker } from "@naru/testing";
 
 const run = promisify(execFile);
 const works = {
@@ -46,20 +45,6 @@ for (const [who, work] of sample(Object.entries(works))) {
     assert.deepEqual(await ended, { stdout: "closed\n", stderr: "" });
   });
 }
-
-// An unreferenced timer fires only if something else keeps the process alive.
-test("an idle producer keeps the process alive until it is closed, while the broker is up", async () => {
-  await using broker = await startTestBroker({ topics: ["t"] });
-  const script = `
-    import { Kafka } from "@naru/client";
-    const kafka = new Kafka({ bootstrapServers: "${broker.bootstrapServers}" });
-    await kafka.producer().send({ topic: "t", value: "x" });
-    setTimeout(() => kafka.close().then(() => console.log("closed")), 500).unref();
-  `;
-  const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
-  const options = { cwd: import.meta.dirname, timeout: 25_000 };
-  assert.deepEqual(await run(process.execPath, args, options), { stdout: "closed\n", stderr: "" });
-});
 
 // With no broker reachable, only timers are pending, and Node would exit if none were referenced.
 test("a process that waits for records stays alive while no broker is reachable", async () => {

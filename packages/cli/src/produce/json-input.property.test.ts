@@ -23,7 +23,7 @@ const awkward = fc.constantFrom(
   "__proto__",
 );
 const text = fc.oneof(awkward, fc.string({ unit: "binary" }));
-const bytes = fc.oneof(
+const bytes: fc.Arbitrary<Buffer> = fc.oneof(
   text.map((each) => Buffer.from(each)),
   fc.uint8Array().map((each) => Buffer.from(each)),
 );
@@ -96,7 +96,7 @@ test("a copy that is partitioned again keeps the order of each key", () =>
         partition: 1,
       }));
       const byKey = (all: readonly Content[]): object[] =>
-        all.map(({ partition: _, ...rest }) => rest).toSorted((a, b) => a.key!.compare(b.key!));
+        all.map((each) => ({ ...each, partition: 0 })).toSorted((a, b) => a.key!.compare(b.key!));
 
       assert.deepEqual(byKey(await copyOf(keyed, "--batch-size 200")), byKey(keyed));
     }),
@@ -104,7 +104,7 @@ test("a copy that is partitioned again keeps the order of each key", () =>
   ));
 
 const VALID_LINE = Buffer.from(
-  '{"partition":1,"timestamp":5,"keyBase64":"/w==","value":"é\\n","headers":[{"key":"a","value":null}]}',
+  '{"timestamp":5,"keyBase64":"/w==","value":"é\\n","headers":[{"key":"a","value":null}]}',
 );
 const fieldName = fc.constantFrom(
   "key",
@@ -146,7 +146,7 @@ test("any line is either read without loss, or rejected with an expected error",
     const fields = JSON.parse(lineText);
     for (const part of ["key", "value"] as const) {
       const base64 = fields[`${part}Base64`];
-      const read =
+      const read: string | null =
         parsed[part] &&
         Buffer.from(parsed[part]).toString(base64 === undefined ? "utf8" : "base64");
       assert.equal(read, base64 ?? fields[part] ?? null);

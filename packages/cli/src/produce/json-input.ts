@@ -1,8 +1,10 @@
 import type { Producer, ProducerRecord } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
 import { parseJsonLine, type JsonLine } from "./json-line.ts";
+import { lines, LongLineError } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { headersOf } from "./record-of-line.ts";
+import { untilStopped } from "./until-stopped.ts";
 
 /** Throws if an option conflicts with the input format. */
 export function checkInputOptions(options: ProduceOptions): void {
@@ -21,6 +23,27 @@ export function checkInputOptions(options: ProduceOptions): void {
   ] as const;
   for (const [flag, other, isConflict] of conflicts)
     if (isConflict) throw new Error(`${flag} cannot be used with ${other}.`);
+}
+
+/** Like `lines`, but throws if `stop` aborts, so that an incomplete copy fails. */
+export async function* jsonLines(
+  input: AsyncIterable<Uint8Array>,
+  stop: AbortSignal,
+): AsyncGenerator<Uint8Array[]> {
+  let lineCount = 0;
+
+  try {
+    for await (const chunk of lines(untilStopped(input, stop))) {
+      // After an interruption, the last line may be incomplete.
+      if (stop.aborted) break;
+      lineCount += chunk.length;
+      yield chunk;
+    }
+  } catch (error) {
+    throw error instanceof LongLineError ? lineError(lineCount + 1, error) : error;
+  }
+
+  if (stop.aborted) throw lineError(lineCount + 1, "The command was interrupted.");
 }
 
 /** Converts the lines of `naru consume --json` to records. */

@@ -1,11 +1,16 @@
-import { Producer, type KafkaOptions, type ProducerOptions } from "@naru/client/tools";
+import {
+  Producer,
+  type KafkaOptions,
+  type ProducerOptions,
+  type ProducerRecord,
+} from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
 import { batchReport } from "./batch-report.ts";
 import type { RecordEncoder } from "./encode-record.ts";
-import { checkInputOptions, JsonInput, lineError } from "./json-input.ts";
-import { lines, LongLineError, rawLines } from "./lines.ts";
+import { checkInputOptions, JsonInput, jsonLines } from "./json-input.ts";
+import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { RecordSender } from "./record-sender.ts";
@@ -17,10 +22,11 @@ const LINGER_MS = 5;
 
 /** The steps that a line passes through. */
 interface Pipeline {
-  readonly input: AsyncIterable<Uint8Array>;
-  readonly stop: AbortSignal;
-  /** Undefined if the input format is text. */
-  readonly json: JsonInput | undefined;
+  /** Returns undefined for a line that is skipped. */
+  readonly recordOf: (
+    line: Uint8Array,
+    lineNumber: number,
+  ) => ProducerRecord | undefined | Promise<ProducerRecord | undefined>;
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
 }
@@ -32,7 +38,7 @@ export async function produce(
   io: Io,
 ): Promise<number> {
   checkInputOptions(options);
-  const input = options.file === undefined ? io.input : services.readFile(options.file);
+  const recordOfText = recordOfLine(options);
   const progress = new Progress(io, services.runtime.clock, "Wrote");
 
   const failure = await withCluster(services, options, async (cluster, settings) => {
@@ -40,10 +46,11 @@ export async function produce(
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const sender = new RecordSender(producer, progress, io);
     const json = options.inputFormat === "json" ? new JsonInput(options, producer) : undefined;
+    const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
     try {
-      await sendLines(options, { input, stop: services.stop, json, encode, sender });
-      // On a slow link, the end of a copy can take longer than `close` waits. Only a signal rejects.
+      await sendLines(linesOf(options, services, io), { recordOf, encode, sender });
+      // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
       if (json !== undefined) await producer.flush({ signal: services.stop }).catch(() => {});
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
@@ -68,38 +75,32 @@ export async function produce(
 
 /** Sends lines until the input ends or a send fails. Throws for an invalid line. */
 async function sendLines(
-  options: ProduceOptions,
-  { input, stop, json, encode, sender }: Pipeline,
+  chunks: AsyncIterable<Uint8Array[]>,
+  { recordOf, encode, sender }: Pipeline,
 ): Promise<void> {
-  const split = options.raw ? rawLines : lines;
-  const recordOfText = recordOfLine(options);
   let lineNumber = 0;
 
-  try {
-    for await (const chunk of split(untilStopped(input, stop))) {
-      // After an interruption, the last line may be incomplete.
-      if (json !== undefined && stop.aborted) break;
-
-      for (const line of chunk) {
-        if (sender.isFull) await sender.waitForCapacity();
-        if (sender.failure !== undefined) return;
-        lineNumber += 1;
-
-        const rawRecord = json ? await json.recordOf(line, lineNumber) : recordOfText(line);
-        const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
-        if (record !== undefined) sender.send(record, lineNumber);
-      }
+  for await (const chunk of chunks) {
+    for (const line of chunk) {
+      if (sender.isFull) await sender.waitForCapacity();
       if (sender.failure !== undefined) return;
-    }
-  } catch (error) {
-    throw json !== undefined && error instanceof LongLineError
-      ? lineError(lineNumber + 1, error)
-      : error;
-  }
+      lineNumber += 1;
 
-  // An incomplete copy must not look like a complete one.
-  if (json !== undefined && stop.aborted)
-    throw lineError(lineNumber + 1, "The command was interrupted.");
+      const converted = recordOf(line, lineNumber);
+      const rawRecord = converted instanceof Promise ? await converted : converted;
+      const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
+      if (record !== undefined) sender.send(record, lineNumber);
+    }
+    if (sender.failure !== undefined) return;
+  }
+}
+
+function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIterable<Uint8Array[]> {
+  const input = options.file === undefined ? io.input : services.readFile(options.file);
+  if (options.inputFormat === "json") return jsonLines(input, services.stop);
+
+  const split = options.raw ? rawLines : lines;
+  return split(untilStopped(input, services.stop));
 }
 
 function failureMessage(

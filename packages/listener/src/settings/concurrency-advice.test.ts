@@ -15,7 +15,7 @@ function warningsOf(options: Options, spring?: KafkaOptions["spring"]): string[]
   const kafka = new Kafka({ runtime: simulatedRuntime({ seed: 1 }), logger, spring });
 
   for (const listeners of [new KafkaListeners(kafka), new KafkaListeners(kafka)])
-    listeners.listen("orders", { groupId: "g", ...options }, () => {});
+    listeners.listen("orders", { groupId: "g", ...(options as ListenerOptions) }, () => {});
   return warnings;
 }
 

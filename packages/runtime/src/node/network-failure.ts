@@ -38,7 +38,7 @@ interface FailureContext {
 export function toNetworkError(
   operation: string,
   cause: Error,
-  { isEstablished = false, isInHandshake = false }: FailureContext = {},
+  { isEstablished, isInHandshake }: FailureContext = {},
 ): NetworkError {
   const osCode = osCodeOf(cause) ?? "OTHER";
   // When a write fails, OpenSSL's reason is only in the message.
