@@ -74,7 +74,8 @@ export const parallel: Section = {
     `Each consumer keeps the records of a key in order, with ${CONCURRENCY} concurrent handlers that wait ${HANDLER_MS} ms. ` +
       `The limit is therefore ${RATE_LIMIT.toLocaleString("en")} records/s. Records have 1 KiB and 100,000 possible keys. ` +
       "A run fails if the records of a key overlap, or are reordered, repeated or skipped.\n",
-    '- **Naru** is a listener with `ordering: "key"` and its defaults. Its other columns raise `maxBufferedBytes`, or set `isolateHotKeys: true`.',
+    '- **Naru** is a listener with `ordering: "key"` and its defaults. ' +
+      "Its other columns raise `maxBufferedBytes`, or set `isolateHotKeys: true`.",
     "- **KafkaJS** runs [`eachBatch`, grouped by key](src/load/parallel/run.ts), on all partitions concurrently. " +
       "Tuned, it fetches 16 MiB at a time.",
     "- **Parallel Consumer** is Confluent's Java library, with key order and a heap of 256 MB. " +
@@ -85,11 +86,13 @@ export const parallel: Section = {
     "The hot key has 20% of one partition's records. In the failing rows, 2% of one partition's records always fail. " +
       `Both loads run until the rate has been below ${STALL.rate} records/s for ${STALL.durationMs / 1_000} s. ` +
       "Naru has then reached [its memory bound or its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure). " +
-      "With `isolateHotKeys`, the hot key's run ends only because the backlog of 200,000 records has no others left.\n",
+      "With `isolateHotKeys`, the hot key's run ends only when the other keys have no records left.\n",
     "The bytes fetched are all that the broker wrote during a run, so they include the records that still wait in a buffer. " +
       "They exclude what an isolated key would fetch after the run.\n",
-    `The import is ${IMPORT.count.toLocaleString("en")} records of one key, sent at once amid ${LIVE_RATE} live records/s on one partition. ` +
-      "The run ends 11 s later, and a live record that has not started counts with its wait until then. A wait near 11 s therefore means a stall.\n",
+    `The import is ${IMPORT.count.toLocaleString("en")} records of one key, ` +
+      `sent at once amid ${LIVE_RATE} live records/s on one partition. ` +
+      "The run ends 11 s later, and a live record that has not started counts with its wait until then. " +
+      "A wait near 11 s therefore means a stall.\n",
     `Live traffic is ${LIVE_RATE} records/s, with Pareto-distributed handler times from 20 ms to 3 s. ` +
       "The wait lasts from the send to the handler call. The kill comes after 5 to 10 s of a uniform backlog.",
   ].join("\n"),
