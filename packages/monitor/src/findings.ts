@@ -176,7 +176,7 @@ export interface CauseFacts {
   slowMember: { member: string; out: number; othersOut: number };
   idleMembers: { members: number; partitions: number };
   rates: { in: number; out: number };
-  /** `hotKey` is present if the oldest record is of an isolated key, and the others are ahead. */
+  /** `hotKey` is present if a listener has isolated keys, and has read most of the backlog. */
   late: { waitingMs: number; hotKey?: { partition: string; offset: number } & IsolatedKeys };
   noLeader: { partition: string };
   noAnswer: { partition: string | null };

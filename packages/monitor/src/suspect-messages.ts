@@ -34,7 +34,7 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
       step: "If the record is still being processed, the offset advances when it is complete.",
     },
     hotKey: {
-      explanation: "a key has more records than one handler call at a time keeps up with",
+      explanation: "a hot key has a backlog, and its records must be processed in order",
       step:
         "More members, partitions or concurrency do not speed up one key. Process its records in " +
         "batches, or make the handler faster.",

@@ -23,7 +23,7 @@ export const koreanSuspects: SuspectWords = {
       step: "아직 처리 중이라면 처리가 끝난 뒤 오프셋이 진행됩니다.",
     },
     hotKey: {
-      explanation: "한 키의 레코드가 많아 순서대로 하나씩 처리해서는 따라잡지 못함",
+      explanation: "핫 키에 레코드가 밀려 있고 순서대로 처리해야 함",
       step:
         "멤버, 파티션, 동시성을 늘려도 한 키는 빨라지지 않습니다. 그 키의 레코드를 배치로 " +
         "처리하거나 핸들러를 더 빠르게 만드세요.",

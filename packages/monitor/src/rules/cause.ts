@@ -28,8 +28,8 @@ const HOT_FACTOR = 3;
 const SLOW_SHARE = 0.8;
 /** Members keep up if they commit at least this fraction of the arriving records. */
 const KEEPING_UP_SHARE = 0.95;
-/** Isolated keys explain a lag only if the other keys have at most this fraction of it. */
-const OTHER_KEYS_LAG_SHARE = 0.5;
+/** Isolated keys explain a lag only if the listener has left at most this fraction of it unread. */
+const UNREAD_SHARE = 0.5;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
 type Rule = (context: DiagnosisContext, worst: Position) => Cause | undefined;
@@ -115,9 +115,9 @@ const rebalances: Rule = ({ group, nowMs }) => {
 
 /** With key ordering, a listener completes later records while one record holds the offset. */
 const incompleteRecord: Rule = ({ nowMs }, worst) => {
-  const { log, found, offset, movedMs, offsetChangedMs, completedCount, isolatedKeys } = worst;
+  const { log, found, offset, movedMs, offsetChangedMs, completedCount, isolation } = worst;
   const forMs = Math.min(nowMs - offsetChangedMs, found.waitingMs!);
-  if ((completedCount === 0 && isolatedKeys === undefined) || movedMs <= offsetChangedMs)
+  if ((completedCount === 0 && isolation === undefined) || movedMs <= offsetChangedMs)
     return undefined;
   // The offset of a listener that is only slow also pauses, but for a small part of the wait.
   if (forMs <= Math.min(5 * MINUTE_MS, found.waitingMs! / 2)) return undefined;
@@ -129,17 +129,17 @@ const incompleteRecord: Rule = ({ nowMs }, worst) => {
     forMs,
     member: found.member && nameOf(found.member),
     commits: null,
-    ...(isolatedKeys === undefined ? { laterCompleted: completedCount } : { isolatedKeys }),
+    ...(isolation ? { isolatedKeys: isolation.keys } : { laterCompleted: completedCount }),
   };
 };
 
 /** An isolated key advances at the pace of one handler, which says nothing about the others. */
-const hotKey: Rule = (_, { log, found, offset, isolatedKeys }) => {
-  if (isolatedKeys === undefined || log.endOffset === null) return undefined;
-  if (log.endOffset - isolatedKeys.othersOffset > OTHER_KEYS_LAG_SHARE * (log.endOffset - offset!))
+const hotKey: Rule = (_, { log, found, offset, isolation }) => {
+  if (isolation === undefined || log.endOffset === null) return undefined;
+  if (log.endOffset - isolation.readOffset > UNREAD_SHARE * (log.endOffset - offset!))
     return undefined;
 
-  const facts = { partition: log.name, offset: offset!, ...isolatedKeys };
+  const facts = { partition: log.name, offset: offset!, ...isolation.keys };
   return { kind: "late", waitingMs: found.waitingMs ?? 0, hotKey: facts };
 };
 
@@ -312,15 +312,15 @@ const rules = {
     topicRecreated,
     incompleteRecord,
     stuckPartition,
-    rebalances,
     hotKey,
+    rebalances,
     hotPartition,
     slowMember,
     idleMembers,
     rates,
   ],
   unknown: [unreadable, leaderUnavailable, topicRecreated, rebalances, noCommit],
-  catchingUp: [unreadable, rates],
+  catchingUp: [unreadable, hotKey, rates],
   ok: [
     unreadable,
     topicRecreated,

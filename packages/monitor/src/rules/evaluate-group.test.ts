@@ -127,6 +127,19 @@ test("a hot key is named instead of a slow member, while the other keys keep up"
   assert.deepEqual(model.alertLog, ["began behind"]);
 });
 
+test("a hot key is still named after rebalances, and while it catches up", () => {
+  const model = new ModelledGroup();
+  model.simulate(20, { in: 100, out: 20, metadata: othersKeepUp });
+
+  model.group.rebalancesMs.push(...Array.from({ length: 6 }, () => model.nowMs));
+  const rebalanced = model.simulate(1, { in: 100, out: 20, metadata: othersKeepUp });
+  assert.deepEqual(rebalanced.suspects, ["hotKey", "failingHandler"]);
+
+  const { health, reason } = model.simulate(12, { in: 100, out: 150, metadata: othersKeepUp });
+  assert.equal(health, "catchingUp");
+  assert.match(reason, /has isolated 1 key.* will catch up/);
+});
+
 test("a failing isolated key is named as a stuck record", () => {
   const model = new ModelledGroup();
   model.simulate(1, KEEPING_UP);

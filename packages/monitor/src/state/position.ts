@@ -180,14 +180,20 @@ export class Position {
     return ranges.reduce((count, { from, to }) => count + to - from, 0);
   }
 
-  /** Set if a listener's metadata has isolated keys. */
-  get isolatedKeys(): IsolatedKeys | undefined {
+  /** Set if a listener's metadata has isolated keys. The listener has read up to `readOffset`. */
+  get isolation(): { keys: IsolatedKeys; readOffset: number } | undefined {
     if (this.offset === null) return undefined;
 
     const { topicId } = this.log.topic;
     const knownId = topicId === ZERO_UUID ? undefined : topicId;
     const progress = decodeIsolatedProgress(this.offset, this.#metadata, knownId);
-    return progress && { count: progress.keys.length, othersOffset: progress.offset };
+    if (progress === undefined) return undefined;
+
+    const { keys, offset: othersOffset, done } = progress;
+    return {
+      keys: { count: keys.length, othersOffset },
+      readOffset: done.at(-1)?.to ?? othersOffset,
+    };
   }
 
   /** The last ten commits, oldest first. */
