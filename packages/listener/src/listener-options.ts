@@ -115,8 +115,8 @@ export interface ListenerOptions {
   readonly maxBufferedBytes?: number | undefined;
   /**
    * Leaves the waiting records of a hot or failing key in the log, so that the other keys continue.
-   * `true` allows 8 such keys per partition, and a number up to 128 sets the limit. Each may read
-   * the partition once more. Requires a group, and `ordering: "key"` without `orderingKey`.
+   * `true` allows 8 such keys per partition, and a number up to 128 sets the limit. Their records
+   * are fetched again. Requires a group, and `ordering: "key"` without `orderingKey`.
    */
   readonly isolateHotKeys?: boolean | number | undefined;
   /** Time in ms without records between `idle` events. Default: 60,000. */

@@ -30,6 +30,8 @@ export class HotPartition {
   readonly overtakers: Entry[] = [];
   /** The last record that was processed in each row. */
   readonly table = new Map<string, Entry>();
+  /** The number of records in each handler call. */
+  readonly callSizes: number[] = [];
   fails: (entry: Entry) => boolean = () => false;
   readonly #lastOfRow = new Map<string, Entry>();
 
@@ -123,6 +125,7 @@ export class HotPartition {
 
   async #handle(values: readonly string[], { clock }: Runtime): Promise<void> {
     const entries = values.map((value) => this.entries[Number(value)]!);
+    this.callSizes.push(entries.length);
     for (const entry of entries) {
       const { previous } = entry;
       entry.startedMs ??= clock.nowMs();

@@ -138,6 +138,70 @@ for (const [kind, options] of Object.entries({
     }));
 }
 
+test("rows end at their last record if an owner that ignores the table crashes early", () =>
+  HotPartition.run(async (partition) => {
+    await partition.send(1_000, (index) => (index % 2 === 0 ? "hot" : `key-${index % 100}`));
+    const first = await partition.join();
+    await partition.sleep(3_000);
+    await first.stop();
+
+    const machine = partition.cluster.clientMachine("second");
+    const consumer = { sessionTimeoutMs: 6_000 };
+    await partition.join(
+      { isolateHotKeys: false, ordering: "partition", consumer },
+      machine.runtime,
+    );
+    await partition.sleep(500);
+    machine.kill();
+    assert.ok(partition.repeatCount > 0);
+
+    await partition.join();
+    await assertFinishes(partition, { mayRepeat: true });
+  }));
+
+test("a batch that fills waits for an isolated key's refill, but not for maxWaitMs", () =>
+  HotPartition.run(async (partition) => {
+    await partition.send(5_000, () => "hot");
+    partition.fails = isHot;
+    const batch = { maxRecords: 1_000, maxWaitMs: 60_000 };
+    await partition.join({ batch, maxBufferedBytes: 1e6 });
+    await partition.sleep(2_000);
+    partition.fails = () => false;
+    await partition.sleep(4_000);
+
+    // Three quarters of the partition's share hold about 460 records.
+    assert.ok(partition.missing.length < 500);
+    assert.ok(
+      partition.callSizes.slice(-5).every((size) => size > 440),
+      `${partition.callSizes}`,
+    );
+  }));
+
+test("a high limit isolates many interleaved keys", () =>
+  HotPartition.run(async (partition) => {
+    await partition.send(8_000, (index) => `hot-${index % 40}`);
+    const [other] = await partition.send(1, () => "other");
+    partition.fails = isHot;
+    const listener = await partition.join({ isolateHotKeys: 128, maxBufferedBytes: 1e6 });
+    await partition.sleep(3_000);
+
+    assert.deepEqual([other!.doneCount, listener.state().isolatedKeys], [1, 40]);
+    await assertFinishes(partition);
+  }));
+
+test("a close that times out names the running record, not the committed offset", () =>
+  HotPartition.run(async (partition) => {
+    await partition.send(1_000, () => "hot");
+    partition.fails = isHot;
+    const listener = await partition.join();
+    await partition.sleep(1_500);
+
+    await partition.send(1, () => "other");
+    await partition.sleep(20);
+    await listener.stop({ timeoutMs: 8 });
+    assert.ok(partition.warnings.some((line) => line.includes("offset 1000 was still being")));
+  }));
+
 test("rows end at their last record if the previous owner had divided the isolated key", () =>
   HotPartition.run(async (partition) => {
     // The stuck row fills the next owner's memory. The other row continues beyond it.

@@ -77,13 +77,18 @@ export function encodeIsolatedProgress(
   return { offset, metadata: head + ranges };
 }
 
+/** Returns whether metadata has this format, whichever offset and topic it belongs to. */
+export function hasKeyTable(metadata: string | null | undefined): metadata is string {
+  return metadata?.startsWith(PREFIX) === true;
+}
+
 /** Returns undefined for another format, and for the metadata of another offset or topic. */
 export function decodeIsolatedProgress(
   offset: number,
   metadata: string | null | undefined,
   topicId: string | undefined,
 ): IsolatedProgress | undefined {
-  if (metadata?.startsWith(PREFIX) !== true) return undefined;
+  if (!hasKeyTable(metadata)) return undefined;
 
   const [table, ranges] = metadata.slice(PREFIX.length).split(".");
   const [checksum, ...fields] = decodeVarints(Buffer.from(table!, "base64url"));

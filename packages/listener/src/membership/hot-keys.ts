@@ -142,7 +142,12 @@ export class HotKeys {
 
       this.rereadBytes += chunk.sizeBytes;
       // After a truncation, the keys wait until the consumer finds it and restarts the partition.
-      isRefilled = watched.refills.refill(reread.offset, chunk, worker.offsets.positionEpoch);
+      isRefilled = watched.refills.refill({
+        offset: reread.offset,
+        chunk,
+        leaderEpoch: worker.offsets.positionEpoch,
+        nowMs: clock.monotonicMs(),
+      });
       this.#errors.recovered(assigned.name);
     } catch (error) {
       if (worker.isClosed || reader.isClosed) return;

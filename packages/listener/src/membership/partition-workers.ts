@@ -2,6 +2,7 @@ import type { TopicPartition } from "@naru/client";
 import {
   decodeIsolatedProgress,
   decodeOffsetMetadata,
+  hasKeyTable,
   isCommittable,
   leaderEpochOfRanges,
   OutageLog,
@@ -94,11 +95,16 @@ export class PartitionWorkers {
 
   #setStartPosition(worker: PartitionWorker): void {
     const { position: offset, fetchEpoch, metadata, topicId } = this.#assigned.get(worker)!;
-    if (metadata !== undefined) worker.offsets.committed = { offset, metadata: metadata ?? "" };
-
     const isolated = this.#options.hasKafkaKeyLanes
       ? decodeIsolatedProgress(offset, metadata, topicId)
       : undefined;
+
+    // An ignored table must be replaced before any record starts. After a crash, the next owner
+    // would otherwise skip the newer records of the keys whose old ones were just repeated.
+    const ignoresTable = isolated === undefined && hasKeyTable(metadata);
+    if (metadata !== undefined && !ignoresTable)
+      worker.offsets.committed = { offset, metadata: metadata ?? "" };
+
     this.#startAt(
       worker,
       isolated ?? {
@@ -196,7 +202,8 @@ export class PartitionWorkers {
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
-      const location = `${nameOf(worker)} at offset ${worker.offsets.progress().offset}`;
+      const { record } = [...worker.unprocessed()].find(({ isInProgress }) => isInProgress)!;
+      const location = `${nameOf(worker)} at offset ${record.offset}`;
       logger.warn(
         `listener: ${location} was still being processed after ${timeoutMs} ms, so its signal ` +
           "was aborted. The record will be redelivered. Check what the handler is waiting for. " +

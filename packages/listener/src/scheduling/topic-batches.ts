@@ -122,7 +122,9 @@ export class TopicBatches implements SlotSource {
   #dueMs(topic: WaitingTopic, ready: readonly PartitionWorker[], nowMs: number): number {
     if (this.#fillsBatch(ready)) return nowMs;
 
-    const hasFullQueue = ready.some((worker) => worker.isQueueFull());
+    const hasFullQueue = ready.some(
+      (worker) => worker.isQueueFull() || worker.isolatedKeys?.hasFullKey,
+    );
     topic.fullSinceMs = hasFullQueue ? (topic.fullSinceMs ?? nowMs) : undefined;
 
     const oldestMs = ready.reduce((min, each) => Math.min(min, each.oldestReadyMs), Infinity);

@@ -27,6 +27,8 @@ export class IsolatedKey {
   droppedTo = 0;
   /** Before this offset, a colliding key had its own lane. */
   isolatedAt = 0;
+  /** Whether it ran low, and has not reached its quota since. */
+  isRefilling = false;
 
   constructor(hash: number, lane: Lane = { name: "", isBusy: true, waiting: new Fifo() }) {
     this.hash = hash;

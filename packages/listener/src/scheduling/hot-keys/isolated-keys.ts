@@ -8,6 +8,11 @@ import { dropCopiesOf, type RecordMemory } from "../record-memory.ts";
 import { IsolatedKey } from "./isolated-key.ts";
 import { hashOfLane, longLanes } from "./long-lanes.ts";
 
+/** The part of a partition's memory that its isolated keys divide. They yield to other keys. */
+const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
+/** A key's refill begins when it uses less than this part of its quota. */
+const REFILL_RATIO = 1 / 2;
+
 /** The parts of a partition's worker that its isolated keys share. */
 export interface WorkerParts {
   readonly offsets: PartitionOffsets;
@@ -21,7 +26,7 @@ export interface WorkerParts {
  * ranges count them as processed. Each commit lists the keys' positions as exceptions.
  */
 export class IsolatedKeys {
-  /** The partition's share of the memory. The keys divide half of it. */
+  /** The partition's share of the memory. */
   shareBytes = 0;
   readonly #parts: WorkerParts;
   readonly #byHash = new Map<number, IsolatedKey>();
@@ -130,6 +135,23 @@ export class IsolatedKeys {
     return key.bytes < this.#quotaBytes * quotaRatio && this.#bytes < this.shareBytes;
   }
 
+  /** Updates and returns whether a key's dropped records should be fetched now. */
+  needsRefill(key: IsolatedKey): boolean {
+    key.isRefilling = key.hasDropped && this.hasRoom(key, key.isRefilling ? 1 : REFILL_RATIO);
+    return key.isRefilling;
+  }
+
+  /** Whether a key is ready for a batch, and gets no more records until some are processed. */
+  get hasFullKey(): boolean {
+    return this.all.some(
+      (key) =>
+        key.hasDropped &&
+        key.head?.attempt === 0 &&
+        !key.head.isInProgress &&
+        !this.needsRefill(key),
+    );
+  }
+
   /** Queues the next record of a key. */
   append(key: IsolatedKey, delivery: Delivery): void {
     delivery.lane = key.lane;
@@ -166,7 +188,9 @@ export class IsolatedKeys {
   }
 
   get #quotaBytes(): number {
-    return this.shareBytes / 2 / this.size;
+    const unusedBytes =
+      this.shareBytes * MEMORY_RATIO.max - (this.#parts.memory.bytes - this.#bytes);
+    return Math.max(this.shareBytes * MEMORY_RATIO.min, unusedBytes) / this.size;
   }
 
   #positions(): KeyPosition[] {

@@ -12,8 +12,12 @@ export function longLanes(lanes: Lanes, countMax: number): Lane[] {
 
   const all = [...lanes.all];
   const waitingCount = all.reduce((sum, { waiting }) => sum + waiting.size, 0);
-  const sizeMin = Math.max(WAITING_MIN.count, waitingCount * WAITING_MIN.ratio);
-  const long = all.filter(({ waiting }) => waiting.size >= sizeMin);
+  const withRatio = (ratio: number): Lane[] =>
+    all.filter(({ waiting }) => waiting.size >= Math.max(WAITING_MIN.count, waitingCount * ratio));
+
+  // A high limit also allows for many lanes of about the same length.
+  const longest = withRatio(WAITING_MIN.ratio);
+  const long = longest.length > 0 ? longest : withRatio(1 / countMax);
   if (long.length === 0) return [];
 
   // The position of a hash would mark the earlier records of a colliding lane as processed.

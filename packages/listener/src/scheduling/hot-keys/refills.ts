@@ -5,8 +5,16 @@ import type { IsolatedKey } from "./isolated-key.ts";
 import type { IsolatedKeys } from "./isolated-keys.ts";
 
 const FETCH_BYTES = { min: 16 * 1_024, initial: 64 * 1_024, max: 1_024 * 1_024 };
-/** A key is refilled when it uses less than this part of its quota. */
-const REFILL_RATIO = 1 / 2;
+
+/** A chunk that was fetched again. */
+interface Refetched {
+  /** The offset that it was fetched at. */
+  readonly offset: number;
+  readonly chunk: FetchedChunk;
+  /** A record of a later epoch has replaced one that the log lost. -1 if it is unknown. */
+  readonly leaderEpoch: number;
+  readonly nowMs: number;
+}
 
 /**
  * Plans the fetches that read a partition's dropped records again, and queues those records. The
@@ -25,7 +33,7 @@ export class Refills {
   /** Returns the next fetch, or undefined if no key runs low. */
   next(): Reread | undefined {
     const low = this.#keys.all
-      .filter((key) => key.hasDropped && this.#keys.hasRoom(key, REFILL_RATIO))
+      .filter((key) => this.#keys.needsRefill(key))
       .sort((one, other) => one.readTo - other.readTo);
     const key = low.find(({ readTo }) => readTo > this.#sweptTo) ?? low[0];
     if (key === undefined) return undefined;
@@ -36,11 +44,9 @@ export class Refills {
     return { offset: key.readTo, maxBytes };
   }
 
-  /**
-   * Refills each key whose next record is in a chunk that was fetched at `offset`. Returns false at
-   * a record of a later epoch than `leaderEpoch`, which has replaced one that the log lost.
-   */
-  refill(offset: number, chunk: FetchedChunk, leaderEpoch: number): boolean {
+  /** Refills each key whose next record is in a chunk. Returns false at a replaced record. */
+  refill(refetched: Refetched): boolean {
+    const { offset, chunk } = refetched;
     // A chunk that starts later means that all earlier records were deleted.
     const from = chunk.nextOffset > offset ? 0 : offset;
     const end = chunk.scan().offset;
@@ -49,7 +55,7 @@ export class Refills {
     );
     const requester = covered.find(({ readTo }) => readTo === offset);
     const open = new Set(covered);
-    if (!this.#queueRecords(chunk, open, leaderEpoch)) return false;
+    if (!this.#queueRecords(refetched, open)) return false;
 
     for (const key of open) key.readTo = Math.min(end, key.droppedTo);
     this.#sweptTo = end;
@@ -59,7 +65,7 @@ export class Refills {
   }
 
   /** Removes each key from `open` at the first of its records that it does not take. */
-  #queueRecords(chunk: FetchedChunk, open: Set<IsolatedKey>, leaderEpoch: number): boolean {
+  #queueRecords({ chunk, leaderEpoch, nowMs }: Refetched, open: Set<IsolatedKey>): boolean {
     while (open.size > 0) {
       const record = chunk.next() as RawRecord | undefined;
       if (record === undefined) break;
@@ -70,8 +76,14 @@ export class Refills {
       if (record.offset >= key.droppedTo || !this.#keys.hasRoom(key)) {
         key.readTo = Math.min(record.offset, key.droppedTo);
         open.delete(key);
-      } else if (leaderEpoch >= 0 && record.leaderEpoch > leaderEpoch) return false;
-      else this.#keys.append(key, new Delivery(record, NO_BATCH, record.offset + 1));
+        continue;
+      }
+      if (leaderEpoch >= 0 && record.leaderEpoch > leaderEpoch) return false;
+
+      const delivery = new Delivery(record, NO_BATCH, record.offset + 1);
+      // A batch that fills then waits for the rest of the refill.
+      delivery.queuedMs = nowMs;
+      this.#keys.append(key, delivery);
     }
     return true;
   }
