@@ -30,14 +30,22 @@ const counters = [
   ],
 ] as const satisfies readonly (readonly [string, keyof StreamsMetrics, string])[];
 
+/** The global in which every copy of version 1 of the API stores the registered providers. */
+const PROVIDERS = Symbol.for("opentelemetry.js.api.1");
+
 /** Distinguishes the metrics of several instances in one process. */
 let instanceCount = 0;
 
 /**
- * Reports an instance's metrics to OpenTelemetry, if its API is installed. The values are read when
+ * Reports an instance's metrics to OpenTelemetry, if an SDK is registered. The values are read when
  * the SDK collects them, so processing does no extra work. Returns a function that stops reporting.
  */
 export function observeInstance(instance: ObservedInstance): () => void {
+  // Loading the API blocks the event loop for about 20 ms.
+  // oxlint-disable-next-line no-restricted-globals -- reads only OpenTelemetry's global
+  const providers = Reflect.get(globalThis, PROVIDERS) as { metrics?: unknown } | undefined;
+  if (providers?.metrics === undefined) return () => {};
+
   const api = openTelemetryApi(import.meta.url) as typeof import("@opentelemetry/api") | undefined;
   if (api === undefined) return () => {};
 
