@@ -82,12 +82,23 @@ async function bundleStartScript() {
 }
 
 async function bundle(sources) {
-  const programs = { naru: path.join(cliDir, "main.ts"), ...jobEntries(sources) };
+  const programs = {
+    naru: path.join(cliDir, "main.ts"),
+    "code-cache": path.join(cliDir, "code-cache/index.ts"),
+    ...jobEntries(sources),
+  };
   const otherSources = await writePage(path.join(outDir, "page"));
   return [
     "page",
     await bundleStartScript(),
-    ...(await bundleLibrary({ manifest, entryPoints, programs, otherSources, outDir })),
+    ...(await bundleLibrary({
+      manifest,
+      entryPoints,
+      programs,
+      preloaded: "testing",
+      otherSources,
+      outDir,
+    })),
   ];
 }
 

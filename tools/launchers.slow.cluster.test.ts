@@ -16,6 +16,7 @@ const copied = [
   "tools/console-page.mjs",
   "tools/bundling",
   "packages/cli/bin",
+  "packages/cli/src/code-cache",
   "package-lock.json",
   "tsconfig.base.json",
 ];

@@ -11,6 +11,7 @@ import * as fs from "node:fs";
 import { isBuiltin } from "node:module";
 import * as path from "node:path";
 import { build } from "rolldown";
+import { withPreload } from "./preload.mjs";
 import { writeThirdPartyFiles } from "./third-party.mjs";
 
 const COMMAND_SOURCES = /packages[\\/]cli[\\/]src[\\/]/;
@@ -63,12 +64,14 @@ function isExternal(specifier, importer, { dependencies = {}, peerDependencies =
 /**
  * Writes the bundle and returns the names of its files. `programs` are further entry points by
  * name, which are run rather than imported. The dependencies in `manifest` are not bundled.
- * `otherSources` were built into `outDir` by other means, and count for the licenses.
+ * `otherSources` were built into `outDir` by other means, and count for the licenses. The entry
+ * point named `preloaded` uses a code cache, which needs the program `code-cache`.
  */
 export async function bundleLibrary({
   manifest,
   entryPoints,
   programs,
+  preloaded,
   otherSources = [],
   outDir,
 }) {
@@ -96,6 +99,8 @@ export async function bundleLibrary({
     const source = libraries[chunk.name];
     const text = importsPeer(chunk, manifest) ? await esModule(source) : reExport(chunk);
     fs.writeFileSync(path.join(outDir, `${chunk.name}.mjs`), text);
+    if (chunk.name === preloaded)
+      fs.writeFileSync(path.join(outDir, chunk.fileName), withPreload(chunk, output));
   }
   const sources = output.flatMap(({ moduleIds = [] }) => moduleIds);
   return [

@@ -2,6 +2,7 @@ import type { ClientOptions } from "@naru/broker";
 import type { NewTopic, SendRecords, Topic } from "@naru/client";
 import { ClosedError } from "@naru/protocol";
 import { advise, hasAdvised, silentLogger, type Clock, type WarningOwner } from "@naru/runtime";
+import { diagnosticsChannel } from "@naru/runtime/node";
 import type { SchemaRegistryServer } from "@naru/schema-registry";
 import { checkIntegers, checkOptionNames } from "./check-options.ts";
 import type { Fault, ForcedRebalance } from "./fault-options.ts";
@@ -26,6 +27,8 @@ import type { TestRecordOf } from "./test-record.ts";
 /** Jest and Vitest fail a test after 5 s. Virtual time has Kafka's default timeouts. */
 export const TIMEOUT_MS = { real: 4_000, virtual: 60_000 };
 const DISCONNECT_POLLS = 10;
+/** The `naru` package saves its code cache on this message, when a whole test has been compiled. */
+const closeChannel = diagnosticsChannel<undefined>("naru:testing:close");
 
 interface SessionParts {
   readonly clock: Clock;
@@ -108,6 +111,7 @@ export class TestSession {
     await observer.close();
     this.#clientsAtClose = await this.#connectedClients();
     await closeBrokers().finally(() => clients?.onBrokersClosed());
+    closeChannel.publish(undefined);
   }
 
   async #records<T extends string | Topic>(topic: T): Promise<TestRecordOf<T>[]> {
