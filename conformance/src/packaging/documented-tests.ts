@@ -4,6 +4,8 @@ import { jestCommonJs, nodeTest, type TestRunner, vitest } from "./test-runner.t
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
 const SERVICE = "billing.cjs";
+/** The guide's project in which all test files share one broker. */
+const SHARED_BROKER_FILES = ["kafka-setup.mjs", "vitest.config.mjs", "shared.test.mjs"];
 const BILLING_ROUNDS = 3;
 const runners: Readonly<Record<string, TestRunner>> = {
   "jest.test.js": jestCommonJs,
@@ -51,9 +53,27 @@ export function writeMigratedProject(directory: string): void {
     fs.writeFileSync(path.join(directory, name!), diff!.replaceAll(/^(-.*\n|[+ ])/gm, ""));
 }
 
+/** Writes the guide's project with a shared broker, and a second copy of its test file. */
+export function writeSharedBrokerProject(directory: string): void {
+  fs.mkdirSync(directory, { recursive: true });
+
+  const files = guideFiles();
+  for (const name of SHARED_BROKER_FILES)
+    fs.writeFileSync(path.join(directory, name), files.get(name)!);
+  fs.writeFileSync(path.join(directory, "second.test.mjs"), files.get("shared.test.mjs")!);
+}
+
+/** Returns the value that the guide gives to NODE_COMPILE_CACHE. */
+export function documentedCompileCache(): string {
+  const page = fs.readFileSync(path.join(root, "docs/guides/testing.md"), "utf8");
+  return /^NODE_COMPILE_CACHE=(\S+) npx vitest run$/m.exec(page)![1]!;
+}
+
 /** Returns the guide's tests. */
 export function guideTests(): TestFile[] {
-  const tests = [...guideFiles()].filter(([name]) => name !== SERVICE);
+  const tests = [...guideFiles()].filter(
+    ([name]) => name !== SERVICE && !SHARED_BROKER_FILES.includes(name),
+  );
   return tests.map(([name, text]) => {
     const runner = runners[name];
     if (runner === undefined) throw new Error(`docs/guides/testing.md: no runner for ${name}.`);

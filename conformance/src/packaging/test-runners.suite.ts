@@ -1,12 +1,17 @@
+import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { output } from "@naru/harness/processes";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { outputWithoutWarnings, UNCODED_WARNINGS } from "@naru/harness/warnings";
 import {
+  documentedCompileCache,
   guideTests,
   undocumentedTest,
   billingTest,
   writeMigratedProject,
   writeServices,
+  writeSharedBrokerProject,
   type TestFile,
 } from "./documented-tests.ts";
 import { packedProject, testRunners as need } from "./project.ts";
@@ -63,11 +68,48 @@ export const testRunners: Suite = {
     await check("the tests that moved from Testcontainers pass", async () => {
       const cwd = path.join(directory, "migrated");
       writeMigratedProject(cwd);
-      await outputWithoutWarnings(process.execPath, vitest.args(vitest.suffix), {
-        cwd,
-        env,
-        limitMs: RUN_LIMIT_MS,
-      });
+      await runVitest(cwd);
     });
+    await check("the guide's test files share one broker", async () => {
+      const cwd = path.join(directory, "shared");
+      writeSharedBrokerProject(cwd);
+      await runVitest(cwd);
+    });
+    for (const runner of testRunnerKinds) {
+      const usesCache = !runner.name.startsWith("Jest");
+      await check(`${runner.name} ${usesCache ? "saves a" : "saves no"} code cache`, async () => {
+        const TMPDIR = newDirectory("code-cache");
+        const args = runner.args(billingTest(runner).name);
+        await output(process.execPath, args, { cwd: directory, env: { ...env, TMPDIR } });
+        assert.equal(fs.globSync(`${TMPDIR}/naru-code-cache-*/naru-*`).length > 0, usesCache);
+      });
+    }
+    await check("the guide's NODE_COMPILE_CACHE stores Node's cache and Naru's", () =>
+      runWithCompileCache(path.join(directory, "compile-cache")),
+    );
   },
 };
+
+async function runVitest(cwd: string, moreEnv: Record<string, string> = {}): Promise<void> {
+  await outputWithoutWarnings(process.execPath, vitest.args(vitest.suffix), {
+    cwd,
+    env: { ...env, ...moreEnv },
+    limitMs: RUN_LIMIT_MS,
+  });
+}
+
+async function runWithCompileCache(cwd: string): Promise<void> {
+  const { name, text } = billingTest(vitest);
+  fs.mkdirSync(cwd);
+  writeServices(cwd);
+  fs.writeFileSync(path.join(cwd, name), text);
+
+  // The first run writes the caches, and the second reads them.
+  const NODE_COMPILE_CACHE = documentedCompileCache();
+  await runVitest(cwd, { NODE_COMPILE_CACHE });
+  await runVitest(cwd, { NODE_COMPILE_CACHE });
+
+  const files = fs.globSync("*/*", { cwd: path.join(cwd, NODE_COMPILE_CACHE) });
+  const naruCount = files.filter((file) => path.basename(file).startsWith("naru-")).length;
+  assert.ok(naruCount > 0 && naruCount < files.length, `${naruCount} of ${files.length} files`);
+}
