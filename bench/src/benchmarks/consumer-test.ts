@@ -1,5 +1,6 @@
 import { output } from "@naru/harness/processes";
 import { apacheKafka, availableBrokers, startAll } from "../brokers/available-brokers.ts";
+import { bundle } from "../brokers/naru.ts";
 import { bundleProgram } from "../load/bundle-program.ts";
 import { CONTROL } from "../measure/report.ts";
 import { percentile, Spreads } from "../measure/spread.ts";
@@ -13,7 +14,11 @@ export const consumerTestBenchmark: Benchmark = {
   name: "consumer-test",
   about: "Duration of one test of a KafkaJS consumer, including setup and teardown",
   async run(report, { rounds }) {
+    bundle();
     const program = await bundleProgram("consumer-test");
+    // Fills the code cache, as the first file of a test suite does.
+    await output(process.execPath, [program, "1"]);
+
     const argsByName = new Map([
       ["startTestBroker, a new broker for each test", ["20"]],
       [CONTROL, ["20"]],

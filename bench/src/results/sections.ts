@@ -189,6 +189,7 @@ export const consumerTest: Section = {
   run: "consumer-test --rounds 5",
   description:
     "The testing guide's first test with a KafkaJS consumer, including setup and teardown. " +
+    "Loading the modules is not timed, and an earlier process has filled Naru's code cache. " +
     "Naru starts a new test broker for each test. Kafka is already running, with no initial rebalance delay. " +
     "Before it disconnects, KafkaJS waits for a fetch of up to `maxWaitTimeInMs`, five seconds by default. " +
     "The test broker shortens that wait.",

@@ -1,12 +1,20 @@
 // Prints the durations of one consumer test with KafkaJS: run.js COUNT [BOOTSTRAP [MAX-WAIT-MS]].
 // Without an address, each test starts and closes its own test broker.
 import assert from "node:assert/strict";
+import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Kafka } from "@naru/client";
-import { startTestBroker } from "@naru/testing";
 import kafkajs from "kafkajs";
 
+type Client = typeof import("@naru/client");
+type Testing = typeof import("@naru/testing");
+
 const [count, address, maxWaitMs = "5000"] = process.argv.slice(2);
+
+// Tests load the built package, which has a code cache. This program runs from bench/dist.
+const require = createRequire(import.meta.url);
+const built = (name: string): unknown => require(`../../../dist/${name}.cjs`);
+const { startTestBroker } = built("testing") as Testing;
+const { Kafka } = built("client") as Client;
 
 async function startBilling(bootstrapServers: string, prefix = "") {
   const kafka = new kafkajs.Kafka({ brokers: [bootstrapServers], logLevel: 0 });
