@@ -131,6 +131,20 @@ describe("the code cache of naru/testing", { skip: process.platform === "win32" 
     });
   }
 
+  for (const [name, prelude] of Object.entries({
+    "on Bun": `process.versions.bun = "1";`,
+    "on Deno": `process.versions.deno = "2";`,
+    "without file owners, as on Windows": "delete process.geteuid;",
+    "with a bundler's module object": `
+      const Module = require("node:module");
+      Module.wrapper[0] += 'if (__filename.endsWith("testing.cjs")) module = { ...module };';`,
+  })) {
+    test(`${name}, no cache is written`, async () => {
+      assert.equal(await printedMessage({}, prelude), MESSAGE);
+      assert.deepEqual(fs.readdirSync(temp), []);
+    });
+  }
+
   test("Node's compile cache stays off, and holds the files if it is on", async () => {
     const printDirectory = `console.log(require("node:module").getCompileCacheDir());`;
     const program = `${LOAD} ${CLOSE_AND_FAIL} ${printDirectory}`;
