@@ -173,7 +173,7 @@ test("a batch that fills waits for an isolated key's refill, but not for maxWait
     assert.ok(partition.missing.length < 500);
     assert.ok(
       partition.callSizes.slice(-5).every((size) => size > 440),
-      `${partition.callSizes}`,
+      partition.callSizes.join(),
     );
   }));
 
