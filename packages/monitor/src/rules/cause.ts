@@ -22,6 +22,7 @@ import type { DiagnosisContext } from "./evaluation-context.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
 const REBALANCE_COUNT_MIN = 5;
+const REBALANCES_ENDED_MS = 2 * MINUTE_MS;
 /** A hot partition receives more than this multiple of the other partitions' average rate. */
 const HOT_FACTOR = 3;
 /** A slow member commits at less than this fraction of the other members' rate. */
@@ -134,8 +135,13 @@ const incompleteRecord: Rule = ({ nowMs }, worst) => {
 };
 
 /** An isolated key advances at the pace of one handler, which says nothing about the others. */
-const hotKey: Rule = (_, { log, found, offset, isolation }) => {
+const hotKey: Rule = (context, worst) => {
+  const { log, found, offset, isolation } = worst;
   if (isolation === undefined || log.endOffset === null) return undefined;
+
+  // The rebalances of a deployment end, and those of a crash loop continue.
+  const quietMs = context.nowMs - (context.group.rebalancesMs.at(-1) ?? 0);
+  if (quietMs < REBALANCES_ENDED_MS && rebalances(context, worst) !== undefined) return undefined;
   if (log.endOffset - isolation.readOffset > UNREAD_SHARE * (log.endOffset - offset!))
     return undefined;
 

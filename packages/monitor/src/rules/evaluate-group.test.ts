@@ -132,7 +132,10 @@ test("a hot key is still named after rebalances, and while it catches up", () =>
   model.simulate(20, { in: 100, out: 20, metadata: othersKeepUp });
 
   model.group.rebalancesMs.push(...Array.from({ length: 6 }, () => model.nowMs));
-  const rebalanced = model.simulate(1, { in: 100, out: 20, metadata: othersKeepUp });
+  const rebalancing = model.simulate(1, { in: 100, out: 20, metadata: othersKeepUp });
+  assert.deepEqual(rebalancing.suspects, ["restarts", "timeout", "hotKey"]);
+
+  const rebalanced = model.simulate(2, { in: 100, out: 20, metadata: othersKeepUp });
   assert.deepEqual(rebalanced.suspects, ["hotKey", "failingHandler"]);
 
   const { health, reason } = model.simulate(12, { in: 100, out: 150, metadata: othersKeepUp });

@@ -63,7 +63,7 @@ function consumerSuspects(cause: Cause, context: DiagnosisContext, worst: Positi
       return ["stopped", "evicted", "unsubscribed"];
     case "rebalances":
       return context.group.hasMembers
-        ? ["restarts", "timeout", "overloaded"]
+        ? ["restarts", "timeout", worst.isolation ? "hotKey" : "overloaded"]
         : ["restarts", "timeout"];
     case "rates":
       return backlogSuspects(context, worst);
