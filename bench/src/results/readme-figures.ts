@@ -39,7 +39,7 @@ const TABLES: readonly Table[] = [
     ],
     rows: [
       ["Live traffic, p99 wait in ms", parallel, "Live traffic"],
-      ["The same during one key's bulk import", parallel, "A bulk import, p99"],
+      ["Other keys during an import, p99 wait in ms", parallel, "A bulk import, p99"],
       ["Uniform keys, records/s", parallel, "Uniform keys"],
       ["Skewed (Zipf) keys, records/s", parallel, "Zipf keys"],
       ["Runs of 1,000 records per key, records/s", parallel, "Runs"],
