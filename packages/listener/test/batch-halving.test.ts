@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import {
+  Hold,
   KafkaListeners,
   Reject,
   type ListenerOptions,
@@ -68,6 +69,40 @@ for (const [kind, options] of Object.entries(kinds)) {
     );
     assert.deepEqual([saved.length, new Set(saved).size], [3_996, 3_996]);
     assert.ok(calls.length <= 400, `${calls.length} calls`);
+  });
+
+  test(`with ${kind}, held records use one attempt of the others at most`, slow, async () => {
+    const { saved, failed } = await run({ ...options, retry: { attempts: 3 } }, 600, (numbers) => {
+      if (numbers.some((each) => each % 200 === 150)) throw new Hold("not paid yet");
+    });
+
+    assert.equal(new Set(saved).size, 597);
+    assert.deepEqual(
+      new Set(failed.filter((each, at) => failed.indexOf(each) < at)),
+      new Set([150, 350, 550]),
+    );
+  });
+
+  test(`with ${kind}, many bad records do not restart the halving`, slow, async () => {
+    const { calls, saved } = await run({ ...options, deadLetterTopic: true }, 800, (numbers) => {
+      if (numbers.some((each) => each < 200)) throw new Reject("a bad deployment");
+    });
+
+    assert.equal(saved.length, 600);
+    assert.ok(calls.flat().length < 8 * 800, `${calls.flat().length} records were delivered`);
+  });
+
+  test(`with ${kind}, records wait for the backoff of a failed probe`, async () => {
+    const retry = { backoff: { delay: 5_000 } };
+    let [upAtMs, failedCount] = [undefined as number | undefined, 0];
+    const { saved } = await run({ ...options, retry }, 400, (_, clock) => {
+      if (clock.monotonicMs() >= (upAtMs ??= clock.monotonicMs() + 1_000)) return;
+      failedCount += 1;
+      throw new Error("too many requests");
+    });
+
+    assert.equal(saved.length, 400);
+    assert.ok(failedCount <= 10, `${failedCount} calls failed`);
   });
 
   test(`with ${kind}, single records probe an outage, and batches follow it`, async () => {

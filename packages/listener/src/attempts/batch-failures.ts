@@ -10,7 +10,8 @@ import { timeoutNotice } from "./handler-timeout.ts";
 /**
  * Handles the failures of every kind of batch, with one rule: the failure policy sees a record only
  * after it has failed alone or through `batch.fail`. A `Hold` and a serde outage are the
- * exceptions, because they apply to every record.
+ * exceptions, because they apply to every record. Members are regrouped for their retries, so they
+ * share such a failure only once. One held record would otherwise use the attempts of all.
  *
  * A batch that throws is divided without using an attempt. One record runs first, and the others
  * follow in halves. If that record fails too, as in an outage, the halving stops.
@@ -41,12 +42,16 @@ export class BatchFailures {
   failAll(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
     delivery.hasThrown = true;
     const recordCount = recordsOf(delivery).length;
-    if (recordCount === 1 || isHold(thrown) || isSerdeUnavailable(thrown))
+    const isDeferred = isHold(thrown) || isSerdeUnavailable(thrown);
+    const isShared = isDeferred && !hasFailedMember(delivery);
+    for (const member of delivery.members ?? []) member.wasInFailedBatch = true;
+
+    if (recordCount === 1 || isShared)
       return splitByRecord(delivery).map((single) => ({ delivery: single, thrown }));
 
     // Each half that contains a hanging record would wait for the timeout again.
     const halves = this.#mayHalve && failureOf(thrown).name !== "TimeoutError";
-    if (!delivery.isAbandoned) this.#log(delivery, thrown, halves);
+    if (!delivery.isAbandoned && !isDeferred) this.#log(delivery, thrown, halves);
 
     const parts = halves ? halve(delivery, recordCount) : separate(delivery);
     const redelivery = halves ? RETRY_NOW : RETRY_ALONE;
@@ -69,6 +74,11 @@ export class BatchFailures {
       `${message}${timeoutNotice(thrown)}`;
     this.#logger.summarized("warn", `batch retry after ${name}`, text);
   }
+}
+
+/** Returns whether a member has failed before, alone or with its batch. */
+function hasFailedMember({ members, attempt }: Delivery): boolean {
+  return members !== undefined && (attempt > 1 || members.some((each) => each.wasInFailedBatch));
 }
 
 /** Returns the parts of a batch. Members get a limit instead, and the scheduler regroups them. */

@@ -277,6 +277,7 @@ export class PartitionWorker implements TopicPartition {
   /**
    * Removes the ready members of failed batches, until `requeue` makes them ready again. A failed
    * probe explains why their batches threw, so they and their lanes may form full batches again.
+   * That holds only once, because among many bad records each failed probe would undo the halving.
    */
   parkSuspects(): Delivery[] {
     if (!this.#ready.values().some(isSuspect)) return [];
@@ -285,8 +286,11 @@ export class PartitionWorker implements TopicPartition {
     for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
 
     const suspects = ready.filter(isSuspect);
-    for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])]))
-      if (each.batchSizeMax > 1) each.batchSizeMax = ANY_BATCH_SIZE;
+    for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])])) {
+      if (!isSuspect(each) || each.batchSizeMax === 1 || each.wasBatchSizeReset) continue;
+      each.batchSizeMax = ANY_BATCH_SIZE;
+      each.wasBatchSizeReset = true;
+    }
     return suspects;
   }
 

@@ -173,7 +173,7 @@ export class WorkQueue {
   }
 
   #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
-    worker.probes?.onCallEnded(delivery);
+    worker.probes?.onCallEnded(delivery, outcome, this.#options.clock.monotonicMs());
 
     if (delivery.members !== undefined) {
       for (const [owner, members] of this.#endBatch(worker, delivery)) {
@@ -274,20 +274,17 @@ export class WorkQueue {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.
       const isFirstAttempt = delivery.attempt === 0 && worker.keyBatches === undefined;
-      if (isFirstAttempt) worker.requeue(delivery);
-      else this.#addDueRetry(worker, delivery);
+      if (isFirstAttempt || this.#dueRetries === undefined) worker.requeue(delivery);
+      else this.#dueRetries.add(delivery, worker);
       this.wake(worker);
     });
   }
 
   #retrySuspectsInOutage(worker: PartitionWorker): void {
     if (worker.probes?.isOutage !== true) return;
-    for (const suspect of worker.parkSuspects()) this.#addDueRetry(worker, suspect);
-  }
 
-  #addDueRetry(worker: PartitionWorker, delivery: Delivery): void {
-    if (this.#dueRetries === undefined) worker.requeue(delivery);
-    else this.#dueRetries.add(delivery, worker);
+    const retryAtMs = this.#options.clock.monotonicMs() + worker.probes.backoffMs;
+    for (const suspect of worker.parkSuspects()) this.#retryLater(worker, suspect, retryAtMs);
   }
 
   async #yieldToEventLoop(): Promise<void> {
