@@ -109,3 +109,25 @@ test("with key order, live partitions skip the rotation, and do not stop the bac
     assert.ok(slowCount < 20, `${slowCount} calls of live partitions waited over 2 s`);
   }),
 );
+
+test("with key order, a live partition skips the rotation with up to a full batch", slow, () =>
+  withSimulatedBroker(PARTITIONS + 1, async (sim, kafka) => {
+    await fill(kafka);
+    const waitsMs: number[] = [];
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
+      if (partition === PARTITIONS) waitsMs.push(sim.clock.monotonicMs() - Number(values[0]));
+      return sim.clock.after(400);
+    });
+    await listeners.start();
+
+    const producer = kafka.producer();
+    for (let round = 0; round < 20; round += 1) {
+      const record = { topic: "t", partition: PARTITIONS, value: String(sim.clock.monotonicMs()) };
+      const live = Array.from({ length: 10 }, () => record);
+      await Promise.all([producer.send(live), sim.clock.after(1_000)]);
+    }
+
+    assert.equal(waitsMs.filter((ms) => ms < 1_000).length, 20, waitsMs.map(Math.round).join());
+  }),
+);
