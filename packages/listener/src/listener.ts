@@ -215,8 +215,7 @@ export class Listener {
       this.#module?.start(),
       this.#prepareRetries(),
       this.#processing.transactions?.check(),
-    ]);
-    throwIfStopped();
+    ]).finally(throwIfStopped);
 
     this.#monitor.start();
     this.#metrics.start();

@@ -2,8 +2,8 @@
 // Method: Naru's broker and the listeners run in virtual time.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import type { Kafka } from "@naru/client";
-import { KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { Kafka } from "@naru/client";
+import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
@@ -259,6 +259,29 @@ test("a listener that is closed while it creates retry topics does not start aft
     const refused = assert.rejects(listeners.start(), /closed before it had started/);
     await listeners.close();
     await refused;
+  }));
+
+test("without a broker, start() waits, unless it must first check a dead-letter topic", () =>
+  withSimulatedBroker(1, async (sim, { runtime, logger }) => {
+    const kafka = new Kafka({ bootstrapServers: "localhost:1", runtime, logger });
+    const listeners = new KafkaListeners(kafka);
+    const start = (options: ListenerOptions) =>
+      listeners
+        .listen("t", options, () => {})
+        .start()
+        .catch(({ message }: Error) => message);
+
+    const plain = start({ groupId: "plain" });
+    const expired = start({ groupId: "expired", deadLetterTopic: true });
+    await sim.clock.after(600_000);
+    const closed = start({ groupId: "closed", deadLetterTopic: true });
+    await sim.clock.after(1_000);
+    await listeners.close();
+    await kafka.close();
+
+    assert.match(String(await expired), /topics were not described/);
+    assert.match(String(await plain), /closed before it had started/);
+    assert.match(String(await closed), /closed before it had started/);
   }));
 
 test("stop() does not wait for the backoff after a consumer error", () => {
