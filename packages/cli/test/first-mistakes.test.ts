@@ -23,7 +23,7 @@ const receivers = {
 };
 
 const NESTED_RESET = "Set it in the consumer option: consumer: { autoOffsetReset }.";
-const FROM_BEGINNING = 'Use consumer: { autoOffsetReset: "earliest" }.';
+const FROM_BEGINNING = 'Use consumer: { autoOffsetReset: "earliest" or "latest" }.';
 
 for (const [receiver, name, hint] of [
   ["Kafka", "brokers", "Use bootstrapServers."],
@@ -33,7 +33,8 @@ for (const [receiver, name, hint] of [
   ["Kafka", "requestTimeout", "Did you mean requestTimeoutMs?"],
   ["producer", "idempotent", "Use enableIdempotence"],
   ["producer", "ssl", "Set it in new Kafka()."],
-  ["consumer", "fromBeginning", 'Use autoOffsetReset: "earliest".'],
+  ["consumer", "fromBeginning", 'Use autoOffsetReset: "earliest" or "latest".'],
+  ["consumer", "readUncommitted", 'Use isolationLevel: "read_committed" or "read_uncommitted".'],
   ["consumer", "topic", "Use topics"],
   ["consumer", "brokers", "Set bootstrapServers in new Kafka()."],
   ["shareConsumer", "fromBeginning", "Set share.auto.offset.reset=earliest"],
@@ -43,7 +44,7 @@ for (const [receiver, name, hint] of [
   ["listen", "enableAutoCommit", "Offsets are committed after records are processed"],
   ["listen", "bootstrapServers", "Set it in new Kafka()."],
   ["RecordStream", "fromBeginning", FROM_BEGINNING],
-  ["KafkaStreams", "fromBeginning", 'Use autoOffsetReset: "earliest".'],
+  ["KafkaStreams", "fromBeginning", 'Use autoOffsetReset: "earliest" or "latest".'],
   ["KafkaStreams", "bootstrapServers", "Set it in new Kafka()."],
 ] as const) {
   test(`${receiver} names the replacement of ${name}`, () => {

@@ -395,7 +395,7 @@ export class BrokerConnection implements Receiver {
     }
     return (
       `the broker closed the connection without responding to ${first.name}. The listener ` +
-      "may require authentication (sasl) or TLS."
+      "may require authentication (sasl) or TLS. The broker may also have stopped."
     );
   }
 

@@ -106,7 +106,7 @@ test("the error for a disconnect without a response suggests SASL or TLS", async
   await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), {
     code: "CONNECTION_FAILED",
     message:
-      /without responding to Metadata\. The listener may require authentication \(sasl\) or TLS/,
+      /without responding to Metadata\. The listener may require authentication \(sasl\) or TLS.* stopped/,
   });
 });
 

@@ -24,8 +24,8 @@ const producerHints: Hints = new Map([
 
 /** The consumer option to write for an option of KafkaJS's consumer. */
 const consumerReplacements: Hints = new Map([
-  ["fromBeginning", 'autoOffsetReset: "earliest"'],
-  ["readUncommitted", 'isolationLevel: "read_uncommitted"'],
+  ["fromBeginning", 'autoOffsetReset: "earliest" or "latest"'],
+  ["readUncommitted", 'isolationLevel: "read_committed" or "read_uncommitted"'],
   ["sessionTimeout", "sessionTimeoutMs"],
   ["heartbeatInterval", "heartbeatIntervalMs"],
   ["rebalanceTimeout", "maxPollIntervalMs"],

@@ -180,7 +180,7 @@ function check<Key extends keyof Values>(
 }
 
 function streamsOptionHint(name: string): string | undefined {
-  if (name === "fromBeginning") return 'Use autoOffsetReset: "earliest".';
+  if (name === "fromBeginning") return 'Use autoOffsetReset: "earliest" or "latest".';
   if (name === "groupId") return "Use applicationId, which also names the consumer group.";
   return connectionHint(name);
 }
