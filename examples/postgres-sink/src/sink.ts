@@ -21,10 +21,18 @@ export interface Database {
   query(sql: string, parameters?: unknown[]): Promise<{ rows: unknown[] }>;
 }
 
-/** Creates a pool whose queries fail instead of waiting indefinitely for a lost server. */
+/** Creates a pool whose queries fail instead of waiting for a locked row or a lost server. */
 export function connect(connectionString: string): Pool {
-  const timeouts = { connectionTimeoutMillis: 10_000, query_timeout: 30_000 };
-  const pool = new Pool({ connectionString, ...timeouts });
+  const pool = new Pool({
+    connectionString,
+    connectionTimeoutMillis: 10_000,
+    // A locked row delays every key of its batch until the batch fails and is split.
+    lock_timeout: 1_000,
+    // The client's query_timeout alone would leave the statement running on the server.
+    statement_timeout: 25_000,
+    query_timeout: 30_000,
+  });
+
   // A database restart fails the idle connections. Without a listener, that would end the process.
   return pool.on("error", (error) => console.warn(`Lost a database connection: ${error.message}`));
 }
@@ -45,9 +53,11 @@ export function writeTo(database: Database): TopicBatchHandler<typeof products> 
     try {
       await database.query("CALL apply_product_changes($1)", [JSON.stringify(changes)]);
     } catch (cause) {
-      // SQLSTATE class 22 is invalid data, and 23 a constraint violation. Other errors are retried.
+      // SQLSTATE class 22 is invalid data, and 23 a constraint violation. A value that is nested
+      // too deeply exceeds a stack: here, or in PostgreSQL (54001). Other errors are retried.
       const { code = "", message } = cause as Error & { code?: string };
-      throw /^2[23]/.test(code) ? new Reject(message, { cause }) : cause;
+      const isBadRecord = /^(22|23|54001)/.test(code) || cause instanceof RangeError;
+      throw isBadRecord ? new Reject(message, { cause }) : cause;
     }
   };
 }

@@ -9,7 +9,8 @@ import {
 } from "../../../../examples/postgres-sink/src/sink.ts";
 
 const [url, bootstrapServers, name] = process.argv.slice(2) as [string, string, string];
-const pool = connect(`${url}?application_name=${name}`);
+// The suite delays a statement for as long as a replacement takes to catch up.
+const pool = connect(`${url}?application_name=${name}&statement_timeout=0`);
 const kafka = new Kafka({ bootstrapServers, clientId: name });
 const listeners = new KafkaListeners(kafka);
 

@@ -27,7 +27,7 @@ const settings = {
 /** Blocks the calls of the sink that `delay.application` names, while the test holds lock 1. */
 const delayTrigger = `
   CREATE TABLE delay (application text, commit_count int DEFAULT 0);
-  CREATE FUNCTION delay_call() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+  CREATE FUNCTION delay_call() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS $$ BEGIN
     IF current_setting('application_name') IN (SELECT application FROM delay) THEN
       PERFORM pg_advisory_xact_lock_shared(1);
       UPDATE delay SET commit_count = commit_count + 1;
@@ -51,6 +51,7 @@ const steps: Readonly<Record<string, (fixture: Fixture) => Promise<void>>> = {
   "kill -9": (fixture) => underLoad(fixture, () => killAndReplace(fixture)),
   "a killed sink's write that commits after newer ones": commitLate,
   "a delete that waits for an uncommitted insert": deleteDuringInsert,
+  "a locked row, which the other keys of its batch pass": passLockedRow,
 };
 
 export const postgresSink: Suite = {
@@ -112,6 +113,7 @@ async function runSteps(
 async function readBacklog({ ledger, sinks }: Fixture): Promise<void> {
   // Random characters, because PostgreSQL compresses an index entry before it checks the size.
   const longKey = Array.from({ length: 200 }, () => crypto.randomUUID()).join("");
+  const deepArray = "[".repeat(100_000) + "]".repeat(100_000);
   await ledger.send([
     upsert("bad last", 1),
     ...badChanges("bad last"),
@@ -124,6 +126,7 @@ async function readBacklog({ ledger, sinks }: Fixture): Promise<void> {
     upsert("restored", 4),
     { ...upsert(null, 5), isBad: true },
     { ...upsert(longKey, 6), isBad: true },
+    { key: "deep", value: `{"name":${deepArray},"cents":7}`, isBad: true },
   ]);
   await ledger.sendRandom(3_000);
   await Promise.all([sinks.start("old-a"), sinks.start("old-b")]);
@@ -208,6 +211,22 @@ async function deleteDuringInsert({ pool, ledger, sinks }: Fixture): Promise<voi
   await ledger.send([tombstone("raced")]);
   await untilCallIsBlocked({ pool, sinks }, "transactionid");
   await client.query("COMMIT");
+}
+
+async function passLockedRow({ pool, ledger, sinks }: Fixture): Promise<void> {
+  await ledger.send([upsert("locked", 1)]);
+  await sinks.untilCommitted(ledger.sentCount);
+
+  const client = await pool.connect();
+  using _client = { [Symbol.dispose]: () => client.release(true) };
+  await client.query("BEGIN; SELECT FROM products WHERE id = 'locked' FOR UPDATE");
+
+  const others = Array.from({ length: 30 }, (_, index) => upsert(`passing-${index}`, 1));
+  await ledger.send([upsert("locked", 2), ...others]);
+  await sinks.until("the other keys", async () => {
+    const { rowCount } = await pool.query("SELECT FROM products WHERE id LIKE 'passing-%'");
+    return rowCount === others.length;
+  });
 }
 
 /** Sends records at a steady rate while `fault` runs. */
