@@ -5,16 +5,3 @@ export function matchingAny(patterns: readonly string[]): (groupId: string) => b
   );
   return (groupId) => expressions.some((expression) => expression.test(groupId));
 }
-
-/** Returns a predicate for the groups to monitor. */
-export function groupFilter({
-  includeGroups = [],
-  excludeGroups = [],
-}: {
-  readonly includeGroups?: readonly string[] | undefined;
-  readonly excludeGroups?: readonly string[] | undefined;
-}): (groupId: string) => boolean {
-  const isIncluded = matchingAny(includeGroups.length === 0 ? ["*"] : includeGroups);
-  const isExcluded = matchingAny(excludeGroups);
-  return (groupId) => isIncluded(groupId) && !isExcluded(groupId);
-}

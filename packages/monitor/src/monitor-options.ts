@@ -44,7 +44,11 @@ export interface MonitorOptions {
    * wildcard. `mute` and `alertAfter` take precedence.
    */
   readonly alwaysAlert?: readonly string[] | undefined;
-  /** Groups to monitor. `*` is a wildcard. Default: all groups. */
+  /**
+   * Groups to monitor. `*` is a wildcard. Default: all groups. A `*dlt.redrive` group is monitored
+   * only if it matches a pattern that ends with `redrive`, here or in `alertAfter` or
+   * `alwaysAlert`.
+   */
   readonly includeGroups?: readonly string[] | undefined;
   /** Groups not to monitor, even if `includeGroups` matches them. `*` is a wildcard. */
   readonly excludeGroups?: readonly string[] | undefined;

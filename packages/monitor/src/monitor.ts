@@ -4,7 +4,8 @@ import { advise, deferred, isError, messageOf, type Clock, type Logger } from "@
 import { alertLimitsOf, type AlertLimits } from "./alert-limits.ts";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { AlertStatus, GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
-import { groupFilter, matchingAny } from "./group-patterns.ts";
+import { groupFilter } from "./group-filter.ts";
+import { matchingAny } from "./group-patterns.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
 import type { Poll } from "./collector/poll.ts";

@@ -52,6 +52,20 @@ test(
   },
 );
 
+test("lag shows a redrive group only if it is named", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("topic create orders-dlt");
+  await rig.line("produce orders-dlt", "a\nb\nc\n");
+  await rig.line("dlt discard orders-dlt --limit 1 --yes");
+
+  assert.equal((await rig.line("lag --json")).out.trim(), "[]");
+  for (const flags of ["--json", "--json --include-groups orders*"]) {
+    const { out, err } = await rig.line(`lag orders-dlt.redrive ${flags}`);
+    assert.equal(err, "");
+    assert.equal((JSON.parse(out) as GroupLag).lag, 2);
+  }
+});
+
 test("--fail-above fails for a partition that is stuck before its first commit", slow, async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders --partitions 2");

@@ -28,6 +28,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
   const settings = flags.validate({
     ...flags.pollingOptions(options),
+    includeGroups: includePatternsOf(options),
     history: false,
     certainAboveMs: limit?.metric === "waitingMs" ? limit.max : undefined,
   });
@@ -61,6 +62,12 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     await print(monitor, options, io);
     return limit === undefined ? 0 : checkLimit(monitor, { ...limit, groupId: options.group }, io);
   });
+}
+
+/** The monitor hides a redrive group unless a pattern names it. */
+function includePatternsOf({ group, includeGroups }: LagOptions): readonly string[] {
+  if (!group?.endsWith(".redrive")) return includeGroups;
+  return [...(includeGroups.length === 0 ? ["*"] : includeGroups), group];
 }
 
 function limitOf(text: string, flags: MonitorFlags): Limit {

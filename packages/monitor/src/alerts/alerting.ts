@@ -1,7 +1,8 @@
 import { OutageLog } from "@naru/client/tools";
 import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 import type { AlertStatus, MonitorStatus } from "../findings.ts";
-import { groupFilter, matchingAny } from "../group-patterns.ts";
+import { groupFilter } from "../group-filter.ts";
+import { matchingAny } from "../group-patterns.ts";
 import type { History } from "../history.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";

@@ -93,8 +93,7 @@ function applyListedGroup(
   nodeId: number,
 ): void {
   const { groupId, groupState } = listed;
-  // `naru dlt` uses these groups only to track which dead letters are handled.
-  if (!consumingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
+  if (!consumingProtocols.has(listed.protocolType)) return;
   const type = listed.groupType.toLowerCase();
   const isSimple = listed.protocolType === "";
   const listing = { coordinatorId: nodeId, state: groupState, type, isSimple, missedCount: 0 };

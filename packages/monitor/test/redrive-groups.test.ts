@@ -1,0 +1,57 @@
+// The groups in which `naru dlt` tracks handled dead letters, against a broker.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { clusterBehind } from "@naru/client/tools";
+import { MINUTE_MS } from "@naru/monitor/words";
+import type { AlertText } from "../src/alerts/alert-message.ts";
+import type { MonitorOptions } from "../src/monitor-options.ts";
+import { startAlertingMonitor } from "./alerting-monitor.fixture.ts";
+import { withSimulatedFixture } from "./simulated-fixture.ts";
+
+const groupId = "orders-dlt.redrive";
+
+/** Leaves one dead letter pending for ten minutes, and then handles it. */
+async function watchDeadLetter(options: MonitorOptions) {
+  const alerts: AlertText[] = [];
+  let lag: number | null | undefined;
+
+  await withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.commit(0, { groupId });
+    const cluster = clusterBehind(fixture.kafka);
+    const onMessage = (sent: readonly AlertText[]) => alerts.push(...sent);
+    await using monitor = await startAlertingMonitor(cluster, onMessage, undefined, options);
+
+    await fixture.write(1);
+    await clock.after(10 * MINUTE_MS);
+    lag = monitor.group(groupId)?.lag;
+
+    await fixture.commit(1, { groupId });
+    await clock.after(3 * MINUTE_MS);
+  });
+  return { lag, alerts, titles: alerts.map(({ title }) => title) };
+}
+
+test("an alert pattern that names a redrive group alerts until its dead letters are handled", async () => {
+  for (const options of [{ alertAfter: ["*.redrive=3m"] }, { alwaysAlert: [groupId] }]) {
+    const { lag, titles } = await watchDeadLetter(options);
+    assert.deepEqual([lag, titles], [1, [`${groupId} is down`, `${groupId} is ok again`]]);
+  }
+});
+
+test("an include pattern that names a redrive group shows its lag", async () => {
+  const { lag, titles } = await watchDeadLetter({ includeGroups: ["*.redrive"] });
+  assert.deepEqual([lag, titles], [1, []]);
+});
+
+test("a redrive group stays hidden under general patterns, and when it is filtered out", async () => {
+  for (const options of [
+    { alertAfter: ["5s", "*=5s", "orders*=5s"], alwaysAlert: ["*"], includeGroups: ["*"] },
+    { alertAfter: ["5s", "other-dlt.redrive=5s"] },
+    { alertAfter: ["*.redrive=5s"], excludeGroups: ["orders*"] },
+    { alertAfter: ["*.redrive=5s"], includeGroups: ["billing"] },
+  ]) {
+    const { lag, titles } = await watchDeadLetter(options);
+    assert.deepEqual([lag, titles], [undefined, []]);
+  }
+});
