@@ -223,6 +223,7 @@ export type Suspect =
   | "tooFewPartitions"
   | "unevenAssignment"
   | "newPartitions"
+  | "deadLetters"
   | "quota";
 
 /**

@@ -9,7 +9,7 @@ export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
   /** The optional suspects default to the English message. */
-  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord" | "hotKey"> &
+  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord" | "hotKey" | "deadLetters"> &
     Partial<SuspectTexts>;
 }
 
@@ -112,6 +112,12 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
         "Set auto.offset.reset=earliest, or the waiting records will be skipped. Then restart a " +
         "member, or add the partition to the manual assignment. In kafka-go, set " +
         "WatchPartitionChanges.",
+    },
+    deadLetters: {
+      explanation: "dead letters have not been redriven or discarded",
+      step:
+        "Inspect the dead letters with 'naru dlt show', then run 'naru dlt redrive' or " +
+        "'naru dlt discard'.",
     },
     quota: {
       explanation: "a client quota is throttling the consumers",

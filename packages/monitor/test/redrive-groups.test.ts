@@ -55,3 +55,11 @@ test("a redrive group stays hidden under general patterns, and when it is filter
     assert.deepEqual([lag, titles], [undefined, []]);
   }
 });
+
+test("the alert of a redrive group names its dead letters, not stopped consumers", async () => {
+  const { alerts } = await watchDeadLetter({ alertAfter: ["*.redrive=5s"] });
+  for (const alert of [alerts[0]!, alerts[1]!]) {
+    assert.match(alert.why, /Likely cause: dead letters have not been redriven or discarded\./);
+    assert.match(JSON.stringify(alert), /naru dlt show/);
+  }
+});

@@ -96,6 +96,12 @@ export const koreanSuspects: SuspectWords = {
         "대기 중인 레코드를 건너뛰지 않도록 auto.offset.reset=earliest로 설정한 다음, 멤버를 재시작하거나 " +
         "수동 할당에 파티션을 추가하세요. kafka-go는 WatchPartitionChanges를 설정하세요.",
     },
+    deadLetters: {
+      explanation: "재전송하거나 폐기하지 않은 데드 레터가 있음",
+      step:
+        "'naru dlt show'로 데드 레터를 확인한 뒤 'naru dlt redrive' 또는 " +
+        "'naru dlt discard'를 실행하세요.",
+    },
     quota: {
       explanation: "클라이언트 쿼터가 컨슈머를 제한함",
       step:

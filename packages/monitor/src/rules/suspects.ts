@@ -1,4 +1,5 @@
 import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../findings.ts";
+import { isRedriveGroup } from "../group-filter.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { DiagnosisContext } from "./evaluation-context.ts";
@@ -21,6 +22,9 @@ const throttlingCauses: Partial<Record<Cause["kind"], Suspect>> = {
   idleMembers: "tooFewPartitions",
 };
 
+/** The causes that blame consumers, which a redrive group does not have. */
+const consumerCauses = new Set([...Object.keys(throttlingCauses), "noMembers", "rebalances"]);
+
 /**
  * Returns every explanation that fits the evidence in `cause`, most likely first. A broker cannot
  * see into a consumer, so there is often more than one.
@@ -28,6 +32,8 @@ const throttlingCauses: Partial<Record<Cause["kind"], Suspect>> = {
 export function suspectsOf(cause: Cause, context: DiagnosisContext): Suspect[] {
   const { group, worst, figures } = context;
   if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
+  if (isRedriveGroup(group.groupId) && consumerCauses.has(cause.kind)) return ["deadLetters"];
+
   // A caller's view may hide the member, so check the group's own position.
   const position = group.positions.get(worst.log)!;
   const hasNoReader = ["unassigned", "standsStill", "rates", "late"].includes(cause.kind);
