@@ -105,10 +105,20 @@ const openTransaction: Rule = (_, { log, nextRecordOffset }) =>
     ? { kind: "openTransaction", partition: log.name, ...log.openTransaction }
     : undefined;
 
-const rebalances: Rule = ({ group, nowMs }) => {
-  const count = group.rebalancesMs.filter(
-    (timeMs) => nowMs - timeMs <= REBALANCES_WITHIN_MS,
-  ).length;
+function recentRebalancesMs({ group, nowMs }: DiagnosisContext): number[] {
+  return group.rebalancesMs.filter((timeMs) => nowMs - timeMs <= REBALANCES_WITHIN_MS);
+}
+
+/** The rebalances of a deployment end. A crash loop continues, and its backoff can double. */
+function haveRebalancesEnded(context: DiagnosisContext): boolean {
+  const timesMs = recentRebalancesMs(context);
+  const gapsMs = timesMs.slice(1).map((timeMs, at) => timeMs - timesMs[at]!);
+  const quietMs = context.nowMs - (timesMs.at(-1) ?? 0);
+  return quietMs >= Math.max(REBALANCES_ENDED_MS, 2 * Math.max(...gapsMs));
+}
+
+const rebalances: Rule = (context) => {
+  const count = recentRebalancesMs(context).length;
   return count < REBALANCE_COUNT_MIN
     ? undefined
     : { kind: "rebalances", count, withinMs: REBALANCES_WITHIN_MS };
@@ -139,9 +149,7 @@ const hotKey: Rule = (context, worst) => {
   const { log, found, offset, isolation } = worst;
   if (isolation === undefined || log.endOffset === null) return undefined;
 
-  // The rebalances of a deployment end, and those of a crash loop continue.
-  const quietMs = context.nowMs - (context.group.rebalancesMs.at(-1) ?? 0);
-  if (quietMs < REBALANCES_ENDED_MS && rebalances(context, worst) !== undefined) return undefined;
+  if (rebalances(context, worst) !== undefined && !haveRebalancesEnded(context)) return undefined;
   if (log.endOffset - isolation.readOffset > UNREAD_SHARE * (log.endOffset - offset!))
     return undefined;
 

@@ -143,6 +143,18 @@ test("a hot key is still named after rebalances, and while it catches up", () =>
   assert.match(reason, /has isolated 1 key.* will catch up/);
 });
 
+test("a crash loop is not reported as a hot key between its restarts", () => {
+  const traffic = { in: 100, out: 20, metadata: othersKeepUp };
+  const model = new ModelledGroup();
+  model.simulate(20, traffic);
+
+  for (let minute = 0; minute < 24; minute += 1) {
+    if (minute % 3 === 0) model.group.rebalancesMs.push(model.nowMs, model.nowMs);
+    const { suspects } = model.simulate(1, traffic);
+    if (minute >= 6) assert.deepEqual(suspects, ["restarts", "timeout", "hotKey"], `${minute}`);
+  }
+});
+
 test("a failing isolated key is named as a stuck record", () => {
   const model = new ModelledGroup();
   model.simulate(1, KEEPING_UP);
