@@ -170,6 +170,12 @@ test("a listener with an isolated key is still slow if the other keys are behind
   assert.deepEqual(suspects, ["tooFewPartitions"]);
 });
 
+test("a hot key is not the only suspect if the other keys are well ahead but late", () => {
+  const metadata = isolatedKey((second) => second * 65);
+  const { suspects } = new ModelledGroup().simulate(30, { in: 100, out: 20, metadata });
+  assert.deepEqual(suspects, ["hotKey", "failingHandler", "tooFewPartitions"]);
+});
+
 test("a slow listener whose offset advances is not reported as stuck", () => {
   const slow = new ModelledGroup().simulate(15, { in: 100, out: 50, metadata: laterRecords });
   assert.deepEqual(slow.suspects, ["tooFewPartitions"]);

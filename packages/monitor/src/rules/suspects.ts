@@ -3,7 +3,7 @@ import { isRedriveGroup } from "../group-filter.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { DiagnosisContext } from "./evaluation-context.ts";
-import { isMissedByGroup, stallDurationMs } from "./health.ts";
+import { graceMs, isMissedByGroup, stallDurationMs } from "./health.ts";
 import { quotaLikelihoodOf, type QuotaLikelihood } from "./quota.ts";
 import { hasCurrentRates } from "./trend.ts";
 
@@ -74,10 +74,21 @@ function consumerSuspects(cause: Cause, context: DiagnosisContext, worst: Positi
     case "rates":
       return backlogSuspects(context, worst);
     case "late":
-      return cause.hotKey ? ["hotKey", "failingHandler"] : backlogSuspects(context, worst);
+      return cause.hotKey ? hotKeySuspects(context, worst) : backlogSuspects(context, worst);
     default:
       return [];
   }
+}
+
+/** If the records that the listener has not read are late too, the other keys have a backlog. */
+function hotKeySuspects(context: DiagnosisContext, worst: Position): Suspect[] {
+  const { ends, endOffset } = worst.log;
+  const { readOffset } = worst.isolation!;
+  const arrivalMs = ends.arrivalMs(readOffset) ?? ends.sinceMs ?? context.nowMs;
+  const areOthersLate = readOffset < endOffset! && context.nowMs - arrivalMs > graceMs(worst);
+
+  const others = areOthersLate ? backlogSuspects(context, worst) : [];
+  return [...new Set<Suspect>(["hotKey", "failingHandler", ...others])];
 }
 
 function stallSuspects(
