@@ -14,7 +14,8 @@ export interface SuspectWords {
 }
 
 const SPEED_UP_ADVICE =
-  'make the handler faster, or process different keys concurrently (ordering: "key" in a listener)';
+  "make the handler faster, or process more keys concurrently " +
+  '(in a listener, set ordering: "key" if it is not set, and raise concurrency)';
 const MORE_MEMBERS_ADVICE =
   "members (up to one per partition). That will not help if each member already processes all " +
   `its partitions concurrently. Then add partitions and concurrency, ${SPEED_UP_ADVICE}.`;

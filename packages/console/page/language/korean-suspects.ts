@@ -1,7 +1,8 @@
 import type { SuspectWords } from "@naru/monitor/words";
 
 const SPEED_UP_ADVICE =
-  '핸들러의 처리 속도를 높이거나 서로 다른 키를 동시에 처리하세요(리스너는 ordering: "key").';
+  "핸들러의 처리 속도를 높이거나 더 많은 키를 동시에 처리하세요" +
+  '(리스너는 ordering: "key"가 없으면 설정하고 concurrency를 늘리세요).';
 const MORE_MEMBERS_ADVICE =
   "멤버를 파티션 수까지 늘리세요. 각 멤버가 이미 담당 파티션을 모두 동시에 처리 중이면 효과가 없습니다. " +
   `그럴 때는 파티션과 동시성을 늘리거나, ${SPEED_UP_ADVICE}`;

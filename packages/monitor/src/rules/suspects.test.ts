@@ -12,6 +12,11 @@ test("more members are suggested only if they could take over a partition", () =
   assert.deepEqual([suspectsWith(1), suspectsWith(3)], [["tooFewMembers"], ["tooFewPartitions"]]);
 });
 
+test("the advice for a backlog also fits a listener that already orders by key", () => {
+  const group = three().simulate(9, { in: 50, out: 20 });
+  assert.match(nextStepText(group)!, /set ordering: "key" if it is not set, and raise concurrency/);
+});
+
 test("a member with more partitions than the others is not called slow", () => {
   const { cause, suspects } = three().simulate(9, { in: 50, out: [30, 60, 30], members: 2 });
   assert.deepEqual([cause.kind, suspects], ["rates", ["tooFewMembers"]]);
