@@ -9,7 +9,10 @@ export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
   /** The optional suspects default to the English message. */
-  readonly each: Omit<SuspectTexts, "newPartitions" | "quota" | "longRecord" | "hotKey" | "deadLetters"> &
+  readonly each: Omit<
+    SuspectTexts,
+    "newPartitions" | "quota" | "longRecord" | "hotKey" | "deadLetters"
+  > &
     Partial<SuspectTexts>;
 }
 
