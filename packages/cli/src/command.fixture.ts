@@ -13,6 +13,8 @@ import { parseArguments } from "./program.ts";
 import type { Services } from "./services.ts";
 import { failureText } from "./failure.ts";
 
+const CHUNK_BYTES = 7;
+
 export interface CommandResult {
   readonly code: number;
   readonly out: string;
@@ -29,6 +31,8 @@ export class CommandRig {
   readonly outputEnd = new AbortController();
   /** Whether commands see an interactive terminal. */
   isInteractive = false;
+  /** Size of the chunks in which files are read. Raise it for a large file. */
+  fileChunkBytes = CHUNK_BYTES;
 
   private constructor(sim: SimulatedRuntime) {
     this.sim = sim;
@@ -146,7 +150,7 @@ export class CommandRig {
         Promise.resolve(clusterOf({ ...options, ...own, bootstrapServers }, endpoints)),
       kafka: (bootstrapServers, options) =>
         Promise.resolve(new Kafka({ ...options, ...own, bootstrapServers })),
-      readFile: (path) => chunksOf(text(path)),
+      readFile: (path) => chunksOf(text(path), this.fileChunkBytes),
       readText: (path) => Promise.resolve(text(path)),
       stop: this.stop.signal,
       commandName: "naru",
@@ -201,10 +205,10 @@ class Terminal implements Io {
 }
 
 /** Yields the text in small chunks, so that lines span chunk boundaries. */
-async function* chunksOf(text: string): AsyncGenerator<Uint8Array> {
+async function* chunksOf(text: string, chunkBytes = CHUNK_BYTES): AsyncGenerator<Uint8Array> {
   const bytes = Buffer.from(text, "latin1");
-  for (let at = 0; at < bytes.length; at += 7) {
+  for (let at = 0; at < bytes.length; at += chunkBytes) {
     await Promise.resolve();
-    yield bytes.subarray(at, at + 7);
+    yield bytes.subarray(at, at + chunkBytes);
   }
 }

@@ -43,7 +43,7 @@ export async function* jsonLines(
     throw error instanceof LongLineError ? lineError(lineCount + 1, error) : error;
   }
 
-  if (stop.aborted) throw lineError(lineCount + 1, "The command was interrupted.");
+  if (stop.aborted) throw interruptionError(lineCount + 1);
 }
 
 /** Converts the lines of `naru consume --json` to records. */
@@ -118,4 +118,9 @@ export function lineError(lineNumber: number, cause: unknown): Error {
     `Line ${lineNumber} and the lines after it were not written. ${messageOf(cause)}`,
     { cause },
   );
+}
+
+/** Returns the error for a signal that ends the command before this line. */
+export function interruptionError(lineNumber: number): Error {
+  return lineError(lineNumber, "The command was interrupted.");
 }

@@ -9,7 +9,7 @@ import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
 import { batchReport } from "./batch-report.ts";
 import type { RecordEncoder } from "./encode-record.ts";
-import { checkInputOptions, JsonInput, jsonLines } from "./json-input.ts";
+import { checkInputOptions, interruptionError, JsonInput, jsonLines } from "./json-input.ts";
 import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
@@ -29,6 +29,7 @@ interface Pipeline {
   ) => ProducerRecord | undefined | Promise<ProducerRecord | undefined>;
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
+  readonly stop: AbortSignal;
 }
 
 /** Runs `produce`. Returns 0 if every line was written. */
@@ -49,7 +50,14 @@ export async function produce(
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
     try {
-      await sendLines(linesOf(options, services, io), { recordOf, encode, sender });
+      const pipeline = { recordOf, encode, sender, stop: services.stop };
+      const interruption = await sendLines(linesOf(options, services, io), pipeline);
+      if (interruption !== undefined) {
+        // A signal fails a copy, but is the regular way to end text input.
+        if (json !== undefined) throw interruption;
+        io.err(interruption.message);
+      }
+
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
       if (json !== undefined) await producer.flush({ signal: services.stop }).catch(() => {});
     } catch (error) {
@@ -73,17 +81,25 @@ export async function produce(
   return 1;
 }
 
-/** Sends lines until the input ends or a send fails. Throws for an invalid line. */
+/**
+ * Sends lines until the input ends or a send fails. Throws for an invalid line. Returns an error
+ * if a signal stops input that backpressure has delayed, because unread lines may remain.
+ */
 async function sendLines(
   chunks: AsyncIterable<Uint8Array[]>,
-  { recordOf, encode, sender }: Pipeline,
-): Promise<void> {
+  { recordOf, encode, sender, stop }: Pipeline,
+): Promise<Error | undefined> {
   let lineNumber = 0;
+  let hasWaited = false;
 
   for await (const chunk of chunks) {
     for (const line of chunk) {
-      if (sender.isFull) await sender.waitForCapacity();
-      if (sender.failure !== undefined) return;
+      if (sender.isFull) {
+        hasWaited = true;
+        await sender.waitForCapacity(stop);
+      }
+      if (sender.failure !== undefined) return undefined;
+      if (hasWaited && stop.aborted) return interruptionError(lineNumber + 1);
       lineNumber += 1;
 
       const converted = recordOf(line, lineNumber);
@@ -91,8 +107,10 @@ async function sendLines(
       const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
       if (record !== undefined) sender.send(record, lineNumber);
     }
-    if (sender.failure !== undefined) return;
+    if (sender.failure !== undefined) return undefined;
   }
+
+  return hasWaited && stop.aborted ? interruptionError(lineNumber + 1) : undefined;
 }
 
 function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIterable<Uint8Array[]> {

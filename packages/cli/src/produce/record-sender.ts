@@ -1,3 +1,4 @@
+import { abortable } from "@naru/client/parts";
 import type { Producer, ProducerRecord } from "@naru/client/tools";
 import { advise, deferred, type Deferred, type WarningOwner } from "@naru/runtime";
 import type { Io } from "../io.ts";
@@ -27,7 +28,7 @@ export class RecordSender {
 
   /** Whether the caller must await `waitForCapacity` before it sends another record. */
   get isFull(): boolean {
-    return this.#inFlightCount >= IN_FLIGHT_MAX || this.#inFlightBytes >= this.#inFlightBytesMax;
+    return this.#inFlightCount >= IN_FLIGHT_MAX || this.#inFlightBytes > this.#inFlightBytesMax;
   }
 
   send(record: ProducerRecord, lineNumber: number): void {
@@ -52,10 +53,13 @@ export class RecordSender {
     );
   }
 
-  /** Resolves when the records and bytes in flight have dropped to half of their maximums. */
-  waitForCapacity(): Promise<void> {
-    this.#capacity ??= deferred();
-    return this.#capacity.promise;
+  /**
+   * Resolves when the records and bytes in flight have dropped to half of their maximums, or when
+   * the signal aborts.
+   */
+  async waitForCapacity(signal: AbortSignal): Promise<void> {
+    const { promise } = (this.#capacity ??= deferred());
+    await abortable({ signal }, () => promise).catch(() => {});
   }
 
   #warnOfAppendTime(topic: string): void {

@@ -1,0 +1,85 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig, type CommandResult } from "../command.fixture.ts";
+
+const COPY = "produce t --input-format json";
+const VALUES = Array.from({ length: 300 }, (_, index) => String(index + 1).padEnd(10_000));
+
+/** Starts a broker, and creates the file `large` with 3 MB of JSON lines. */
+async function withLargeFile(): Promise<CommandRig> {
+  const rig = await CommandRig.start();
+  await rig.line("topic create t");
+  rig.fileChunkBytes = 65_536;
+  rig.files.set("large", VALUES.map((value) => `{"value":"${value}"}\n`).join(""));
+  return rig;
+}
+
+/** A quota stands in for a slow link. The large file takes five minutes. */
+async function throttle(rig: CommandRig): Promise<void> {
+  const { code } = await rig.kafkaTool(
+    "kafka-configs",
+    "--bootstrap-server localhost:9092 --alter --add-config producer_byte_rate=10000 " +
+      "--entity-type clients --entity-default",
+  );
+  assert.equal(code, 0);
+}
+
+async function timed(rig: CommandRig, line: string): Promise<CommandResult & { ms: number }> {
+  const startMs = rig.sim.clock.monotonicMs();
+  const result = await rig.line(line);
+  return { ...result, ms: rig.sim.clock.monotonicMs() - startMs };
+}
+
+/** Returns the line numbers that the topic's records contain. */
+async function writtenLines(rig: CommandRig): Promise<number[]> {
+  rig.stop = new AbortController();
+  const { out } = await rig.line("consume t --from-beginning --exit-at-end");
+  return Array.from(out.matchAll(/\d+/g), Number);
+}
+
+function firstLines(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index + 1);
+}
+
+for (const [format, exitCode] of [
+  ["text", 0],
+  ["json", 1],
+] as const) {
+  const command = `produce t --input-format ${format} --file large --command-config config`;
+
+  test(`a signal ends the wait for an unreachable broker, with ${format} input`, async () => {
+    const rig = await withLargeFile();
+    rig.files.set("config", "buffer.memory=100000");
+    rig.sim.clock.schedule(1_000, () => rig.stop.abort());
+
+    const { code, err, ms } = await timed(rig, `${command} --bootstrap-server localhost:1`);
+
+    assert.equal(code, 1);
+    assert.match(err, /Line 1 is the first that failed/);
+    assert.ok(ms < 32_000, `${ms} ms`);
+  });
+
+  test(`a signal during backpressure names the line to resume from, with ${format} input`, async () => {
+    const rig = await withLargeFile();
+    await throttle(rig);
+    rig.files.set("config", "buffer.memory=70000");
+    rig.sim.clock.schedule(20_000, () => rig.stop.abort());
+
+    const { code, err } = await rig.line(command);
+
+    const [, line] = /Line (\d+) and the lines after it were not written/.exec(err) ?? [];
+    assert.equal(code, exitCode);
+    assert.ok(Number(line) > 1, err);
+    assert.deepEqual(await writtenLines(rig), firstLines(Number(line) - 1));
+  });
+}
+
+test("buffer.memory=0 fails instead of waiting forever", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("config", "buffer.memory=0");
+
+  const { code, err } = await rig.line("produce t --command-config config", "a\nb\n");
+
+  assert.equal(code, 1);
+  assert.match(err, /expected at most 0 \(buffer\.memory\)/);
+});
