@@ -126,7 +126,7 @@ test("the input is read only as fast as the records are delivered", async () => 
   rig.files.set("small-buffer", "buffer.memory=1000\nbatch.size=500\nmax.block.ms=1000");
   const line = `{"value":"","headers":[{"key":"a","value":"${"x".repeat(199)}"}]}\n`;
 
-  // The invalid line would be reported if the command read past the first 2,000 bytes of records.
+  // The invalid line would be reported if the command read past the first 1,200 bytes of records.
   const { err } = await rig.line(
     `${PRODUCE} --command-config small-buffer --bootstrap-server localhost:1`,
     `${line.repeat(12)}not JSON\n`,

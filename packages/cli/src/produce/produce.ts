@@ -40,13 +40,15 @@ export async function produce(
 ): Promise<number> {
   checkInputOptions(options);
   const recordOfText = recordOfLine(options);
-  const progress = new Progress(io, services.runtime.clock, "Wrote");
+  const { clock } = services.runtime;
+  const progress = new Progress(io, clock, "Wrote");
 
   const failure = await withCluster(services, options, async (cluster, settings) => {
     const encode = await encoderFor(options, settings, io);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
-    const sender = new RecordSender(producer, progress, io);
-    const json = options.inputFormat === "json" ? new JsonInput(options, producer) : undefined;
+    const isCopy = options.inputFormat === "json";
+    const sender = new RecordSender(producer, { progress, io, clock, isCopy });
+    const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
     try {
@@ -54,12 +56,12 @@ export async function produce(
       const interruption = await sendLines(linesOf(options, services, io), pipeline);
       if (interruption !== undefined) {
         // A signal fails a copy, but is the regular way to end text input.
-        if (json !== undefined) throw interruption;
+        if (isCopy) throw interruption;
         io.err(interruption.message);
       }
 
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
-      if (json !== undefined) await producer.flush({ signal: services.stop }).catch(() => {});
+      if (isCopy) await producer.flush({ signal: services.stop }).catch(() => {});
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();

@@ -83,3 +83,35 @@ test("buffer.memory=0 fails instead of waiting forever", async () => {
   assert.equal(code, 1);
   assert.match(err, /expected at most 0 \(buffer\.memory\)/);
 });
+
+test("a copy that takes longer than the delivery timeout is complete and in order", async () => {
+  const rig = await withLargeFile();
+  await throttle(rig);
+
+  const { code, err, ms } = await timed(rig, `${COPY} --file large`);
+
+  assert.deepEqual({ code, err }, { code: 0, err: "" });
+  assert.ok(ms > 120_000, `${ms} ms`);
+  assert.deepEqual(await writtenLines(rig), firstLines(VALUES.length));
+});
+
+test("a copy does not wait for a long linger", async () => {
+  const rig = await withLargeFile();
+
+  const { code, ms } = await timed(
+    rig,
+    `${COPY} --file large --linger-ms 60000 --batch-size 900000`,
+  );
+
+  assert.equal(code, 0);
+  assert.ok(ms < 1_000, `${ms} ms`);
+});
+
+test("a copy to an unreachable broker fails after max.block.ms", async () => {
+  const rig = await withLargeFile();
+
+  const { code, ms } = await timed(rig, `${COPY} --file large --bootstrap-server localhost:1`);
+
+  assert.equal(code, 1);
+  assert.ok(ms < 61_000, `${ms} ms`);
+});

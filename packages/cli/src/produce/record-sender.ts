@@ -1,29 +1,45 @@
 import { abortable } from "@naru/client/parts";
 import type { Producer, ProducerRecord } from "@naru/client/tools";
-import { advise, deferred, type Deferred, type WarningOwner } from "@naru/runtime";
+import { advise, deferred, type Clock, type Deferred, type WarningOwner } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Progress } from "../progress.ts";
+import { DeliveryWindow } from "./delivery-window.ts";
 
 /** Maximum number of records in flight. More would only be buffered in memory. */
 const IN_FLIGHT_MAX = 50_000;
+
+interface RecordSenderOptions {
+  readonly progress: Progress;
+  readonly io: Io;
+  readonly clock: Clock;
+  /** Whether the input is JSON. Its bytes in flight follow the speed of the link. */
+  readonly isCopy: boolean;
+}
 
 /** Sends records with backpressure, and tracks the first line that has failed. */
 export class RecordSender {
   readonly #producer: Producer;
   readonly #progress: Progress;
   readonly #warnings: WarningOwner;
-  readonly #inFlightBytesMax: number;
+  readonly #bufferBytes: number;
+  readonly #window: DeliveryWindow | undefined;
   #capacity: Deferred<void> | undefined;
   #inFlightCount = 0;
   #inFlightBytes = 0;
   failure: { readonly error: Error; readonly lineNumber: number } | undefined;
 
-  constructor(producer: Producer, progress: Progress, io: Io) {
+  constructor(producer: Producer, { progress, io, clock, isCopy }: RecordSenderOptions) {
     this.#producer = producer;
     this.#progress = progress;
     this.#warnings = { logger: { warn: (line: string) => io.err(line) } };
-    // More than the producer's buffer, because only a full buffer cuts a long linger short.
-    this.#inFlightBytesMax = 2 * producer.metrics()["buffer-total-bytes"];
+    this.#bufferBytes = producer.metrics()["buffer-total-bytes"];
+    this.#window = isCopy ? new DeliveryWindow(clock) : undefined;
+  }
+
+  get #inFlightBytesMax(): number {
+    if (this.#window !== undefined) return Math.min(this.#window.sizeBytes, this.#bufferBytes);
+    // More than the producer's buffer, because a full buffer cuts a long linger short.
+    return 2 * this.#bufferBytes;
   }
 
   /** Whether the caller must await `waitForCapacity` before it sends another record. */
@@ -41,6 +57,7 @@ export class RecordSender {
     this.#producer.send(record).then(
       ({ topic, partition, timestamp }) => {
         this.#progress.count(partition, bytes);
+        this.#window?.onDelivered(heldBytes);
         if (sentTimestamp !== undefined && timestamp !== sentTimestamp)
           this.#warnOfAppendTime(topic);
         this.#onSettled(heldBytes);
@@ -58,6 +75,9 @@ export class RecordSender {
    * the signal aborts.
    */
   async waitForCapacity(signal: AbortSignal): Promise<void> {
+    // A window may fill neither a batch nor the buffer, so its records would wait for the linger.
+    if (this.#window !== undefined) void this.#producer.flush();
+
     const { promise } = (this.#capacity ??= deferred());
     await abortable({ signal }, () => promise).catch(() => {});
   }
