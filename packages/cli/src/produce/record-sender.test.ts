@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Producer, ProducerRecord } from "@naru/client/tools";
+import { simulatedRuntime } from "@naru/runtime/simulated";
 import { CommandRig, type CommandResult } from "../command.fixture.ts";
+import type { Io } from "../io.ts";
+import { Progress } from "../progress.ts";
+import { RecordSender } from "./record-sender.ts";
 
 const COPY = "produce t --input-format json";
 const VALUES = Array.from({ length: 300 }, (_, index) => String(index + 1).padEnd(10_000));
@@ -115,3 +120,31 @@ test("a copy to an unreachable broker fails after max.block.ms", async () => {
   assert.equal(code, 1);
   assert.ok(ms < 61_000, `${ms} ms`);
 });
+
+// A broker responds to a duplicate batch with that batch's largest timestamp. The producer is
+// scripted to return it. The current time is 1,000 ms after `startMs`.
+for (const [name, sent, returned, warningCount] of [
+  ["the largest of a retried batch", [5, 9], 9, 0],
+  ["the default of another record in a retried batch", [5, undefined], 1_000, 0],
+  ["above all sent timestamps", [5, 9], 1_000, 1],
+  ["below the record's own", [5, 9_000], 1_000, 1],
+] as const) {
+  test(`a returned timestamp that is ${name} causes ${warningCount} warnings`, async () => {
+    const { clock } = simulatedRuntime({ seed: 7 });
+    const startMs = clock.nowMs() - 1_000;
+    const warnings: string[] = [];
+    const io = { err: (line: string) => void warnings.push(line) } as Io;
+    const producer = {
+      metrics: () => ({ "buffer-total-bytes": 1_000 }),
+      send: ({ topic }: ProducerRecord) =>
+        Promise.resolve({ topic, partition: 0, timestamp: startMs + returned }),
+    } as unknown as Producer;
+    const progress = new Progress(io, clock, "Wrote");
+    const sender = new RecordSender(producer, { progress, io, clock, isCopy: true });
+
+    for (const ms of sent) sender.send({ topic: "t", value: "", timestamp: ms && startMs + ms }, 1);
+    await clock.advance(1);
+
+    assert.deepEqual([progress.records, warnings.length], [2, warningCount]);
+  });
+}

@@ -21,17 +21,20 @@ export class RecordSender {
   readonly #producer: Producer;
   readonly #progress: Progress;
   readonly #warnings: WarningOwner;
+  readonly #clock: Clock;
   readonly #bufferBytes: number;
   readonly #window: DeliveryWindow | undefined;
   #capacity: Deferred<void> | undefined;
   #inFlightCount = 0;
   #inFlightBytes = 0;
+  #sentTimestampMax = -1;
   failure: { readonly error: Error; readonly lineNumber: number } | undefined;
 
   constructor(producer: Producer, { progress, io, clock, isCopy }: RecordSenderOptions) {
     this.#producer = producer;
     this.#progress = progress;
     this.#warnings = { logger: { warn: (line: string) => io.err(line) } };
+    this.#clock = clock;
     this.#bufferBytes = producer.metrics()["buffer-total-bytes"];
     this.#window = isCopy ? new DeliveryWindow(clock) : undefined;
   }
@@ -58,7 +61,11 @@ export class RecordSender {
       ({ topic, partition, timestamp }) => {
         this.#progress.count(partition, bytes);
         this.#window?.onDelivered(heldBytes);
-        if (sentTimestamp !== undefined && timestamp !== sentTimestamp)
+        // The response to a retried batch can have the largest timestamp of that batch.
+        if (
+          sentTimestamp !== undefined &&
+          (timestamp < sentTimestamp || timestamp > this.#sentTimestampMax)
+        )
           this.#warnOfAppendTime(topic);
         this.#onSettled(heldBytes);
       },
@@ -68,6 +75,9 @@ export class RecordSender {
         this.#onSettled(heldBytes);
       },
     );
+
+    // The clock is read after `send`, which uses the current time as the default timestamp.
+    this.#sentTimestampMax = Math.max(this.#sentTimestampMax, sentTimestamp ?? this.#clock.nowMs());
   }
 
   /**
