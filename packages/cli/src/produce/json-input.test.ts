@@ -135,3 +135,13 @@ test("the input is read only as fast as the records are delivered", async () => 
   assert.match(err, /Line 1 is the first that failed/);
   assert.doesNotMatch(err, /Line 13/);
 });
+
+test("an invalid record that fails its batch is reported with its line and reason", async () => {
+  const rig = await CommandRig.start({ "log.cleanup.policy": "compact" });
+  const input = `${GOOD}\n${GOOD}\n${'{"value":"no key"}\n'.repeat(2)}`;
+
+  const { code, err } = await rig.line(`${PRODUCE} --linger-ms 2000`, input);
+
+  assert.equal(code, 1);
+  assert.match(err, /\nLine 1 is the first that failed\..*\nLine 3 was rejected: t-0: .*key.*$/);
+});

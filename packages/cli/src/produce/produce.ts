@@ -13,7 +13,7 @@ import { checkInputOptions, interruptionError, JsonInput, jsonLines } from "./js
 import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
-import { RecordSender } from "./record-sender.ts";
+import { RecordSender, type SendFailure } from "./record-sender.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
@@ -124,12 +124,13 @@ function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIter
 }
 
 function failureMessage(
-  { error, lineNumber }: NonNullable<RecordSender["failure"]>,
+  { error, lineNumber, invalid }: SendFailure,
   { records }: Progress,
 ): string {
   return (
     `${error.message} ${records} records were written.\n` +
-    `Line ${lineNumber} is the first that failed. Later lines may have been written.`
+    `Line ${lineNumber} is the first that failed. Later lines may have been written.` +
+    (invalid ? `\nLine ${invalid.lineNumber} was rejected: ${invalid.error.message}` : "")
   );
 }
 

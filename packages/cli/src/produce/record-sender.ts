@@ -1,5 +1,6 @@
 import { abortable } from "@naru/client/parts";
 import type { Producer, ProducerRecord } from "@naru/client/tools";
+import type { ProtocolError } from "@naru/protocol";
 import { advise, deferred, type Clock, type Deferred, type WarningOwner } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Progress } from "../progress.ts";
@@ -7,6 +8,17 @@ import { DeliveryWindow } from "./delivery-window.ts";
 
 /** Maximum number of records in flight. More would only be buffered in memory. */
 const IN_FLIGHT_MAX = 50_000;
+
+interface FailedLine {
+  readonly error: Error;
+  readonly lineNumber: number;
+}
+
+/** The first line that has failed. */
+export interface SendFailure extends FailedLine {
+  /** The invalid record, if this line failed only because it was in the same batch. */
+  invalid?: FailedLine;
+}
 
 interface RecordSenderOptions {
   readonly progress: Progress;
@@ -28,7 +40,7 @@ export class RecordSender {
   #inFlightCount = 0;
   #inFlightBytes = 0;
   #sentTimestampMax = -1;
-  failure: { readonly error: Error; readonly lineNumber: number } | undefined;
+  failure: SendFailure | undefined;
 
   constructor(producer: Producer, { progress, io, clock, isCopy }: RecordSenderOptions) {
     this.#producer = producer;
@@ -70,8 +82,10 @@ export class RecordSender {
         this.#onSettled(heldBytes);
       },
       (error: Error) => {
-        if (lineNumber < (this.failure?.lineNumber ?? Infinity))
+        if (this.failure === undefined || lineNumber < this.failure.lineNumber)
           this.failure = { error, lineNumber };
+        else if (invalidatesBatch(error, this.failure))
+          this.failure.invalid ??= { error, lineNumber };
         this.#onSettled(heldBytes);
       },
     );
@@ -110,6 +124,17 @@ export class RecordSender {
     this.#capacity?.resolve();
     this.#capacity = undefined;
   }
+}
+
+/**
+ * Whether `error` is that of the invalid record in the batch of a failed line. The records of a
+ * batch fail in order and with one code, and only the errors of its valid records have a `cause`.
+ */
+function invalidatesBatch(error: Error, failed: FailedLine): boolean {
+  const { cause, code, partition } = failed.error as Partial<ProtocolError>;
+  const other = error as Partial<ProtocolError>;
+  const isSameRejection = other.code === code && other.partition === partition;
+  return isSameRejection && cause !== undefined && error.cause === undefined;
 }
 
 /** The command passes headers as pairs. */
