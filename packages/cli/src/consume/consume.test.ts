@@ -75,6 +75,16 @@ test("consume exits after --timeout passes without a record", async () => {
 test("consume exits with code 0 on a stop signal", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(3_000, () => rig.stop.abort());
-  const { code, out } = await rig.line("consume t --from-beginning --partition 0");
-  assert.deepEqual([code, out], [0, "a0\na1\na2\n"]);
+  const result = await rig.line("consume t --from-beginning --partition 0");
+  assert.deepEqual(result, { code: 0, out: "a0\na1\na2\n", err: "" });
+});
+
+test("a signal that ends --exit-at-end is reported, and the exit code stays 0", async () => {
+  const rig = await filled();
+  rig.stop.abort();
+
+  const result = await rig.line("consume t --from-beginning --exit-at-end");
+
+  const err = "The command was interrupted during --exit-at-end. The output may be incomplete.";
+  assert.deepEqual(result, { code: 0, out: "", err });
 });

@@ -59,6 +59,8 @@ export async function consume(
         stopConditions,
         decode ? (records) => decode(records).then(write) : write,
       );
+      if (options.exitAtEnd && services.stop.aborted)
+        io.err("The command was interrupted during --exit-at-end. The output may be incomplete.");
     } finally {
       await consumer.close();
     }
