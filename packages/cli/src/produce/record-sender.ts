@@ -34,8 +34,9 @@ export class RecordSender {
   readonly #progress: Progress;
   readonly #warnings: WarningOwner;
   readonly #clock: Clock;
+  readonly #isCopy: boolean;
   readonly #bufferBytes: number;
-  readonly #window: DeliveryWindow | undefined;
+  readonly #window: DeliveryWindow;
   #capacity: Deferred<void> | undefined;
   #inFlightCount = 0;
   #inFlightBytes = 0;
@@ -47,12 +48,13 @@ export class RecordSender {
     this.#progress = progress;
     this.#warnings = { logger: { warn: (line: string) => io.err(line) } };
     this.#clock = clock;
+    this.#isCopy = isCopy;
     this.#bufferBytes = producer.metrics()["buffer-total-bytes"];
-    this.#window = isCopy ? new DeliveryWindow(clock) : undefined;
+    this.#window = new DeliveryWindow(clock);
   }
 
   get #inFlightBytesMax(): number {
-    if (this.#window !== undefined) return Math.min(this.#window.sizeBytes, this.#bufferBytes);
+    if (this.#isCopy) return Math.min(this.#window.sizeBytes, this.#bufferBytes);
     // More than the producer's buffer, because a full buffer cuts a long linger short.
     return 2 * this.#bufferBytes;
   }
@@ -72,7 +74,7 @@ export class RecordSender {
     this.#producer.send(record).then(
       ({ topic, partition, timestamp }) => {
         this.#progress.count(partition, bytes);
-        this.#window?.onDelivered(heldBytes);
+        if (this.#isCopy) this.#window.onDelivered(heldBytes);
         // The response to a retried batch can have the largest timestamp of that batch.
         if (
           sentTimestamp !== undefined &&
@@ -91,7 +93,11 @@ export class RecordSender {
     );
 
     // The clock is read after `send`, which uses the current time as the default timestamp.
-    this.#sentTimestampMax = Math.max(this.#sentTimestampMax, sentTimestamp ?? this.#clock.nowMs());
+    if (this.#isCopy)
+      this.#sentTimestampMax = Math.max(
+        this.#sentTimestampMax,
+        sentTimestamp ?? this.#clock.nowMs(),
+      );
   }
 
   /**
@@ -100,7 +106,7 @@ export class RecordSender {
    */
   async waitForCapacity(signal: AbortSignal): Promise<void> {
     // A window may fill neither a batch nor the buffer, so its records would wait for the linger.
-    if (this.#window !== undefined) void this.#producer.flush();
+    if (this.#isCopy) void this.#producer.flush();
 
     const { promise } = (this.#capacity ??= deferred());
     await abortable({ signal }, () => promise).catch(() => {});
