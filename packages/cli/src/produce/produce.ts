@@ -29,7 +29,6 @@ interface Pipeline {
   ) => ProducerRecord | undefined | Promise<ProducerRecord | undefined>;
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
-  readonly stop: AbortSignal;
 }
 
 /** Runs `produce`. Returns 0 if every line was written. */
@@ -40,6 +39,7 @@ export async function produce(
 ): Promise<number> {
   checkInputOptions(options);
   const recordOfText = recordOfLine(options);
+  const { stop } = services;
   const { clock } = services.runtime;
   const progress = new Progress(io, clock, "Wrote");
 
@@ -47,21 +47,25 @@ export async function produce(
     const encode = await encoderFor(options, settings, io);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const isCopy = options.inputFormat === "json";
-    const sender = new RecordSender(producer, { progress, io, clock, isCopy });
+    const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy });
     const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
     try {
-      const pipeline = { recordOf, encode, sender, stop: services.stop };
-      const interruption = await sendLines(linesOf(options, services, io), pipeline);
-      if (interruption !== undefined) {
+      const lineCount = await sendLines(linesOf(options, services, io), {
+        recordOf,
+        encode,
+        sender,
+      });
+      if (sender.isInterrupted) {
+        const interruption = interruptionError(lineCount + 1);
         // A signal fails a copy, but is the regular way to end text input.
         if (isCopy) throw interruption;
         io.err(interruption.message);
       }
 
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
-      if (isCopy) await producer.flush({ signal: services.stop }).catch(() => {});
+      if (isCopy) await producer.flush({ signal: stop }).catch(() => {});
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();
@@ -83,25 +87,17 @@ export async function produce(
   return 1;
 }
 
-/**
- * Sends lines until the input ends or a send fails. Throws for an invalid line. Returns an error
- * if a signal stops input that backpressure has delayed, because unread lines may remain.
- */
+/** Returns the number of lines that it has sent or skipped. Throws for an invalid line. */
 async function sendLines(
   chunks: AsyncIterable<Uint8Array[]>,
-  { recordOf, encode, sender, stop }: Pipeline,
-): Promise<Error | undefined> {
+  { recordOf, encode, sender }: Pipeline,
+): Promise<number> {
   let lineNumber = 0;
-  let hasWaited = false;
 
   for await (const chunk of chunks) {
     for (const line of chunk) {
-      if (sender.isFull) {
-        hasWaited = true;
-        await sender.waitForCapacity(stop);
-      }
-      if (sender.failure !== undefined) return undefined;
-      if (hasWaited && stop.aborted) return interruptionError(lineNumber + 1);
+      if (sender.isFull) await sender.waitForCapacity();
+      if (sender.failure !== undefined || sender.isInterrupted) return lineNumber;
       lineNumber += 1;
 
       const converted = recordOf(line, lineNumber);
@@ -109,10 +105,10 @@ async function sendLines(
       const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
       if (record !== undefined) sender.send(record, lineNumber);
     }
-    if (sender.failure !== undefined) return undefined;
+    if (sender.failure !== undefined) break;
   }
 
-  return hasWaited && stop.aborted ? interruptionError(lineNumber + 1) : undefined;
+  return lineNumber;
 }
 
 function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIterable<Uint8Array[]> {

@@ -140,7 +140,8 @@ for (const [name, sent, returned, warningCount] of [
         Promise.resolve({ topic, partition: 0, timestamp: startMs + returned }),
     } as unknown as Producer;
     const progress = new Progress(io, clock, "Wrote");
-    const sender = new RecordSender(producer, { progress, io, clock, isCopy: true });
+    const stop = new AbortController().signal;
+    const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy: true });
 
     for (const ms of sent) sender.send({ topic: "t", value: "", timestamp: ms && startMs + ms }, 1);
     await clock.advance(1);

@@ -24,6 +24,7 @@ interface RecordSenderOptions {
   readonly progress: Progress;
   readonly io: Io;
   readonly clock: Clock;
+  readonly stop: AbortSignal;
   /** Whether the input is JSON. Its bytes in flight follow the speed of the link. */
   readonly isCopy: boolean;
 }
@@ -34,20 +35,23 @@ export class RecordSender {
   readonly #progress: Progress;
   readonly #warnings: WarningOwner;
   readonly #clock: Clock;
+  readonly #stop: AbortSignal;
   readonly #isCopy: boolean;
   readonly #bufferBytes: number;
   readonly #window: DeliveryWindow;
   #capacity: Deferred<void> | undefined;
+  #hasWaited = false;
   #inFlightCount = 0;
   #inFlightBytes = 0;
   #sentTimestampMax = -1;
   failure: SendFailure | undefined;
 
-  constructor(producer: Producer, { progress, io, clock, isCopy }: RecordSenderOptions) {
+  constructor(producer: Producer, { progress, io, clock, stop, isCopy }: RecordSenderOptions) {
     this.#producer = producer;
     this.#progress = progress;
     this.#warnings = { logger: { warn: (line: string) => io.err(line) } };
     this.#clock = clock;
+    this.#stop = stop;
     this.#isCopy = isCopy;
     this.#bufferBytes = producer.metrics()["buffer-total-bytes"];
     this.#window = new DeliveryWindow(clock);
@@ -62,6 +66,11 @@ export class RecordSender {
   /** Whether the caller must await `waitForCapacity` before it sends another record. */
   get isFull(): boolean {
     return this.#inFlightCount >= IN_FLIGHT_MAX || this.#inFlightBytes > this.#inFlightBytesMax;
+  }
+
+  /** Whether a signal has stopped input that backpressure delayed, so lines may remain unread. */
+  get isInterrupted(): boolean {
+    return this.#hasWaited && this.#stop.aborted;
   }
 
   send(record: ProducerRecord, lineNumber: number): void {
@@ -102,14 +111,15 @@ export class RecordSender {
 
   /**
    * Resolves when the records and bytes in flight have dropped to half of their maximums, or when
-   * the signal aborts.
+   * `stop` aborts.
    */
-  async waitForCapacity(signal: AbortSignal): Promise<void> {
+  async waitForCapacity(): Promise<void> {
+    this.#hasWaited = true;
     // A window may fill neither a batch nor the buffer, so its records would wait for the linger.
     if (this.#isCopy) void this.#producer.flush();
 
     const { promise } = (this.#capacity ??= deferred());
-    await abortable({ signal }, () => promise).catch(() => {});
+    await abortable({ signal: this.#stop }, () => promise).catch(() => {});
   }
 
   #warnOfAppendTime(topic: string): void {
