@@ -92,7 +92,7 @@ for (const [kind, options] of Object.entries(kinds)) {
     assert.ok(calls.flat().length < 8 * 800, `${calls.flat().length} records were delivered`);
   });
 
-  test(`with ${kind}, records wait for the backoff of a failed probe`, async () => {
+  test(`with ${kind}, records wait for the backoff of failed probes`, async () => {
     const retry = { backoff: { delay: 5_000 } };
     let [upAtMs, failedCount] = [undefined as number | undefined, 0];
     const { saved } = await run({ ...options, retry }, 400, (_, clock) => {
@@ -102,7 +102,7 @@ for (const [kind, options] of Object.entries(kinds)) {
     });
 
     assert.equal(saved.length, 400);
-    assert.ok(failedCount <= 10, `${failedCount} calls failed`);
+    assert.ok(failedCount <= 20, `${failedCount} calls failed`);
   });
 
   test(`with ${kind}, single records probe an outage, and batches follow it`, async () => {
@@ -114,7 +114,7 @@ for (const [kind, options] of Object.entries(kinds)) {
       throw new Error("the database is down");
     });
 
-    assert.ok(failedSizes.filter((size) => size > 1).length <= 8, failedSizes.join());
+    assert.ok(failedSizes.filter((size) => size > 1).length <= 12, failedSizes.join());
     assert.equal(saved.length, 100);
     assert.ok(Math.max(...sizes.slice(1)) >= 45, sizes.join());
   });
@@ -149,10 +149,15 @@ test("a slow probe blocks only its key", async () => {
   assert.equal(saved.length, 99);
 });
 
-test("a failing first record blocks only its key", async () => {
-  const { saved, failed } = await run({ ordering: "key" }, 100, (numbers) => {
-    if (numbers.includes(0)) throw new Error("no such account");
-  });
+test("a failing first record blocks only its key, also during its backoff", async () => {
+  const retry = { backoff: { delay: 60_000 } };
+  const { saved, failed } = await run(
+    { ordering: "key", concurrency: 1, retry },
+    100,
+    (numbers) => {
+      if (numbers.includes(0)) throw new Error("no such account");
+    },
+  );
 
   assert.deepEqual([saved.length, [...new Set(failed)]], [99, [0]]);
 });

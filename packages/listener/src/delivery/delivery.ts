@@ -105,7 +105,7 @@ export class Delivery {
   members: readonly Delivery[] | undefined;
   /** The largest batch that it may be a member of. Each of its batches that throws halves this. */
   batchSizeMax = ANY_BATCH_SIZE;
-  /** Whether `batchSizeMax` has been reset after a failed probe. */
+  /** Whether `batchSizeMax` has been reset after failed probes. */
   wasBatchSizeReset = false;
   /** Whether it was a member of a batch that threw. */
   wasInFailedBatch = false;

@@ -1,19 +1,26 @@
 import { isSuspect, type Delivery } from "../delivery/delivery.ts";
 import type { Outcome } from "../delivery/outcome.ts";
 
+/** Fewer failed probes in a row are often bad records, whose backoff must not delay the others. */
+const OUTAGE_PROBE_COUNT = 3;
+
 /**
  * Distinguishes an outage from a bad record. After a batch has thrown, one of its records runs
- * alone as a probe, and the others follow in halves. If the probe fails too, the records of failed
- * batches wait for its backoff, and then run alone until one succeeds.
+ * alone as a probe, and the others follow in halves. If several probes fail in a row, the records
+ * of failed batches wait for the last one's backoff, and then run alone until one succeeds.
  *
  * No record waits for the probe's result, so a slow probe blocks only its own lane.
  */
 export class OutageProbes {
-  /** Whether a probe has failed, and no call has succeeded since. */
-  isOutage = false;
-  /** The backoff of the probe that has failed. */
+  /** The backoff of the last probe that has failed. */
   backoffMs = 0;
+  /** The number of probes that have failed since a call succeeded. */
+  #failedCount = 0;
   #needsProbe = false;
+
+  get isOutage(): boolean {
+    return this.#failedCount >= OUTAGE_PROBE_COUNT;
+  }
 
   /** Returns whether the delivery is a probe. */
   start(delivery: Delivery): boolean {
@@ -24,11 +31,15 @@ export class OutageProbes {
 
   /** Call it before the members of a batch are removed from `delivery`. */
   onCallEnded(delivery: Delivery, outcome: Outcome, nowMs: number): void {
-    if (!delivery.hasThrown) this.isOutage = this.#needsProbe = false;
-    else if (delivery.members !== undefined) this.#needsProbe = true;
-    else if (delivery.attempt === 1 && mayProbe(delivery)) {
+    if (!delivery.hasThrown) {
+      this.#failedCount = 0;
+      this.#needsProbe = false;
+    } else if (delivery.members !== undefined) {
+      this.#needsProbe = true;
+    } else if (delivery.attempt === 1 && mayProbe(delivery)) {
       const isRetried = typeof outcome === "object" && "retryAtMs" in outcome;
-      this.isOutage = true;
+      this.#failedCount += 1;
+      if (!this.isOutage) this.#needsProbe = true;
       this.backoffMs = isRetried ? outcome.retryAtMs - nowMs : 0;
     }
   }

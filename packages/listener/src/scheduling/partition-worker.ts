@@ -275,9 +275,9 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /**
-   * Removes the ready members of failed batches, until `requeue` makes them ready again. A failed
-   * probe explains why their batches threw, so they and their lanes may form full batches again.
-   * That holds only once, because among many bad records each failed probe would undo the halving.
+   * Removes the ready members of failed batches, until `requeue` makes them ready again. An outage
+   * explains why their batches threw, so they and their lanes may form full batches again.
+   * That holds only once, because runs of bad records would undo the halving repeatedly.
    */
   parkSuspects(): Delivery[] {
     if (!this.#ready.values().some(isSuspect)) return [];
