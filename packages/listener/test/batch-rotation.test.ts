@@ -131,3 +131,27 @@ test("with key order, a live partition skips the rotation with up to a full batc
     assert.equal(waitsMs.filter((ms) => ms < 1_000).length, 20, waitsMs.map(Math.round).join());
   }),
 );
+
+test("with key order, many busy live partitions do not starve the backlog", slow, () =>
+  withSimulatedBroker(PARTITIONS + 12, async (sim, kafka) => {
+    await fill(kafka);
+    let count = 0;
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
+      if (partition < PARTITIONS) count += values.length;
+      return sim.clock.after(200);
+    });
+    await listeners.start();
+
+    const producer = kafka.producer();
+    const live = Array.from({ length: 120 }, (_, at) => ({
+      topic: "t",
+      partition: PARTITIONS + (at % 12),
+      value: "v",
+    }));
+    for (let round = 0; round < 30; round += 1)
+      await Promise.all([producer.send(live), sim.clock.after(1_000)]);
+
+    assert.equal(count, PARTITIONS * RECORDS);
+  }),
+);

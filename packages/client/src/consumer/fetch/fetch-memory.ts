@@ -28,7 +28,7 @@ const BATCHES_PER_PARTITION = 4;
 /** A queue gets about half of its share, so a smaller share cannot fill a handler's batch. */
 const FULL_BATCHES_PER_PARTITION = 2;
 /** A partition skips the rotation if its lag is at most this fraction of a batch. */
-const LIVE_BATCH_FRACTIONS = { onceCaughtUp: 1, other: 0.1 };
+const LIVE_BATCH_FRACTION = 0.1;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** The unread bytes that keep a record listener busy for a round trip. */
 const RESERVE_BYTES = 4 * 2 ** 20;
@@ -89,17 +89,22 @@ export class FetchMemory {
   }
 
   /**
-   * Returns the partitions that skip the rotation, because they have at most a batch. A listener
-   * of polled batches has none, since it could not join their next records to the same batch.
+   * Returns the partitions that skip the rotation, because they have only a few records, or were
+   * once caught up and have at most a batch. A listener of polled batches has none, since it could
+   * not join their next records to the same batch.
    */
   livePartitions(): AssignedPartition[] {
     const { flowControl, maxPollRecords } = this.#settings;
     if (flowControl?.fullBatchBytes === undefined) return [];
 
-    return [...this.#buffered].filter((each) => {
-      const fraction = LIVE_BATCH_FRACTIONS[this.#caughtUpMs.has(each) ? "onceCaughtUp" : "other"];
-      return lagOf(each) <= maxPollRecords * fraction;
-    });
+    // The partial batches of many busy partitions would take every handler from the backlogs.
+    const busy = [...this.#backlogged].filter((each) => this.#caughtUpMs.has(each));
+    const preferred = busy.length <= flowControl.batchConcurrency! ? busy : [];
+
+    return [...this.#buffered].filter(
+      (each) =>
+        lagOf(each) <= maxPollRecords * (preferred.includes(each) ? 1 : LIVE_BATCH_FRACTION),
+    );
   }
 
   /** Returns which partitions may be fetched now, after discarding records if necessary. */
