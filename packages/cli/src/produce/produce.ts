@@ -29,6 +29,8 @@ interface Pipeline {
   ) => ProducerRecord | undefined | Promise<ProducerRecord | undefined>;
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
+  readonly stop: AbortSignal;
+  readonly isFile: boolean;
 }
 
 /** Runs `produce`. Returns 0 if every line was written. */
@@ -51,19 +53,10 @@ export async function produce(
     const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
+    let unsentLine: number | undefined;
     try {
-      const lineCount = await sendLines(linesOf(options, services, io), {
-        recordOf,
-        encode,
-        sender,
-      });
-      if (sender.isInterrupted) {
-        const interruption = interruptionError(lineCount + 1);
-        // A signal fails a copy, but is the regular way to end text input.
-        if (isCopy) throw interruption;
-        io.err(interruption.message);
-      }
-
+      const pipeline = { recordOf, encode, sender, stop, isFile: options.file !== undefined };
+      unsentLine = await sendLines(linesOf(options, services, io), pipeline);
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
       if (isCopy) await producer.flush({ signal: stop }).catch(() => {});
     } catch (error) {
@@ -73,6 +66,10 @@ export async function produce(
       throw error;
     }
     await producer.close();
+
+    // A signal is the regular way to end text input, so this is not an error.
+    if (unsentLine !== undefined && sender.failure === undefined)
+      io.err(interruptionError(unsentLine).message);
 
     const report = options.report ? producer.report(options.topic) : undefined;
     if (report !== undefined) for (const line of batchReport(report)) io.out(line);
@@ -87,28 +84,46 @@ export async function produce(
   return 1;
 }
 
-/** Returns the number of lines that it has sent or skipped. Throws for an invalid line. */
+/**
+ * Sends lines until the input ends or a send fails. Returns the next line's number if a signal has
+ * left input unsent. Throws for an invalid line.
+ */
 async function sendLines(
   chunks: AsyncIterable<Uint8Array[]>,
-  { recordOf, encode, sender }: Pipeline,
-): Promise<number> {
-  let lineNumber = 0;
+  pipeline: Pipeline,
+): Promise<number | undefined> {
+  const { sender, stop, isFile } = pipeline;
+  let lineNumber = 1;
 
   for await (const chunk of chunks) {
-    for (const line of chunk) {
-      if (sender.isFull) await sender.waitForCapacity();
-      if (sender.failure !== undefined || sender.isInterrupted) return lineNumber;
-      lineNumber += 1;
+    // After a signal, the last line may be incomplete.
+    if (stop.aborted) return lineNumber;
 
-      const converted = recordOf(line, lineNumber);
-      const rawRecord = converted instanceof Promise ? await converted : converted;
-      const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
-      if (record !== undefined) sender.send(record, lineNumber);
-    }
-    if (sender.failure !== undefined) break;
+    await sendChunk(chunk, lineNumber, pipeline);
+    if (sender.failure !== undefined) return undefined;
+    lineNumber += chunk.length;
   }
 
-  return lineNumber;
+  return isFile && stop.aborted ? lineNumber : undefined;
+}
+
+async function sendChunk(
+  chunk: readonly Uint8Array[],
+  firstLineNumber: number,
+  { recordOf, encode, sender }: Pipeline,
+): Promise<void> {
+  let lineNumber = firstLineNumber;
+
+  for (const line of chunk) {
+    if (sender.isFull) await sender.waitForCapacity();
+    if (sender.failure !== undefined) return;
+
+    const converted = recordOf(line, lineNumber);
+    const rawRecord = converted instanceof Promise ? await converted : converted;
+    const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
+    if (record !== undefined) sender.send(record, lineNumber);
+    lineNumber += 1;
+  }
 }
 
 function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIterable<Uint8Array[]> {

@@ -79,6 +79,45 @@ for (const [format, exitCode] of [
   });
 }
 
+test("a signal does not turn a part of a text line into a record", async () => {
+  const rig = await withLargeFile();
+  await throttle(rig);
+  rig.files.set("config", "buffer.memory=70000");
+  rig.sim.clock.schedule(20_000, () => rig.stop.abort());
+
+  await rig.line("produce t --file large --command-config config");
+
+  rig.stop = new AbortController();
+  const { out } = await rig.line("consume t --from-beginning --exit-at-end");
+  assert.deepEqual(
+    new Set(
+      out
+        .trimEnd()
+        .split("\n")
+        .map((line) => line.at(-1)),
+    ),
+    new Set(["}"]),
+  );
+});
+
+test("a signal does not end the wait at the maximum number of records in flight", async () => {
+  const { clock } = simulatedRuntime({ seed: 7 });
+  const io = { err: () => {} } as unknown as Io;
+  const producer = {
+    metrics: () => ({ "buffer-total-bytes": 1_000 }),
+    send: () => clock.after(5_000).then(() => ({ partition: 0 })),
+  } as unknown as Producer;
+  const progress = new Progress(io, clock, "Wrote");
+  const stop = AbortSignal.abort();
+  const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy: false });
+
+  while (!sender.isFull) sender.send({ topic: "t", value: "" }, 1);
+  const deliveredCount = sender.waitForCapacity().then(() => progress.records);
+  await clock.advance(5_000);
+
+  assert.ok((await deliveredCount) >= 25_000);
+});
+
 test("buffer.memory=0 fails instead of waiting forever", async () => {
   const rig = await CommandRig.start();
   rig.files.set("config", "buffer.memory=0");

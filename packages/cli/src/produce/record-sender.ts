@@ -40,7 +40,6 @@ export class RecordSender {
   readonly #bufferBytes: number;
   readonly #window: DeliveryWindow;
   #capacity: Deferred<void> | undefined;
-  #hasWaited = false;
   #inFlightCount = 0;
   #inFlightBytes = 0;
   #sentTimestampMax = -1;
@@ -65,12 +64,9 @@ export class RecordSender {
 
   /** Whether the caller must await `waitForCapacity` before it sends another record. */
   get isFull(): boolean {
-    return this.#inFlightCount >= IN_FLIGHT_MAX || this.#inFlightBytes > this.#inFlightBytesMax;
-  }
-
-  /** Whether a signal has stopped input that backpressure delayed, so lines may remain unread. */
-  get isInterrupted(): boolean {
-    return this.#hasWaited && this.#stop.aborted;
+    if (this.#inFlightCount >= IN_FLIGHT_MAX) return true;
+    // After a signal, only the lines that have been read remain, and they are in memory already.
+    return this.#inFlightBytes > this.#inFlightBytesMax && !this.#stop.aborted;
   }
 
   send(record: ProducerRecord, lineNumber: number): void {
@@ -110,15 +106,15 @@ export class RecordSender {
   }
 
   /**
-   * Resolves when the records and bytes in flight have dropped to half of their maximums, or when
-   * `stop` aborts.
+   * Resolves when the records and bytes in flight have dropped to half of their maximums. A signal
+   * ends only a wait for bytes, because `close` might not deliver that many records in time.
    */
   async waitForCapacity(): Promise<void> {
-    this.#hasWaited = true;
     // A window may fill neither a batch nor the buffer, so its records would wait for the linger.
     if (this.#isCopy) void this.#producer.flush();
 
     const { promise } = (this.#capacity ??= deferred());
+    if (this.#inFlightCount >= IN_FLIGHT_MAX) return promise;
     await abortable({ signal: this.#stop }, () => promise).catch(() => {});
   }
 
