@@ -3,7 +3,7 @@ import { matchingAny } from "./group-patterns.ts";
 import type { MonitorOptions } from "./monitor-options.ts";
 
 /** Whether `naru dlt` uses the group to track handled dead letters. No consumer runs in it. */
-export function isRedriveGroup(groupId: string): boolean {
+function isRedriveGroup(groupId: string): boolean {
   return groupId.endsWith("dlt.redrive");
 }
 

@@ -8,10 +8,10 @@ import type { MonitorOptions } from "../src/monitor-options.ts";
 import { startAlertingMonitor } from "./alerting-monitor.fixture.ts";
 import { withSimulatedFixture } from "./simulated-fixture.ts";
 
-const groupId = "orders-dlt.redrive";
+const HIDDEN = "orders-dlt.redrive";
 
 /** Leaves one dead letter pending for ten minutes, and then handles it. */
-async function watchDeadLetter(options: MonitorOptions) {
+async function watchDeadLetter(options: MonitorOptions, groupId = HIDDEN) {
   const alerts: AlertText[] = [];
   let lag: number | null | undefined;
 
@@ -33,9 +33,9 @@ async function watchDeadLetter(options: MonitorOptions) {
 }
 
 test("an alert pattern that names a redrive group alerts until its dead letters are handled", async () => {
-  for (const options of [{ alertAfter: ["*.redrive=3m"] }, { alwaysAlert: [groupId] }]) {
+  for (const options of [{ alertAfter: ["*.redrive=3m"] }, { alwaysAlert: [HIDDEN] }]) {
     const { lag, titles } = await watchDeadLetter(options);
-    assert.deepEqual([lag, titles], [1, [`${groupId} is down`, `${groupId} is ok again`]]);
+    assert.deepEqual([lag, titles], [1, [`${HIDDEN} is down`, `${HIDDEN} is ok again`]]);
   }
 });
 
@@ -57,7 +57,8 @@ test("a redrive group stays hidden under general patterns, and when it is filter
 });
 
 test("the alert of a redrive group names its dead letters, not stopped consumers", async () => {
-  const { alerts } = await watchDeadLetter({ alertAfter: ["*.redrive=5s"] });
+  // The topic `orders` stands for a dead-letter topic with any suffix.
+  const { alerts } = await watchDeadLetter({ alertAfter: ["*.redrive=5s"] }, "orders.redrive");
   for (const alert of [alerts[0]!, alerts[1]!]) {
     assert.match(alert.why, /Likely cause: dead letters have not been redriven or discarded\./);
     assert.match(JSON.stringify(alert), /naru dlt show/);

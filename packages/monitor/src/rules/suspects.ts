@@ -1,5 +1,4 @@
 import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../findings.ts";
-import { isRedriveGroup } from "../group-filter.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { DiagnosisContext } from "./evaluation-context.ts";
@@ -32,7 +31,9 @@ const consumerCauses = new Set([...Object.keys(throttlingCauses), "noMembers", "
 export function suspectsOf(cause: Cause, context: DiagnosisContext): Suspect[] {
   const { group, worst, figures } = context;
   if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
-  if (isRedriveGroup(group.groupId) && consumerCauses.has(cause.kind)) return ["deadLetters"];
+
+  const isRedrive = !group.hasMembers && group.groupId === `${worst.log.topic.name}.redrive`;
+  if (isRedrive && consumerCauses.has(cause.kind)) return ["deadLetters"];
 
   // A caller's view may hide the member, so check the group's own position.
   const position = group.positions.get(worst.log)!;
