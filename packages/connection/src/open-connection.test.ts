@@ -105,8 +105,7 @@ test("the error for a disconnect without a response suggests SASL or TLS", async
   const connection = await open();
   await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), {
     code: "CONNECTION_FAILED",
-    message:
-      /without responding to Metadata\. The listener may require authentication \(sasl\) or TLS.* stopped/,
+    message: /to Metadata\. The listener may require authentication \(sasl\) or TLS\. .* stopped/,
   });
 });
 

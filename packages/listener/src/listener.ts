@@ -208,8 +208,7 @@ export class Listener {
       throw new Error(`listener ${this.settings.id}: closed before it had started.`);
     };
 
-    if (this.settings.missingTopicsFatal) await this.#checkTopicsExist();
-    throwIfStopped();
+    if (this.settings.missingTopicsFatal) await this.#checkTopicsExist().finally(throwIfStopped);
 
     await Promise.all([
       this.#module?.start(),

@@ -275,13 +275,14 @@ test("without a broker, start() waits, unless it must first check a dead-letter 
     const expired = start({ groupId: "expired", deadLetterTopic: true });
     await sim.clock.after(600_000);
     const closed = start({ groupId: "closed", deadLetterTopic: true });
+    const checking = start({ groupId: "checking", missingTopicsFatal: true });
     await sim.clock.after(1_000);
     await listeners.close();
     await kafka.close();
 
     assert.match(String(await expired), /topics were not described/);
-    assert.match(String(await plain), /closed before it had started/);
-    assert.match(String(await closed), /closed before it had started/);
+    for (const message of await Promise.all([plain, closed, checking]))
+      assert.match(String(message), /closed before it had started/);
   }));
 
 test("stop() does not wait for the backoff after a consumer error", () => {
