@@ -162,6 +162,16 @@ test("a failing first record blocks only its key, also during its backoff", asyn
   assert.deepEqual([saved.length, [...new Set(failed)]], [99, [0]]);
 });
 
+test("the retries of a failed probe wait for the other probes", async () => {
+  const retry = { attempts: 3, backoff: { delay: 1 } };
+  let upAtMs: number | undefined;
+  const { saved } = await run({ ordering: "key", concurrency: 1, retry }, 100, (_, clock) => {
+    if (clock.monotonicMs() < (upAtMs ??= clock.monotonicMs() + 300)) throw new Error("down");
+  });
+
+  assert.equal(saved.length, 100);
+});
+
 test("only one record is a probe, however many slots are free", async () => {
   const { sizes } = await run({ ordering: "key", concurrency: 50 }, 101, (numbers) => {
     if (numbers.length === 101) throw new Error("deadlock");

@@ -22,6 +22,11 @@ export class OutageProbes {
     return this.#failedCount >= OUTAGE_PROBE_COUNT;
   }
 
+  /** A failed probe would otherwise use all its attempts before the other probes have started. */
+  precedesRetries(delivery: Delivery): boolean {
+    return this.#failedCount > 0 && !this.isOutage && isSuspect(delivery);
+  }
+
   /** Returns whether the delivery is a probe. */
   start(delivery: Delivery): boolean {
     const isProbe = this.#needsProbe && mayProbe(delivery);

@@ -415,14 +415,16 @@ export class PartitionWorker implements TopicPartition {
     this.#closeWaiters = [];
   }
 
-  /** Returns the heap with the lowest offset that may start now. */
+  /** Returns the heap whose delivery starts next, which normally has the lowest offset. */
   #nextReady(): ReadyDeliveries | undefined {
     if (this.isPaused || this.#isClosed) return undefined;
 
     const next = this.#ready.peek();
     const retry = this.#readyRetries.peek();
-    const isNextLowest = next !== undefined && next.nextOffset < (retry?.nextOffset ?? Infinity);
-    const mayStart = isNextLowest && this.offsets.hasMetadataSpace(next);
+    const isNextFirst =
+      next !== undefined &&
+      (next.nextOffset < (retry?.nextOffset ?? Infinity) || this.probes?.precedesRetries(next));
+    const mayStart = isNextFirst && this.offsets.hasMetadataSpace(next);
     return mayStart ? this.#ready : retry && this.#readyRetries;
   }
 }
