@@ -62,7 +62,10 @@ export async function produce(
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();
-      if (sender.failure !== undefined) io.err(failureMessage(sender.failure, progress));
+      if (sender.failure === undefined) throw error;
+      // The line after an interruption is not where to resume, because an earlier one has failed.
+      if (stop.aborted) return sender.failure;
+      io.err(failureMessage(sender.failure, progress));
       throw error;
     }
     await producer.close();
@@ -71,8 +74,7 @@ export async function produce(
     if (unsentLine !== undefined && sender.failure === undefined)
       io.err(interruptionError(unsentLine).message);
 
-    const report = options.report ? producer.report(options.topic) : undefined;
-    if (report !== undefined) for (const line of batchReport(report)) io.out(line);
+    if (options.report) printReport(producer, options.topic, io);
     return sender.failure;
   });
 
@@ -132,6 +134,11 @@ function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIter
 
   const split = options.raw ? rawLines : lines;
   return split(untilStopped(input, services.stop));
+}
+
+function printReport(producer: Producer, topic: string, io: Io): void {
+  const report = producer.report(topic);
+  if (report !== undefined) for (const line of batchReport(report)) io.out(line);
 }
 
 function failureMessage(

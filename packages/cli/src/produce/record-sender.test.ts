@@ -61,6 +61,7 @@ for (const [format, exitCode] of [
 
     assert.equal(code, 1);
     assert.match(err, /Line 1 is the first that failed/);
+    assert.doesNotMatch(err, /lines after it were not written/);
     assert.ok(ms < 32_000, `${ms} ms`);
   });
 
