@@ -14,7 +14,7 @@ import { timeoutNotice } from "./handler-timeout.ts";
  * share such a failure only once. One held record would otherwise use the attempts of all.
  *
  * A batch that throws is divided without using an attempt. One record runs first, and the others
- * follow in halves. If that record fails too, as in an outage, the halving stops.
+ * follow in halves. If single records fail too, as in an outage, the halving stops.
  */
 export class BatchFailures {
   readonly #policy: FailurePolicy;

@@ -22,7 +22,10 @@ export class OutageProbes {
     return this.#failedCount >= OUTAGE_PROBE_COUNT;
   }
 
-  /** A failed probe would otherwise use all its attempts before the other probes have started. */
+  /**
+   * Returns whether the delivery starts before the retries. A failed probe would otherwise use all
+   * its attempts before the other probes have started.
+   */
   precedesRetries(delivery: Delivery): boolean {
     return this.#failedCount > 0 && !this.isOutage && isSuspect(delivery);
   }
