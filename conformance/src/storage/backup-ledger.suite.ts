@@ -25,6 +25,12 @@ const settings = {
   "transaction.state.log.replication.factor": "1",
   "transaction.state.log.min.isr": "1",
 };
+/** Postpones retention, which would otherwise delete segments of `events` while they are read. */
+const restoredSettings = {
+  ...settings,
+  "log.initial.task.delay.ms": "86400000",
+  "log.retention.check.interval.ms": "86400000",
+};
 const topics = {
   ledger: { "segment.ms": "2000" },
   state: { "cleanup.policy": "compact", "segment.ms": "100", "min.cleanable.dirty.ratio": "0" },
@@ -61,7 +67,7 @@ export const backupLedger: Suite = {
 
       fs.rmSync(restored, { recursive: true, force: true });
       await cliOutput(["restore", archive, "--data-dir", restored]);
-      await using broker = await start({ directory: restored, settings });
+      await using broker = await start({ directory: restored, settings: restoredSettings });
       await verify(broker, before, after);
       if (start === startNaru) assert.doesNotMatch(broker.output(), /ERROR/);
     };
