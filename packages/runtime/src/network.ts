@@ -30,6 +30,8 @@ export interface ConnectAddress {
   readonly port: number;
   /** Maximum time to connect, including the TLS handshake. */
   readonly timeoutMs: number;
+  /** How many of the host name's IP addresses to move to the end of their list. Default: 0. */
+  readonly rotation?: number | undefined;
   /** Encrypts the connection. */
   readonly tls?: TlsOptions;
   /** Aborts the connection attempt. Has no effect on an established connection. */

@@ -7,6 +7,7 @@ import type { TlsOptions } from "../tls-options.ts";
 import { nodeTls } from "./lazy-modules.ts";
 import type { OnRead } from "./on-read.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
+import { rotatedLookup } from "./rotated-lookup.ts";
 
 /**
  * Idle time before a TCP keep-alive probe, as in KafkaJS. The system's default is two hours, but
@@ -42,7 +43,7 @@ export function openSocketWithFactory(
 
 /** Starts to connect. Throws a `NetworkError` if a certificate or key is invalid. */
 export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSocket {
-  const { host, port } = address;
+  const { host, port, rotation = 0 } = address;
   const options = {
     host,
     port,
@@ -50,6 +51,7 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
     keepAlive: true,
     keepAliveInitialDelay: KEEP_ALIVE_DELAY_MS,
     onread,
+    ...(rotation > 0 ? { lookup: rotatedLookup(rotation) } : {}),
   };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
 
