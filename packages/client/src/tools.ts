@@ -4,6 +4,7 @@
  */
 export * from "./index.ts";
 export type { Cluster } from "./cluster/cluster.ts";
+export type { PartitionView } from "./cluster/cluster-view.ts";
 export { Consumer } from "./consumer/consumer.ts";
 export { decodeIsolatedProgress } from "./consumer/isolated-keys-metadata.ts";
 export { decodeOffsetMetadata } from "./consumer/offset-metadata.ts";

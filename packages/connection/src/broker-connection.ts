@@ -1,14 +1,6 @@
 import { diagnosticsChannel } from "@naru/runtime/node";
 import { messageOf, scheduleExpiry, toError } from "@naru/runtime";
-import type {
-  Connection,
-  Logger,
-  NetworkError,
-  Receiver,
-  Runtime,
-  Timer,
-  TlsOptions,
-} from "@naru/runtime";
+import type { Connection, NetworkError, Receiver, Timer } from "@naru/runtime";
 import {
   apis,
   ClosedError,
@@ -25,57 +17,12 @@ import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import { chooseVersion, type ApiCall, type BrokerVersions } from "./api-call.ts";
 import { connectionFailure, withBrokerAddress } from "./connection-errors.ts";
+import type { BrokerAddress, ConnectionOptions, RequestOptions } from "./connection-options.ts";
 import { FrameCollector } from "./frame-collector.ts";
-import { RequestQueue, type RequestWatch, type SentRequest } from "./request-queue.ts";
+import { RequestQueue, type SentRequest } from "./request-queue.ts";
 import { authenticate, type SendRequest } from "./sasl/authenticate.ts";
-import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
 import { withCurrentStores } from "./security/store-reload.ts";
 import { encodingError, unsupportedApiError } from "./unsupported-version.ts";
-
-/** The host and port of a broker's listener. */
-export interface BrokerAddress {
-  readonly host: string;
-  readonly port: number;
-}
-
-/** Options of a connection to one broker. */
-export interface ConnectionOptions {
-  readonly runtime: Runtime;
-  readonly clientId: string;
-  /** Receives warnings about credentials that could not be refreshed. */
-  readonly logger?: Logger | undefined;
-  /** Maximum time to establish the connection, including the TLS handshake. */
-  readonly connectTimeoutMs: number;
-  readonly requestTimeoutMs: number;
-  /** Encrypts the connection: `security.protocol` SSL or SASL_SSL. */
-  readonly tls?: TlsOptions | undefined;
-  /**
-   * Authenticates, and re-authenticates before the session expires (SASL_PLAINTEXT or SASL_SSL).
-   */
-  readonly sasl?: SaslOptions | CustomLogin | undefined;
-  /** Maximum time to authenticate. Default: `connectTimeoutMs` plus `requestTimeoutMs`. */
-  readonly loginTimeoutMs?: number | undefined;
-  /** How long before expiry a session is renewed. Default: after 85% to 95% of its lifetime. */
-  readonly renewLoginBeforeMs?: number | undefined;
-  /** Maximum number of requests in flight. Further requests are queued. Default: no limit. */
-  readonly maxInFlightRequests?: number | undefined;
-  readonly watch?: RequestWatch | undefined;
-  /** Called when a request timeout has closed the connection. */
-  readonly onRequestTimeout?: ((address: BrokerAddress) => void) | undefined;
-}
-
-interface RequestOptions {
-  readonly version?: number;
-  readonly timeoutMs?: number;
-  /** For a Produce with acks=0. The request resolves to undefined once it is written. */
-  readonly isUnanswered?: boolean;
-  /** Whether the request is part of the SASL exchange, which blocks all other requests. */
-  readonly isLogin?: boolean;
-  /** When the request entered the queue, in milliseconds since the epoch. */
-  readonly queuedAtMs?: number;
-  /** Supplies the buffer for each response that arrives while this is the oldest request. */
-  readonly allocate?: (bytes: number) => Uint8Array;
-}
 
 /** As in the Java client, a session is renewed after 85% to 95% of its lifetime (KIP-368). */
 const RENEWAL = { earliest: 0.85, spread: 0.1 };
@@ -97,6 +44,8 @@ interface PendingRequest {
   readonly headerVersion: 0 | 1;
   /** Set only if a `RequestWatch` is configured. */
   readonly sent: SentRequest | undefined;
+  readonly sentMs: number;
+  readonly maxWaitMs: number;
   timer: Timer;
   /** For a request without a response. Called when the socket's write buffer has drained. */
   readonly onSent: (() => void) | undefined;
@@ -135,6 +84,8 @@ export class BrokerConnection implements Receiver {
   #hasSentWithoutAcks = false;
   /** When the last request completed. */
   #idleSinceMs: number;
+  /** When the last bytes arrived. */
+  #receivedMs = Number.NEGATIVE_INFINITY;
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** The broker mutes this connection until then, because a quota was exceeded (KIP-219). */
   #throttledUntilMs = Number.NEGATIVE_INFINITY;
@@ -164,12 +115,12 @@ export class BrokerConnection implements Receiver {
     signal?: AbortSignal,
   ): Promise<BrokerConnection> {
     const connection = new BrokerConnection(address, options);
-    const { runtime, connectTimeoutMs, logger } = options;
+    const { runtime, connectTimeoutMs: timeoutMs, addressRotation: rotation, logger } = options;
     const tls = options.tls && withCurrentStores(options.tls, logger);
 
     try {
       connection.#connection = await runtime.network.connect(
-        { ...address, timeoutMs: connectTimeoutMs, signal, ...(tls === undefined ? {} : { tls }) },
+        { ...address, timeoutMs, rotation, signal, ...(tls === undefined ? {} : { tls }) },
         connection,
       );
     } catch (error) {
@@ -199,6 +150,21 @@ export class BrokerConnection implements Receiver {
   /** Time since the last request completed, or 0 while one is in flight. */
   get idleMs(): number {
     return this.isIdle ? this.#options.runtime.clock.monotonicMs() - this.#idleSinceMs : 0;
+  }
+
+  /** How long the oldest request has waited without any bytes from the broker, or 0 if idle. */
+  get silentMs(): number {
+    const [oldest] = this.#inFlight.values();
+    if (oldest === undefined) return 0;
+
+    const sinceMs = Math.max(oldest.sentMs, this.#receivedMs, this.#throttledUntilMs);
+    return Math.max(0, this.#options.runtime.clock.monotonicMs() - sinceMs);
+  }
+
+  /** The part of `silentMs` that exceeds the time for which the broker may hold the request. */
+  get overdueMs(): number {
+    const [oldest] = this.#inFlight.values();
+    return Math.max(0, this.silentMs - (oldest?.maxWaitMs ?? 0));
   }
 
   /** Sends a request in the highest version that both sides support, or in `options.version`. */
@@ -243,6 +209,8 @@ export class BrokerConnection implements Receiver {
       const sentMs = clock.monotonicMs();
       this.#inFlight.set(correlationId, {
         name: call.api.name,
+        sentMs,
+        maxWaitMs: options.maxWaitMs ?? 0,
         sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
         timer: scheduleExpiry(clock, timeoutMs, () => this.#onTimeout(correlationId, timeoutMs)),
@@ -357,11 +325,18 @@ export class BrokerConnection implements Receiver {
     this.#fail(new ClosedError(`${this.#name}: the connection was closed by the client.`));
   }
 
+  /** Closes the connection as a request timeout does, without waiting for the timeout. */
+  abandon(error: TimeoutError): void {
+    this.#fail(error);
+    this.#options.onRequestTimeout?.(this.address);
+  }
+
   receiveInto(): Uint8Array | undefined {
     return this.#frames.free;
   }
 
   received(bytes: Uint8Array): void {
+    this.#receivedMs = this.#options.runtime.clock.monotonicMs();
     try {
       this.#frames.add(bytes);
     } catch (error) {

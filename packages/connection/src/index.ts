@@ -1,7 +1,8 @@
 export { apiCall, chooseVersion } from "./api-call.ts";
 export type { ApiCall, BrokerVersions } from "./api-call.ts";
 export { BrokerConnection } from "./broker-connection.ts";
-export type { BrokerAddress, ConnectionOptions, RequestMessage } from "./broker-connection.ts";
+export type { RequestMessage } from "./broker-connection.ts";
+export type { BrokerAddress, ConnectionOptions } from "./connection-options.ts";
 export { FetchSession, singleRequest } from "./fetch-session.ts";
 export type { FetchedFrom } from "./fetch-session.ts";
 export { FrameCollector } from "./frame-collector.ts";

@@ -1,10 +1,7 @@
 import { ConnectionError, errorByCode } from "@naru/protocol";
 import { isErrorNamed } from "@naru/runtime";
-import {
-  BrokerConnection,
-  type BrokerAddress,
-  type ConnectionOptions,
-} from "./broker-connection.ts";
+import { BrokerConnection } from "./broker-connection.ts";
+import type { BrokerAddress, ConnectionOptions } from "./connection-options.ts";
 import { negotiate } from "./negotiate.ts";
 
 /**
@@ -15,7 +12,7 @@ const API_VERSIONS_VERSION = 3;
 
 /**
  * Connects, negotiates API versions, and authenticates if the options have credentials. Aborting
- * the signal during setup closes the connection.
+ * the signal during setup closes the connection, and rejects with the signal's reason.
  */
 export async function openConnection(
   address: BrokerAddress,
@@ -33,6 +30,7 @@ export async function openConnection(
     return connection;
   } catch (error) {
     connection.close();
+    signal?.throwIfAborted();
     throw error;
   } finally {
     signal?.removeEventListener("abort", onAbort);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { metadataCall } from "@naru/protocol/messages/metadata";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import type { ConnectionOptions } from "./broker-connection.ts";
+import type { ConnectionOptions } from "./connection-options.ts";
 import { openConnection } from "./open-connection.ts";
 import { ScriptedListener } from "./scripted-listener.fixture.ts";
 

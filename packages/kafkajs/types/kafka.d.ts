@@ -45,6 +45,8 @@ export interface KafkaConfig {
   /** Default: INFO. */
   logLevel?: logLevel;
   logCreator?: logCreator;
+  /** Not in KafkaJS. Compares the metadata of brokers, to detect a stale one. Default: true. */
+  metadataCrossCheck?: boolean;
   /** Not in KafkaJS. Pass `cluster.runtime(name)` of `@naru/testing` to test in virtual time. */
   runtime?: object;
 }

@@ -6,6 +6,7 @@ import { nodeIdOf } from "../name-of.ts";
 import { partitionsText } from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { SafeToStopOptions } from "./broker-options.ts";
+import { confirmedAdmin } from "./confirmed-admin.ts";
 import { stopProblems, unreplicatedPartitions, type ClusterHealth } from "./stop-rules.ts";
 import { confirmedVoterHealth, type VoterHealth } from "./voter-health.ts";
 
@@ -19,8 +20,8 @@ export async function safeToStop(
   io: Io,
 ): Promise<number> {
   const id = nodeIdOf(options.id);
-  const { problems, unreplicated } = await withKafka(services, options, (kafka) =>
-    readHealth(kafka.admin(), services.runtime.clock, id).then(
+  const { problems, unreplicated } = await withKafka(services, options, async (kafka) =>
+    readHealth(await confirmedAdmin(kafka), services.runtime.clock, id).then(
       (cluster) => ({
         problems: stopProblems(cluster, id),
         unreplicated: unreplicatedPartitions(cluster, id),

@@ -40,6 +40,7 @@ export async function describeTopics(
   io: Io,
 ): Promise<number> {
   const results = await withCluster(services, options, async (cluster) => {
+    await cluster.confirmBrokers();
     const admin = new ToolAdmin(cluster);
     const topics = await admin.describeTopics(options.names);
     return Promise.all(topics.map((topic) => describe(admin, topic)));

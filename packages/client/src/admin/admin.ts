@@ -358,7 +358,7 @@ export class Admin extends ClusterAdmin {
     groups: string | GroupOffsetsSpec | readonly GroupOffsetsSpec[],
     options: AdminCallOptions = {},
   ): Promise<ShareGroupOffset[] | ShareGroupOffset[][]> {
-    const call = listShareGroupOffsetsOf(this.#cluster);
+    const call = listShareGroupOffsetsOf(this.#cluster, options);
     const specs = typeof groups === "string" ? { groupId: groups } : groups;
     if ("groupId" in specs) return callForOne(this.#cluster, specs, call, options);
     return callForEach(this.#cluster, specs, call, options);

@@ -30,7 +30,7 @@ export async function listOffsets(
       return { topic: topicName, partition: index, timestamp };
     });
 
-    const { found, error } = await queryLeaders(cluster, queries, isCommittedOnly);
+    const { found, error } = await queryLeaders(cluster, queries, { isCommittedOnly });
     if (error !== undefined) throw error;
     return new Map(
       found.sort(comparePartitions).map(({ partition, offset }) => [partition, offset]),

@@ -243,7 +243,8 @@ export class ToolAdmin {
     return groups;
   }
 
-  listGroupOffsets(groupId: string): Promise<GroupOffset[]> {
+  async listGroupOffsets(groupId: string): Promise<GroupOffset[]> {
+    await this.#cluster.confirmBrokers();
     return withCoordinator(this.#cluster, groupId, async ({ nodeId }) => {
       const groups = await requestGroupOffsets(this.#cluster, nodeId, { groups: [{ groupId }] });
       return committedOffsetsOf(groupId, groups.get(groupId));

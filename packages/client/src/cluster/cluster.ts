@@ -12,7 +12,9 @@ import { ConnectionError, isConnectionError, ProtocolError } from "@naru/protoco
 import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
 import { ErrorReporter } from "../error-reporter.ts";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
+import { addressName } from "./address-name.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
+import { BrokerWatch } from "./broker-watch.ts";
 import {
   clusterViewOf,
   needsMetadataRetry,
@@ -23,6 +25,7 @@ import { raceConnections, type RaceResult } from "./connection-race.ts";
 import { Connections } from "./connections.ts";
 import { Coordinators } from "./coordinators.ts";
 import { controllersRequest, controllersViewOf, unsupportedByControllers } from "./controllers.ts";
+import { CrossCheck, type Lookup } from "./cross-check.ts";
 import { Metadata } from "./metadata.ts";
 import { metadataCall } from "./metadata-call.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
@@ -45,6 +48,8 @@ export interface ClusterOptions extends Pick<
   readonly reconnectBackoffMaxMs?: number;
   readonly connectionsMaxIdleMs?: number;
   readonly metadataMaxAgeMs?: number;
+  /** Whether several brokers must confirm the metadata. Default: true. */
+  readonly metadataCrossCheck?: boolean | undefined;
   readonly retry?: RetryPolicy;
   /** Encrypts every connection. */
   readonly tls?: TlsOptions | undefined;
@@ -67,6 +72,8 @@ const LISTED_FAILURES_MAX = 3;
 
 export interface NodeRequestOptions {
   readonly timeoutMs?: number;
+  /** How long the broker may hold the request on purpose, as in a long poll. Default: 0. */
+  readonly maxWaitMs?: number;
   /** True if the request has no response, such as Produce with acks=0. */
   readonly isUnanswered?: boolean;
   /**
@@ -90,6 +97,7 @@ export class Cluster {
   readonly requestTimeoutMs: number;
   readonly metadata = new Metadata();
   readonly updates: MetadataUpdates;
+  readonly crossCheck: CrossCheck;
   readonly coordinators: Coordinators = new Coordinators(this);
   /** Producers and consumers that are still open. They are closed with their `Kafka`. */
   readonly clients = new Set<Closable>();
@@ -103,6 +111,8 @@ export class Cluster {
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #usesControllers: boolean;
   readonly #connections: Connections;
+  /** Undefined if the cross-check is turned off. */
+  readonly #watch: BrokerWatch | undefined;
   /** Brokers whose last request timed out, as `host:port`. */
   readonly #timedOutAddresses = new Set<string>();
   /** Addresses that were slow to connect and have not responded since, as `host:port`. */
@@ -134,12 +144,16 @@ export class Cluster {
       requestMetadata: (topics, requestOptions) => this.#requestMetadata(topics, requestOptions),
     });
 
+    const isEnabled = options.metadataCrossCheck !== false && !this.#usesControllers;
+    this.crossCheck = new CrossCheck(this, this.#connections, { isEnabled });
+    this.#watch = isEnabled ? new BrokerWatch(this, this.#connections) : undefined;
+
     this.#publishTestHooks();
   }
 
   /** The bootstrap servers as a comma-separated list of `host:port`. */
   get bootstrapServers(): string {
-    return this.#bootstrap.map(nameOf).join(", ");
+    return this.#bootstrap.map(addressName).join(", ");
   }
 
   /** The error of the request that failed on every known address, until any broker responds. */
@@ -156,7 +170,7 @@ export class Cluster {
   withRetries<T>(
     operation: string,
     attempt: () => Promise<T>,
-    options: Pick<RetryOptions, "mayRetry" | "signal"> & { readonly timeoutMs?: number } = {},
+    options: Pick<RetryOptions, "mayRetry" | "signal"> & Lookup = {},
   ): Promise<T> {
     const { clock, random } = this.runtime;
     const policy = { ...this.retry, timeoutMs: options.timeoutMs ?? this.retry.timeoutMs };
@@ -168,6 +182,7 @@ export class Cluster {
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response> {
+    this.#watch?.onUse();
     return this.#onSharedLane(() => this.#requestAny(call, request));
   }
 
@@ -178,7 +193,7 @@ export class Cluster {
     const failures: Error[] = [];
     for (let addresses = this.#addresses(); addresses.length > 0;) {
       const result = await this.#connectToAny(addresses);
-      const name = nameOf(result.address);
+      const name = addressName(result.address);
       addresses = this.#sortByHealth(addresses.filter((address) => address !== result.address));
       try {
         if ("error" in result) throw result.error;
@@ -239,6 +254,7 @@ export class Cluster {
 
   /** Returns the open connection to a broker, synchronously if one exists. */
   connection(nodeId: number, lane?: string): BrokerConnection | Promise<BrokerConnection> {
+    this.#watch?.onUse();
     const broker = this.metadata.brokers.get(nodeId);
     return broker === undefined
       ? this.#connectToUnknown(nodeId, lane)
@@ -276,6 +292,7 @@ export class Cluster {
     topics: readonly string[] | null,
     options: { readonly allowAutoTopicCreation?: boolean } = {},
   ): Promise<ClusterView> {
+    this.#watch?.onUse();
     const view = await this.#requestMetadata(topics, options);
     this.metadata.merge(view);
     return view;
@@ -306,9 +323,15 @@ export class Cluster {
     return this.withRetries(`topic ${name}`, attempt, { mayRetry });
   }
 
+  /** Cross-checks the broker list. Retries if a new client cannot load its first metadata. */
+  confirmBrokers(lookup: Lookup = {}): Promise<void> {
+    return this.withRetries("metadata", () => this.crossCheck.confirmBrokers(lookup), lookup);
+  }
+
   /** Closes all connections. In-flight requests fail. */
   close(): void {
     this.updates.close();
+    this.#watch?.close();
     this.#connections.close();
   }
 
@@ -323,10 +346,14 @@ export class Cluster {
     const hooks = this.testHooks;
     this.#publishTestHooks();
     const wasClosed = hooks.isBrokerClosed;
-    const response = await this.requestAny(metadataCall, {
+    const request = {
       topics: topics === null ? null : topics.map((name) => ({ name })),
       allowAutoTopicCreation: options.allowAutoTopicCreation ?? false,
-    });
+    };
+
+    // The periodic refresh of an idle producer is not a use, but it can become overdue.
+    this.#watch?.start();
+    const response = await this.#onSharedLane(() => this.#requestAny(metadataCall, request));
     if (wasClosed) hooks.isBrokerClosed = false;
     return clusterViewOf(response);
   }
@@ -349,7 +376,7 @@ export class Cluster {
     return raceConnections(addresses, {
       clock: this.runtime.clock,
       connect: (address) => this.#connections.getOrOpen(address),
-      onSlow: (address) => void this.#slowAddresses.add(nameOf(address)),
+      onSlow: (address) => void this.#slowAddresses.add(addressName(address)),
     });
   }
 
@@ -358,12 +385,14 @@ export class Cluster {
     const { brokers, controllerId } = this.metadata;
     // Only the active controller can handle most requests, so it comes first.
     const active = this.#usesControllers ? brokers.get(controllerId) : undefined;
-    if (active !== undefined) this.#slowAddresses.delete(nameOf(active));
+    if (active !== undefined) this.#slowAddresses.delete(addressName(active));
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
-    return this.#sortByHealth([...new Map(known.map((each) => [nameOf(each), each])).values()]);
+    return this.#sortByHealth([
+      ...new Map(known.map((each) => [addressName(each), each])).values(),
+    ]);
   }
 
-  /** Moves slow addresses behind the others, and those that have just failed to the end. */
+  /** Sorts addresses: healthy, slow, just failed, and last those that the cluster omits. */
   #sortByHealth(addresses: readonly BrokerAddress[]): BrokerAddress[] {
     // A broker that loses power does not close its connections. Sharing timeouts across lanes saves
     // each lane from waiting for its own.
@@ -372,9 +401,13 @@ export class Cluster {
       ...this.#connections.timedOutAddresses(),
     ]);
     const hasFailed = (address: BrokerAddress): boolean =>
-      timedOut.has(nameOf(address)) || this.#connections.isBackingOff(address);
-    const rankOf = (address: BrokerAddress): number =>
-      hasFailed(address) ? 2 : Number(this.#slowAddresses.has(nameOf(address)));
+      timedOut.has(addressName(address)) || this.#connections.isBackingOff(address);
+    const unlisted = new Set(Array.from(this.metadata.unlistedBrokers.values(), addressName));
+
+    const rankOf = (address: BrokerAddress): number => {
+      if (unlisted.has(addressName(address))) return 3;
+      return hasFailed(address) ? 2 : Number(this.#slowAddresses.has(addressName(address)));
+    };
     return addresses.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 
@@ -387,10 +420,6 @@ export class Cluster {
         `${[...brokers.keys()].join(", ")}.`,
     );
   }
-}
-
-function nameOf({ host, port }: BrokerAddress): string {
-  return `${host}:${port}`;
 }
 
 /** A broker's metadata can briefly lag behind the creation of a topic. */

@@ -4,8 +4,9 @@ import {
   type BrokerConnection,
   type ConnectionOptions,
 } from "@naru/connection";
-import { exponentialBackoffMs, type Timer } from "@naru/runtime";
-import { ClosedError } from "@naru/protocol";
+import { exponentialBackoffMs, isErrorNamed, type Timer } from "@naru/runtime";
+import { ClosedError, isConnectionError, type TimeoutError } from "@naru/protocol";
+import { addressName } from "./address-name.ts";
 
 export interface ConnectionsOptions extends ConnectionOptions {
   /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`: the delay after a failed attempt. */
@@ -26,12 +27,20 @@ interface Slot {
   readonly address: BrokerAddress;
   readonly lane: string;
   opening: Promise<BrokerConnection> | undefined;
+  /** When a request began to wait for `opening`. A cross-check does not count. */
+  awaitedSinceMs: number | undefined;
   connection: BrokerConnection | undefined;
   /**
    * Aborts a pending connection attempt, so that a closed client does not keep the process alive.
    */
   readonly connectAbort: AbortController;
 }
+
+/** A connection or a connection attempt for which a request is waiting. */
+export type AwaitedConnection = Pick<
+  BrokerConnection,
+  "address" | "silentMs" | "overdueMs" | "abandon"
+>;
 
 interface Failures {
   count: number;
@@ -46,6 +55,8 @@ export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #slots = new Map<string, Slot>();
   readonly #failures = new Map<string, Failures>();
+  /** For each `host:port`, how many of its IP addresses have failed to complete the setup. */
+  readonly #addressRotations = new Map<string, number>();
   /** Connections that were idle when another one to the same address timed out. */
   readonly #suspect = new WeakSet<BrokerConnection>();
   #sweepTimer: Timer | undefined;
@@ -56,26 +67,43 @@ export class Connections {
   }
 
   /** Returns whether this address is in its reconnect backoff after a failed attempt. */
-  isBackingOff({ host, port }: BrokerAddress): boolean {
-    const failures = this.#failures.get(`${host}:${port}`);
+  isBackingOff(address: BrokerAddress): boolean {
+    const failures = this.#failures.get(addressName(address));
     return (failures?.notBeforeMs ?? 0) > this.#options.runtime.clock.monotonicMs();
   }
 
   /** Returns the addresses whose latest connection in any lane has timed out, as `host:port`. */
   timedOutAddresses(): string[] {
     const slots = [...this.#slots.values()].filter(({ connection }) => connection?.hasTimedOut);
-    return slots.map(({ address }) => `${address.host}:${address.port}`);
+    return slots.map(({ address }) => addressName(address));
   }
 
-  /** Returns the addresses with a pending attempt and no open connection, as `host:port`. */
-  connectingAddresses(): string[] {
-    const slots = [...this.#slots.values()];
-    const addressesOf = (matches: (slot: Slot) => boolean): Set<string> =>
-      new Set(slots.filter(matches).map(({ address }) => `${address.host}:${address.port}`));
+  /** Returns the addresses with an open connection, as `host:port`. */
+  openAddresses(): Set<string> {
+    const slots = [...this.#slots.values()].filter(({ connection }) => connection?.isOpen);
+    return new Set(slots.map(({ address }) => addressName(address)));
+  }
 
-    const open = addressesOf(({ connection }) => connection?.isOpen === true);
-    const opening = addressesOf((slot) => slot.opening !== undefined);
-    return [...opening].filter((address) => !open.has(address));
+  /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */
+  connectingAddresses(): string[] {
+    const slots = [...this.#slots.values()].filter((slot) => slot.awaitedSinceMs !== undefined);
+    const connecting = new Set(slots.map(({ address }) => addressName(address)));
+    const open = this.openAddresses();
+    return [...connecting].filter((address) => !open.has(address));
+  }
+
+  /** Returns the connections and connection attempts for which requests are waiting. */
+  awaited(): AwaitedConnection[] {
+    const nowMs = this.#options.runtime.clock.monotonicMs();
+
+    return [...this.#slots].flatMap(([key, slot]): AwaitedConnection[] => {
+      const { address, connection, awaitedSinceMs } = slot;
+      if (awaitedSinceMs === undefined) return connection?.isIdle === false ? [connection] : [];
+
+      const silentMs = nowMs - awaitedSinceMs;
+      const abandon = (error: TimeoutError): void => this.#remove(key, slot, error);
+      return [{ address, silentMs, overdueMs: silentMs, abandon }];
+    });
   }
 
   /**
@@ -86,14 +114,31 @@ export class Connections {
     address: BrokerAddress,
     lane: string = SHARED_LANE,
   ): BrokerConnection | Promise<BrokerConnection> {
-    if (this.#isClosed) {
-      return Promise.reject(new ClosedError("the client is closed and cannot send requests."));
-    }
-    const key = keyOf(address, lane);
-    const slot = this.#slots.get(key) ?? this.#add(key, address, lane);
-    if (slot.connection !== undefined && this.#isStale(slot.connection)) slot.connection.close();
+    if (this.#isClosed) return Promise.reject(closedClientError());
+
+    const slot = this.#slotOf(address, lane);
     if (slot.connection?.isOpen === true) return slot.connection;
+
+    slot.awaitedSinceMs ??= this.#options.runtime.clock.monotonicMs();
     return (slot.opening ??= this.#open(slot));
+  }
+
+  /**
+   * Returns a connection for a cross-check: an idle one of any lane, or else the shared one. A new
+   * connection costs an authentication, and hosted services limit their rate.
+   */
+  borrow(address: BrokerAddress): BrokerConnection | Promise<BrokerConnection> {
+    if (this.#isClosed) return Promise.reject(closedClientError());
+
+    const shared = this.#slots.get(keyOf(address, SHARED_LANE));
+    for (const each of [shared, ...this.#slots.values()]) {
+      const connection = each?.connection;
+      if (connection?.isOpen !== true || !connection.isIdle || this.#isStale(connection)) continue;
+      if (addressName(connection.address) === addressName(address)) return connection;
+    }
+
+    const slot = this.#slotOf(address, SHARED_LANE);
+    return slot.connection?.isOpen === true ? slot.connection : (slot.opening ??= this.#open(slot));
   }
 
   /** Moves the idle shared connection to an address into a lane that has none yet. */
@@ -119,11 +164,20 @@ export class Connections {
     for (const [key, slot] of this.#slots) this.#remove(key, slot);
   }
 
+  /** Returns a lane's slot, whose connection is closed if it is stale. */
+  #slotOf(address: BrokerAddress, lane: string): Slot {
+    const key = keyOf(address, lane);
+    const slot = this.#slots.get(key) ?? this.#add(key, address, lane);
+    if (slot.connection !== undefined && this.#isStale(slot.connection)) slot.connection.close();
+    return slot;
+  }
+
   #add(key: string, address: BrokerAddress, lane: string): Slot {
     const slot: Slot = {
       address,
       lane,
       opening: undefined,
+      awaitedSinceMs: undefined,
       connection: undefined,
       connectAbort: new AbortController(),
     };
@@ -134,24 +188,27 @@ export class Connections {
   }
 
   async #open(slot: Slot): Promise<BrokerConnection> {
-    const { host, port } = slot.address;
-    const name = `${host}:${port}`;
+    const name = addressName(slot.address);
+    const addressRotation = this.#addressRotations.get(name) ?? 0;
     const { runtime } = this.#options;
     const { signal } = slot.connectAbort;
     const backoffMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
 
     try {
       if (backoffMs > 0) await runtime.clock.after(backoffMs, signal);
-      const connection = await openConnection(slot.address, this.#options, signal);
+      const options = { ...this.#options, addressRotation };
+      const connection = await openConnection(slot.address, options, signal);
       this.#failures.delete(name);
       slot.connection = connection;
       if (signal.aborted) connection.close();
       return connection;
     } catch (error) {
       if (!signal.aborted) this.#onFailed(name);
+      if (isUnresponsive(error)) this.#addressRotations.set(name, addressRotation + 1);
       throw error;
     } finally {
       slot.opening = undefined;
+      slot.awaitedSinceMs = undefined;
     }
   }
 
@@ -186,11 +243,11 @@ export class Connections {
     this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + backoffMs });
   }
 
-  #remove(key: string, slot: Slot): void {
+  #remove(key: string, slot: Slot, reason?: Error): void {
     this.#slots.delete(key);
-    const { host, port } = slot.address;
+    const name = addressName(slot.address);
     slot.connectAbort.abort(
-      new ClosedError(`${host}:${port}: the connection was closed by the client.`),
+      reason ?? new ClosedError(`${name}: the connection was closed by the client.`),
     );
     slot.connection?.close();
   }
@@ -216,4 +273,19 @@ export class Connections {
 
 function keyOf({ host, port }: BrokerAddress, lane: string): string {
   return `${host}:${port} ${lane}`;
+}
+
+function closedClientError(): ClosedError {
+  return new ClosedError("the client is closed and cannot send requests.");
+}
+
+/** The failures after which Node has already tried every IP address of a name. */
+const UNREACHABLE_CODES = new Set(["ECONNREFUSED", "EHOSTUNREACH", "ENETUNREACH", "ENOTFOUND"]);
+
+/** Returns whether the peer may have accepted the connection, and then not completed its setup. */
+function isUnresponsive(error: unknown): boolean {
+  if (!isConnectionError(error)) return isErrorNamed(error, "TimeoutError");
+
+  const { code = "" } = (error.cause ?? {}) as { readonly code?: string };
+  return !UNREACHABLE_CODES.has(code);
 }

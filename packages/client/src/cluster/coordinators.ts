@@ -29,7 +29,7 @@ export interface CoordinatorKey {
 
 /** The part of `Cluster` that coordinator lookups use. */
 interface CoordinatorCluster {
-  readonly metadata: Pick<Metadata, "brokers" | "learnBrokers">;
+  readonly metadata: Pick<Metadata, "brokers" | "unlistedBrokers" | "learnBrokers">;
   requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -46,6 +46,12 @@ interface AttemptOptions {
   readonly mayHaveMoved?: (error: ErrorName) => boolean;
 }
 
+interface CachedLookup {
+  readonly found: Promise<Coordinator>;
+  /** -1 until the lookup has succeeded. */
+  nodeId: number;
+}
+
 /** Errors that only the current coordinator returns. */
 const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_LOAD_IN_PROGRESS",
@@ -56,7 +62,7 @@ const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
 /** Finds coordinators, and caches each one until it moves or becomes unreachable. */
 export class Coordinators {
   readonly #cluster: CoordinatorCluster;
-  readonly #cache = new Map<string, Promise<Coordinator>>();
+  readonly #cache = new Map<string, CachedLookup>();
 
   constructor(cluster: CoordinatorCluster) {
     this.#cluster = cluster;
@@ -65,10 +71,18 @@ export class Coordinators {
   /** Returns the cached coordinator, or sends FindCoordinator to any broker. */
   find(key: CoordinatorKey): Promise<Coordinator> {
     const name = nameOf(key);
-    const found = this.#cache.get(name) ?? this.#lookUp(key);
-    this.#cache.set(name, found);
-    found.catch(() => this.#cache.delete(name));
-    return found;
+    const cached = this.#cache.get(name);
+    // A fenced broker may not know that it has been replaced.
+    if (cached !== undefined && !this.#cluster.metadata.unlistedBrokers.has(cached.nodeId))
+      return cached.found;
+
+    const lookup = { found: this.#lookUp(key), nodeId: -1 };
+    this.#cache.set(name, lookup);
+    lookup.found.then(
+      ({ nodeId }) => (lookup.nodeId = nodeId),
+      () => this.#cache.delete(name),
+    );
+    return lookup.found;
   }
 
   forget(key: CoordinatorKey): void {

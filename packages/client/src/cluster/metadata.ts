@@ -1,4 +1,5 @@
 import { ZERO_UUID, type ErrorName, type ErrorPlace } from "@naru/protocol";
+import { addressName } from "./address-name.ts";
 import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
 
 /**
@@ -21,7 +22,14 @@ export class Metadata {
   readonly #names = new Map<string, string>();
   /** For each cached partition, the number of consecutive responses with a lower leader epoch. */
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
+  readonly #unlistedBrokers = new Map<number, BrokerView>();
   #version = 0;
+  #isLoaded = false;
+
+  /** Whether a Metadata response has arrived. Until then, only coordinators can be known. */
+  get isLoaded(): boolean {
+    return this.#isLoaded;
+  }
 
   /** Increases whenever a broker, a topic or a leader may have changed. */
   get version(): number {
@@ -40,6 +48,11 @@ export class Metadata {
   /** The brokers by node id. Empty before the first response. */
   get brokers(): ReadonlyMap<number, BrokerView> {
     return this.#view.brokers;
+  }
+
+  /** The brokers that were listed before and are not now, because they stopped or were fenced. */
+  get unlistedBrokers(): ReadonlyMap<number, BrokerView> {
+    return this.#unlistedBrokers;
   }
 
   /** Known topics by name. */
@@ -72,6 +85,14 @@ export class Metadata {
     return leaderId < 0 ? undefined : leaderId;
   }
 
+  /** Returns whether a partition still has the leader and the leader epoch of an earlier view. */
+  isLeaderCurrent(topic: string, earlier: PartitionView | undefined): boolean {
+    if (earlier === undefined || this.#unlistedBrokers.has(earlier.leaderId)) return false;
+
+    const current = this.partition(topic, earlier.index);
+    return current?.leaderId === earlier.leaderId && current.leaderEpoch === earlier.leaderEpoch;
+  }
+
   /**
    * Returns the topic, partition and broker address for an error. The broker defaults to the
    * partition's leader.
@@ -92,9 +113,11 @@ export class Metadata {
   merge(view: ClusterView): void {
     if (this.#isFromStartingBroker(view)) return;
 
-    if (this.#view.clusterId !== null && this.#view.clusterId !== view.clusterId) this.#clear();
-    this.#view = view;
-    this.#version += 1;
+    const isOtherCluster = this.clusterId !== null && this.clusterId !== view.clusterId;
+    this.#setView(view);
+    this.#isLoaded = true;
+    if (isOtherCluster) this.#clear();
+
     for (const topic of view.topics.values()) {
       if (topic.error === "NONE") this.#mergeTopic(topic);
       else this.#recordError(topic);
@@ -129,13 +152,20 @@ export class Metadata {
     return true;
   }
 
+  /** Applies the newer leaders of a response, which may lag. No topic is added or removed. */
+  learnLeaders(view: ClusterView): void {
+    for (const { name: topic, topicId, partitions } of view.topics.values()) {
+      if (this.#topics.get(topic)?.topicId !== topicId) continue;
+      for (const each of partitions) this.learnLeader({ topic, partition: each.index }, each);
+    }
+  }
+
   /** Adds or updates broker addresses that arrived outside a Metadata response. */
   learnBrokers(brokers: readonly BrokerView[]): void {
     if (brokers.length === 0) return;
     const all = new Map(this.#view.brokers);
     for (const broker of brokers) all.set(broker.nodeId, broker);
-    this.#view = { ...this.#view, brokers: all };
-    this.#version += 1;
+    this.#setView({ ...this.#view, brokers: all });
   }
 
   forget(name: string): void {
@@ -143,6 +173,22 @@ export class Metadata {
     if (topic !== undefined) this.#names.delete(topic.topicId);
     this.#topics.delete(name);
     this.#errors.delete(name);
+    this.#version += 1;
+  }
+
+  #setView(view: Omit<ClusterView, "topics">): void {
+    const unlisted = this.#unlistedBrokers;
+    for (const [nodeId, broker] of this.brokers)
+      if (!view.brokers.has(nodeId)) unlisted.set(nodeId, broker);
+
+    // Another broker may have taken over the address.
+    const listed = new Set(Array.from(view.brokers.values(), addressName));
+    for (const [nodeId, broker] of unlisted) {
+      const isListed = view.brokers.has(nodeId) || listed.has(addressName(broker));
+      if (isListed || unlisted.size > UNLISTED_BROKERS_MAX) unlisted.delete(nodeId);
+    }
+
+    this.#view = view;
     this.#version += 1;
   }
 
@@ -186,8 +232,12 @@ export class Metadata {
     this.#topics.clear();
     this.#errors.clear();
     this.#names.clear();
+    this.#unlistedBrokers.clear();
   }
 }
+
+/** Bounds the memory of a client whose cluster keeps replacing its node ids. */
+const UNLISTED_BROKERS_MAX = 100;
 
 /** The number of consecutive responses after which a lower leader epoch applies. */
 const LOWER_EPOCH_RESPONSES = 5;

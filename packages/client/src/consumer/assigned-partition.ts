@@ -1,4 +1,5 @@
 import { toError } from "@naru/runtime";
+import type { PartitionView } from "../cluster/cluster-view.ts";
 import type { ChunkOrigin, EpochSpan, FetchedChunk } from "./fetch/fetched-chunk.ts";
 import type { RecordView } from "./fetch/record-view.ts";
 import { withPartition } from "./partition-error.ts";
@@ -53,6 +54,8 @@ export class AssignedPartition implements TopicPartition {
   fetchEpoch = -1;
   /** The epoch of the leader that confirmed `fetchOffset` through OffsetForLeaderEpoch, or -1. */
   validatedEpoch = -1;
+  /** The partition's metadata at the time of the last fetch request. */
+  fetchedView: PartitionView | undefined;
   /** The other fields of the last commit, and the monotonic time of its write or fetch. */
   lastCommit: LastCommit | undefined;
   /** The metadata of the committed offset at which consumption started. Undefined without one. */

@@ -34,21 +34,21 @@ export interface LookupOptions {
 export async function offsetsFor(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
-  { isCommittedOnly, onFound, ...options }: LookupOptions,
+  options: LookupOptions,
 ): Promise<OffsetAndTimestamp[]> {
   const found: OffsetAndTimestamp[] = [];
   let unresolved = queries;
   await cluster.withRetries(
     `offsets of ${[...new Set(queries.map(({ topic }) => topic))].join(", ")}`,
     async () => {
-      const outcome = await queryLeaders(cluster, unresolved, isCommittedOnly, onFound);
+      const outcome = await queryLeaders(cluster, unresolved, options);
       found.push(...outcome.found);
       unresolved = outcome.unresolved;
       if (outcome.error === undefined) return;
       await cluster.updates.update(unresolved.map(({ topic }) => topic));
       throw cluster.updates.refusal ?? markIfRetriable(outcome.error);
     },
-    options,
+    { timeoutMs: options.timeoutMs, signal: options.signal },
   );
 
   return found;
@@ -60,13 +60,15 @@ interface Outcome {
   readonly error: Error | undefined;
 }
 
-/** Makes one attempt to look up offsets on the partition leaders. */
+/** Makes one attempt to look up offsets on the partition leaders, after a cross-check. */
 export async function queryLeaders(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
-  isCommittedOnly: boolean,
-  onFound?: LookupOptions["onFound"],
+  { isCommittedOnly = false, onFound, timeoutMs }: Partial<LookupOptions> = {},
 ): Promise<Outcome> {
+  const topics = queries.map(({ topic }) => topic);
+  await cluster.crossCheck.confirmLeaders(topics, { timeoutMs });
+
   const byLeader = groupBy(
     queries,
     ({ topic, partition }) => cluster.metadata.leaderOf(topic, partition) ?? -1,

@@ -209,8 +209,12 @@ export class Membership implements PartitionOwner {
     if (this.#options.settings.groupId !== null) this.#watchPolls();
   }
 
-  committed(partitions: readonly TopicPartition[]): Promise<readonly CommittedOffset[]> {
+  async committed(partitions: readonly TopicPartition[]): Promise<readonly CommittedOffset[]> {
     const { cluster, settings } = this.#options;
+    // A stale coordinator has old offsets. It cannot complete a rebalance, so a member is safe.
+    if (settings.groupId !== null && this.#member.metadata.generationId < 0)
+      await cluster.confirmBrokers({ timeoutMs: settings.defaultApiTimeoutMs });
+
     return fetchCommitted(cluster, settings, partitions);
   }
 

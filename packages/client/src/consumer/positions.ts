@@ -85,6 +85,8 @@ export class Positions {
     const isNearest = this.#options.settings.outOfRange === "nearest";
 
     void this.#run([partition], async () => {
+      if (!(await this.#isStillOutOfRange(partition)) || this.#dropUnknownEpoch(partition)) return;
+
       const isMoved = isNearest
         ? await this.#moveToNearest(partition)
         : await this.#reset([partition], `offset ${position} is out of range`);
@@ -104,6 +106,35 @@ export class Positions {
   /** Stops retrying failed lookups. */
   close(): void {
     this.#isClosed = true;
+  }
+
+  /** A stale leader rejects the offsets that its successor has written. */
+  async #isStillOutOfRange(assigned: AssignedPartition): Promise<boolean> {
+    const { crossCheck, metadata } = this.#options.cluster;
+    const { topic, position, fetchedView } = assigned;
+    await crossCheck.confirmBefore("an offset reset", [topic]);
+
+    const hasMoved = assigned.position !== position || assigned.fetchOffset !== position;
+    if (hasMoved || assigned.isGone || this.#isClosed) return false;
+    return metadata.isLeaderCurrent(topic, fetchedView);
+  }
+
+  /**
+   * Drops a committed leader epoch that the partition has never had, because the broker rejects any
+   * offset with it. Returns whether it did. After the first fetch, such an epoch means data loss.
+   */
+  #dropUnknownEpoch(partition: AssignedPartition): boolean {
+    const { name, position, fetchEpoch, highWatermark } = partition;
+    const leaderEpoch = partition.fetchedView?.leaderEpoch ?? -1;
+    if (highWatermark >= 0 || leaderEpoch < 0 || fetchEpoch <= leaderEpoch) return false;
+
+    loggerOf(this.#options).warn(
+      `${name}: offset ${position} has leader epoch ${fetchEpoch}, but the partition's is only ` +
+        `${leaderEpoch}. The offset may come from another cluster, or from before the restore of ` +
+        "a backup. Fetching from that offset without the epoch.",
+    );
+    partition.move(position);
+    return true;
   }
 
   #markPending(partitions: readonly AssignedPartition[]): AssignedPartition[] {

@@ -68,6 +68,13 @@ export interface ClientKeyOptions {
    * Kafka: `metadata.max.age.ms`. Default: `300000`.
    */
   readonly metadataMaxAgeMs?: number | undefined;
+  /**
+   * Not in Kafka. Compares the metadata of up to three brokers, to detect a stale or vanished
+   * broker. Turn it off for a proxy whose broker list varies between responses.
+   *
+   * Kafka: `metadata.cross.check`. Default: `true`.
+   */
+  readonly metadataCrossCheck?: boolean | undefined;
 }
 
 /** Producer options for batching, delivery and retries. */

@@ -88,4 +88,13 @@ export const clientConfigs = {
     state: "has-effect",
     doc: "Maximum age of cluster metadata before it is refreshed, even if no request has failed.",
   },
+  "metadata.cross.check": {
+    type: "boolean",
+    default: "true",
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Not in Kafka. Compares the metadata of up to three brokers, to detect a stale or " +
+      "vanished broker. Turn it off for a proxy whose broker list varies between responses.",
+  },
 } as const satisfies ConfigTable;

@@ -82,7 +82,7 @@ export class ShareSession {
 
     const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
     return this.#checkResponse(
-      await this.#connection.request(shareFetchCall, request, { timeoutMs }),
+      await this.#connection.request(shareFetchCall, request, { timeoutMs, maxWaitMs }),
     );
   }
 

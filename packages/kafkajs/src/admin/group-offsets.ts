@@ -16,6 +16,7 @@ export async function fetchOffsets(
   const names = requested ?? [];
   check(Array.isArray(names), "Expected topics array to be set");
 
+  await link.call((cluster) => cluster.crossCheck.confirmBrokers());
   const lists = await withCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const topics = await Promise.all(
       names.map(async (topic) =>

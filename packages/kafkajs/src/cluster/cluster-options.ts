@@ -35,6 +35,7 @@ export async function clusterOptions(
         ? NO_TIMEOUT_MS
         : numberOf(config.requestTimeout, 30_000),
     connectionsMaxIdleMs: -1,
+    metadataCrossCheck: config.metadataCrossCheck,
     // Short, because it adds to the backoff of `retry`.
     reconnectBackoffMaxMs: 200,
     watch: requestObserverOf(events, runtime.clock, clientId),

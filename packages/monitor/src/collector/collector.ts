@@ -182,6 +182,8 @@ export class Collector {
 async function readMetadata(poll: Poll): Promise<void> {
   const { clusterState, cluster } = poll;
   try {
+    // Later polls rely on the client's periodic cross-check, but `naru lag --once` has only one.
+    if (poll.isFirst) await poll.withTimeout(cluster.crossCheck.confirmBrokers());
     const view = await poll.withTimeout(cluster.refresh(null));
     await poll.yieldIfBusy(Infinity);
     clusterState.update(view, poll.context.nowMs);

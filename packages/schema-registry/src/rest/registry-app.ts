@@ -41,10 +41,10 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
         const result = await handle(c, { state, resolver, change });
         return c.body(typeof result === "string" ? result : JSON.stringify(result), 200, HEADERS);
       } catch (error) {
-        // During an outage the state may be stale, and a deserializer would treat a 404 as final.
-        throw outage !== undefined && error instanceof RegistryError && error.status === 404
-          ? outage
-          : error;
+        if (!(error instanceof RegistryError) || error.status !== 404) throw error;
+
+        // The state may be outdated, and a deserializer would treat a 404 as final.
+        throw outage ?? (await store.confirm()) ?? error;
       }
     });
   }

@@ -60,6 +60,14 @@ export class SchemaStore {
     return failure === undefined ? undefined : this.#startOutage(failure);
   }
 
+  /** Returns an error if the state may be outdated, because it came from a former leader. */
+  async confirm(): Promise<RegistryError | undefined> {
+    if (await this.#reader.isLeaderCurrent()) return undefined;
+
+    const message = `The leader of topic ${this.#topic} has changed. Retry the request.`;
+    return new RegistryError("STORE_FAILED", message);
+  }
+
   /** Commits a change. A request that is rejected or changes nothing fences no other instance. */
   async change<Result>(computeChange: ComputeChange<Result>): Promise<Result> {
     const { revision, maxId } = this.state;

@@ -3,6 +3,7 @@ import {
   PublicAdmin,
   type Cluster,
   type FetchedBatches,
+  type PartitionView,
 } from "@naru/client/tools";
 import { ProtocolError, readRecords, ZERO_UUID, type RecordBatch } from "@naru/protocol";
 import { messageOf, TextDecoder } from "@naru/runtime";
@@ -28,6 +29,8 @@ export class TopicReader {
   #queuedCatchUp: Promise<void> | undefined;
   #topicId: string | undefined;
   #confirmedEpoch = 0;
+  /** The partition's metadata at the time of the last successful fetch. */
+  #fetchedView: PartitionView | undefined;
   #skippedCount = 0;
 
   constructor(cluster: Cluster, { topic, offset }: { topic: string; offset: number }) {
@@ -45,6 +48,14 @@ export class TopicReader {
     });
     this.#currentCatchUp = this.#queuedCatchUp.catch(() => undefined);
     return this.#queuedCatchUp;
+  }
+
+  /** Returns whether a cross-check confirms the leader of the last fetch. */
+  async isLeaderCurrent(): Promise<boolean> {
+    const { crossCheck, metadata } = this.#cluster;
+    const fetchedView = this.#fetchedView;
+    await crossCheck.confirmLeaders([this.#topic]);
+    return metadata.isLeaderCurrent(this.#topic, fetchedView);
   }
 
   /** Replays one fetch response, and returns the last stable offset. */
@@ -120,11 +131,15 @@ export class TopicReader {
     await this.#confirmLeader();
 
     try {
+      const view = cluster.metadata.partition(topic, 0);
       const leader = cluster.metadata.leaderOf(topic, 0);
       const [fetched] =
         leader === undefined ? [] : await cluster.requestNode(leader, fetchBatchesCall, request);
       const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
-      if (error === "NONE") return fetched!;
+      if (error === "NONE") {
+        this.#fetchedView = view;
+        return fetched!;
+      }
 
       const fix =
         error === "OFFSET_OUT_OF_RANGE" ? " The topic was truncated. Restart the registry." : "";

@@ -10,7 +10,7 @@ import { consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { migrateStore } from "./migrate-store.ts";
 import { Retries, unlessAborted } from "./retries.ts";
 import { RunningTask, type RestoredTask } from "./running-task.ts";
-import { StoreRestore } from "./store-restore.ts";
+import { confirmBeforeRestore, StoreRestore } from "./store-restore.ts";
 
 export interface AssignedTaskOptions extends InstanceParts {
   readonly consumer: Consumer;
@@ -86,6 +86,7 @@ export class AssignedTask {
         ),
       );
 
+      if (subTopology.stores.length > 0) await confirmBeforeRestore(kafka, signal);
       const task = {
         id,
         subTopology,

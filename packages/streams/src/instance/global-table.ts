@@ -5,7 +5,7 @@ import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { createStore } from "../task/task-host.ts";
 import { CHECKPOINT_INTERVAL_MS, consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { Retries } from "./retries.ts";
-import { StoreRestore } from "./store-restore.ts";
+import { confirmBeforeRestore, StoreRestore } from "./store-restore.ts";
 
 /** Keeps the store of a global table up to date with all partitions of its topic. */
 export class GlobalTable {
@@ -43,6 +43,7 @@ export class GlobalTable {
         marks: new TaskOffsetMetadata(),
       });
 
+      await confirmBeforeRestore(kafka, signal);
       const restore = new StoreRestore(parts, store, { signal, taskId: "global" });
       await restore.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),

@@ -1,5 +1,5 @@
-import type { Consumer, ListedOffset, TopicPartition } from "@naru/client";
-import { readerBehind } from "@naru/client/parts";
+import type { Consumer, Kafka, ListedOffset, TopicPartition } from "@naru/client";
+import { clusterBehind, readerBehind } from "@naru/client/parts";
 import type { Checkpoint, SpillFile } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
@@ -16,6 +16,12 @@ import { unlessAborted } from "./retries.ts";
 const POLL_MS_MIN = 2;
 const POLL_MS_MAX = 200;
 const REPORT_INTERVAL_MS = 30_000;
+
+/** Waits even for slow brokers, because a stale leader would end a restore early. */
+export function confirmBeforeRestore(kafka: Kafka, signal: AbortSignal): Promise<void> {
+  const { crossCheck } = clusterBehind(kafka);
+  return unlessAborted(crossCheck.confirmBefore("a store restore", []), signal);
+}
 
 /** Restores one store from its checkpoint to the end of its topic. */
 export class StoreRestore {
@@ -88,8 +94,11 @@ export class StoreRestore {
           Math.min(log.start, log.end) <= checkpointOffset(log) &&
           maxRestoredOffset(log) <= log.end,
       );
-    if (!isCheckpointValid) storage.clear();
-    else await this.#clearIfTruncated(ends);
+    if (isCheckpointValid) await this.#clearIfTruncated(ends);
+    else {
+      this.#warnIfBeyondEnd(ends);
+      storage.clear();
+    }
 
     this.#store.logged.epochs = storage.checkpoint?.epochs;
     await migrateStore(this.#parts, this.#store, this.#signal);
@@ -172,6 +181,21 @@ export class StoreRestore {
       while (clock.monotonicMs() < dueMs && !this.#isBatchFull)
         await this.#poll(consumer, checkpointIntervalMs);
     }
+  }
+
+  /** Other invalid checkpoints are routine, such as one that retention has overtaken. */
+  #warnIfBeyondEnd(ends: readonly ListedOffset[]): void {
+    const { storage, spec } = this.#store.options;
+    if (storage.checkpoint?.topicId !== this.#topicId) return;
+
+    const { offsets } = storage.checkpoint;
+    const end = ends.find(({ partition, offset }) => (offsets[partition] ?? 0) > offset);
+    if (end === undefined) return;
+
+    this.#parts.host.logger.warn(
+      `streams: rebuilding store ${spec.name}, because its checkpoint is at offset ` +
+        `${offsets[end.partition]} and ${end.topic}-${end.partition} ends at offset ${end.offset}.`,
+    );
   }
 
   async #clearIfTruncated(ends: readonly ListedOffset[]): Promise<void> {

@@ -8,6 +8,7 @@ import {
 } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { CoordinatorKey } from "../../cluster/coordinators.ts";
+import type { Lookup } from "../../cluster/cross-check.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { isRetriable } from "../../retry.ts";
 import { nameOfPartition } from "./by-topic.ts";
@@ -120,15 +121,33 @@ export const leader: Route<TopicPartition> = {
     if (attempt > 1 || !isKnown) {
       await cluster.refresh([...new Set(items.map(({ topic }) => topic))]);
     }
-    return items.map((item) => {
-      const leaderId = metadata.leaderOf(item.topic, item.partition);
-      return leaderId ?? noLeaderError(cluster, item);
-    });
+    return cachedLeaders(cluster, items);
   },
   retriableErrors: transientErrors,
   mayLagController: true,
   isKnown: isKnownPartition,
 };
+
+/** Like `leader`, after a cross-check, because a stale leader returns old offsets. */
+export function confirmedLeader(lookup: Lookup): Route<TopicPartition> {
+  return {
+    ...leader,
+    async find(cluster, items, attempt) {
+      await leader.find(cluster, items, attempt);
+      await cluster.crossCheck.confirmLeaders(
+        items.map(({ topic }) => topic),
+        lookup,
+      );
+      return cachedLeaders(cluster, items);
+    },
+  };
+}
+
+function cachedLeaders(cluster: Cluster, items: readonly TopicPartition[]): (number | Error)[] {
+  return items.map(
+    (item) => cluster.metadata.leaderOf(item.topic, item.partition) ?? noLeaderError(cluster, item),
+  );
+}
 
 function noLeaderError(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
   const name = nameOfPartition(topicPartition);
@@ -161,6 +180,17 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Rout
       "COORDINATOR_NOT_AVAILABLE",
       "NOT_COORDINATOR",
     ]),
+  };
+}
+
+/** Returns a route that starts with a cross-check, because a stale coordinator has old offsets. */
+export function withConfirmedBrokers<Item>(route: Route<Item>, lookup: Lookup): Route<Item> {
+  return {
+    ...route,
+    async find(cluster, ...rest) {
+      await cluster.crossCheck.confirmBrokers(lookup);
+      return route.find(cluster, ...rest);
+    },
   };
 }
 

@@ -9,6 +9,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import {
+  withConfirmedBrokers,
   withRetriableErrors,
   coordinatorOf,
   isKnownPartition,
@@ -46,9 +47,10 @@ export interface OffsetToAlter extends TopicPartition {
 
 export function listConsumerGroupOffsetsOf(
   cluster: Cluster,
-  { requireStable = false }: ListGroupOffsetsOptions,
+  { requireStable = false, timeoutMs }: ListGroupOffsetsOptions,
 ): BatchedCall<GroupOffsetsSpec, GroupOffset[]> {
-  const route = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
+  const coordinator = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
+  const route = withConfirmedBrokers(coordinator, { timeoutMs });
 
   return {
     failureText: "groups did not return their offsets",

@@ -9,8 +9,10 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, comparePartitions, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
+import type { AdminCallOptions } from "../calls/call-options.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import {
+  withConfirmedBrokers,
   withRetriableErrors,
   coordinatorOf,
   transientErrors,
@@ -35,6 +37,7 @@ export interface ShareGroupOffset extends ShareStartOffset {
 /** Returns the call that lists the start offsets and lag of share groups. */
 export function listShareGroupOffsetsOf(
   cluster: Cluster,
+  options: AdminCallOptions = {},
 ): BatchedCall<GroupOffsetsSpec, ShareGroupOffset[]> {
   const { find } = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   const list = async (nodeId: number, spec: GroupOffsetsSpec): Promise<ShareGroupOffset[]> => {
@@ -48,7 +51,7 @@ export function listShareGroupOffsetsOf(
   return {
     failureText: "share groups did not return their offsets",
     // The coordinator passes on the errors of the leaders that it queries for the lag.
-    route: { find, retriableErrors: transientErrors },
+    route: withConfirmedBrokers({ find, retriableErrors: transientErrors }, options),
     send: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
   };
 }

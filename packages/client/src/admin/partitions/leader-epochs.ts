@@ -25,7 +25,9 @@ export function tryListLogEnds(
   partitions: readonly TopicPartition[],
   timeoutMs: number,
 ): Promise<(ListedOffset | undefined)[]> {
-  return tryCall(cluster, partitions, listOffsetsOf(cluster, { timeoutMs }), timeoutMs);
+  // This runs at every checkpoint, so it relies on the periodic cross-check.
+  const call = { ...listOffsetsOf(cluster, { timeoutMs }), route: leader };
+  return tryCall(cluster, partitions, call, timeoutMs);
 }
 
 /** Returns the end offset of each leader epoch, or undefined on any error or an unknown epoch. */

@@ -9,7 +9,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionLookup } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/routing.ts";
+import { confirmedLeader } from "../calls/routing.ts";
 import { fromVersion } from "../calls/version-fallback.ts";
 
 /** The special timestamp values of ListOffsets. */
@@ -83,7 +83,7 @@ export function listOffsetsOf(
 ): BatchedCall<OffsetQuery, ListedOffset> {
   return {
     failureText: "partitions did not return offsets",
-    route: leader,
+    route: confirmedLeader(options),
     async send(nodeId, queries) {
       const offsets: (ListedOffset | Error)[] = [];
       for (const indexes of splitIntoRequests(queries)) {

@@ -238,7 +238,8 @@ export class Fetcher {
       }
       const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
       const { allocate } = this.#buffers;
-      response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs, allocate });
+      const options = { lane, timeoutMs, maxWaitMs, allocate };
+      response = await cluster.requestNode(nodeId, call, request, options);
       this.counts.recordFetch(this.#clock.monotonicMs() - sentMs);
     } catch (error) {
       if (!this.#isClosed) this.#errors.onRequestFailed([...requested], toError(error));
@@ -334,7 +335,7 @@ export class Fetcher {
   readonly #positionOf = (partition: AssignedPartition): FetchedFrom => {
     const { cluster } = this.#options;
     const { topic, fetchOffset, fetchEpoch } = partition;
-    const leaderEpoch = cluster.metadata.partition(topic, partition.partition)?.leaderEpoch ?? -1;
+    partition.fetchedView = cluster.metadata.partition(topic, partition.partition);
     partition.topicId ??= topicIdOf(cluster.metadata, topic);
 
     return {
@@ -342,7 +343,7 @@ export class Fetcher {
       topicId: partition.topicId ?? ZERO_UUID,
       draft: {
         partition: partition.partition,
-        currentLeaderEpoch: leaderEpoch,
+        currentLeaderEpoch: partition.fetchedView?.leaderEpoch ?? -1,
         fetchOffset,
         lastFetchedEpoch: fetchEpoch,
         partitionMaxBytes: this.#memory.partitionMaxBytes(partition, this.#clock.monotonicMs()),

@@ -113,11 +113,7 @@ export class Rereader {
     if (settings.autoOffsetReset === "none" && settings.outOfRange === "reset") return offset;
 
     const { topic, partition, name } = assigned;
-    const { found } = await queryLeaders(
-      cluster,
-      [{ topic, partition, timestamp: EARLIEST }],
-      false,
-    );
+    const { found } = await queryLeaders(cluster, [{ topic, partition, timestamp: EARLIEST }]);
     const logStartOffset = found[0]?.offset ?? -1;
     if (logStartOffset <= offset) return offset;
 

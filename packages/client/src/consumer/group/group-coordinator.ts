@@ -69,6 +69,7 @@ export class GroupCoordinator {
     const joinOptions = {
       lane: `${this.#lane} joining`,
       timeoutMs: (rebalanceWaitMs ?? 0) + MARGIN_MS,
+      maxWaitMs: rebalanceWaitMs ?? 0,
     };
     const callOptions = rebalanceWaitMs === undefined ? { lane: this.#lane } : joinOptions;
 

@@ -1,0 +1,168 @@
+import type { BrokerConnection } from "@naru/connection";
+import { deferred, isErrorNamed, scheduleExpiry, type Clock, type Runtime } from "@naru/runtime";
+import { addressName } from "./address-name.ts";
+import { clusterViewOf, type BrokerView, type ClusterView } from "./cluster-view.ts";
+import type { Connections } from "./connections.ts";
+import type { Metadata } from "./metadata.ts";
+import { metadataCall } from "./metadata-call.ts";
+
+/** If one broker is stale, any two responses include a current one. */
+export const RESPONSES_NEEDED = 2;
+/** One more than is needed, because a broker may be down. */
+const SAMPLE_SIZE = 3;
+/** Maximum time for which a lookup waits for the responses. */
+const WAIT_MS = 2_000;
+/** Maximum wait for the third response, in case the first two brokers are isolated together. */
+const GRACE_MS = 500;
+/** Maximum time for which a step that discards something waits for the responses. */
+const LONG_WAIT_MS = 30_000;
+
+/** The part of `Cluster` that sampling uses. */
+export interface SampledCluster {
+  readonly runtime: Runtime;
+  readonly metadata: Metadata;
+}
+
+/** One broker's metadata. */
+export interface SampledView {
+  readonly nodeId: number;
+  readonly view: ClusterView;
+}
+
+/** The responses to one round of requests. The promises never reject. */
+export interface Sample {
+  /** The responses that have arrived within `WAIT_MS`. */
+  readonly prompt: Promise<SampledView[]>;
+  /** Waits longer if there were too few, until the requests fail or `LONG_WAIT_MS` has passed. */
+  readonly eventual: () => Promise<SampledView[]>;
+}
+
+/**
+ * Requests the metadata from up to three brokers. A tunnel or a firewall can hide healthy brokers,
+ * so a broker that has missed a round is not awaited again until it has responded in time.
+ */
+export class BrokerSample {
+  readonly #cluster: SampledCluster;
+  readonly #connections: Connections;
+  readonly #clock: Clock;
+  /** The last response time of each broker, or Infinity if it has missed a round since. */
+  readonly #responseMs = new Map<number, number>();
+  /** The brokers that have not responded to their last request yet. */
+  readonly #pending = new Set<number>();
+  /** The response time assumed for a new broker. If one broker is hidden, others may be too. */
+  #assumedMs = 0;
+  /** Spreads the clients of a large cluster over its brokers. */
+  #shift: number | undefined;
+
+  constructor(cluster: SampledCluster, connections: Connections) {
+    this.#cluster = cluster;
+    this.#connections = connections;
+    this.#clock = cluster.runtime.clock;
+  }
+
+  /** Sends a round of requests. Without `isThorough`, a hidden broker has at most one pending. */
+  request(topics: readonly string[], { isThorough }: { readonly isThorough: boolean }): Sample {
+    const views: SampledView[] = [];
+    const enough = deferred<void>();
+    const isSkipped = ({ nodeId }: BrokerView): boolean =>
+      !isThorough && this.#pending.has(nodeId) && this.#expectedMs(nodeId) === Infinity;
+
+    const brokers = this.#chooseBrokers().filter((broker) => !isSkipped(broker));
+    const requests = brokers.map((broker) => ({
+      expectedMs: this.#expectedMs(broker.nodeId),
+      done: this.#requestFrom(broker, topics).then((view) => {
+        if (view !== undefined) views.push({ nodeId: broker.nodeId, view });
+        if (views.length >= RESPONSES_NEEDED) enough.resolve();
+      }),
+    }));
+    const allWithin = (limitMs: number): Promise<unknown> =>
+      Promise.all(requests.filter((each) => each.expectedMs <= limitMs).map(({ done }) => done));
+
+    const waitForPrompt = async (): Promise<SampledView[]> => {
+      const deadlineMs = this.#clock.monotonicMs() + WAIT_MS;
+      await this.#waitForAny([enough.promise, allWithin(WAIT_MS)], WAIT_MS);
+      const remainingMs = deadlineMs - this.#clock.monotonicMs();
+      if (remainingMs > 0)
+        await this.#waitForAny([allWithin(GRACE_MS)], Math.min(GRACE_MS, remainingMs));
+
+      this.#recordMisses(brokers, views);
+      return [...views];
+    };
+    const eventual = async (): Promise<SampledView[]> => {
+      await this.#waitForAny([enough.promise, allWithin(Infinity)], LONG_WAIT_MS - WAIT_MS);
+      return [...views];
+    };
+    return { prompt: waitForPrompt(), eventual };
+  }
+
+  #expectedMs(nodeId: number): number {
+    return this.#responseMs.get(nodeId) ?? this.#assumedMs;
+  }
+
+  /** Prefers responsive brokers, then different racks, and then open connections. */
+  #chooseBrokers(): BrokerView[] {
+    const { metadata, runtime } = this.#cluster;
+    const byAddress = new Map(Array.from(metadata.brokers.values(), (b) => [addressName(b), b]));
+    const all = [...byAddress.values()].sort((a, b) => a.nodeId - b.nodeId);
+    if (all.length <= SAMPLE_SIZE) return all;
+
+    const start = Math.floor((this.#shift ??= runtime.random.next()) * all.length);
+    const candidates = [...all.slice(start), ...all.slice(0, start)];
+    const open = this.#connections.openAddresses();
+
+    const chosen: BrokerView[] = [];
+    const rankOf = (broker: BrokerView): number =>
+      4 * Number((this.#responseMs.get(broker.nodeId) ?? 0) > WAIT_MS) +
+      2 * Number(chosen.some(({ rack }) => rack === broker.rack)) +
+      Number(!open.has(addressName(broker)));
+    while (chosen.length < SAMPLE_SIZE)
+      chosen.push(candidates.sort((a, b) => rankOf(a) - rankOf(b)).shift()!);
+    return chosen;
+  }
+
+  /** Returns undefined if the request fails, or if the broker is starting and lists no brokers. */
+  async #requestFrom(
+    broker: BrokerView,
+    topics: readonly string[],
+  ): Promise<ClusterView | undefined> {
+    const request = { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false };
+    const send = async (connection: BrokerConnection): Promise<ClusterView | undefined> => {
+      const sentMs = this.#clock.monotonicMs();
+      const view = clusterViewOf(await connection.request(metadataCall, request));
+      this.#responseMs.set(broker.nodeId, this.#clock.monotonicMs() - sentMs);
+      return view.brokers.size > 0 ? view : undefined;
+    };
+
+    this.#pending.add(broker.nodeId);
+    try {
+      return await send(await this.#connections.borrow(broker)).catch(async (error: unknown) => {
+        // The owner of a borrowed connection can close it at any time.
+        if (!isErrorNamed(error, "ClosedError")) throw error;
+        return send(await this.#connections.borrow(broker));
+      });
+    } catch {
+      return undefined;
+    } finally {
+      this.#pending.delete(broker.nodeId);
+    }
+  }
+
+  #recordMisses(brokers: readonly BrokerView[], views: readonly SampledView[]): void {
+    // If no broker has responded, the client may have been offline.
+    if (views.length === 0) return;
+
+    for (const { nodeId } of brokers) {
+      if (views.some((each) => each.nodeId === nodeId)) continue;
+      this.#responseMs.set(nodeId, Infinity);
+      this.#assumedMs = Infinity;
+    }
+  }
+
+  /** Waits for the first of the promises. A blocked event loop does not hide a response. */
+  async #waitForAny(promises: readonly Promise<unknown>[], timeoutMs: number): Promise<void> {
+    const timedOut = deferred<void>();
+    const timer = scheduleExpiry(this.#clock, timeoutMs, timedOut.resolve);
+    await Promise.race([...promises, timedOut.promise]);
+    timer.cancel();
+  }
+}
