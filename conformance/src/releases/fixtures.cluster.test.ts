@@ -48,6 +48,8 @@ import {
 } from "./cluster-contents.ts";
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
+import { resumesIsolatedKeys } from "./isolated-keys.ts";
+import { processesReplacedJobs, rebuildsStore } from "./lost-records.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
 import { assertLimitWaitsResume } from "./monitor-limits.ts";
 import { assertOutageResumes, storedGroup } from "./monitor-outage.ts";
@@ -98,6 +100,9 @@ const fixtures: Record<string, Fixture> = {
     checks: [appendsAfterOldRecords, abortsOpenTransaction],
   },
   "stopped-backup": { beforeStart: restoreBackup, checks: [appendsAfterOldRecords] },
+  "checkpoint-epochs": { checks: [rebuildsStore] },
+  "offset-metadata-epoch": { checks: [processesReplacedJobs] },
+  "isolated-keys": { checks: [resumesIsolatedKeys] },
 };
 
 after(() => {
@@ -243,6 +248,23 @@ test("the monitor history of a376efb7 has a group's kind, and whether it kept up
   const directory = await extract("a376efb7/monitor-outage.tar.gz");
 
   assert.partialDeepStrictEqual(storedGroup({ directory }), { kind: "job", hasKeptUp: true });
+});
+
+test("the streams checkpoint of 18a574df has a leader epoch", async () => {
+  const directory = await extract("18a574df/checkpoint-epochs.tar.gz");
+
+  using store = new DatabaseSync(path.join(directory, "streams/word-count/1/0_0/counts.sqlite"));
+  const row = store.prepare("SELECT json ->> 'epochs' AS epochs FROM checkpoint").get();
+  assert.deepEqual(JSON.parse(String(row?.["epochs"])), { 0: { leaderEpoch: 2, offset: 2 } });
+});
+
+test("the offset metadata of 18a574df has a leader epoch and isolated keys", async () => {
+  const patterns = { "offset-metadata-epoch": /naru1\w+=2=2/, "isolated-keys": /naru2k.+\.naru1/ };
+
+  for (const [name, pattern] of Object.entries(patterns)) {
+    const directory = await extract(`18a574df/${name}.tar.gz`);
+    assert.match(fs.readFileSync(path.join(directory, "contents.txt"), "utf8"), pattern);
+  }
 });
 
 /** Returns the number of hard links to each `partition.metadata` of the matching topics. */

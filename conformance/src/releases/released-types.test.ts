@@ -1,12 +1,15 @@
 // Uses of released types that must continue to compile. `npm run check:types` checks this file.
 import assert from "node:assert/strict";
+import type { Duplex } from "node:stream";
 import { test } from "node:test";
 import type { BrokerOptions } from "@naru/broker";
 import { Admin, Producer, serdes, topic } from "@naru/client";
 import type {
   Cluster,
+  CreateSocket,
   JsonOptions,
   Kafka,
+  KafkaOptions,
   NewTopic,
   ProducerOptions,
   ProducerRecord,
@@ -15,6 +18,7 @@ import type {
   SendRecords,
   SentRecords,
   Serde,
+  SocketTarget,
   StandardSchema,
   Topic,
 } from "@naru/client";
@@ -24,6 +28,8 @@ import {
   KafkaTemplate,
   RecordStream,
   type BatchHandler,
+  type BatchOptions,
+  type DeadLetterTopicOptions,
   type HandlerFor,
   type KafkaListenerOptions,
   type KafkaListeners,
@@ -33,12 +39,15 @@ import {
   type ListenerOptions,
   type ListenerState,
   type OrderingKey,
+  type TopicBatch,
+  type TopicBatchHandler,
+  type TopicBatchListenerOptions,
   type TransactionTemplate,
 } from "@naru/listener";
-import type { Cause, GroupLag, MonitorOptions } from "@naru/monitor";
+import type { Cause, GroupLag, IsolatedKeys, MonitorOptions, Suspect } from "@naru/monitor";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
-import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
+import { nodeRuntime, withCustomSockets, withMemoryDisk } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { KafkaStreams, KStream, StreamsBuilder } from "@naru/streams";
 
@@ -227,6 +236,42 @@ export function eighthReleaseProgram(listeners: KafkaListeners, state: ListenerS
 export type AlertLimits = [
   Assignable<{ alertAfter: readonly ["15m", "report-*=26h"] }, MonitorOptions>,
   Assignable<GroupLag["alertAfterMs"], number | undefined>,
+];
+
+/** A program written for release 18a574df. It is compiled, not run. */
+export function ninthReleaseProgram(listeners: KafkaListeners, state: ListenerState): number {
+  const batch: BatchOptions = { maxRecords: 500, maxWaitMs: 200 };
+  const deadLetterTopic: DeadLetterTopicOptions = { suffix: "-dead", numPartitions: 1 };
+  const options: TopicBatchListenerOptions = { groupId: "g", batch, deadLetterTopic };
+  const handler: TopicBatchHandler = (values, topicBatch: TopicBatch) =>
+    values.filter((_, index) => !topicBatch.willRedeliver(index));
+  listeners.listen("a", options, handler);
+
+  const byKey = { groupId: "g", ordering: "key", deadLetterTopic: true } as const;
+  listeners.listen("b", { ...byKey, isolateHotKeys: true }, (_, { offset }) => offset);
+  listeners.listen("c", { ...byKey, isolateHotKeys: 16, batch: true }, (_, each) =>
+    each.willRedeliver(each.partition),
+  );
+
+  return (state.isolatedKeys ?? 0) + (state.rereadBytes ?? 0);
+}
+
+/** Release 18a574df added custom sockets. */
+export function ninthReleaseSocket(open: (target: SocketTarget) => Duplex): KafkaOptions[] {
+  const createSocket: CreateSocket = ({ host, port, signal }) => open({ host, port, signal });
+
+  return [
+    { bootstrapServers: "a:9092", createSocket },
+    { bootstrapServers: "a:9092", createSocket: (target) => Promise.resolve(open(target)) },
+    { bootstrapServers: "a:9092", runtime: withCustomSockets(nodeRuntime(), createSocket) },
+  ];
+}
+
+/** Release 18a574df added isolated keys to the monitor's causes. */
+export type HotKeyCauses = [
+  Assignable<IsolatedKeys, { count: number; othersOffset: number }>,
+  Assignable<NonNullable<Extract<Cause, { kind: "late" }>["hotKey"]>, IsolatedKeys>,
+  Assignable<"hotKey" | "deadLetters", Suspect>,
 ];
 
 /** The types that `typedAvro` gives a record with a `long` field. */

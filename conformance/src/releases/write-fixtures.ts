@@ -52,6 +52,8 @@ import {
   fillSecure,
 } from "./fill-broker.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
+import { isolateKeys } from "./isolated-keys.ts";
+import { loseChangelogRecords, loseCompletedJobs, type Release } from "./lost-records.ts";
 import { authorizerArgs, cidrAcls } from "./metadata-levels.ts";
 import { recordLimitWaits } from "./monitor-limits.ts";
 import { recordOutage } from "./monitor-outage.ts";
@@ -458,6 +460,18 @@ if (has("cli/src/backup")) {
       removeDataDirectory(directory);
     },
   });
+}
+if (has("client/src/consumer/isolated-keys-metadata.ts")) {
+  const packages = await load<Release["packages"]>("client/src", "listener/src", "streams/src");
+  await writeFixture("checkpoint-epochs", async () => {}, {
+    beforeStart: (directory) => loseChangelogRecords({ sources, packages }, directory),
+  });
+  await writeFixture("offset-metadata-epoch", async () => {}, {
+    beforeStart: (directory) => loseCompletedJobs({ sources, packages }, directory),
+  });
+  await writeFixture("isolated-keys", (_, { bootstrapServers }) =>
+    isolateKeys(packages, bootstrapServers),
+  );
 }
 
 const missing = await newerApacheKafka.missing();
