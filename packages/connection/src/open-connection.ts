@@ -12,7 +12,7 @@ const API_VERSIONS_VERSION = 3;
 
 /**
  * Connects, negotiates API versions, and authenticates if the options have credentials. Aborting
- * the signal during setup closes the connection, and rejects with the signal's reason.
+ * the signal during setup closes the connection.
  */
 export async function openConnection(
   address: BrokerAddress,
@@ -30,7 +30,6 @@ export async function openConnection(
     return connection;
   } catch (error) {
     connection.close();
-    signal?.throwIfAborted();
     throw error;
   } finally {
     signal?.removeEventListener("abort", onAbort);

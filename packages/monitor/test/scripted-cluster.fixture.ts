@@ -44,6 +44,7 @@ export class ScriptedCluster {
       logger: silentLogger,
       requestNode,
       requestAny,
+      crossCheck: { confirmBrokers: async () => {} },
       refresh,
     } as unknown as Cluster;
   }

@@ -237,3 +237,15 @@ for (const [outcome, imitation] of sample(Object.entries(unknownEnds))) {
       assert.deepEqual(fixture.warnings, []);
     }));
 }
+
+test("a store whose checkpoint is beyond the log end is rebuilt with a warning", () =>
+  RestartFixture.run({}, async (fixture) => {
+    await fixture.runInstance({ keys: ["kept"] });
+    const backup = fixture.backUp();
+    await fixture.runInstance({ keys: ["lost"] });
+
+    await fixture.restartBroker(backup);
+
+    assert.deepEqual((await fixture.runInstance()).keys, ["kept"]);
+    assert.match(fixture.warnings.join("|"), /^[^|]*checkpoint is at offset 2 .* at offset 1\.$/);
+  }));

@@ -1,3 +1,4 @@
+import type { Kafka } from "@naru/client";
 import { readLayout, withFallback, type PublicAdmin } from "@naru/client/tools";
 import { messageOf, type Clock } from "@naru/runtime";
 import { metadataVersionOf } from "../feature/metadata-version.ts";
@@ -20,8 +21,8 @@ export async function safeToStop(
   io: Io,
 ): Promise<number> {
   const id = nodeIdOf(options.id);
-  const { problems, unreplicated } = await withKafka(services, options, async (kafka) =>
-    readHealth(await confirmedAdmin(kafka), services.runtime.clock, id).then(
+  const { problems, unreplicated } = await withKafka(services, options, (kafka) =>
+    readHealth(kafka, services.runtime.clock, id).then(
       (cluster) => ({
         problems: stopProblems(cluster, id),
         unreplicated: unreplicatedPartitions(cluster, id),
@@ -65,7 +66,8 @@ function printProblems(io: Io, id: number, problems: readonly string[]): void {
     io.err(`  ... and ${problems.length - PRINTED_PROBLEMS_MAX} more.`);
 }
 
-async function readHealth(admin: PublicAdmin, clock: Clock, id: number): Promise<ClusterHealth> {
+async function readHealth(kafka: Kafka, clock: Clock, id: number): Promise<ClusterHealth> {
+  const admin = await confirmedAdmin(kafka);
   const voters = await readVoters(admin, clock);
   const layout = await readLayout(admin);
 

@@ -203,7 +203,8 @@ export class Connections {
       if (signal.aborted) connection.close();
       return connection;
     } catch (error) {
-      if (!signal.aborted) this.#onFailed(name);
+      signal.throwIfAborted();
+      this.#onFailed(name);
       if (isUnresponsive(error)) this.#addressRotations.set(name, addressRotation + 1);
       throw error;
     } finally {

@@ -75,9 +75,9 @@ export class CrossCheck {
     return new Set(Array.from(brokers.values(), addressName)).size >= RESPONSES_NEEDED;
   }
 
-  /** Updates the broker list. Never rejects. */
+  /** Updates the broker list, and the topics whose cached epochs are disputed. Never rejects. */
   async run(): Promise<void> {
-    await this.#joinRound([]).done;
+    await this.#joinRound(this.#cluster.metadata.disputedTopics.map(({ name }) => name)).done;
   }
 
   /**
@@ -162,6 +162,7 @@ export class CrossCheck {
     const isAgreed = first !== undefined && others.every((view) => hasSameBrokers(view, first));
     if (isAgreed && !hasSameBrokers(metadata, first)) this.#changeBrokers(first);
 
+    if (views.length >= RESPONSES_NEEDED) metadata.settleDisputes(views.map(({ view }) => view));
     for (const { view } of views) metadata.learnLeaders(view);
   }
 

@@ -13,7 +13,8 @@ import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluste
  *   lower leaderEpoch                     keep the cached partition (KIP-320)
  *   lower leaderEpoch, several in a row   replace it if the leader is the same, because the cached
  *                                         epoch was wrong, or if the topic has no ID, because it
- *                                         may have been recreated
+ *                                         may have been recreated. Otherwise it is disputed, and
+ *                                         a cross-check decides
  */
 export class Metadata {
   #view: Omit<ClusterView, "topics"> = { clusterId: null, controllerId: -1, brokers: new Map() };
@@ -160,6 +161,24 @@ export class Metadata {
     }
   }
 
+  /** The topics for which responses keep reporting a lower leader epoch and another leader. */
+  get disputedTopics(): TopicView[] {
+    return [...this.#topics.values()].filter(({ partitions }) => partitions.some(this.#isDisputed));
+  }
+
+  /** Accepts the lower epoch of a disputed partition if every view has one, as after a restore. */
+  settleDisputes(views: readonly ClusterView[]): void {
+    for (const topic of this.disputedTopics) {
+      const partitions = topic.partitions.map((cached, index) => {
+        const reported = views.map((view) => view.topics.get(topic.name)?.partitions[index]);
+        const isLower = reported.every((each) => each && each.leaderEpoch < cached.leaderEpoch);
+        return isLower && this.#isDisputed(cached) ? reported[0]! : cached;
+      });
+      this.#topics.set(topic.name, { ...topic, partitions });
+      this.#version += 1;
+    }
+  }
+
   /** Adds or updates broker addresses that arrived outside a Metadata response. */
   learnBrokers(brokers: readonly BrokerView[]): void {
     if (brokers.length === 0) return;
@@ -215,12 +234,15 @@ export class Metadata {
 
   #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
     if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;
-    if (received.leaderId !== cached.leaderId && topic.topicId !== ZERO_UUID) return cached;
 
     const count = (this.#lowerEpochCounts.get(cached) ?? 0) + 1;
     this.#lowerEpochCounts.set(cached, count);
-    return count < LOWER_EPOCH_RESPONSES ? cached : received;
+    const mayBeStale = received.leaderId !== cached.leaderId && topic.topicId !== ZERO_UUID;
+    return count < LOWER_EPOCH_RESPONSES || mayBeStale ? cached : received;
   }
+
+  readonly #isDisputed = (cached: PartitionView): boolean =>
+    (this.#lowerEpochCounts.get(cached) ?? 0) >= LOWER_EPOCH_RESPONSES;
 
   /** Records a topic's error. The cached topic is dropped unless the error is transient. */
   #recordError({ name, error }: Pick<TopicView, "name" | "error">): void {

@@ -67,6 +67,7 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
   });
   const a = new AssignedPartition({ topic: "t", partition: 0 });
   const b = new AssignedPartition({ topic: "t", partition: 1 });
+  a.fetchedView = client.metadata.partition("t", 0);
   const find = (): Promise<void> => cluster.run(positions.find([a, b]));
   const outOfRange = (offset: number): Promise<void> => {
     a.seek(offset);
@@ -192,6 +193,7 @@ for (const outOfRange of ["reset", "nearest"] as const) {
     a.seek(5);
     positions.resetOutOfRange(a);
     positions.resetOutOfRange(a);
+    await cluster.pass(1);
     a.seek(25);
     await cluster.pass(100);
     assert.deepEqual([a.position, cluster.countOf(apis.ListOffsets)], [25, 1]);

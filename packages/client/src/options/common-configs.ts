@@ -46,7 +46,9 @@ export const connectionConfigs = {
     },
     importance: "medium",
     state: "does-not-apply",
-    doc: "The client tries every IP address that a host name resolves to.",
+    doc:
+      "The client tries every IP address that a host name resolves to. It moves to the next " +
+      "address if a connection fails, or if the broker does not respond during the setup.",
   },
   "send.buffer.bytes": {
     type: "int",

@@ -22,7 +22,12 @@ for (const [stage, afterMs, queuedCount] of [
       ];
       const options = {
         ...parts,
-        kafka: { runtime: { clock }, admin: () => ({ listOffsets }), consumer: createConsumer },
+        kafka: {
+          [Symbol.for("naru.client.cluster")]: { crossCheck: { confirmBefore: async () => {} } },
+          runtime: { clock },
+          admin: () => ({ listOffsets }),
+          consumer: createConsumer,
+        },
         layout: { topic: () => ({ topicId: "id", partitions: [{}] }) },
         stateDirectory: { open: async () => new MemoryStorage() },
         restorations: new Set(),

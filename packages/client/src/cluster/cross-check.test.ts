@@ -1,0 +1,326 @@
+// The cost and the decisions of the cross-check. test/stale-broker.test.ts has real brokers.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { apis } from "@naru/protocol";
+import { decodeMetadataRequest, encodeMetadataResponse } from "@naru/protocol/messages/metadata";
+import { silentLogger } from "@naru/runtime";
+import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
+import type { Cluster, ClusterOptions } from "./cluster.ts";
+import { metadataCall } from "./metadata-call.ts";
+
+const MINUTE_MS = 60_000;
+
+/** What one broker reports about the cluster and about partition t-0. */
+interface Report {
+  readonly brokers: readonly number[];
+  readonly leaderId: number;
+  readonly leaderEpoch: number;
+  readonly delayMs?: number;
+}
+
+const BEFORE: Report = { brokers: [1, 2, 3], leaderId: 1, leaderEpoch: 4 };
+const AFTER: Report = { brokers: [2, 3], leaderId: 2, leaderEpoch: 5 };
+
+class Fixture {
+  readonly brokers: ScriptedCluster;
+  readonly client: Cluster;
+  readonly log: string[] = [];
+  reportOf: (nodeId: number) => Report;
+  hostOf = (nodeId: number) => `broker${nodeId}`;
+
+  /** Starts a client that has loaded the metadata from broker 1. */
+  static async start(
+    brokerCount = 3,
+    options: Partial<ClusterOptions> = {},
+    prepare?: (fixture: Fixture) => void,
+  ): Promise<Fixture> {
+    const brokers = await ScriptedCluster.start({ brokerCount, networkLatencyMsMax: 0 });
+    const fixture = new Fixture(brokers, brokerCount, options);
+    prepare?.(fixture);
+    await brokers.run(fixture.client.refresh(["t"]));
+    brokers.requests.length = 0;
+    return fixture;
+  }
+
+  private constructor(brokers: ScriptedCluster, count: number, options: Partial<ClusterOptions>) {
+    const logAt = (level: string) => (line: string) => void this.log.push(`${level} ${line}`);
+    const logger = { ...silentLogger, info: logAt("info"), warn: logAt("warn") };
+    const ids = Array.from({ length: count }, (_, index) => index + 1);
+    this.brokers = brokers;
+    this.client = brokers.client({ logger, ...options });
+    this.reportOf = () => ({ ...BEFORE, brokers: ids });
+
+    const respond = script(decodeMetadataRequest, encodeMetadataResponse, async ({ topics }) => {
+      const report = this.reportOf(Number(brokers.requests.at(-1)!.split("@")[1]));
+      if (report.delayMs !== undefined) await brokers.sim.clock.after(report.delayMs);
+
+      const { leaderId, leaderEpoch } = report;
+      const replicas = { replicaNodes: ids, isrNodes: ids, offlineReplicas: [] };
+      const partitions = [{ errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch, ...replicas }];
+      return {
+        brokers: report.brokers.map((nodeId) => ({
+          nodeId,
+          host: this.hostOf(nodeId),
+          port: 9092,
+        })),
+        clusterId: "scripted",
+        controllerId: 1,
+        topics: topics!.map(({ name }) => ({ errorCode: 0, name, topicId: TOPIC_ID, partitions })),
+      };
+    });
+    brokers.on(apis.Metadata, respond);
+  }
+
+  get leaderId(): number | undefined {
+    return this.client.metadata.leaderOf("t", 0);
+  }
+
+  hide(...nodeIds: number[]): void {
+    this.brokers.sim.links.partition(["localhost"], nodeIds.map(this.hostOf));
+  }
+
+  /** Returns the duration of the check before a lookup. */
+  lookupMs(timeoutMs?: number): Promise<number> {
+    return this.#measureMs(this.client.crossCheck.confirmLeaders(["t"], { timeoutMs }));
+  }
+
+  resetMs(): Promise<number> {
+    return this.#measureMs(this.client.crossCheck.confirmBefore("a reset", ["t"]));
+  }
+
+  /** Uses a connection every second, as a producer or a consumer does. */
+  async use(durationMs: number, nodeId = 1): Promise<void> {
+    for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 1_000) {
+      await this.brokers.run(Promise.resolve(this.client.connection(nodeId)));
+      await this.brokers.pass(1_000);
+    }
+  }
+
+  async #measureMs(check: Promise<void>): Promise<number> {
+    const startMs = this.brokers.nowMs;
+    await this.brokers.run(check);
+    return Math.round(this.brokers.nowMs - startMs);
+  }
+}
+
+test("a lookup learns the new leader, although the stale broker responds first", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 100 });
+
+  await fixture.lookupMs();
+
+  assert.equal(fixture.leaderId, 2);
+  assert.deepEqual(fixture.log, [
+    "info metadata: the cluster no longer lists broker 1 (broker1:9092).",
+  ]);
+});
+
+test("later metadata requests avoid the stale broker, although it is the bootstrap server", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : AFTER);
+  await fixture.lookupMs();
+
+  await fixture.brokers.run(fixture.client.refresh(["t"]));
+
+  assert.deepEqual([...fixture.client.metadata.brokers.keys()], [2, 3]);
+});
+
+test("the third response exposes two brokers that are isolated together", async () => {
+  const fixture = await Fixture.start();
+  const current = { brokers: [3], leaderId: 3, leaderEpoch: 5, delayMs: 300 };
+  fixture.reportOf = (nodeId) => (nodeId === 3 ? current : BEFORE);
+
+  await fixture.lookupMs();
+
+  assert.equal(fixture.leaderId, 3);
+});
+
+test("a lagging broker changes neither the leader nor the broker list", async () => {
+  const fixture = await Fixture.start();
+  const lagging = { brokers: [1, 2, 3, 4], leaderId: 3, leaderEpoch: 3 };
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? lagging : BEFORE);
+
+  await fixture.lookupMs();
+
+  assert.deepEqual([fixture.leaderId, fixture.client.metadata.brokers.size], [1, 3]);
+});
+
+test("without leader epochs, as in Kafka 2.1, a leader that others omit is not current", async () => {
+  const fixture = await Fixture.start(3, {}, ({ brokers }) =>
+    brokers.versions.set(apis.Metadata.key, { min: 1, max: 7 }),
+  );
+  const { metadata } = fixture.client;
+  const view = metadata.partition("t", 0);
+  await fixture.resetMs();
+  assert.equal(metadata.isLeaderCurrent("t", view), true);
+
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : AFTER);
+  await fixture.resetMs();
+  assert.equal(metadata.isLeaderCurrent("t", view), false);
+});
+
+test("a lookup takes one round trip, and concurrent lookups share it", async () => {
+  const fixture = await Fixture.start(30);
+  await fixture.lookupMs();
+  fixture.brokers.roundTripMs = 40;
+  fixture.brokers.requests.length = 0;
+
+  const lookups = Array.from({ length: 48 }, () => fixture.client.crossCheck.confirmLeaders(["t"]));
+  const startMs = fixture.brokers.nowMs;
+  await fixture.brokers.run(Promise.all(lookups));
+
+  assert.deepEqual([fixture.brokers.nowMs - startMs, fixture.brokers.requests.length], [40, 3]);
+});
+
+test("a lookup does not rely on requests that were sent before it", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = () => ({ ...BEFORE, delayMs: 100 });
+  void fixture.client.crossCheck.confirmLeaders(["t"]);
+  await fixture.brokers.pass(50);
+
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : AFTER);
+  await fixture.lookupMs();
+
+  assert.equal(fixture.leaderId, 2);
+});
+
+for (const brokerCount of [3, 30]) {
+  test(`a busy client of ${brokerCount} brokers sends at most 12 requests a minute, on 3 connections`, async () => {
+    const fixture = await Fixture.start(brokerCount);
+
+    await fixture.use(4 * MINUTE_MS);
+
+    assert.equal(fixture.brokers.requests.length, 42);
+    assert.equal(fixture.brokers.connectionCount, 3);
+    assert.deepEqual(fixture.log, []);
+  });
+}
+
+test("a client that is no longer used sends nothing", async () => {
+  const fixture = await Fixture.start();
+  await fixture.use(5_000);
+
+  await fixture.brokers.pass(4 * MINUTE_MS);
+
+  assert.deepEqual(fixture.brokers.requests, []);
+});
+
+const withoutChecks: Record<string, () => Promise<Fixture>> = {
+  "one broker": () => Fixture.start(1),
+  "metadataCrossCheck set to false": () => Fixture.start(3, { metadataCrossCheck: false }),
+};
+
+for (const [name, start] of Object.entries(withoutChecks)) {
+  test(`no request is added with ${name}`, async () => {
+    const fixture = await start();
+
+    await fixture.lookupMs();
+    await fixture.resetMs();
+    await fixture.use(MINUTE_MS);
+
+    assert.deepEqual([fixture.brokers.requests, fixture.log], [[], []]);
+  });
+}
+
+test("nothing waits or warns behind a proxy that gives all brokers one address", async () => {
+  const fixture = await Fixture.start(3, {}, (each) => (each.hostOf = () => "broker1"));
+  fixture.brokers.roundTripMs = 40;
+
+  assert.deepEqual([await fixture.lookupMs(), await fixture.resetMs()], [0, 0]);
+  await fixture.use(MINUTE_MS);
+
+  assert.deepEqual([fixture.brokers.requests.length, fixture.log], [3, []]);
+});
+
+for (const brokerCount of [3, 30]) {
+  test(`behind a tunnel to one of ${brokerCount} brokers, only the first lookup waits`, async () => {
+    const fixture = await Fixture.start(brokerCount);
+    fixture.hide(...Array.from({ length: brokerCount - 1 }, (_, index) => index + 2));
+
+    const waitsMs = [];
+    for (let count = 0; count < 20; count += 1) {
+      waitsMs.push(await fixture.lookupMs());
+      await fixture.use(7_000);
+    }
+
+    assert.deepEqual(waitsMs.filter(Boolean), [2_000]);
+    assert.match(fixture.log.join("\n"), /^info metadata: only broker 1 responded.*false\.$/);
+  });
+}
+
+test("a lookup with a short timeout keeps half of it", async () => {
+  const fixture = await Fixture.start();
+  fixture.hide(2, 3);
+
+  assert.equal(await fixture.lookupMs(1_000), 500);
+});
+
+test("a hidden broker is awaited again once it has responded", async () => {
+  const fixture = await Fixture.start();
+  fixture.hide(2, 3);
+  await fixture.lookupMs();
+  fixture.brokers.sim.links.heal();
+  await fixture.use(MINUTE_MS);
+
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 1_000 });
+  await fixture.lookupMs();
+
+  assert.equal(fixture.leaderId, 2);
+});
+
+test("a reset waits for slow brokers", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 8_000 });
+
+  assert.deepEqual([await fixture.resetMs(), fixture.leaderId], [8_000, 2]);
+});
+
+test("behind a tunnel, a reset continues after the connection timeout, and warns once", async () => {
+  const fixture = await Fixture.start();
+  fixture.hide(2, 3);
+
+  assert.equal(await fixture.resetMs(), 10_000);
+  await fixture.resetMs();
+
+  assert.match(fixture.log.join("\n"), /^warn metadata: only broker 1.*Continuing with a reset.*$/);
+});
+
+test("a reset is postponed if no broker responds", async () => {
+  const fixture = await Fixture.start();
+  fixture.hide(1, 2, 3);
+
+  await assert.rejects(fixture.resetMs(), { retriable: true, message: /no broker responded/ });
+});
+
+test("a lower epoch with another leader applies once the brokers agree, as after a restore", async () => {
+  const fixture = await Fixture.start();
+  const restored = { ...BEFORE, leaderId: 3, leaderEpoch: 1 };
+  const refreshOften = async () => {
+    for (let count = 0; count < 5; count += 1)
+      await fixture.brokers.run(fixture.client.refresh(["t"]));
+    await fixture.use(20_000);
+  };
+
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? restored : BEFORE);
+  await refreshOften();
+  assert.equal(fixture.leaderId, 1);
+
+  fixture.reportOf = () => restored;
+  await refreshOften();
+  assert.equal(fixture.leaderId, 3);
+});
+
+test("a request to a silent broker is abandoned only once the cluster omits that broker", async () => {
+  const fixture = await Fixture.start();
+  const { brokers, client } = fixture;
+  let current = BEFORE;
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? { ...BEFORE, delayMs: MINUTE_MS } : current);
+  const outcome = client.requestNode(1, metadataCall, { topics: [] }).catch((error) => error);
+  await brokers.pass(19_000);
+
+  current = AFTER;
+  const omittedMs = brokers.nowMs;
+
+  assert.match(String(await brokers.run(outcome)), /no longer lists this broker/);
+  assert.equal(brokers.nowMs - omittedMs, 1_000);
+});
