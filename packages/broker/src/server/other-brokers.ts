@@ -17,6 +17,7 @@ export interface OtherBrokersOptions {
   readonly purpose?: string;
   /** Returns a broker's inter-broker address. Throws if it has none. */
   readonly addressOf: (nodeId: number) => BrokerAddress;
+  readonly isFenced: (nodeId: number) => boolean;
   readonly timeoutMs: () => number;
 }
 
@@ -56,6 +57,9 @@ export class OtherBrokers {
 
   async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {
     if (this.#isClosed) throw new Error("This broker is stopping.");
+    // A request that was batched before the fencing would otherwise wait for its timeout.
+    if (this.#options.isFenced(nodeId)) throw new Error(`Broker ${nodeId} is fenced.`);
+
     const address = this.#options.addressOf(nodeId);
     const { runtime, nodeId: localNodeId, timeoutMs, purpose = "coordinators" } = this.#options;
     const options = {

@@ -63,7 +63,8 @@ export function createReplication(options: ReplicationOptions): Replication {
   });
 
   const timeoutMs = (): number => config().replicaSocketTimeoutMs;
-  const connectionOptions = { runtime, security, nodeId, addressOf, timeoutMs };
+  const isFenced = (id: number): boolean => image().brokers.get(id)?.fenced === true;
+  const connectionOptions = { runtime, security, nodeId, addressOf, isFenced, timeoutMs };
   const otherBrokers = new OtherBrokers(connectionOptions);
   const deadLetterLeaders = new OtherBrokers({ ...connectionOptions, purpose: "dead-letters" });
 
