@@ -2,7 +2,8 @@
  * Keeps the transactional id of an idle producer from expiring, by aborting an empty transaction.
  *
  * InitProducerId would also renew the id. It is not used, because it aborts the open transaction of
- * a successor, and gives an expired id back to a fenced producer.
+ * a successor, and gives an expired id back to a fenced producer. The exception is a producer whose
+ * epoch must be bumped anyway (see `epoch-guard.ts`).
  */
 import {
   exponentialBackoffMs,

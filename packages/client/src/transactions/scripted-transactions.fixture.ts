@@ -8,6 +8,10 @@ import {
   decodeAddPartitionsToTxnRequest,
   encodeAddPartitionsToTxnResponse,
 } from "@naru/protocol/messages/add-partitions-to-txn";
+import {
+  decodeDescribeTransactionsRequest,
+  encodeDescribeTransactionsResponse,
+} from "@naru/protocol/messages/describe-transactions";
 import { decodeEndTxnRequest, encodeEndTxnResponse } from "@naru/protocol/messages/end-txn";
 import {
   decodeFindCoordinatorRequest,
@@ -31,6 +35,12 @@ import {
 /** The fault to inject. "hang-up" disconnects before the request is applied, and "lost" after. */
 type Fault = ErrorName | "hang-up" | "lost" | "silent";
 
+export interface Description {
+  readonly transactionState?: string;
+  readonly producerId?: number;
+  readonly producerEpoch?: number;
+}
+
 const PRODUCER_ID = 7;
 
 /** A transaction and group coordinator that records its requests. */
@@ -43,6 +53,8 @@ export class ScriptedCoordinator {
   readonly lastRequests = new Map<string, object>();
   /** The faults to inject into the next requests, by API name. */
   readonly faults = new Map<string, Fault[]>();
+  /** Overrides fields of the next DescribeTransactions responses. */
+  readonly descriptions: Description[] = [];
   readonly #cluster: ScriptedCluster;
   #epoch = -1;
 
@@ -86,6 +98,7 @@ export class ScriptedCoordinator {
       }),
     );
     this.#scriptAdditions(cluster);
+    this.#scriptDescriptions(cluster);
   }
 
   fail(api: string, ...faults: Fault[]): void {
@@ -133,6 +146,27 @@ export class ScriptedCoordinator {
           })),
         }));
       }),
+    );
+  }
+
+  #scriptDescriptions(cluster: ScriptedCluster): void {
+    cluster.on(
+      apis.DescribeTransactions,
+      script(decodeDescribeTransactionsRequest, encodeDescribeTransactionsResponse, (request) =>
+        this.#respond(request, "DescribeTransactions", (errorCode) => ({
+          transactionStates: request.transactionalIds.map((transactionalId) => ({
+            errorCode,
+            transactionalId,
+            transactionState: "Empty",
+            transactionTimeoutMs: 60_000,
+            transactionStartTimeMs: -1,
+            producerId: PRODUCER_ID,
+            producerEpoch: this.#epoch,
+            topics: [],
+            ...this.descriptions.shift(),
+          })),
+        })),
+      ),
     );
   }
 

@@ -3,12 +3,15 @@
  * send, one at a time, and `onResponse` takes its result.
  *
  *   transaction.version 0, 1   Partitions and groups are added by separate requests before the
- *                              first write. The epoch changes only after a sequence number gap.
+ *                              first write. The epoch changes only after a sequence number gap,
+ *                              or after an EndTxn without a response (see `epoch-guard.ts`).
  *   transaction.version 2      Brokers add them on the first write, and every EndTxn bumps the
  *                              epoch (KIP-890).
  *
  * A renewal (see `id-renewal.ts`) is independent of the states. It starts only while the
- * coordinator has no open transaction, and writes wait until its outcome is known.
+ * coordinator has no open transaction, and writes wait until its outcome is known. After an EndTxn
+ * without a response, the next write starts a renewal that bumps the epoch. The outcome of the
+ * previous transaction therefore never depends on the bump.
  */
 import { isProtocolError, ProtocolError } from "@naru/protocol";
 import { assert } from "@naru/runtime";
@@ -35,10 +38,11 @@ export type TransactionRequest =
   | { readonly api: "EndTxn"; readonly isCommit: boolean }
   | RenewalRequest;
 
-/** Aborts an empty transaction. It is retried only if a write is waiting for it. */
+/** Aborts an empty transaction, or bumps the epoch. Retried only if a write is waiting for it. */
 interface RenewalRequest {
   readonly api: "Renewal";
   readonly blocksWrite: boolean;
+  readonly bumpsEpoch: boolean;
 }
 
 export interface TransactionResponse {
@@ -47,6 +51,8 @@ export interface TransactionResponse {
   readonly identity?: ProducerIdentity | undefined;
   /** From InitProducerId: whether the cluster runs at transaction.version 2. */
   readonly isVersion2?: boolean;
+  /** From EndTxn and a renewal: whether an EndTxn of this epoch may still reach the coordinator. */
+  readonly needsBump?: boolean;
 }
 
 export interface BeginOptions {
@@ -68,6 +74,8 @@ export class TransactionMachine {
   #recoversExpiredId = false;
   /** Whether a leader has a sequence number gap, which requires a new epoch. */
   #hasGap = false;
+  /** Whether a late EndTxn could end the next transaction, which requires a new epoch. */
+  #needsBump = false;
   /** "unresolved" means that the last attempt failed, and the coordinator may have applied it. */
   #renewal: "none" | "due" | "awaited" | "unresolved" = "none";
   /** Partitions and groups that are part of the transaction. */
@@ -137,7 +145,7 @@ export class TransactionMachine {
    * Returns whether the partition is writable. If not, queues it to be added to the transaction.
    */
   mayWrite({ topic, partition }: TopicPartition): boolean {
-    if (this.isRenewing) {
+    if (this.isRenewing || this.#needsBump) {
       this.#renewal = "awaited";
       return false;
     }
@@ -150,7 +158,7 @@ export class TransactionMachine {
 
   commitOffsets(commit: GroupOffsets): void {
     if (this.#state !== "InTransaction") throw this.#error!;
-    if (this.isRenewing) this.#renewal = "awaited";
+    if (this.isRenewing || this.#needsBump) this.#renewal = "awaited";
     this.#offsets.push(commit);
   }
 
@@ -189,7 +197,10 @@ export class TransactionMachine {
   /** Returns the next request to send, if any. */
   next(): TransactionRequest | undefined {
     if (this.#renewal === "unresolved") return undefined;
-    if (this.isRenewing) return { api: "Renewal", blocksWrite: this.#renewal === "awaited" };
+    if (this.isRenewing) {
+      const blocksWrite = this.#renewal === "awaited";
+      return { api: "Renewal", blocksWrite, bumpsEpoch: this.#needsBump };
+    }
 
     switch (this.#state) {
       case "Initializing":
@@ -221,11 +232,15 @@ export class TransactionMachine {
     }
   }
 
-  #onRenewed({ blocksWrite }: RenewalRequest, { error, identity }: TransactionResponse): void {
+  #onRenewed({ blocksWrite }: RenewalRequest, result: TransactionResponse): void {
+    const { error, identity, needsBump = false } = result;
+
     // The next write reports an expired id, which only some transactions can recover from.
     if (error === undefined || hasCode(error, EXPIRED)) {
       this.#identity = identity ?? this.#identity;
-      this.#renewal = "none";
+      this.#needsBump = needsBump;
+      // A waiting write also waits for the bump that the renewal's own EndTxn has made necessary.
+      if (!needsBump || this.#renewal !== "awaited") this.#renewal = "none";
     } else if (blocksWrite || hasCode(error, "PRODUCER_FENCED")) {
       this.#renewal = "unresolved";
       this.fail(error);
@@ -268,6 +283,7 @@ export class TransactionMachine {
   #initialize(): void {
     this.#clearTransaction();
     this.#error = undefined;
+    this.#needsBump = false;
     this.#enter("Initializing");
   }
 
@@ -300,9 +316,10 @@ export class TransactionMachine {
   }
 
   #onFinished({ isCommit }: { readonly isCommit: boolean }, result: TransactionResponse): void {
-    const { error, identity } = result;
+    const { error, identity, needsBump = false } = result;
     if (error === undefined) {
       this.#identity = identity ?? this.#identity;
+      this.#needsBump = needsBump;
       // Sequence numbers restart with a new epoch.
       if (identity !== undefined) this.#hasGap = false;
       this.#complete();

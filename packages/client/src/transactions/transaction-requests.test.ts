@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { apis, codeOf, type ErrorName, type ProtocolError } from "@naru/protocol";
 import { encodeAddPartitionsToTxnResponse } from "@naru/protocol/messages/add-partitions-to-txn";
 import { intervalsOf, script } from "../scripted-broker.fixture.ts";
+import { EpochGuard } from "./epoch-guard.ts";
 import { startCoordinator } from "./scripted-transactions.fixture.ts";
 import type { TransactionRequest } from "./transaction-machine.ts";
 import { TransactionRequests } from "./transaction-requests.ts";
@@ -14,8 +15,10 @@ const offsets = [{ topic: "t", partition: 0, offset: 5 }];
 async function start() {
   const [cluster, coordinator] = await startCoordinator(2, { networkLatencyMsMax: 0 });
   const closing = new AbortController();
+  const client = cluster.clientWithJitter(0.5);
   const requests = new TransactionRequests({
-    cluster: cluster.clientWithJitter(0.5),
+    cluster: client,
+    epochGuard: new EpochGuard(client),
     transactionalId: "tx",
     transactionTimeoutMs: 12_345,
     maxBlockMs: 100,

@@ -3,10 +3,13 @@ import type { ApiCall } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
 import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
 import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
-import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { endTxnCall, type EndTxnResponse } from "@naru/protocol/messages/end-txn";
 import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
 import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
-import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
+import {
+  initProducerIdCall,
+  type InitProducerIdResponse,
+} from "@naru/protocol/messages/init-producer-id";
 import { describeFeatures } from "../admin/features.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CoordinatorKey } from "../cluster/coordinators.ts";
@@ -14,6 +17,7 @@ import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { identityFromResponse } from "../producer/producer-identity.ts";
+import type { EpochGuard } from "./epoch-guard.ts";
 import { hasCode } from "./transaction-error.ts";
 import type {
   GroupOffsets,
@@ -51,6 +55,8 @@ export interface TransactionRequestsOptions {
   readonly maxBlockMs: number;
   /** Aborts the retries. */
   readonly signal: AbortSignal;
+  /** Shared by all requests of one producer. */
+  readonly epochGuard: EpochGuard;
 }
 
 /** The producer's id and epoch, and the cluster's transaction.version. */
@@ -98,7 +104,7 @@ export class TransactionRequests {
         case "EndTxn":
           return await this.#end(producer, request, context);
         case "Renewal":
-          return await this.#renew(producer, context);
+          return await (request.bumpsEpoch ? this.#bump(producer) : this.#renew(producer, context));
       }
     } catch (error) {
       return { error: toError(error) };
@@ -126,19 +132,44 @@ export class TransactionRequests {
       // With version 2, another producer has committed under the next epoch.
       if (context.isVersion2) throw fencedError(this.#key, "INVALID_TXN_STATE");
       // The transaction was not opened, so nothing has changed.
-      return {};
+      return { needsBump: this.#options.epochGuard.needsBump };
     }
   }
 
+  /** Bumps the epoch. Unlike an initialization, it fails if the transactional id has expired. */
+  async #bump(producer: ProducerFields): Promise<TransactionResponse> {
+    return { identity: await this.#initProducerId(producer, { recoversExpiredId: false }) };
+  }
+
   async #initialize(producer: ProducerFields): Promise<TransactionResponse> {
-    const { cluster, transactionTimeoutMs } = this.#options;
-    const draft = { ...producer, transactionTimeoutMs };
-    const response = await this.#request(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
-      errorCode,
-    ]);
+    const { cluster } = this.#options;
+    const identity = await this.#initProducerId(producer, { recoversExpiredId: true });
+
     const { features } = await cluster.withRetries("features", () => describeFeatures(cluster));
     const level = features.find(({ name }) => name === "transaction.version")?.finalizedLevel ?? 0;
-    return { identity: identityFromResponse(response), isVersion2: level >= 2 };
+    return { identity, isVersion2: level >= 2 };
+  }
+
+  async #initProducerId(
+    producer: ProducerFields,
+    { recoversExpiredId }: { readonly recoversExpiredId: boolean },
+  ): Promise<ProducerIdentity> {
+    const { cluster, transactionTimeoutMs, epochGuard } = this.#options;
+    const draft = { ...producer, transactionTimeoutMs };
+
+    const send = async (nodeId: number): Promise<InitProducerIdResponse> => {
+      const error = await epochGuard.checkBump(nodeId);
+      const isRecovery = recoversExpiredId && error === "INVALID_PRODUCER_ID_MAPPING";
+      if (error !== "NONE" && !isRecovery) throw responseError(this.#key, "InitProducerId", error);
+
+      return cluster.requestNode(nodeId, initProducerIdCall, draft);
+    };
+    const response = await this.#retry(this.#key, "InitProducerId", send, ({ errorCode }) => [
+      errorCode,
+    ]);
+
+    epochGuard.reset();
+    return identityFromResponse(response);
   }
 
   async #addPartitions(
@@ -217,33 +248,51 @@ export class TransactionRequests {
     { isCommit: committed }: { readonly isCommit: boolean },
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionResponse> {
+    const { cluster, epochGuard } = this.#options;
     const call = isVersion2 ? endTxnCall : withMaxVersion(TXN_V1_END_TXN_VERSION, endTxnCall);
     const draft = { ...producer, committed };
-    const response = await this.#request(this.#key, call, draft, ({ errorCode }) => [errorCode]);
+
+    const send = (nodeId: number): Promise<EndTxnResponse> =>
+      isVersion2
+        ? cluster.requestNode(nodeId, call, draft)
+        : epochGuard.sendEndTxn(nodeId, { call, draft });
+    const response = await this.#retry(this.#key, "EndTxn", send, ({ errorCode }) => [errorCode]);
+
     return response.producerId === NO_IDENTITY.producerId
-      ? {}
+      ? { needsBump: epochGuard.needsBump }
       : { identity: identityFromResponse(response) };
   }
 
-  /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
-  async #request<Draft, Response>(
+  #request<Draft, Response>(
     key: CoordinatorKey,
     call: ApiCall<Draft, Response>,
     draft: Draft,
     errorsOf: (response: Response) => readonly number[],
   ): Promise<Response> {
+    const send = (nodeId: number): Promise<Response> =>
+      this.#options.cluster.requestNode(nodeId, call, draft);
+    return this.#retry(key, call.api.name, send, errorsOf);
+  }
+
+  /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
+  async #retry<Response>(
+    key: CoordinatorKey,
+    api: string,
+    send: (nodeId: number) => Promise<Response>,
+    errorsOf: (response: Response) => readonly number[],
+  ): Promise<Response> {
     const { cluster, maxBlockMs: timeoutMs, signal } = this.#options;
     const { clock } = cluster.runtime;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    const onRetry = (error: unknown): void => this.#errorReporter.failed(error, call.api.name);
+    const onRetry = (error: unknown): void => this.#errorReporter.failed(error, api);
 
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       for (let count = 1; ; count += 1) {
-        const response = await cluster.requestNode(nodeId, call, draft);
+        const response = await send(nodeId);
         const error = rootError(errorsOf(response));
         if (error === "NONE") return response;
 
-        const failure = responseError(key, call.api.name, error);
+        const failure = responseError(key, api, error);
         if (error !== "CONCURRENT_TRANSACTIONS") throw failure;
         onRetry(failure);
         if (clock.monotonicMs() >= deadlineMs) {
@@ -259,7 +308,7 @@ export class TransactionRequests {
     };
 
     const response = await cluster.coordinators.with(key, attempt, { timeoutMs, signal, onRetry });
-    this.#errorReporter.recovered(call.api.name);
+    this.#errorReporter.recovered(api);
     return response;
   }
 }

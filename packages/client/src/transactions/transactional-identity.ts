@@ -4,6 +4,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import type { IdentitySource } from "../producer/producer-identity.ts";
+import { EpochGuard } from "./epoch-guard.ts";
 import { IdRenewal } from "./id-renewal.ts";
 import { TransactionMachine, type BeginOptions, type GroupOffsets } from "./transaction-machine.ts";
 import { TransactionRequests } from "./transaction-requests.ts";
@@ -36,7 +37,8 @@ export class TransactionalIdentity implements IdentitySource {
     this.#options = options;
     this.#machine = new TransactionMachine(options.transactionalId);
 
-    const requestOptions = { ...options, signal: this.#closing.signal };
+    const epochGuard = new EpochGuard(options.cluster);
+    const requestOptions = { ...options, epochGuard, signal: this.#closing.signal };
     this.#requests = new TransactionRequests(requestOptions);
     this.#renewal = new IdRenewal(requestOptions, this.#machine, () => void this.#run());
   }
