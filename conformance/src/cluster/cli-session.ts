@@ -1,22 +1,10 @@
 import assert from "node:assert/strict";
-import * as path from "node:path";
-import { javaArgs, librariesDirectory } from "@naru/harness/apache-kafka/installation";
+import { kafkaHomeVariables } from "@naru/harness/apache-kafka/installation";
 import { WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { PermanentError, until } from "@naru/harness/waiting";
-
-/** Returns environment variables that point `naru` at Apache Kafka and speed up JVM startup. */
-export function kafkaHomeVariables(
-  version?: string,
-): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
-  const tuning = javaArgs([], { version }).filter((arg) => arg.startsWith("-X"));
-  return {
-    KAFKA_HOME: path.dirname(librariesDirectory(version)),
-    KAFKA_JVM_PERFORMANCE_OPTS: tuning.join(" "),
-  };
-}
 
 /** Runs `naru` command lines in one working directory, with KAFKA_HOME set. */
 export class CliSession implements AsyncDisposable {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
+import { kafkaHomeVariables } from "@naru/harness/apache-kafka/installation";
 import { eventually } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { quorumPort } from "@naru/harness/ports";
@@ -7,7 +8,6 @@ import { output, type RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { PermanentError } from "@naru/harness/waiting";
 import { parse, parseAllDocuments } from "yaml";
-import { kafkaHomeVariables } from "../cluster/cli-session.ts";
 import { loopbackHostMapper } from "../cluster/three-machines.ts";
 import type { ScriptedImage } from "./scripted-image.ts";
 

@@ -1,6 +1,5 @@
 import * as path from "node:path";
-import { newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
-import { kafkaHomeVariables } from "../cluster/cli-session.ts";
+import { kafkaHomeVariables, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import type { StartOptions } from "./started-naru.ts";
 
 /** The fixtures that need Java, and that the `released-combined-node` suite opens. */

@@ -1,4 +1,5 @@
 import { Kafka } from "@naru/client";
+import { kafkaHomeVariables } from "@naru/harness/apache-kafka/installation";
 import { WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { quorumPort } from "@naru/harness/ports";
@@ -8,7 +9,7 @@ import { newDirectory } from "@naru/harness/temp-directories";
 import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
-import { interrupt, kafkaHomeVariables, kill } from "../cluster/cli-session.ts";
+import { interrupt, kill } from "../cluster/cli-session.ts";
 import { JavaLoad } from "../cluster/java-load.ts";
 import { loopbackHostMapper, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";

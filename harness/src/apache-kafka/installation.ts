@@ -113,3 +113,14 @@ export function javaArgs(
     ...main,
   ];
 }
+
+/** Returns environment variables that point `naru` at Apache Kafka and speed up JVM startup. */
+export function kafkaHomeVariables(
+  version?: string,
+): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
+  const tuning = javaArgs([], { version }).filter((arg) => arg.startsWith("-X"));
+  return {
+    KAFKA_HOME: path.dirname(librariesDirectory(version)),
+    KAFKA_JVM_PERFORMANCE_OPTS: tuning.join(" "),
+  };
+}
