@@ -13,3 +13,5 @@ export const partitionsFile = path.join(directory, "Partitions.java");
 export const clientAssignorsFile = path.join(directory, "ClientAssignors.java");
 /** Lists the exception class of each error code. */
 export const exceptionsFile = path.join(directory, "Exceptions.java");
+/** Runs the group members of the network-faults suite. */
+export const handoverFile = path.join(directory, "Handover.java");
