@@ -1,6 +1,7 @@
 import type { Benchmark } from "../benchmark.ts";
 import { batchesBenchmark, topicBatchesBenchmark } from "./batches.ts";
 import { consumerTestBenchmark } from "./consumer-test.ts";
+import { failoverBenchmark } from "./failover.ts";
 import { growthBenchmark } from "./growth.ts";
 import { idleClusterBenchmark, idlePartitionsBenchmark } from "./idle-partitions.ts";
 import { inProcessBenchmark } from "./in-process.ts";
@@ -26,6 +27,7 @@ export const benchmarks: readonly Benchmark[] = [
   idlePartitionsBenchmark,
   idleClusterBenchmark,
   networkBenchmark,
+  failoverBenchmark,
   labBenchmark,
   kafkajsBenchmark,
   listenerBenchmark,

@@ -2,7 +2,8 @@ import * as Plot from "@observablehq/plot";
 import { parseHTML } from "linkedom";
 import { compare } from "./comparison.ts";
 import { cellsOf, type Results } from "./results.ts";
-import { broker, clients, keyed, type Section } from "./sections.ts";
+import type { Section } from "./section.ts";
+import { broker, clients, keyed } from "./sections.ts";
 
 /** A chart that follows its section's table. */
 export interface Chart {

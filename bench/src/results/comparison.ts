@@ -1,6 +1,6 @@
 import type { Summary } from "../measure/spread.ts";
 import { type Cell, cellsOf, controlOf, type Results } from "./results.ts";
-import type { Row, Section } from "./sections.ts";
+import type { Row, Section } from "./section.ts";
 
 /** Medians that differ by less than this factor count as similar. */
 const SIMILAR_FACTOR = 1.1;

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CONTROL } from "../measure/report.ts";
+import { failover } from "./failover-section.ts";
 import { resultsPage } from "./page.ts";
 import type { Results } from "./results.ts";
-import { keyed, type Section, sections, startup } from "./sections.ts";
+import type { Section } from "./section.ts";
+import { keyed, sections, startup } from "./sections.ts";
 
 /** Returns results in which every figure is 100, except in the first row of `changed`. */
 function resultsWith(changed: Section, figures: object): Results {
@@ -66,6 +68,12 @@ test("a difference that the control could produce gets no verdict", () => {
   for (const peer of [71, 130])
     assert.equal(verdict([50, 50, 50], [peer, peer, peer]), "within noise");
   assert.equal(verdict([50, 50, 50], [212, 212, 212]), "2.1× better");
+});
+
+test("a figure at the section's limit is shown as a lower bound", () => {
+  const naru = [10, 10, 10];
+  const figures = { naru, [CONTROL]: naru, java: [30, 20, 60], kafkajs: [60, 60, 60] };
+  assert.match(firstRow(failover, figures)!, / 30\.0 \(20\.0–over 60\) \| over 60 \| 3\.0× better/);
 });
 
 test("a row without a control is an error", () => {

@@ -2,7 +2,8 @@ import { formatNumber, type Summary } from "../measure/spread.ts";
 import { type Chart, charts } from "./charts.ts";
 import { compare, factorOf, type Comparison } from "./comparison.ts";
 import { cellsOf, controlOf, type Provenance, type Results } from "./results.ts";
-import { type Section, sections } from "./sections.ts";
+import type { Section } from "./section.ts";
+import { sections } from "./sections.ts";
 
 const OTHER_MEASUREMENTS = `## Other measurements
 
@@ -56,8 +57,9 @@ function sectionText(results: Results, section: Section): string {
     return [
       emphasis + row.label + emphasis,
       ...columns
-        .map((column) => cellText(cells.find((cell) => cell.column === column)?.summary))
-        .toSpliced(1, 0, cellText(controlOf(results, section, row))),
+        .map((column) => cells.find((cell) => cell.column === column)?.summary)
+        .toSpliced(1, 0, controlOf(results, section, row))
+        .map((summary) => cellText(summary, section.limit)),
       emphasis + comparisonText(comparison) + emphasis,
     ];
   });
@@ -76,13 +78,19 @@ function sectionText(results: Results, section: Section): string {
   return `${paragraphs.join("\n\n")}\n`;
 }
 
-function provenanceText({ commit, date, machine, peers }: Provenance): string {
-  return `These figures are from commit ${commit}, measured on ${date}: ${machine}. The installed peers were ${peers}.`;
+function provenanceText({ commit, date, machine, peers, busyCores }: Provenance): string {
+  const origin = `These figures are from commit ${commit}, measured on ${date}: ${machine}. The installed peers were ${peers}.`;
+  if (busyCores === undefined) return origin;
+  return `${origin} All processes together used an average of ${busyCores} cores during the run.`;
 }
 
-function cellText(summary: Summary | undefined): string {
+function cellText(summary: Summary | undefined, limit = Infinity): string {
   if (summary === undefined) return "";
-  const [median, min, max] = summary.map(formatNumber);
+  if (summary[1] >= limit) return `over ${limit}`;
+
+  const [median, min, max] = summary.map((value) =>
+    value >= limit ? `over ${limit}` : formatNumber(value),
+  );
   return `${median} (${min}–${max})`;
 }
 

@@ -1,13 +1,13 @@
 import { formatNumber } from "../measure/spread.ts";
 import { markdownTable } from "./page.ts";
 import { cellsOf, type Results } from "./results.ts";
+import type { Section } from "./section.ts";
 import {
   broker,
   clients,
   consumerTest,
   keyed,
   parallel,
-  type Section,
   serviceConsuming,
   serviceSending,
   startup,

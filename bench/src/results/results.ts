@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { CONTROL, type Figures } from "../measure/report.ts";
 import type { Summary } from "../measure/spread.ts";
-import type { Column, Row, Section } from "./sections.ts";
+import type { Column, Row, Section } from "./section.ts";
 
 /** When, where and against which peers figures were measured. */
 export interface Provenance {
@@ -11,6 +11,8 @@ export interface Provenance {
   readonly machine: string;
   /** The names and versions of the other brokers and clients. */
   readonly peers: string;
+  /** The average CPU usage of the whole machine during a run that was saved separately. */
+  readonly busyCores?: number;
 }
 
 /** The published figures. */

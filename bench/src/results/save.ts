@@ -33,7 +33,7 @@ export async function saveResults(): Promise<void> {
   const results = loadOrCreateResults(provenanceOf(runs));
   for (const run of runs) {
     if (run in results.runs) continue;
-    results.runs[run] = await measureWhenIdle(results, run);
+    results.runs[run] = (await measureWhenIdle(results, run)).figures;
     fs.mkdirSync(path.dirname(PROGRESS_FILE), { recursive: true });
     fs.writeFileSync(PROGRESS_FILE, jsonOf(results));
   }
@@ -44,23 +44,31 @@ export async function saveResults(): Promise<void> {
 /** Measures one command of the page, and keeps the figures of the others. */
 export async function saveRun(run: string): Promise<void> {
   const provenance = provenanceOf([run]);
-  const figures = await measureWhenIdle(provenance, run);
+  const { figures, busyCores } = await measureWhenIdle(provenance, run);
 
   const saved = readResults();
   const results = {
     ...saved,
     runs: { ...saved.runs, [run]: figures },
-    separateRuns: { ...saved.separateRuns, [run]: provenance },
+    separateRuns: { ...saved.separateRuns, [run]: { ...provenance, busyCores } },
   };
   fs.writeFileSync(RESULTS_FILE, jsonOf(results));
   writeResultFiles(results);
 }
 
-async function measureWhenIdle(provenance: Provenance, run: string): Promise<Figures> {
+async function measureWhenIdle(
+  provenance: Provenance,
+  run: string,
+): Promise<{ figures: Figures; busyCores: number }> {
   await untilIdle();
+
+  const [startMs, startCpuSeconds] = [performance.now(), machineCpuSeconds()];
   const figures = publishedFigures(provenance, run, measure(run));
+  const busyCores =
+    ((machineCpuSeconds() - startCpuSeconds) * 1_000) / (performance.now() - startMs);
+
   if (cleanCommit() !== provenance.commit) throw new Error("The commit changed during the run.");
-  return figures;
+  return { figures, busyCores: Number(busyCores.toFixed(1)) };
 }
 
 /** Returns the current commit. Throws if the measured code differs from it. */

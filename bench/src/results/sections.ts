@@ -18,32 +18,8 @@ import {
   recordCounts,
   type Task,
 } from "../load/service/service-load.ts";
-
-/** One table of the page. */
-export interface Section {
-  readonly title: string;
-  /** The arguments of the `npm run bench` command that measures it. */
-  readonly run: string;
-  readonly description: string;
-  /** The first column is Naru with its defaults. */
-  readonly columns: readonly Column[];
-  readonly rows: readonly Row[];
-}
-
-export interface Column {
-  readonly heading: string;
-  /** The contestant's name in the benchmark's report. */
-  readonly contestant: string;
-  /** Whether the column is a baseline or another way to use Naru, and so not a peer. */
-  readonly isVariant?: true;
-}
-
-export interface Row {
-  readonly label: string;
-  /** The measurement's name in the benchmark's report. */
-  readonly measurement: string;
-  readonly better: "higher" | "lower";
-}
+import { failover } from "./failover-section.ts";
+import type { Column, Row, Section } from "./section.ts";
 
 const higherIsBetter = (label: string, measurement: string): Row => ({
   label,
@@ -444,5 +420,6 @@ export const sections: readonly Section[] = [
   listener,
   clients,
   network,
+  failover,
   dropIn,
 ];
