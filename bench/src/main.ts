@@ -12,7 +12,7 @@ import { partNames, speedTable } from "./table/speed-table.ts";
 
 const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
        npm run bench -- BENCHMARK... [options]                individual benchmarks
-       npm run bench -- --save                                the results page (two hours)
+       npm run bench -- --save                                the results page (over two hours)
        npm run bench -- --save BENCHMARK                      only its sections of that page
 
   --quick          fewer rounds and sizes, for the table (ten minutes at most), keyed and service

@@ -19,7 +19,7 @@ const TRIAL_FILE = path.join(import.meta.dirname, "../load/failover/trial.ts");
 const TRIAL_LIMIT_MS = 600_000;
 /** Minimum time for which all clients run before the fault. */
 const STEADY_MS = 3_000;
-/** The rounds spread their faults over this period, which is that of Naru's metadata cross-check. */
+/** The rounds spread their faults over the period of Naru's metadata cross-check. */
 const PHASE_PERIOD_MS = 15_000;
 
 const faultNames = Object.keys(faults) as FaultName[];

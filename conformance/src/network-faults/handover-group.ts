@@ -1,7 +1,7 @@
 import type { Admin } from "@naru/client";
 import type { NamespacedCluster, Placement } from "@naru/harness/network/namespaced-cluster";
 import { GroupHistory } from "./history.ts";
-import { INPUT, type Member, type MemberOptions } from "./members.ts";
+import { INPUT, type Member, type MemberOptions, type ReaderOptions } from "./members.ts";
 
 /**
  * The first member refreshes its metadata during the fault, and follows the new leader. The second
@@ -11,14 +11,12 @@ export const METADATA_MAX_AGE_MS = { first: 10_000, second: 300_000 } as const;
 
 export type Role = keyof typeof METADATA_MAX_AGE_MS;
 
-export interface GroupOptions {
+export interface GroupOptions extends ReaderOptions {
   readonly client: "consumer" | "listener" | "copier" | "java";
   readonly groupProtocol: MemberOptions["groupProtocol"];
   /** The host of the group's coordinator, and of its members' transaction coordinators. */
   readonly coordinator: Placement;
   readonly startMember: (options: MemberOptions) => Member;
-  /** Receives each line that a member logs. */
-  readonly trace: (line: string) => void;
 }
 
 /** A group whose first member hands the input partition over to its second. */
@@ -54,7 +52,7 @@ export class HandoverGroup {
   }
 
   async start(role: Role): Promise<void> {
-    const { groupProtocol, coordinator, startMember, trace } = this.options;
+    const { groupProtocol, coordinator, startMember, metadataCrossCheck, trace } = this.options;
     // The range assignor sorts members by client id, so the first member keeps the partition.
     const clientId = `${this.id}-${role}`;
 
@@ -64,6 +62,7 @@ export class HandoverGroup {
       groupId: this.id,
       groupProtocol,
       metadataMaxAgeMs: METADATA_MAX_AGE_MS[role],
+      metadataCrossCheck,
       transactionalId: await this.#cluster.findId(clientId, "transaction", coordinator),
       onRecord: (delivery) => {
         if (role === "second") this.takeoverTimeMs ??= performance.now();

@@ -16,9 +16,10 @@ import {
 
 const USAGE = `Usage: npm run network-faults -- [options]
 
-  --target NAME    only this broker: naru or apache-kafka
-  --scenario NAME  only this scenario: ${scenarioNames.join(", ")}
-  --verbose        prints the log of every client`;
+  --target NAME          only this broker: naru or apache-kafka
+  --scenario NAME        only this scenario: ${scenarioNames.join(", ")}
+  --without-cross-check  turns off the readers' metadata cross-check, so that scenarios fail
+  --verbose              prints the log of every client`;
 
 interface Selection extends NetworkFaultsOptions {
   readonly targets: readonly Target[];
@@ -30,6 +31,7 @@ function parseCommandLine(): Selection | "help" {
       help: { type: "boolean", short: "h" },
       target: { type: "string" },
       scenario: { type: "string" },
+      "without-cross-check": { type: "boolean", default: false },
       verbose: { type: "boolean", default: false },
     },
   });
@@ -40,7 +42,8 @@ function parseCommandLine(): Selection | "help" {
   if (targets.length === 0) throw new Error(`unknown target '${values.target}'.`);
   if (scenarios.length === 0) throw new Error(`unknown scenario '${values.scenario}'.`);
 
-  return { targets, scenarios, isVerbose: values.verbose };
+  const metadataCrossCheck = !values["without-cross-check"];
+  return { targets, scenarios, metadataCrossCheck, isVerbose: values.verbose };
 }
 
 /** Runs this command again inside the namespaces, and returns its exit code. */

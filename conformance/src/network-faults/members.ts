@@ -9,6 +9,20 @@ import type { Delivery } from "./history.ts";
 /** The partition that every group consumes. */
 export const INPUT = { topic: "orders", partition: 0 } as const;
 
+/**
+ * After a stale Metadata response, Java's consumer can wait for its next periodic refresh. The
+ * default of five minutes exceeds a scenario's time to catch up.
+ */
+const JAVA_METADATA_MAX_AGE_MS = 60_000;
+
+/** The settings that all groups and the streams application share. */
+export interface ReaderOptions {
+  /** Applies to Naru's client. */
+  readonly metadataCrossCheck: boolean;
+  /** Receives each line that a client logs. */
+  readonly trace: (line: string) => void;
+}
+
 /** The settings of a member that differ from its client's defaults, and its event handlers. */
 export interface MemberOptions {
   readonly bootstrapServers: string;
@@ -16,6 +30,7 @@ export interface MemberOptions {
   readonly groupId: string;
   readonly groupProtocol: "classic" | "consumer";
   readonly metadataMaxAgeMs: number;
+  readonly metadataCrossCheck: boolean;
   /** Used only by the copier, which writes to the topic that is named after the group. */
   readonly transactionalId: string;
   readonly onRecord: (delivery: Delivery) => void;
@@ -32,7 +47,7 @@ export interface Member {
 
 export function deliveryOf({ offset, key, value }: ConsumerRecord): Delivery {
   const decoder = new TextDecoder();
-  return { ...INPUT, offset, key: decoder.decode(key!), value: decoder.decode(value!) };
+  return { ...INPUT, offset, key: decoder.decode(key), value: decoder.decode(value) };
 }
 
 /** Returns a logger that passes on every line from the level `info` up. */
@@ -45,8 +60,10 @@ export function lineLogger(onLog: (line: string) => void): Logger {
   };
 }
 
-function connect({ bootstrapServers, clientId, metadataMaxAgeMs, onLog }: MemberOptions): Kafka {
-  return new Kafka({ bootstrapServers, clientId, metadataMaxAgeMs, logger: lineLogger(onLog) });
+function connect(options: MemberOptions): Kafka {
+  const { bootstrapServers, clientId, metadataMaxAgeMs, metadataCrossCheck } = options;
+  const logger = lineLogger(options.onLog);
+  return new Kafka({ bootstrapServers, clientId, metadataMaxAgeMs, metadataCrossCheck, logger });
 }
 
 export function startConsumer(options: MemberOptions): Member {
@@ -73,7 +90,7 @@ export function startListener(options: MemberOptions): Member {
   const listeners = new KafkaListeners(kafka);
 
   listeners.listen(INPUT.topic, { groupId, consumer: { groupProtocol } }, (value, record) =>
-    onRecord({ ...INPUT, offset: record.offset, key: String(record.key), value: String(value) }),
+    onRecord({ ...INPUT, offset: record.offset, key: String(record.key), value }),
   );
   listeners.start().catch(onError);
 
@@ -127,7 +144,7 @@ export class JavaMembers implements Disposable {
       `client.id=${clientId}`,
       `group.id=${options.groupId}`,
       `group.protocol=${options.groupProtocol}`,
-      `metadata.max.age.ms=${options.metadataMaxAgeMs}`,
+      `metadata.max.age.ms=${Math.min(options.metadataMaxAgeMs, JAVA_METADATA_MAX_AGE_MS)}`,
     ];
     this.#jvm.write(`start ${clientId} ${INPUT.topic} ${settings.join(" ")}\n`);
 

@@ -15,10 +15,12 @@ export const SCENARIO_LIMIT_MS = 480_000;
 
 export interface NetworkFaultsOptions {
   readonly scenarios: readonly string[];
+  readonly metadataCrossCheck: boolean;
   readonly isVerbose: boolean;
 }
 
-export function networkFaults({ scenarios, isVerbose }: NetworkFaultsOptions): Suite {
+export function networkFaults(options: NetworkFaultsOptions): Suite {
+  const { scenarios, metadataCrossCheck, isVerbose } = options;
   const trace = (line: string): void => {
     if (isVerbose) console.log(`    ${(performance.now() / 1_000).toFixed(1)} s ${line}`);
   };
@@ -31,7 +33,7 @@ export function networkFaults({ scenarios, isVerbose }: NetworkFaultsOptions): S
     limitMs: SCENARIO_LIMIT_MS * scenarios.length,
     checkLimitMs: SCENARIO_LIMIT_MS,
     async run({ target, check, note }) {
-      const shared = { target: target.name, note, trace };
+      const shared = { target: target.name, metadataCrossCheck, note, trace };
 
       for (const [name, fault] of Object.entries(faults)) {
         if (!scenarios.includes(name)) continue;

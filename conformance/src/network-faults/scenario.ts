@@ -22,6 +22,7 @@ import {
   deliveryOf,
   INPUT,
   JavaMembers,
+  type ReaderOptions,
   startConsumer,
   startCopier,
   startListener,
@@ -37,14 +38,12 @@ const NEW_RECORD_COUNT = 10;
 const CATCH_UP_LIMIT_MS = 90_000;
 const OTHER_TOPIC = "audit";
 
-export interface ScenarioOptions {
+export interface ScenarioOptions extends ReaderOptions {
   readonly target: TargetName;
   readonly fault: Fault;
   readonly acks: "all" | 1;
   /** Receives the measurements. */
   readonly note: (line: string) => void;
-  /** Receives the steps of the scenario, and the log of every client. */
-  readonly trace: (line: string) => void;
 }
 
 type Reader = HandoverGroup | StreamsCounter;
@@ -59,12 +58,12 @@ interface Workload {
 
 /** Runs the clients through one fault on a new cluster, and returns the violated guarantees. */
 export async function runScenario(options: ScenarioOptions): Promise<string[]> {
-  const { target, acks, note, trace } = options;
+  const { target, acks, note } = options;
 
   await using stack = new AsyncDisposableStack();
   const cluster = await NamespacedCluster.start(stack, target);
-  const groups = await createGroups(stack, cluster, trace);
-  const counter = stack.use(await StreamsCounter.create(cluster, trace));
+  const groups = await createGroups(stack, cluster, options);
+  const counter = stack.use(await StreamsCounter.create(cluster, options));
   const writer = stack.use(new Writer(cluster.bootstrap, acks));
   const workload = { cluster, writer, groups, counter };
   await startReaders(workload);
@@ -119,7 +118,7 @@ async function handOverDuringFault(
 async function createGroups(
   stack: AsyncDisposableStack,
   cluster: NamespacedCluster,
-  trace: GroupOptions["trace"],
+  { metadataCrossCheck, trace }: ReaderOptions,
 ): Promise<HandoverGroup[]> {
   const java = stack.use(new JavaMembers());
   const clients: Pick<GroupOptions, "client" | "startMember">[] = [
@@ -133,7 +132,7 @@ async function createGroups(
   for (const client of clients)
     for (const groupProtocol of ["classic", "consumer"] as const)
       for (const coordinator of ["survivor", "victim"] as const) {
-        const options = { ...client, groupProtocol, coordinator, trace };
+        const options = { ...client, groupProtocol, coordinator, metadataCrossCheck, trace };
         groups.push(stack.use(await HandoverGroup.create(cluster, options)));
       }
 
@@ -183,7 +182,7 @@ async function refreshConsumers(groups: readonly HandoverGroup[]): Promise<void>
   await Promise.all(consumers.map(({ members }) => members.second!.kafka!.producer().send(record)));
 }
 
-/** Returns a line for each client, with the takeover times and repeated records of its groups. */
+/** Returns the takeover times and repeated records of the groups, in a line for each client. */
 function summarize(groups: readonly HandoverGroup[], faultTimeMs: number): string[] {
   return Array.from(
     Map.groupBy(groups, ({ options }) => options.client),
@@ -248,5 +247,8 @@ async function readCommitted(kafka: Kafka, topic: string): Promise<Delivery[]> {
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });
-  return await Array.fromAsync(consumer.records({ until: "end" }), deliveryOf);
+
+  const records: Delivery[] = [];
+  for await (const record of consumer.records({ until: "end" })) records.push(deliveryOf(record));
+  return records;
 }

@@ -3,7 +3,7 @@ import type { NamespacedCluster } from "@naru/harness/network/namespaced-cluster
 import { newDirectory } from "@naru/harness/temp-directories";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { METADATA_MAX_AGE_MS, type Role } from "./handover-group.ts";
-import { INPUT, lineLogger } from "./members.ts";
+import { INPUT, lineLogger, type ReaderOptions } from "./members.ts";
 
 const APPLICATION_ID = "counter";
 const STORE = "counts";
@@ -19,22 +19,19 @@ export class StreamsCounter implements AsyncDisposable {
   lastValue = 0;
   readonly errors: string[] = [];
   readonly #bootstrapServers: string;
-  readonly #trace: (line: string) => void;
+  readonly #options: ReaderOptions;
   #instance: AsyncDisposableStack | undefined;
 
-  private constructor(bootstrapServers: string, trace: (line: string) => void) {
+  private constructor(bootstrapServers: string, options: ReaderOptions) {
     this.#bootstrapServers = bootstrapServers;
-    this.#trace = trace;
+    this.#options = options;
   }
 
   /** Creates the application's topics, so that the victim leads its changelog. */
-  static async create(
-    cluster: NamespacedCluster,
-    trace: (line: string) => void,
-  ): Promise<StreamsCounter> {
+  static async create(cluster: NamespacedCluster, options: ReaderOptions): Promise<StreamsCounter> {
     await cluster.createTopics([COUNTS_TOPIC]);
     await cluster.createTopics([CHANGELOG], { "cleanup.policy": "compact" });
-    return new StreamsCounter(cluster.bootstrap, trace);
+    return new StreamsCounter(cluster.bootstrap, options);
   }
 
   /** Replaces the instance. The new one has no local state, and restores the whole changelog. */
@@ -42,10 +39,12 @@ export class StreamsCounter implements AsyncDisposable {
     await this.#instance?.disposeAsync();
     const instance = (this.#instance = new AsyncDisposableStack());
 
+    const { metadataCrossCheck, trace } = this.#options;
     const kafka = new Kafka({
       bootstrapServers: this.#bootstrapServers,
       metadataMaxAgeMs: METADATA_MAX_AGE_MS[role],
-      logger: lineLogger((line) => this.#trace(`${APPLICATION_ID}-${role}: ${line}`)),
+      metadataCrossCheck,
+      logger: lineLogger((line) => trace(`${APPLICATION_ID}-${role}: ${line}`)),
     });
     const streams = new KafkaStreams(instance.use(kafka), this.#topology(), {
       applicationId: APPLICATION_ID,

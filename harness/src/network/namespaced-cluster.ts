@@ -146,7 +146,10 @@ function kafkaNodes(hosts: readonly Host[], voters: string): Promise<CombinedNod
         "node.id": at + 1,
         "controller.quorum.voters": voters,
         "controller.listener.names": "CONTROLLER",
-        listeners: `PLAINTEXT://${host.address}:${BROKER_PORT},CONTROLLER://${host.address}:${CONTROLLER_PORT}`,
+        listeners: [
+          `PLAINTEXT://${host.address}:${BROKER_PORT}`,
+          `CONTROLLER://${host.address}:${CONTROLLER_PORT}`,
+        ].join(),
         "log.dirs": newDirectory("node"),
       });
       await formatStorage(file, { clusterId });

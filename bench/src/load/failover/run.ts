@@ -26,13 +26,13 @@ const clients: Readonly<Record<string, Client>> = {
     async consume(id, onValue) {
       const kafka = new Kafka({ bootstrapServers });
       for await (const { value } of kafka.consumer({ topics: [READ_TOPIC], groupId: id }))
-        onValue(new TextDecoder().decode(value!));
+        onValue(new TextDecoder().decode(value));
     },
   },
   listener: {
     async consume(id, onValue) {
       const listeners = new KafkaListeners(new Kafka({ bootstrapServers }));
-      listeners.listen(READ_TOPIC, { groupId: id }, (value) => onValue(String(value)));
+      listeners.listen(READ_TOPIC, { groupId: id }, (value) => onValue(value));
       await listeners.start();
     },
   },
