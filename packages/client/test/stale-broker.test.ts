@@ -188,10 +188,10 @@ for (const [name, change] of Object.entries(healthyChanges)) {
       const { clock } = cluster.runtime("app");
       const kafka = stale.connect("app");
       const producer = kafka.producer();
-      let isChanging = true;
-      const changed = change(stale, cluster).finally(() => (isChanging = false));
+      const progress = { isDone: false };
+      const changed = change(stale, cluster).finally(() => (progress.isDone = true));
 
-      for (let end = 4; isChanging; end += 1) {
+      for (let end = 4; !progress.isDone; end += 1) {
         await producer.send({ topic: "t", value: "x" });
         const startMs = clock.monotonicMs();
         const [listed] = await kafka.admin().listOffsets([partition]);
