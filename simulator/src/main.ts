@@ -9,6 +9,8 @@
 //   npm run simulate -- --lookup-outages     the same with a database that has outages
 //   npm run simulate -- --deployments        the same with all joins and rolling deployments
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
+//   npm run simulate -- --lasting-faults     freeze, isolate or unplug a broker for minutes
+//     --no-cross-check                       with metadataCrossCheck: false, which must fail
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 //   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
 //     --long-intervals                       with fewer empty fetches and heartbeats, for speed
@@ -20,6 +22,7 @@ import {
 } from "./cluster-simulation.ts";
 import { simulateEndurance } from "./endurance/endurance-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
+import { simulateLastingFaults } from "./lasting-faults/lasting-faults-simulation.ts";
 import { simulateDiskUse } from "./retention/disk-use-simulation.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
 import { enrichment } from "./streams/enrichment.ts";
@@ -38,6 +41,8 @@ const { values } = parseArgs({
     from: { type: "string" },
     seed: { type: "string" },
     "job-queue": { type: "boolean", default: false },
+    "lasting-faults": { type: "boolean", default: false },
+    "no-cross-check": { type: "boolean", default: false },
     endurance: { type: "boolean", default: false },
     "long-intervals": { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
@@ -51,6 +56,8 @@ const { values } = parseArgs({
 });
 if (values["long-intervals"] && !values.endurance)
   throw new Error("--long-intervals requires --endurance.");
+if (values["no-cross-check"] && !values["lasting-faults"])
+  throw new Error("--no-cross-check requires --lasting-faults.");
 
 const isSingleSeed = values.seed !== undefined;
 const firstSeed = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
@@ -68,6 +75,8 @@ async function simulateRetentionAndDiskUse(options: SimulationOptions): Promise<
 
 function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values["job-queue"]) return simulateJobQueues(options);
+  if (values["lasting-faults"])
+    return simulateLastingFaults({ ...options, metadataCrossCheck: !values["no-cross-check"] });
   if (values.endurance)
     return simulateEndurance({ ...options, hasLongIntervals: values["long-intervals"] });
   if (values.retention) return simulateRetentionAndDiskUse(options);
