@@ -1,3 +1,4 @@
+import { coordinatorPartition } from "@naru/protocol";
 import { deferred, messageOf, type Random } from "@naru/runtime";
 import { connect, type Program, type World } from "./program.ts";
 
@@ -7,6 +8,7 @@ const RESTART_INTERVAL_MS_MAX = 120_000;
 const DOWNTIME_MS_MAX = 20_000;
 /** No progress is required for a while after a crash, so most restarts are clean. */
 const RESTARTS_PER_CRASH = 4;
+const COORDINATOR_POLL_MS = 100;
 
 /** Runs the processes of one program, each on its own machine, and restarts them at random. */
 export class Supervisor {
@@ -92,8 +94,31 @@ export class Supervisor {
     const { cluster, progress, report } = this.#world;
     report(`  ${machine} crashes`);
     progress.onCrash(this.#program.name, timeoutMs);
+    if (this.#program.processCount > 1) void this.#followSession(timeoutMs);
 
     if (this.#random.integer(2) === 0) cluster.kill(machine);
     else cluster.losePower(machine);
+  }
+
+  /** As in Kafka, a new group coordinator restarts the session timeout of a crashed member. */
+  async #followSession(timeoutMs: number): Promise<void> {
+    const { cluster, progress } = this.#world;
+    const { clock } = cluster.sim;
+    let coordinator = this.#coordinator();
+    let endMs = clock.monotonicMs() + timeoutMs;
+
+    while (clock.monotonicMs() < endMs) {
+      await clock.after(COORDINATOR_POLL_MS);
+      if (this.#coordinator() === coordinator) continue;
+
+      coordinator = this.#coordinator();
+      endMs = clock.monotonicMs() + timeoutMs;
+      progress.onCrash(this.#program.name, timeoutMs);
+    }
+  }
+
+  #coordinator(): number {
+    const { partitions } = this.#world.cluster.image.topics.byName("__consumer_offsets")!;
+    return partitions.get(coordinatorPartition(this.#program.name, partitions.size))!.leader;
   }
 }
