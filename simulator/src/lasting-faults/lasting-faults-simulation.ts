@@ -61,7 +61,7 @@ export async function simulateLastingFaults({
     cluster,
     ledger,
     progress,
-    clientOptions: { metadataCrossCheck },
+    metadataCrossCheck,
     report: (line) => report(`${Math.round(clock.monotonicMs())} ms: ${line}`),
   };
 

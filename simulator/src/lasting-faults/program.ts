@@ -1,4 +1,4 @@
-import { topic, type Kafka, type KafkaOptions } from "@naru/client";
+import { topic, type Kafka } from "@naru/client";
 import type { Random } from "@naru/runtime";
 import { shuffledBrokers } from "../nemesis.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
@@ -21,7 +21,7 @@ export interface World {
   readonly cluster: SimulatedCluster;
   readonly ledger: Ledger;
   readonly progress: ProgressWatch;
-  readonly clientOptions: KafkaOptions;
+  readonly metadataCrossCheck: boolean;
   readonly report: (line: string) => void;
 }
 
@@ -50,11 +50,11 @@ export interface Program {
 
 /** Creates a client with default timeouts. Any broker may be its first bootstrap server. */
 export function connect(
-  { cluster, clientOptions }: World,
+  { cluster, metadataCrossCheck }: World,
   machine: string,
   random: Random,
 ): Pick<Process, "kafka" | "bootstrapServers"> {
   const bootstrapServers = shuffledBrokers(random).map((name) => `${name}:9092`);
-  const kafka = cluster.kafka(machine, { ...clientOptions, bootstrapServers });
+  const kafka = cluster.kafka(machine, { bootstrapServers, metadataCrossCheck });
   return { kafka, bootstrapServers };
 }

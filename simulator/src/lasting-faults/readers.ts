@@ -86,6 +86,7 @@ async function runKafkaJs(process: Process): Promise<void> {
     brokers: [...process.bootstrapServers],
     runtime: process.kafka.runtime,
     logLevel: logLevel.NOTHING,
+    metadataCrossCheck: process.world.metadataCrossCheck,
   }).consumer({ groupId: process.program });
 
   await consumer.connect();
