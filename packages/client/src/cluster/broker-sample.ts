@@ -16,6 +16,16 @@ const WAIT_MS = 2_000;
 const GRACE_MS = 500;
 /** Maximum time for which a step that discards something waits for the responses. */
 const LONG_WAIT_MS = 30_000;
+/** The age after which a slow or missed response predicts nothing. An idle client has no newer. */
+const OBSERVATION_MAX_AGE_MS = 30_000;
+
+/** The outcome of the last request to a broker. */
+interface Observation {
+  /** Infinity if the broker missed the round. */
+  readonly responseMs: number;
+  /** Infinity if the broker has never responded, as one that a tunnel hides. */
+  readonly expiryMs: number;
+}
 
 /** The part of `Cluster` that sampling uses. */
 export interface SampledCluster {
@@ -39,14 +49,14 @@ export interface Sample {
 
 /**
  * Requests the metadata from up to three brokers. A tunnel or a firewall can hide healthy brokers,
- * so a broker that has missed a round is not awaited again until it has responded in time.
+ * so a broker that has missed a round is not awaited again until it has responded in time. The
+ * miss of a broker that was reachable before counts only briefly.
  */
 export class BrokerSample {
   readonly #cluster: SampledCluster;
   readonly #connections: Connections;
   readonly #clock: Clock;
-  /** The last response time of each broker, or Infinity if it has missed a round since. */
-  readonly #responseMs = new Map<number, number>();
+  readonly #observations = new Map<number, Observation>();
   /** The brokers that have not responded to their last request yet. */
   readonly #pending = new Set<number>();
   /** The response time assumed for a new broker. If one broker is hidden, others may be too. */
@@ -80,7 +90,10 @@ export class BrokerSample {
 
     const waitForPrompt = async (): Promise<SampledView[]> => {
       const deadlineMs = this.#clock.monotonicMs() + WAIT_MS;
-      await this.#waitForAny([enough.promise, allWithin(WAIT_MS)], WAIT_MS);
+      const isAnyPrompt = requests.some(({ expectedMs }) => expectedMs <= WAIT_MS);
+      const awaited = allWithin(isAnyPrompt ? WAIT_MS : Infinity);
+      await this.#waitForAny([enough.promise, awaited], WAIT_MS);
+
       const remainingMs = deadlineMs - this.#clock.monotonicMs();
       if (remainingMs > 0)
         await this.#waitForAny([allWithin(GRACE_MS)], Math.min(GRACE_MS, remainingMs));
@@ -95,8 +108,19 @@ export class BrokerSample {
     return { prompt: waitForPrompt(), eventual };
   }
 
-  #expectedMs(nodeId: number): number {
-    return this.#responseMs.get(nodeId) ?? this.#assumedMs;
+  #expectedMs(nodeId: number, assumedMs = this.#assumedMs): number {
+    const observation = this.#observations.get(nodeId);
+    if (observation === undefined) return assumedMs;
+    return observation.expiryMs > this.#clock.monotonicMs() ? observation.responseMs : 0;
+  }
+
+  #observe(nodeId: number, responseMs: number): void {
+    const previousExpiryMs = this.#observations.get(nodeId)?.expiryMs ?? Infinity;
+    const hasResponded = responseMs < Infinity || previousExpiryMs < Infinity;
+    const expiryMs = hasResponded ? this.#clock.monotonicMs() + OBSERVATION_MAX_AGE_MS : Infinity;
+
+    this.#observations.set(nodeId, { responseMs, expiryMs });
+    if (!hasResponded) this.#assumedMs = Infinity;
   }
 
   /** Prefers responsive brokers, then different racks, and then open connections. */
@@ -112,7 +136,7 @@ export class BrokerSample {
 
     const chosen: BrokerView[] = [];
     const rankOf = (broker: BrokerView): number =>
-      4 * Number((this.#responseMs.get(broker.nodeId) ?? 0) > WAIT_MS) +
+      4 * Number(this.#expectedMs(broker.nodeId, 0) > WAIT_MS) +
       2 * Number(chosen.some(({ rack }) => rack === broker.rack)) +
       Number(!open.has(addressName(broker)));
     while (chosen.length < SAMPLE_SIZE)
@@ -129,7 +153,7 @@ export class BrokerSample {
     const send = async (connection: BrokerConnection): Promise<ClusterView | undefined> => {
       const sentMs = this.#clock.monotonicMs();
       const view = clusterViewOf(await connection.request(metadataCall, request));
-      this.#responseMs.set(broker.nodeId, this.#clock.monotonicMs() - sentMs);
+      this.#observe(broker.nodeId, this.#clock.monotonicMs() - sentMs);
       return view.brokers.size > 0 ? view : undefined;
     };
 
@@ -151,11 +175,8 @@ export class BrokerSample {
     // If no broker has responded, the client may have been offline.
     if (views.length === 0) return;
 
-    for (const { nodeId } of brokers) {
-      if (views.some((each) => each.nodeId === nodeId)) continue;
-      this.#responseMs.set(nodeId, Infinity);
-      this.#assumedMs = Infinity;
-    }
+    for (const { nodeId } of brokers)
+      if (!views.some((each) => each.nodeId === nodeId)) this.#observe(nodeId, Infinity);
   }
 
   /** Waits for the first of the promises. A blocked event loop does not hide a response. */

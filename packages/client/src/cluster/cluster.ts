@@ -331,6 +331,7 @@ export class Cluster {
   /** Closes all connections. In-flight requests fail. */
   close(): void {
     this.updates.close();
+    this.crossCheck.close();
     this.#watch?.close();
     this.#connections.close();
   }

@@ -268,6 +268,48 @@ test("a hidden broker is awaited again once it has responded", async () => {
   assert.equal(fixture.leaderId, 2);
 });
 
+const hiccups: Record<string, (fixture: Fixture) => void> = {
+  "two brokers were unreachable": (fixture) => fixture.hide(2, 3),
+  "two brokers were slow": (fixture) =>
+    (fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...BEFORE, delayMs: 3_000 })),
+};
+
+for (const [name, start] of Object.entries(hiccups)) {
+  test(`after an idle minute, a lookup has forgotten that ${name}`, async () => {
+    const fixture = await Fixture.start();
+    await fixture.lookupMs();
+    start(fixture);
+    await fixture.lookupMs();
+    fixture.brokers.sim.links.heal();
+    await fixture.brokers.pass(MINUTE_MS);
+
+    fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 100 });
+    await fixture.lookupMs();
+
+    assert.equal(fixture.leaderId, 2);
+  });
+}
+
+test("a lookup waits although all brokers were slow in the previous round", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = () => ({ ...BEFORE, delayMs: 3_000 });
+  await fixture.lookupMs();
+  await fixture.brokers.pass(2_000);
+
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 100 });
+  await fixture.lookupMs();
+
+  assert.equal(fixture.leaderId, 2);
+});
+
+test("a client that closes during a check logs nothing", async () => {
+  const fixture = await Fixture.start();
+  fixture.hide(2, 3);
+  fixture.brokers.sim.clock.schedule(5_000, () => fixture.client.close());
+
+  assert.deepEqual([await fixture.resetMs(), fixture.log], [5_000, []]);
+});
+
 test("a reset waits for slow brokers", async () => {
   const fixture = await Fixture.start();
   fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : { ...AFTER, delayMs: 8_000 });

@@ -61,6 +61,7 @@ export class CrossCheck {
   readonly #loggedLevels = new Set<"info" | "warn">();
   #lastRound: Promise<unknown> = Promise.resolve();
   #nextRound: NextRound | undefined;
+  #isClosed = false;
 
   constructor(cluster: CheckedCluster, connections: Connections, options: { isEnabled: boolean }) {
     this.#cluster = cluster;
@@ -125,6 +126,11 @@ export class CrossCheck {
     if (!this.#isConfirmed(views)) this.#logUnconfirmed("warn", views, `Continuing with ${step}`);
   }
 
+  /** Ignores the outcome of the requests that closing the connections will fail. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
   #joinRound(topics: Iterable<string>): NextRound {
     this.#nextRound ??= {
       topics: new Set(),
@@ -151,6 +157,8 @@ export class CrossCheck {
   }
 
   #apply(sampled: readonly SampledView[]): void {
+    if (this.#isClosed) return;
+
     const { metadata } = this.#cluster;
     const views = sampled.filter(({ view }) => view.clusterId === metadata.clusterId);
     if (sampled.length >= RESPONSES_NEEDED) this.#loggedLevels.clear();
@@ -181,7 +189,7 @@ export class CrossCheck {
   }
 
   #logUnconfirmed(level: "info" | "warn", [only]: readonly SampledView[], outcome: string): void {
-    if (this.#loggedLevels.has(level)) return;
+    if (this.#isClosed || this.#loggedLevels.has(level)) return;
 
     this.#loggedLevels.add(level);
     this.#cluster.logger[level](
