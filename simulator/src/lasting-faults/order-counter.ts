@@ -29,7 +29,13 @@ export function orderCounter(): Program {
   }
 
   // The session timeout is longer than the transaction timeout, which is 10 s for streams.
-  return { name: NAME, processCount: 2, crashTimeoutMs: SESSION_TIMEOUT_MS, run };
+  return {
+    name: NAME,
+    processCount: 2,
+    isClassicGroup: true,
+    crashTimeoutMs: SESSION_TIMEOUT_MS,
+    run,
+  };
 }
 
 /** Reads the committed counts. Each is progress of the application on an input partition. */

@@ -42,6 +42,7 @@ export interface Program {
   /** Also its group ID or transactional ID. */
   readonly name: string;
   readonly processCount: number;
+  readonly isClassicGroup?: boolean;
   /** The session or transaction timeout that follows a crash. Undefined if it never restarts. */
   readonly crashTimeoutMs: number | undefined;
   /** Resolves after a clean shutdown. */

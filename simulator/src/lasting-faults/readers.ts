@@ -11,8 +11,20 @@ const KAFKAJS_SESSION_TIMEOUT_MS = 30_000;
 export const groups: readonly Program[] = [
   consumerGroup("classic"),
   consumerGroup("consumer"),
-  { name: "listener", processCount: 2, crashTimeoutMs: SESSION_TIMEOUT_MS, run: runListener },
-  { name: "kafkajs", processCount: 2, crashTimeoutMs: KAFKAJS_SESSION_TIMEOUT_MS, run: runKafkaJs },
+  {
+    name: "listener",
+    processCount: 2,
+    isClassicGroup: true,
+    crashTimeoutMs: SESSION_TIMEOUT_MS,
+    run: runListener,
+  },
+  {
+    name: "kafkajs",
+    processCount: 2,
+    isClassicGroup: true,
+    crashTimeoutMs: KAFKAJS_SESSION_TIMEOUT_MS,
+    run: runKafkaJs,
+  },
 ];
 
 /** A share group has no order, so only its progress is checked. */
@@ -68,7 +80,8 @@ function consumerGroup(groupProtocol: "classic" | "consumer"): Program {
   }
 
   const name = `${groupProtocol}-group`;
-  return { name, processCount: 2, crashTimeoutMs: SESSION_TIMEOUT_MS, run };
+  const isClassicGroup = groupProtocol === "classic";
+  return { name, processCount: 2, isClassicGroup, crashTimeoutMs: SESSION_TIMEOUT_MS, run };
 }
 
 async function runListener(process: Process): Promise<void> {

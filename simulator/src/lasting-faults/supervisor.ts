@@ -1,5 +1,6 @@
 import { coordinatorPartition } from "@naru/protocol";
 import { deferred, messageOf, type Random } from "@naru/runtime";
+import { BROKERS } from "../simulated-cluster.ts";
 import { connect, type Program, type World } from "./program.ts";
 
 const RESTART_INTERVAL_MS_MIN = 10_000;
@@ -18,6 +19,7 @@ export class Supervisor {
   /** The function that shuts down each machine's process. */
   readonly #stops = new Map<string, () => Promise<void>>();
   #startCount = 0;
+  #lastSessionEnded = Promise.resolve();
 
   constructor(world: World, program: Program) {
     this.#world = world;
@@ -94,26 +96,33 @@ export class Supervisor {
     const { cluster, progress, report } = this.#world;
     report(`  ${machine} crashes`);
     progress.onCrash(this.#program.name, timeoutMs);
-    if (this.#program.processCount > 1) void this.#followSession(timeoutMs);
+    if (this.#program.processCount > 1) this.#lastSessionEnded = this.#followSession(timeoutMs);
 
-    if (this.#random.integer(2) === 0) cluster.kill(machine);
-    else cluster.losePower(machine);
+    // Half of the crashes reset no connection, like a power loss. `losePower` would deliver the
+    // bytes in flight after the restart, and a late heartbeat would renew the session.
+    if (this.#random.integer(2) !== 0)
+      for (const broker of BROKERS) cluster.sim.links.silence(machine, broker);
+    cluster.kill(machine);
   }
 
-  /** As in Kafka, a new group coordinator restarts the session timeout of a crashed member. */
+  /**
+   * Resolves when a crashed member's session ends. As in Kafka, a new coordinator restarts the
+   * timeout. So does the end of a classic rebalance that waits for an earlier crashed member.
+   */
   async #followSession(timeoutMs: number): Promise<void> {
     const { cluster, progress } = this.#world;
     const { clock } = cluster.sim;
-    let coordinator = this.#coordinator();
-    let endMs = clock.monotonicMs() + timeoutMs;
+    if (this.#program.isClassicGroup === true) await this.#lastSessionEnded;
 
+    let coordinator: number | undefined;
+    let endMs = Infinity;
     while (clock.monotonicMs() < endMs) {
+      if (this.#coordinator() !== coordinator) {
+        coordinator = this.#coordinator();
+        endMs = clock.monotonicMs() + timeoutMs;
+        progress.onCrash(this.#program.name, timeoutMs);
+      }
       await clock.after(COORDINATOR_POLL_MS);
-      if (this.#coordinator() === coordinator) continue;
-
-      coordinator = this.#coordinator();
-      endMs = clock.monotonicMs() + timeoutMs;
-      progress.onCrash(this.#program.name, timeoutMs);
     }
   }
 
