@@ -34,3 +34,30 @@ test("a name's second address is tried if the first one stays silent", onLinux, 
 
   assert.deepEqual([topics.map(({ name }) => name), silentCount], [["t"], 1]);
 });
+
+test("the rotation passes an address that refuses connections", onLinux, async (t) => {
+  const wasSelecting = net.getDefaultAutoSelectFamily();
+  net.setDefaultAutoSelectFamily(false);
+  t.after(() => net.setDefaultAutoSelectFamily(wasSelecting));
+
+  await using broker = await startTestBroker({ host: "127.0.0.1", topics: ["t"] });
+  const port = Number(broker.bootstrapServers.split(":").at(-1));
+  await using closing = net.createServer((socket) => socket.destroy());
+  await once(closing.listen(port, "127.0.0.2"), "listening");
+
+  const addresses = ["127.0.0.2", "127.0.0.3", "127.0.0.1"];
+  t.mock.method(dns, "lookup", (_host: string, { all }: dns.LookupOptions, done: Function) =>
+    all === true
+      ? process.nextTick(
+          done,
+          null,
+          addresses.map((address) => ({ address, family: 4 })),
+        )
+      : process.nextTick(done, null, addresses[0], 4),
+  );
+
+  const bootstrapServers = `brokers.invalid:${port}`;
+  await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
+
+  assert.equal((await kafka.admin().listTopics({ timeoutMs: 20_000 })).length, 1);
+});

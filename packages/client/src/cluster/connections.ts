@@ -205,7 +205,9 @@ export class Connections {
     } catch (error) {
       signal.throwIfAborted();
       this.#onFailed(name);
-      if (isUnresponsive(error)) this.#addressRotations.set(name, addressRotation + 1);
+      // Without `autoSelectFamily`, Node tries one address, and a rotated one may be unreachable.
+      if (isUnresponsive(error) || addressRotation > 0)
+        this.#addressRotations.set(name, addressRotation + 1);
       throw error;
     } finally {
       slot.opening = undefined;
@@ -280,7 +282,7 @@ function closedClientError(): ClosedError {
   return new ClosedError("the client is closed and cannot send requests.");
 }
 
-/** The failures after which Node has already tried every IP address of a name. */
+/** The failures after which Node has, by default, already tried every IP address of a name. */
 const UNREACHABLE_CODES = new Set(["ECONNREFUSED", "EHOSTUNREACH", "ENETUNREACH", "ENOTFOUND"]);
 
 /** Returns whether the peer may have accepted the connection, and then not completed its setup. */
