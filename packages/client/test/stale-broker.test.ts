@@ -165,6 +165,46 @@ for (const [fault, coordinatorId] of sample([
     ));
 }
 
+const members = {
+  classic: (kafka: Kafka) => kafka.consumer({ groupId: "g", topics: ["t"] }),
+  consumer: (kafka: Kafka) =>
+    kafka.consumer({ groupId: "g", topics: ["t"], groupProtocol: "consumer" }),
+};
+
+for (const [protocol, join] of Object.entries(members)) {
+  for (const fault of sample(["isolated", "vanished"])) {
+    test(`a ${protocol} member leaves its group while its coordinator is ${fault}`, () =>
+      withTopic(
+        async (stale, cluster) => {
+          const consumer = join(stale.connect("app"));
+          await valuesOf(consumer);
+
+          if (fault === "vanished") await cluster.brokers[0]!.losePower();
+          else cluster.disconnect([1], [2, 3, "controller"]);
+          await consumer.close();
+          await stale.wait(10_000);
+
+          const [group] = await stale.connectToOthers().admin().describeConsumerGroups(["g"]);
+          assert.deepEqual(group!.members, []);
+        },
+        { coordinatorId: 1 },
+      ));
+  }
+}
+
+test("a member that reaches no broker abandons its leave request after 5 s", () =>
+  withTopic(async (stale, cluster) => {
+    const { clock } = cluster.runtime("app");
+    const consumer = members.classic(stale.connect("app"));
+    await valuesOf(consumer);
+
+    cluster.disconnect(["clients"], [1, 2, 3]);
+    const startMs = clock.monotonicMs();
+    await consumer.close();
+
+    assert.equal(Math.floor((clock.monotonicMs() - startMs) / 1_000), 5);
+  }));
+
 const healthyChanges: Record<string, (stale: StaleBroker, cluster: Cluster) => Promise<void>> = {
   async "a rolling restart"(stale, cluster) {
     for (const broker of cluster.brokers) {

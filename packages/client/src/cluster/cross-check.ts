@@ -76,9 +76,14 @@ export class CrossCheck {
     return new Set(Array.from(brokers.values(), addressName)).size >= RESPONSES_NEEDED;
   }
 
-  /** Updates the broker list, and the topics whose cached epochs are disputed. Never rejects. */
-  async run(): Promise<void> {
-    await this.#joinRound(this.#cluster.metadata.disputedTopics.map(({ name }) => name)).done;
+  /**
+   * Updates the broker list, and the topics whose cached epochs are disputed. Returns whether any
+   * broker responded, and never rejects.
+   */
+  async run(): Promise<boolean> {
+    const topics = this.#cluster.metadata.disputedTopics.map(({ name }) => name);
+    const { views } = await this.#joinRound(topics).done;
+    return views.length > 0;
   }
 
   /**

@@ -1,6 +1,7 @@
 import { errorByCode, isProtocolError, type ErrorName } from "@naru/protocol";
 import {
   shareGroupHeartbeatCall,
+  type ShareGroupHeartbeatRequestDraft,
   type ShareGroupHeartbeatResponse,
 } from "@naru/protocol/messages/share-group-heartbeat";
 import { exponentialBackoffMs, toError } from "@naru/runtime";
@@ -41,7 +42,6 @@ export class ShareMember {
   readonly #heartbeats: HeartbeatTimer;
   readonly #topicWatch: TopicWatch;
   readonly #stopController = new AbortController();
-  readonly #closeController = new AbortController();
   #assignment: ShareGroupHeartbeatResponse["assignment"] = null;
   #epoch = JOIN_EPOCH;
   #isStarted = false;
@@ -86,19 +86,22 @@ export class ShareMember {
   async leave(): Promise<void> {
     const mayBeMember = this.#epoch !== JOIN_EPOCH || this.#heartbeats.isInFlight;
     this.#epoch = LEAVE_EPOCH;
+    if (!mayBeMember) return;
+
     // On failure, the coordinator removes the member after the session timeout.
-    if (mayBeMember) await this.#send(this.#closeController.signal).catch(() => undefined);
+    await this.#coordinator
+      .requestLeave(shareGroupHeartbeatCall, this.#heartbeat())
+      .catch(() => {});
   }
 
   /** Closes the connection immediately, after `leave` has finished or timed out. */
   destroy(): void {
-    this.#closeController.abort();
     this.#coordinator.close();
   }
 
-  #send(signal: AbortSignal): Promise<ShareGroupHeartbeatResponse> {
+  #heartbeat(): ShareGroupHeartbeatRequestDraft {
     const { settings, memberId } = this.#options;
-    const request = {
+    return {
       groupId: settings.groupId,
       memberId,
       memberEpoch: this.#epoch,
@@ -106,16 +109,15 @@ export class ShareMember {
       // A full heartbeat returns the assignment, which repairs the loss of an earlier response.
       subscribedTopicNames: this.#topicWatch.names,
     };
-    return this.#coordinator.request(shareGroupHeartbeatCall, request, {
-      timeoutMs: HEARTBEAT_TIMEOUT_MS,
-      signal,
-    });
   }
 
   async #sendHeartbeat(): Promise<void> {
     const { signal } = this.#stopController;
     try {
-      const response = await this.#send(signal);
+      const response = await this.#coordinator.request(shareGroupHeartbeatCall, this.#heartbeat(), {
+        timeoutMs: HEARTBEAT_TIMEOUT_MS,
+        signal,
+      });
       if (!signal.aborted) this.#handle(response);
     } catch (error) {
       if (signal.aborted) return;

@@ -3,6 +3,7 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
 import { actionFor, asRetriable, errorRules, type ErrorRules } from "../error-rules.ts";
+import { awaitLeave } from "./leave-request.ts";
 import { watchSlowJoin } from "./slow-join.ts";
 
 interface CoordinatorRequestOptions {
@@ -31,6 +32,8 @@ export class GroupCoordinator {
   readonly #groupId: string;
   readonly #errorReporter: ErrorReporter;
   readonly #lane: string;
+  /** Stops the retries of leave requests, which would reopen the connections. */
+  #leaveAbort = new AbortController();
 
   constructor(cluster: Cluster, groupId: string) {
     this.#cluster = cluster;
@@ -98,6 +101,16 @@ export class GroupCoordinator {
     });
   }
 
+  /** Sends the request that leaves the group, and retries it for a limited time. */
+  requestLeave<Draft, Response extends { readonly errorCode: number }>(
+    call: ApiCall<Draft, Response>,
+    request: Draft,
+  ): Promise<Response> {
+    const send = (signal: AbortSignal): Promise<Response> =>
+      this.request(call, request, { signal });
+    return awaitLeave(this.#cluster, this.#leaveAbort.signal, send);
+  }
+
   /** Sends a request without retrying it or reporting its failure. */
   async requestOnce<Draft, Response>(
     call: ApiCall<Draft, Response>,
@@ -109,6 +122,8 @@ export class GroupCoordinator {
 
   /** Closes the connections. Requests in flight fail. */
   close(): void {
+    this.#leaveAbort.abort();
+    this.#leaveAbort = new AbortController();
     this.#cluster.closeLane(this.#lane);
     this.cancelRebalanceRequests();
   }

@@ -1,4 +1,5 @@
-import { toError, waitAtMost, type Clock } from "@naru/runtime";
+import { deferred, toError, waitAtMost, type Clock } from "@naru/runtime";
+import { LEAVE_TIMEOUT_MS } from "./leave-request.ts";
 
 /** The part of a state machine step that the loop needs. */
 interface Step {
@@ -63,9 +64,15 @@ export class MemberLoop<MemberStep extends Step> {
     this.#leaveController.abort();
     this.#leaveController = undefined;
     this.wake();
-    const leaveRequestMs = Math.min(LEAVE_REQUEST_MS, timeoutMs / 2);
-    await waitAtMost(this.#options.clock, timeoutMs - leaveRequestMs, this.#running);
-    await waitAtMost(this.#options.clock, leaveRequestMs, sendLeave());
+
+    const { clock } = this.#options;
+    const timedOut = deferred<void>();
+    const timer = clock.schedule(timeoutMs, timedOut.resolve);
+    const reservedMs = Math.min(LEAVE_TIMEOUT_MS, timeoutMs / 2);
+    await waitAtMost(clock, timeoutMs - reservedMs, this.#running);
+
+    await waitAtMost(clock, timeoutMs / 2, Promise.race([sendLeave(), timedOut.promise]));
+    timer.cancel();
   }
 
   async #run(signal: AbortSignal): Promise<void> {
@@ -100,6 +107,3 @@ export class MemberLoop<MemberStep extends Step> {
     this.#resolve = undefined;
   }
 }
-
-/** Maximum part of the leave timeout that is reserved for the leave request. */
-const LEAVE_REQUEST_MS = 5_000;

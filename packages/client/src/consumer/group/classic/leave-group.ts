@@ -32,15 +32,10 @@ export async function leaveGroup(
   const { groupId, groupInstanceId } = group;
   const request = { groupId, members: [{ ...member, groupInstanceId }] };
   try {
-    const { errorCode } = await coordinator.request(leaveCall, request, {
-      timeoutMs: LEAVE_TIMEOUT_MS,
-    });
+    const { errorCode } = await coordinator.requestLeave(leaveCall, request);
     return errorCode !== codeOf("GROUP_AUTHORIZATION_FAILED");
   } catch {
     // The coordinator removes the member when its session expires.
     return false;
   }
 }
-
-/** How long LeaveGroup is retried. */
-const LEAVE_TIMEOUT_MS = 5_000;

@@ -302,9 +302,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async #requestLeave(memberEpoch: number): Promise<void> {
     const { groupId, groupInstanceId: instanceId } = this.#options.settings;
     const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
-    await this.#coordinator.request(consumerGroupHeartbeatCall, request, {
-      timeoutMs: HEARTBEAT_TIMEOUT_MS,
-    });
+    await this.#coordinator.requestLeave(consumerGroupHeartbeatCall, request);
   }
 }
 
