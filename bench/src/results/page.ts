@@ -81,7 +81,9 @@ function sectionText(results: Results, section: Section): string {
 function provenanceText({ commit, date, machine, peers, busyCores }: Provenance): string {
   const origin = `These figures are from commit ${commit}, measured on ${date}: ${machine}. The installed peers were ${peers}.`;
   if (busyCores === undefined) return origin;
-  return `${origin} All processes together used an average of ${busyCores} cores during the run.`;
+
+  const cores = busyCores.toFixed(1);
+  return `${origin} During the run, all processes, including unrelated ones, kept an average of ${cores} cores busy.`;
 }
 
 function cellText(summary: Summary | undefined, limit = Infinity): string {
