@@ -30,10 +30,16 @@ test("commands report the current state, although the bootstrap server is stale"
 
   await cluster.run(async () => {
     await stale.createTopic("t", 1, { "min.insync.replicas": "2" });
+    await stale.placeCoordinators(1);
     await stale.isolate();
     await stale.send("t", "abc");
+
+    const member = stale.connectToOthers().consumer({ groupId: "app", topics: ["t"] });
+    await member.poll({ timeoutMs: 10_000 });
   });
 
   assert.match(await naru("topic describe t --json"), /"leader":2,.*"isr":\[2,3\].*"endOffset":3/);
   assert.match(await naru("broker safe-to-stop 2"), /not safe to stop\.\n.*t-0/s);
+  assert.match(await naru("group describe app"), /Stable/);
+  await assert.rejects(naru("streams reset app --dry-run"), /still active/);
 });

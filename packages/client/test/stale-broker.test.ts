@@ -165,6 +165,38 @@ for (const [fault, coordinatorId] of sample([
     ));
 }
 
+test("a request for a sole replica is not abandoned while its broker is paused", () =>
+  withTopic(async (stale, cluster) => {
+    const [broker] = cluster.brokers;
+    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+    const producer = stale.connect("app").producer({ enableIdempotence: false, retries: 0 });
+    await producer.send({ topic: "sole", value: "a" });
+
+    broker!.pause();
+    const sent = producer.send({ topic: "sole", value: "b" });
+    await stale.wait(20_000);
+    broker!.resume();
+
+    assert.equal((await sent).offset, 1);
+  }));
+
+test("a fenced broker keeps serving its sole replicas, and clients leave its other partitions", () =>
+  withTopic(async (stale, cluster) => {
+    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+    const kafka = stale.connect("app");
+    const producer = kafka.producer();
+    const consumer = kafka.consumer({ topics: ["t", "sole"] });
+    await producer.send({ topic: "sole", value: "x" });
+    await valuesOf(consumer);
+
+    await stale.isolate();
+    await stale.send("t", "d");
+    assert.equal(await valuesOf(consumer, 17_000), "d");
+    await producer.send({ topic: "sole", value: "e" });
+
+    assert.deepEqual([await valuesOf(consumer), stale.warnings], ["e", []]);
+  }));
+
 const members = {
   classic: (kafka: Kafka) => kafka.consumer({ groupId: "g", topics: ["t"] }),
   consumer: (kafka: Kafka) =>

@@ -14,6 +14,9 @@ import { replacePackages } from "./replace-packages.ts";
 import { runTestFile } from "./run-test-file.ts";
 import { type ReleaseSources, usesOnlyPublicApi } from "./select-tests.ts";
 
+/** These tests inspect the files of their own checkout's build, which is replaced here. */
+const BUILD_TESTS = "packages/cli/src/code-cache/";
+
 const { positionals: prefixes, values: flags } = parseArgs({
   allowPositionals: true,
   options: { list: { type: "boolean" } },
@@ -58,7 +61,9 @@ function isRequested(file: string): boolean {
 
 function select(files: readonly string[], sources: ReleaseSources): string[] {
   const tests = files.filter((file) => file.endsWith(".test.ts") && isRequested(file));
-  const publicTests = tests.filter((file) => usesOnlyPublicApi(file, sources));
+  const publicTests = tests.filter(
+    (file) => !file.startsWith(BUILD_TESTS) && usesOnlyPublicApi(file, sources),
+  );
   const selected = publicTests.filter((file) => !file.endsWith(".slow.test.ts"));
 
   console.log(

@@ -23,7 +23,7 @@ import {
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "./confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 import { unknownBrokerText } from "./remove-broker.ts";
 
 /** Runs `broker drain`. Returns 0 once the broker has no replicas. */

@@ -11,7 +11,7 @@ import { formatBinaryBytes } from "../progress.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { ListOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "./confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 import { voterHealth, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Maximum wait for a DescribeQuorum that is still in flight when all other requests are done. */

@@ -20,7 +20,7 @@ import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { unknownTopicText } from "../topic/unknown-topic.ts";
 import type { RebalanceOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "./confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 
 const columns: readonly Column<Move>[] = [
   { title: "PARTITION", cell: nameOf },

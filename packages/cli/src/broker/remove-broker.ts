@@ -7,7 +7,7 @@ import { nodeIdOf } from "../name-of.ts";
 import { unregisterController } from "../quorum/unregister-controller.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RemoveOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "./confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 import { confirmedVoterHealth, isInSync, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Errors of clusters that never describe their quorum to this user. */

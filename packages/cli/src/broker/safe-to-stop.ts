@@ -7,7 +7,7 @@ import { nodeIdOf } from "../name-of.ts";
 import { partitionsText } from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { SafeToStopOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "./confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 import { stopProblems, unreplicatedPartitions, type ClusterHealth } from "./stop-rules.ts";
 import { confirmedVoterHealth, type VoterHealth } from "./voter-health.ts";
 

@@ -1,4 +1,5 @@
-import { ToolAdmin, type GroupDescription } from "@naru/client/tools";
+import type { GroupDescription, ToolAdmin } from "@naru/client/tools";
+import { confirmedToolAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -31,7 +32,7 @@ export async function describeGroups(
   io: Io,
 ): Promise<number> {
   const results = await withCluster(services, options, async (cluster) => {
-    const admin = new ToolAdmin(cluster);
+    const admin = await confirmedToolAdmin(cluster);
     return Promise.all(options.names.map((name) => describe(admin, name)));
   });
   for (const problem of results.filter((each) => typeof each === "string")) io.err(problem);

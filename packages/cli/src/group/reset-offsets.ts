@@ -1,5 +1,5 @@
 import {
-  ToolAdmin,
+  type ToolAdmin,
   NothingToShiftError,
   planOffsetReset,
   type Cluster,
@@ -7,6 +7,7 @@ import {
   type ResetTarget,
   type TopicPartition,
 } from "@naru/client/tools";
+import { confirmedToolAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import {
   resolveTopicArguments,
@@ -62,7 +63,7 @@ async function reset(
   { options, target }: ResetContext,
   io: Io,
 ): Promise<readonly NewOffset[] | string> {
-  const admin = new ToolAdmin(cluster);
+  const admin = await confirmedToolAdmin(cluster);
   const { name, topic: topics, dryRun } = options;
   const group = await findGroup(admin, name);
   if (group !== undefined && group.state !== "Empty") {

@@ -1,7 +1,7 @@
 import { ToolAdmin, type Outcome } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
-import { confirmedAdmin } from "../broker/confirmed-admin.ts";
+import { confirmedAdmin } from "../confirmed-admin.ts";
 import { withCluster, withKafka, type Services } from "../services.ts";
 import { alterReplicationFactor } from "./alter-replication-factor.ts";
 import { parseKeyValues } from "./key-values.ts";

@@ -1,5 +1,6 @@
-import { ToolAdmin, type TopicView } from "@naru/client/tools";
+import type { ToolAdmin, TopicView } from "@naru/client/tools";
 import { ZERO_UUID } from "@naru/protocol";
+import { confirmedToolAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -40,8 +41,7 @@ export async function describeTopics(
   io: Io,
 ): Promise<number> {
   const results = await withCluster(services, options, async (cluster) => {
-    await cluster.confirmBrokers();
-    const admin = new ToolAdmin(cluster);
+    const admin = await confirmedToolAdmin(cluster);
     const topics = await admin.describeTopics(options.names);
     return Promise.all(topics.map((topic) => describe(admin, topic)));
   });

@@ -4,6 +4,7 @@ import { addressName } from "./address-name.ts";
 import type { SampledCluster } from "./broker-sample.ts";
 import type { AwaitedConnection, Connections } from "./connections.ts";
 import type { CrossCheck } from "./cross-check.ts";
+import type { MetadataUpdates } from "./metadata-updates.ts";
 
 /** The interval of the cross-checks while a response is overdue. */
 const TICK_MS = 2_000;
@@ -15,6 +16,7 @@ const SILENCE_MS = 5_000;
 /** The part of `Cluster` that the watch uses. */
 interface WatchedCluster extends SampledCluster {
   readonly crossCheck: CrossCheck;
+  readonly updates: MetadataUpdates;
 }
 
 /**
@@ -79,8 +81,15 @@ export class BrokerWatch {
   #isLost({ address, silentMs }: AwaitedConnection): boolean {
     if (silentMs < SILENCE_MS) return false;
 
-    const unlisted = Array.from(this.#cluster.metadata.unlistedBrokers.values(), addressName);
-    return unlisted.includes(addressName(address));
+    const { metadata, updates } = this.#cluster;
+    const name = addressName(address);
+    const broker = [...metadata.unlistedBrokers.values()].find(
+      (each) => addressName(each) === name,
+    );
+    if (broker === undefined) return false;
+
+    // No broker can take over a sole replica. If this one resumes, a retry would repeat the write.
+    return !updates.followsAny(metadata.soleReplicaTopics(broker.nodeId));
   }
 
   #abandonLostConnections(): void {

@@ -95,7 +95,7 @@ export class Cluster {
   readonly logger: Logger;
   readonly retry: RetryPolicy;
   readonly requestTimeoutMs: number;
-  readonly metadata = new Metadata();
+  readonly metadata: Metadata = new Metadata((broker) => this.#connections.isConnected(broker));
   readonly updates: MetadataUpdates;
   readonly crossCheck: CrossCheck;
   readonly coordinators: Coordinators = new Coordinators(this);
@@ -255,7 +255,7 @@ export class Cluster {
   /** Returns the open connection to a broker, synchronously if one exists. */
   connection(nodeId: number, lane?: string): BrokerConnection | Promise<BrokerConnection> {
     this.#watch?.onUse();
-    const broker = this.metadata.brokers.get(nodeId);
+    const broker = this.metadata.usableBroker(nodeId);
     return broker === undefined
       ? this.#connectToUnknown(nodeId, lane)
       : this.#connections.getOrOpen(broker, lane);

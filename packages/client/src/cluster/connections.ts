@@ -84,6 +84,12 @@ export class Connections {
     return new Set(slots.map(({ address }) => addressName(address)));
   }
 
+  /** Returns whether an address has an open connection, and none that has timed out. */
+  isConnected(address: BrokerAddress): boolean {
+    const name = addressName(address);
+    return this.openAddresses().has(name) && !this.timedOutAddresses().includes(name);
+  }
+
   /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */
   connectingAddresses(): string[] {
     const slots = [...this.#slots.values()].filter((slot) => slot.awaitedSinceMs !== undefined);

@@ -135,6 +135,15 @@ test("the third response exposes two brokers that are isolated together", async 
   assert.equal(fixture.leaderId, 3);
 });
 
+test("a check adopts the new addresses of brokers that have moved", async () => {
+  const fixture = await Fixture.start();
+  fixture.hostOf = (nodeId) => (nodeId === 3 ? "moved" : `broker${nodeId}`);
+
+  await fixture.lookupMs();
+
+  assert.equal(fixture.client.metadata.brokers.get(3)!.host, "moved");
+});
+
 test("a lagging broker changes neither the leader nor the broker list", async () => {
   const fixture = await Fixture.start();
   const lagging = { brokers: [1, 2, 3, 4], leaderId: 3, leaderEpoch: 3 };

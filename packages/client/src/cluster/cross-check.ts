@@ -173,7 +173,7 @@ export class CrossCheck {
       .filter(({ nodeId }) => views.every(({ view }) => view.brokers.has(nodeId)))
       .map(({ view }) => view);
     const isAgreed = first !== undefined && others.every((view) => hasSameBrokers(view, first));
-    if (isAgreed && !hasSameBrokers(metadata, first)) this.#changeBrokers(first);
+    if (isAgreed && !hasSameAddresses(metadata, first)) this.#changeBrokers(first);
 
     if (views.length >= RESPONSES_NEEDED) metadata.settleDisputes(views.map(({ view }) => view));
     for (const { view } of views) metadata.learnLeaders(view);
@@ -203,6 +203,15 @@ export class CrossCheck {
         "design, set metadataCrossCheck to false.",
     );
   }
+}
+
+function hasSameAddresses(cached: Pick<ClusterView, "brokers">, view: ClusterView): boolean {
+  return (
+    hasSameBrokers(cached, view) &&
+    [...view.brokers.values()].every(
+      (broker) => addressName(broker) === addressName(cached.brokers.get(broker.nodeId)!),
+    )
+  );
 }
 
 function hasSameBrokers(a: Pick<ClusterView, "brokers">, b: Pick<ClusterView, "brokers">): boolean {

@@ -76,6 +76,15 @@ export class MetadataUpdates {
     this.#followers.delete(follower);
   }
 
+  /** Returns whether a producer or consumer uses any of these topics. */
+  followsAny(topics: readonly string[]): boolean {
+    return [...this.#followers].some(({ followedTopics }) =>
+      followedTopics === "all"
+        ? topics.length > 0
+        : [...followedTopics].some((topic) => topics.includes(topic)),
+    );
+  }
+
   /**
    * Refreshes `topics` and all followed topics. Resolves when a request that started after this
    * call has completed or failed. Callers then read the result from `Metadata`.

@@ -9,6 +9,8 @@ import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluste
  * so each partition is merged by these rules:
  *
  *   different topicId                     replace it, because the topic was recreated or upgraded
+ *   no leader, one replica                keep the cached partition while its fenced broker is
+ *                                         connected, because no other broker can take over
  *   no leaderEpoch                        replace it, because the responses cannot be ordered
  *   lower leaderEpoch                     keep the cached partition (KIP-320)
  *   lower leaderEpoch, several in a row   replace it if the leader is the same, because the cached
@@ -25,7 +27,12 @@ export class Metadata {
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
   readonly #unlistedBrokers = new Map<number, BrokerView>();
   #version = 0;
+  readonly #isConnected: (broker: BrokerView) => boolean;
   #isLoaded = false;
+
+  constructor(isConnected: (broker: BrokerView) => boolean = () => false) {
+    this.#isConnected = isConnected;
+  }
 
   /** Whether a Metadata response has arrived. Until then, only coordinators can be known. */
   get isLoaded(): boolean {
@@ -54,6 +61,21 @@ export class Metadata {
   /** The brokers that were listed before and are not now, because they stopped or were fenced. */
   get unlistedBrokers(): ReadonlyMap<number, BrokerView> {
     return this.#unlistedBrokers;
+  }
+
+  /** Returns a listed broker, or an unlisted one that is still the leader of a sole replica. */
+  usableBroker(nodeId: number): BrokerView | undefined {
+    const listed = this.brokers.get(nodeId);
+    if (listed !== undefined || this.soleReplicaTopics(nodeId).length === 0) return listed;
+    return this.#unlistedBrokers.get(nodeId);
+  }
+
+  /** Returns the topics with a partition that this broker leads as its only replica. */
+  soleReplicaTopics(nodeId: number): string[] {
+    const isSole = (each: PartitionView): boolean =>
+      each.leaderId === nodeId && each.replicas.length === 1;
+    const topics = [...this.#topics.values()].filter(({ partitions }) => partitions.some(isSole));
+    return topics.map(({ name }) => name);
   }
 
   /** Known topics by name. */
@@ -88,7 +110,8 @@ export class Metadata {
 
   /** Returns whether a partition still has the leader and the leader epoch of an earlier view. */
   isLeaderCurrent(topic: string, earlier: PartitionView | undefined): boolean {
-    if (earlier === undefined || this.#unlistedBrokers.has(earlier.leaderId)) return false;
+    if (earlier === undefined) return false;
+    if (this.#unlistedBrokers.has(earlier.leaderId) && earlier.replicas.length > 1) return false;
 
     const current = this.partition(topic, earlier.index);
     return current?.leaderId === earlier.leaderId && current.leaderEpoch === earlier.leaderEpoch;
@@ -233,6 +256,12 @@ export class Metadata {
   }
 
   #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
+    if (received.leaderId < 0 && received.replicas.length === 1) {
+      const fenced = this.#unlistedBrokers.get(cached.leaderId);
+      if (fenced !== undefined && cached.replicas.length === 1 && this.#isConnected(fenced))
+        return cached;
+    }
+
     if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;
 
     const count = (this.#lowerEpochCounts.get(cached) ?? 0) + 1;

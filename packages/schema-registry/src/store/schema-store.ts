@@ -60,9 +60,13 @@ export class SchemaStore {
     return failure === undefined ? undefined : this.#startOutage(failure);
   }
 
-  /** Returns an error if the state may be outdated, because it came from a former leader. */
+  /** Returns an error if the state was outdated, because it came from a former leader. */
   async confirm(): Promise<RegistryError | undefined> {
+    const { revision } = this.state;
     if (await this.#reader.isLeaderCurrent()) return undefined;
+
+    const outage = await this.refresh();
+    if (outage !== undefined || this.state.revision === revision) return outage;
 
     const message = `The leader of topic ${this.#topic} has changed. Retry the request.`;
     return new RegistryError("STORE_FAILED", message);

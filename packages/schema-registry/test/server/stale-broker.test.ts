@@ -26,3 +26,18 @@ test("a registry that reads from a stale leader does not deny a registered schem
     registry.kill();
   });
 });
+
+test("a new leader without new records does not turn a 404 into a 500", async () => {
+  await using cluster = await startCluster(THREE_BROKERS);
+  const stale = new StaleBroker(cluster);
+
+  await cluster.run(async () => {
+    await stale.createTopic("_schemas", 1, { "cleanup.policy": "compact" });
+    const registry = await SimulatedRegistry.start(cluster, "registry");
+
+    await stale.isolate();
+
+    await registry.expect("GET /schemas/ids/1", { error_code: 40403 });
+    registry.kill();
+  });
+});

@@ -6,6 +6,7 @@ import {
   type NewOffset,
   type ResetTarget,
 } from "@naru/client/tools";
+import { confirmedAdmin } from "../../confirmed-admin.ts";
 import type { Io } from "../../io.ts";
 import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
@@ -50,11 +51,11 @@ export function kafkaStreamsApplicationReset(
 
       const errorIo = { err: (line: string) => io.err(`ERROR: ${line}`) };
       return reportFailures(errorIo, () =>
-        withKafka(services, connectionOptionsOf(options), (kafka) =>
+        withKafka(services, connectionOptionsOf(options), async (kafka) =>
           reset({
             options,
             groupId,
-            admin: kafka.admin(),
+            admin: await confirmedAdmin(kafka),
             cluster: clusterBehind(kafka),
             services,
             io,
