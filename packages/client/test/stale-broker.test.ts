@@ -224,6 +224,39 @@ for (const [protocol, join] of Object.entries(members)) {
   }
 }
 
+test("a member leaves although its vanished coordinator also has a sole replica", () =>
+  withTopic(
+    async (stale, cluster) => {
+      await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+      const consumer = stale.connect("app").consumer({ groupId: "g", topics: ["sole"] });
+      await valuesOf(consumer);
+
+      await cluster.brokers[0]!.losePower();
+      await consumer.close();
+
+      const [group] = await stale.connectToOthers().admin().describeConsumerGroups(["g"]);
+      assert.deepEqual(group!.members, []);
+    },
+    { coordinatorId: 1 },
+  ));
+
+test("an idle producer avoids the sole replica of a vanished broker after its next refresh", () =>
+  withTopic(async (stale, cluster) => {
+    await cluster.createTopic("sole", { replicasAssignments: [[1], [2]] });
+    const producer = stale.connect("app", { metadataMaxAgeMs: 60_000 }).producer();
+    await producer.send({ topic: "sole", partition: 0, value: "a" });
+
+    await cluster.brokers[0]!.losePower();
+    await stale.wait(100_000);
+
+    const records = Array.from({ length: 20 }, () => ({
+      topic: "sole",
+      value: "x".repeat(20_000),
+    }));
+    const sent = await Promise.all(records.map((record) => producer.send(record)));
+    assert.deepEqual(new Set(sent.map((each) => each.partition)), new Set([1]));
+  }));
+
 test("a member that reaches no broker abandons its leave request after 5 s", () =>
   withTopic(async (stale, cluster) => {
     const { clock } = cluster.runtime("app");

@@ -161,6 +161,12 @@ export class BrokerConnection implements Receiver {
     return Math.max(0, this.#options.runtime.clock.monotonicMs() - sinceMs);
   }
 
+  /** The API name of the oldest request in flight. */
+  get awaitedApi(): string | undefined {
+    const [oldest] = this.#inFlight.values();
+    return oldest?.name;
+  }
+
   /** The part of `silentMs` that exceeds the time for which the broker may hold the request. */
   get overdueMs(): number {
     const [oldest] = this.#inFlight.values();

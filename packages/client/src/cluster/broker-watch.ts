@@ -12,6 +12,8 @@ const TICK_MS = 2_000;
 const CHECK_INTERVAL_MS = 15_000;
 /** The silence after which a broker is suspected. A controller fences it after 9 s by default. */
 const SILENCE_MS = 5_000;
+/** Abandoning these requests can repeat a write, or release the locks of a share session. */
+const APIS_WITH_EFFECTS = new Set<unknown>(["Produce", "ShareFetch", "ShareAcknowledge"]);
 
 /** The part of `Cluster` that the watch uses. */
 interface WatchedCluster extends SampledCluster {
@@ -78,7 +80,7 @@ export class BrokerWatch {
   }
 
   /** Neither sign is enough alone: a broker can be slow, and a stopping one still responds. */
-  #isLost({ address, silentMs }: AwaitedConnection): boolean {
+  #isLost({ address, awaitedApi, silentMs }: AwaitedConnection): boolean {
     if (silentMs < SILENCE_MS) return false;
 
     const { metadata, updates } = this.#cluster;
@@ -88,8 +90,9 @@ export class BrokerWatch {
     );
     if (broker === undefined) return false;
 
-    // No broker can take over a sole replica. If this one resumes, a retry would repeat the write.
-    return !updates.followsAny(metadata.soleReplicaTopics(broker.nodeId));
+    // No broker can take over a sole replica, and this one may still complete the request.
+    const isHarmless = !APIS_WITH_EFFECTS.has(awaitedApi);
+    return isHarmless || !updates.followsAny(metadata.soleReplicaTopics(broker.nodeId));
   }
 
   #abandonLostConnections(): void {

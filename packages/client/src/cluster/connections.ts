@@ -39,7 +39,7 @@ interface Slot {
 /** A connection or a connection attempt for which a request is waiting. */
 export type AwaitedConnection = Pick<
   BrokerConnection,
-  "address" | "silentMs" | "overdueMs" | "abandon"
+  "address" | "awaitedApi" | "silentMs" | "overdueMs" | "abandon"
 >;
 
 interface Failures {
@@ -84,10 +84,14 @@ export class Connections {
     return new Set(slots.map(({ address }) => addressName(address)));
   }
 
-  /** Returns whether an address has an open connection, and none that has timed out. */
-  isConnected(address: BrokerAddress): boolean {
+  /** Returns whether an address has a recently used connection, and none that has timed out. */
+  isInUse(address: BrokerAddress): boolean {
     const name = addressName(address);
-    return this.openAddresses().has(name) && !this.timedOutAddresses().includes(name);
+    const isRecent = ({ connection }: Slot): boolean =>
+      connection?.isOpen === true && connection.idleMs < this.#options.requestTimeoutMs;
+
+    const slots = [...this.#slots.values()].filter((slot) => addressName(slot.address) === name);
+    return slots.some(isRecent) && !slots.some(({ connection }) => connection?.hasTimedOut);
   }
 
   /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */
@@ -108,7 +112,7 @@ export class Connections {
 
       const silentMs = nowMs - awaitedSinceMs;
       const abandon = (error: TimeoutError): void => this.#remove(key, slot, error);
-      return [{ address, silentMs, overdueMs: silentMs, abandon }];
+      return [{ address, awaitedApi: undefined, silentMs, overdueMs: silentMs, abandon }];
     });
   }
 

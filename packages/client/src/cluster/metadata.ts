@@ -10,7 +10,7 @@ import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluste
  *
  *   different topicId                     replace it, because the topic was recreated or upgraded
  *   no leader, one replica                keep the cached partition while its fenced broker is
- *                                         connected, because no other broker can take over
+ *                                         in use, because no other broker can take over
  *   no leaderEpoch                        replace it, because the responses cannot be ordered
  *   lower leaderEpoch                     keep the cached partition (KIP-320)
  *   lower leaderEpoch, several in a row   replace it if the leader is the same, because the cached
@@ -27,11 +27,13 @@ export class Metadata {
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
   readonly #unlistedBrokers = new Map<number, BrokerView>();
   #version = 0;
-  readonly #isConnected: (broker: BrokerView) => boolean;
+  readonly #isInUse: (broker: BrokerView) => boolean;
+  /** The unlisted brokers that were in use when the current merge began. */
+  #fencedInUse: readonly number[] = [];
   #isLoaded = false;
 
-  constructor(isConnected: (broker: BrokerView) => boolean = () => false) {
-    this.#isConnected = isConnected;
+  constructor(isInUse: (broker: BrokerView) => boolean = () => false) {
+    this.#isInUse = isInUse;
   }
 
   /** Whether a Metadata response has arrived. Until then, only coordinators can be known. */
@@ -63,17 +65,17 @@ export class Metadata {
     return this.#unlistedBrokers;
   }
 
-  /** Returns a listed broker, or an unlisted one that is still the leader of a sole replica. */
+  /** Returns a listed broker, or an unlisted one that has the only replica of a partition. */
   usableBroker(nodeId: number): BrokerView | undefined {
     const listed = this.brokers.get(nodeId);
     if (listed !== undefined || this.soleReplicaTopics(nodeId).length === 0) return listed;
     return this.#unlistedBrokers.get(nodeId);
   }
 
-  /** Returns the topics with a partition that this broker leads as its only replica. */
+  /** Returns the topics with a partition whose only replica is on this broker. */
   soleReplicaTopics(nodeId: number): string[] {
-    const isSole = (each: PartitionView): boolean =>
-      each.leaderId === nodeId && each.replicas.length === 1;
+    const isSole = ({ replicas }: PartitionView): boolean =>
+      replicas.length === 1 && replicas[0] === nodeId;
     const topics = [...this.#topics.values()].filter(({ partitions }) => partitions.some(isSole));
     return topics.map(({ name }) => name);
   }
@@ -142,6 +144,8 @@ export class Metadata {
     this.#isLoaded = true;
     if (isOtherCluster) this.#clear();
 
+    const fenced = [...this.#unlistedBrokers.values()];
+    this.#fencedInUse = fenced.filter(this.#isInUse).map(({ nodeId }) => nodeId);
     for (const topic of view.topics.values()) {
       if (topic.error === "NONE") this.#mergeTopic(topic);
       else this.#recordError(topic);
@@ -256,11 +260,8 @@ export class Metadata {
   }
 
   #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
-    if (received.leaderId < 0 && received.replicas.length === 1) {
-      const fenced = this.#unlistedBrokers.get(cached.leaderId);
-      if (fenced !== undefined && cached.replicas.length === 1 && this.#isConnected(fenced))
-        return cached;
-    }
+    const isKept = received.leaderId < 0 && this.#fencedInUse.includes(cached.leaderId);
+    if (isKept && received.replicas.length === 1 && cached.replicas.length === 1) return cached;
 
     if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;
 

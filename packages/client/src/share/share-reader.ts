@@ -37,6 +37,7 @@ export class ShareReader {
   readonly #onAssignment: ShareConsumerOptions["onAssignment"];
   #member: ShareMember | undefined;
   /** Resolves when the earlier memberships have ended. They all have the same member id. */
+  readonly #leavingMembers = new Set<ShareMember>();
   #pendingLeaves = Promise.resolve();
 
   constructor(
@@ -118,9 +119,11 @@ export class ShareReader {
     if (member === undefined) return;
     this.#member = undefined;
     member.stop();
+    this.#leavingMembers.add(member);
     this.#pendingLeaves = this.#pendingLeaves
       .then(() => member.leave())
-      .then(() => member.destroy());
+      .then(() => member.destroy())
+      .then(() => void this.#leavingMembers.delete(member));
     this.#assignToFetchers([]);
     if (this.assignment !== undefined) this.#reportAssignment([]);
   }
@@ -131,8 +134,7 @@ export class ShareReader {
     const { closeClock } = this.#fetcherOptions.cluster.testHooks;
     const fetchers = [...this.#fetchers.values()];
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    const member = this.#member;
-    member?.stop();
+    this.#member?.stop();
     // An empty group can be reset or deleted, so the acknowledgements must complete first.
     await waitAtMost(closeClock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
     for (const fetcher of fetchers) fetcher.destroy();
@@ -142,7 +144,7 @@ export class ShareReader {
       Math.max(0, deadlineMs - clock.monotonicMs()),
       this.#pendingLeaves,
     );
-    member?.destroy();
+    for (const member of this.#leavingMembers) member.destroy();
   }
 
   #assignToFetchers(assignment: readonly SharePartition[]): void {

@@ -34,6 +34,8 @@ export class GroupCoordinator {
   readonly #lane: string;
   /** Stops the retries of leave requests, which would reopen the connections. */
   #leaveAbort = new AbortController();
+  #lastNodeId = -1;
+  #inFlightCount = 0;
 
   constructor(cluster: Cluster, groupId: string) {
     this.#cluster = cluster;
@@ -77,12 +79,16 @@ export class GroupCoordinator {
     const callOptions = rebalanceWaitMs === undefined ? { lane: this.#lane } : joinOptions;
 
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
+      this.#lastNodeId = nodeId;
       // The heartbeats and offset fetches that follow a join use the other connection.
       if (rebalanceWaitMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
       if (options.check !== undefined)
         await options.check(await this.#cluster.connection(nodeId, callOptions.lane));
 
-      const sent = this.#cluster.requestNode(nodeId, call, request, callOptions);
+      this.#inFlightCount += 1;
+      const sent = this.#cluster
+        .requestNode(nodeId, call, request, callOptions)
+        .finally(() => (this.#inFlightCount -= 1));
       const response = await (rebalanceWaitMs === undefined ? sent : this.#warnIfSlow(sent));
       const error = errorsOf(response)
         .map(errorByCode)
@@ -106,9 +112,12 @@ export class GroupCoordinator {
     call: ApiCall<Draft, Response>,
     request: Draft,
   ): Promise<Response> {
-    const send = (signal: AbortSignal): Promise<Response> =>
-      this.request(call, request, { signal });
-    return awaitLeave(this.#cluster, this.#leaveAbort.signal, send);
+    return awaitLeave(this.#cluster, {
+      send: (signal) => this.request(call, request, { signal }),
+      hasCoordinator: () =>
+        this.#inFlightCount > 0 || this.#cluster.metadata.brokers.has(this.#lastNodeId),
+      closeSignal: this.#leaveAbort.signal,
+    });
   }
 
   /** Sends a request without retrying it or reporting its failure. */
