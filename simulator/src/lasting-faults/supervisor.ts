@@ -10,6 +10,8 @@ const DOWNTIME_MS_MAX = 20_000;
 /** No progress is required for a while after a crash, so most restarts are clean. */
 const RESTARTS_PER_CRASH = 4;
 const COORDINATOR_POLL_MS = 100;
+/** Slightly longer than `broker.session.timeout.ms`. */
+const ELECTION_MS = 10_000;
 
 /** Runs the processes of one program, each on its own machine, and restarts them at random. */
 export class Supervisor {
@@ -116,7 +118,8 @@ export class Supervisor {
 
     let coordinator: number | undefined;
     let endMs = Infinity;
-    while (clock.monotonicMs() < endMs) {
+    // A coordinator that fails just before the timeout cannot record the member's removal.
+    while (clock.monotonicMs() < endMs + ELECTION_MS) {
       if (this.#coordinator() !== coordinator) {
         coordinator = this.#coordinator();
         endMs = clock.monotonicMs() + timeoutMs;

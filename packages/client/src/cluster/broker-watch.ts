@@ -30,7 +30,8 @@ export class BrokerWatch {
   readonly #cluster: WatchedCluster;
   readonly #connections: Connections;
   #timer: Timer | undefined;
-  #checkedMs: number;
+  /** The first tick checks, because the bootstrap server may be stale. */
+  #checkedMs = Number.NEGATIVE_INFINITY;
   /** Whether a request was sent since the last tick. */
   #isUsed = false;
   #isClosed = false;
@@ -38,7 +39,6 @@ export class BrokerWatch {
   constructor(cluster: WatchedCluster, connections: Connections) {
     this.#cluster = cluster;
     this.#connections = connections;
-    this.#checkedMs = cluster.runtime.clock.monotonicMs();
   }
 
   /** Called before each request of a producer, a consumer or an admin call. */

@@ -199,15 +199,26 @@ for (const brokerCount of [3, 30]) {
 
     await fixture.use(4 * MINUTE_MS);
 
-    assert.equal(fixture.brokers.requests.length, 42);
+    assert.equal(fixture.brokers.requests.length, 45);
     assert.equal(fixture.brokers.connectionCount, 3);
     assert.deepEqual(fixture.log, []);
   });
 }
 
+test("a new client leaves a stale bootstrap server after 2 s", async () => {
+  const fixture = await Fixture.start();
+  fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : AFTER);
+
+  await fixture.use(2_000);
+  await fixture.brokers.pass(100);
+
+  assert.deepEqual([...fixture.client.metadata.brokers.keys()], [2, 3]);
+});
+
 test("a client that is no longer used sends nothing", async () => {
   const fixture = await Fixture.start();
   await fixture.use(5_000);
+  fixture.brokers.requests.length = 0;
 
   await fixture.brokers.pass(4 * MINUTE_MS);
 
@@ -238,7 +249,7 @@ test("nothing waits or warns behind a proxy that gives all brokers one address",
   assert.deepEqual([await fixture.lookupMs(), await fixture.resetMs()], [0, 0]);
   await fixture.use(MINUTE_MS);
 
-  assert.deepEqual([fixture.brokers.requests.length, fixture.log], [3, []]);
+  assert.deepEqual([fixture.brokers.requests.length, fixture.log], [4, []]);
 });
 
 for (const brokerCount of [3, 30]) {
