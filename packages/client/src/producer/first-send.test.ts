@@ -19,10 +19,10 @@ for (const [leader, roundTrips, connections] of [
 ] as const) {
   test(`the first idempotent send to broker ${leader} takes ${roundTrips} round trips`, async () => {
     const [cluster] = await startLeaders([leader], { brokerCount: 2 });
-    cluster.roundTripMs = 1_000;
+    cluster.roundTripMs = 100;
     const startMs = cluster.sim.clock.monotonicMs();
     await cluster.run(new Producer(cluster.client()).send(record));
-    assert.equal(Math.round((cluster.sim.clock.monotonicMs() - startMs) / 1_000), roundTrips);
+    assert.equal(Math.round((cluster.sim.clock.monotonicMs() - startMs) / 100), roundTrips);
     assert.deepEqual(cluster.requests, ["Metadata@1", "InitProducerId@1", `Produce@${leader}`]);
     assert.equal(cluster.connectionCount, connections);
   });
