@@ -4,6 +4,7 @@ import { openConnection } from "@naru/connection";
 import { errorByCode } from "@naru/protocol";
 import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
 import * as heartbeats from "@naru/protocol/messages/consumer-group-heartbeat";
+import { joinGroupCall } from "@naru/protocol/messages/join-group";
 import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
 
@@ -13,18 +14,7 @@ test("with the coordinator's followers down, a commit times out but persists, th
   });
   await cluster.run(async () => {
     await cluster.startAll();
-    const kafka = cluster.kafka("app");
-    await kafka.admin().createTopic({ name: "t", replicationFactor: 3 });
-    await kafka.admin().listConsumerGroupOffsets("readers");
-    const { partitions } = await kafka.admin().describeTopic("__consumer_offsets");
-    const host = `b${partitions[0]?.leader}`;
-    const options = {
-      runtime: cluster.machine("app"),
-      clientId: "app",
-      connectTimeoutMs: 2_000,
-      requestTimeoutMs: 2_000,
-    };
-    const connection = await openConnection({ host, port: 9092 }, options);
+    const { admin, connection, host } = await connectToCoordinator(cluster);
     const join = {
       memberId: "m",
       memberEpoch: 0,
@@ -60,6 +50,51 @@ test("with the coordinator's followers down, a commit times out but persists, th
     assert.equal(await beat({ ...join, groupId: "others" }), "COORDINATOR_NOT_AVAILABLE");
     assert.equal(await beat(member), "NONE");
     await cluster.startAll();
-    assert.equal((await kafka.admin().listConsumerGroupOffsets("readers"))[0]?.offset, 1);
+    assert.equal((await admin.listConsumerGroupOffsets("readers"))[0]?.offset, 1);
   });
 });
+
+test("a new classic member gets its member ID while another group's record awaits replication", async () => {
+  const cluster = new SimulatedCluster(1, {
+    config: { "offsets.topic.num.partitions": 1, "offsets.commit.timeout.ms": 1_000 },
+  });
+  await cluster.run(async () => {
+    await cluster.startAll();
+    const { connection, host } = await connectToCoordinator(cluster);
+    const join = async (groupId: string): Promise<string> => {
+      const response = await connection.request(joinGroupCall, {
+        groupId,
+        memberId: "",
+        sessionTimeoutMs: 45_000,
+        rebalanceTimeoutMs: 60_000,
+        protocolType: "consumer",
+        protocols: [{ name: "range", metadata: new Uint8Array() }],
+      });
+      return errorByCode(response.errorCode);
+    };
+    assert.equal(await join("readers"), "MEMBER_ID_REQUIRED");
+
+    for (const name of BROKERS) if (name !== host) cluster.losePower(name);
+    // Creating a group writes a record, which cannot become durable now.
+    assert.equal(await join("others"), "COORDINATOR_NOT_AVAILABLE");
+
+    assert.equal(await join("readers"), "MEMBER_ID_REQUIRED");
+  });
+});
+
+/** Creates the topic `t` and the offsets topic, and connects to the leader of the latter. */
+async function connectToCoordinator(cluster: SimulatedCluster) {
+  const admin = cluster.kafka("app").admin();
+  await admin.createTopic({ name: "t", replicationFactor: 3 });
+  await admin.listConsumerGroupOffsets("readers");
+  const { partitions } = await admin.describeTopic("__consumer_offsets");
+
+  const host = `b${partitions[0]?.leader}`;
+  const options = {
+    runtime: cluster.machine("app"),
+    clientId: "app",
+    connectTimeoutMs: 2_000,
+    requestTimeoutMs: 2_000,
+  };
+  return { admin, host, connection: await openConnection({ host, port: 9092 }, options) };
+}

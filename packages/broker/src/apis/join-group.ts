@@ -13,6 +13,7 @@ import {
   type JoinGroupRequest,
   type JoinGroupResponseDraft,
 } from "@naru/protocol/messages/join-group";
+import { MEMBER_ID_REQUIRED_SINCE_VERSION } from "../coordinator/group/classic/joining-member.ts";
 import { failedJoin } from "../coordinator/group/classic/rebalance.ts";
 import { joinGroup } from "../coordinator/group/requests/join-group.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
@@ -57,8 +58,18 @@ function handleJoinGroup(
       const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
       joinGroup(context, { request, apiVersion, ...client, mayDescribe, to });
     },
+    // As in Kafka, a new member ID is returned without waiting for replication. If that wait timed
+    // out, the next rebalance would wait a session timeout for an ID that no client has.
+    dependsOn: asksForMemberId(request, apiVersion) ? () => false : undefined,
     errorResponse: (failure) => failedJoin(request.memberId, failure),
   });
+}
+
+function asksForMemberId(
+  { memberId, groupInstanceId }: JoinGroupRequest,
+  version: number,
+): boolean {
+  return memberId === "" && groupInstanceId === null && version >= MEMBER_ID_REQUIRED_SINCE_VERSION;
 }
 
 function requestError(broker: Broker, request: JoinGroupRequest): ErrorName | undefined {
