@@ -180,6 +180,71 @@ test("a request for a sole replica is not abandoned while its broker is paused",
     assert.equal((await sent).offset, 1);
   }));
 
+test("a write to a sole replica is not abandoned behind a cross-check's request", () =>
+  withTopic(async (stale, cluster) => {
+    const [broker] = cluster.brokers;
+    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+    const options = { acks: 1, enableIdempotence: false, retries: 0 } as const;
+    const producer = stale.connect("app").producer(options);
+    await producer.send({ topic: "sole", value: "a" });
+
+    // The first cross-check borrows the producer's idle connection during the second wait.
+    await stale.wait(1_000);
+    broker!.pause();
+    await stale.wait(1_500);
+    const sent = producer.send({ topic: "sole", value: "b" });
+    await stale.wait(18_000);
+    broker!.resume();
+
+    assert.equal((await sent).offset, 1);
+  }));
+
+for (const [name, options] of Object.entries({
+  "a long poll": { topics: ["sole"], fetchMaxWaitMs: 15_000 },
+  "an abandoned JoinGroup": { topics: ["t"], groupId: "g" },
+})) {
+  test(`${name} does not make the sole replica of a fenced broker unavailable`, () =>
+    withTopic(
+      async (stale, cluster) => {
+        await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+        const kafka = stale.connect("app");
+        const producer = kafka.producer({ deliveryTimeoutMs: 40_000 });
+        await producer.send({ topic: "sole", value: "a" });
+
+        // A static member does not leave on close, so the coordinator holds the next JoinGroup.
+        const member = { topics: ["t"], groupId: "g", groupInstanceId: "static" };
+        const closed = stale.connectToOthers().consumer(member);
+        await valuesOf(closed);
+        await closed.close();
+
+        const consumer = kafka.consumer(options);
+        const polled = valuesOf(consumer, 60_000);
+        await stale.wait(1_000);
+        cluster.disconnect([1], [2, 3, "controller"]);
+
+        for (let offset = 1; offset <= 3; offset++) {
+          await stale.wait(25_000);
+          assert.equal((await producer.send({ topic: "sole", value: "b" })).offset, offset);
+        }
+        await polled;
+      },
+      { coordinatorId: 1 },
+    ));
+}
+
+test("a consumer leaves a vanished broker although that also has a sole replica", () =>
+  withTopic(async (stale, cluster) => {
+    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+    const consumer = stale.connect("app").consumer({ topics: ["t", "sole"] });
+    await valuesOf(consumer);
+
+    await cluster.brokers[0]!.losePower();
+    await stale.wait(10_000);
+    await stale.send("t", "d");
+
+    assert.equal(await valuesOf(consumer, 5_000), "d");
+  }));
+
 test("a fenced broker keeps serving its sole replicas, and clients leave its other partitions", () =>
   withTopic(async (stale, cluster) => {
     await cluster.createTopic("sole", { replicasAssignments: [[1]] });

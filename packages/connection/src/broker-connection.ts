@@ -71,6 +71,7 @@ export class BrokerConnection implements Receiver {
     (bytes) => this.#inFlight.values().next().value?.allocate?.(bytes),
   );
   readonly #inFlight = new Map<number, PendingRequest>();
+  readonly #usedApis = new Set<string>();
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
   #correlationId = 0;
@@ -161,10 +162,9 @@ export class BrokerConnection implements Receiver {
     return Math.max(0, this.#options.runtime.clock.monotonicMs() - sinceMs);
   }
 
-  /** The API name of the oldest request in flight. */
-  get awaitedApi(): string | undefined {
-    const [oldest] = this.#inFlight.values();
-    return oldest?.name;
+  /** The names of the APIs for which this connection has been used. */
+  get usedApis(): ReadonlySet<string> {
+    return this.#usedApis;
   }
 
   /** The part of `silentMs` that exceeds the time for which the broker may hold the request. */
@@ -208,6 +208,7 @@ export class BrokerConnection implements Receiver {
     }
     if (this.#heldWrites === undefined || options.isLogin === true) this.#connection?.write(chunks);
     else this.#heldWrites.push(chunks);
+    this.#usedApis.add(call.api.name);
 
     const response = new Promise<Response>((resolve, reject) => {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;

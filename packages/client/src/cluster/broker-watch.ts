@@ -12,8 +12,6 @@ const TICK_MS = 2_000;
 const CHECK_INTERVAL_MS = 15_000;
 /** The silence after which a broker is suspected. A controller fences it after 9 s by default. */
 const SILENCE_MS = 5_000;
-/** Abandoning these requests can repeat a write, or release the locks of a share session. */
-const APIS_WITH_EFFECTS = new Set<unknown>(["Produce", "ShareFetch", "ShareAcknowledge"]);
 
 /** The part of `Cluster` that the watch uses. */
 interface WatchedCluster extends SampledCluster {
@@ -80,7 +78,7 @@ export class BrokerWatch {
   }
 
   /** Neither sign is enough alone: a broker can be slow, and a stopping one still responds. */
-  #isLost({ address, awaitedApi, silentMs }: AwaitedConnection): boolean {
+  #isLost({ address, usedApis, silentMs, overdueMs }: AwaitedConnection): boolean {
     if (silentMs < SILENCE_MS) return false;
 
     const { metadata, updates } = this.#cluster;
@@ -89,10 +87,12 @@ export class BrokerWatch {
       (each) => addressName(each) === name,
     );
     if (broker === undefined) return false;
+    if (!updates.followsAny(metadata.soleReplicaTopics(broker.nodeId))) return true;
 
-    // No broker can take over a sole replica, and this one may still complete the request.
-    const isHarmless = !APIS_WITH_EFFECTS.has(awaitedApi);
-    return isHarmless || !updates.followsAny(metadata.soleReplicaTopics(broker.nodeId));
+    // No broker can take over a sole replica, and this one may still serve it. Closing the
+    // connection could repeat a write, release the locks of a share session, or end a long poll.
+    if (usedApis.has("Produce") || usedApis.has("ShareFetch")) return false;
+    return !usedApis.has("Fetch") || overdueMs >= SILENCE_MS;
   }
 
   #abandonLostConnections(): void {

@@ -39,7 +39,7 @@ interface Slot {
 /** A connection or a connection attempt for which a request is waiting. */
 export type AwaitedConnection = Pick<
   BrokerConnection,
-  "address" | "awaitedApi" | "silentMs" | "overdueMs" | "abandon"
+  "address" | "usedApis" | "silentMs" | "overdueMs" | "abandon"
 >;
 
 interface Failures {
@@ -84,14 +84,19 @@ export class Connections {
     return new Set(slots.map(({ address }) => addressName(address)));
   }
 
-  /** Returns whether an address has a recently used connection, and none that has timed out. */
+  /**
+   * Returns whether an address has a recently used connection, and none that has timed out. The
+   * timeout of a JoinGroup does not count, because an isolated coordinator holds it but still runs.
+   */
   isInUse(address: BrokerAddress): boolean {
     const name = addressName(address);
     const isRecent = ({ connection }: Slot): boolean =>
       connection?.isOpen === true && connection.idleMs < this.#options.requestTimeoutMs;
+    const hasTimedOut = ({ connection }: Slot): boolean =>
+      connection?.hasTimedOut === true && !connection.usedApis.has("JoinGroup");
 
     const slots = [...this.#slots.values()].filter((slot) => addressName(slot.address) === name);
-    return slots.some(isRecent) && !slots.some(({ connection }) => connection?.hasTimedOut);
+    return slots.some(isRecent) && !slots.some(hasTimedOut);
   }
 
   /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */
@@ -112,7 +117,7 @@ export class Connections {
 
       const silentMs = nowMs - awaitedSinceMs;
       const abandon = (error: TimeoutError): void => this.#remove(key, slot, error);
-      return [{ address, awaitedApi: undefined, silentMs, overdueMs: silentMs, abandon }];
+      return [{ address, usedApis: new Set(), silentMs, overdueMs: silentMs, abandon }];
     });
   }
 

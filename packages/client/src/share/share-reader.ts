@@ -36,8 +36,8 @@ export class ShareReader {
   readonly #fetchers = new Map<number, ShareFetcher>();
   readonly #onAssignment: ShareConsumerOptions["onAssignment"];
   #member: ShareMember | undefined;
-  /** Resolves when the earlier memberships have ended. They all have the same member id. */
   readonly #leavingMembers = new Set<ShareMember>();
+  /** Resolves when the earlier memberships have ended. They all have the same member id. */
   #pendingLeaves = Promise.resolve();
 
   constructor(
