@@ -25,7 +25,7 @@ for (const [consumer, limitMs] of [
         await stale.createTopic("t", 1);
         await using listeners = new KafkaListeners(stale.connect("app"));
         listeners.listen("t", { groupId: "g", consumer }, (value) => {
-          if (String(value) === "b") received.resolve();
+          if (value === "b") received.resolve();
         });
         await listeners.start();
         await stale.wait(delayMs);
