@@ -199,6 +199,26 @@ test("a write to a sole replica is not abandoned behind a cross-check's request"
     assert.equal((await sent).offset, 1);
   }));
 
+test("a share consumer keeps its locks on a sole replica while the broker is paused", () =>
+  withTopic(async (stale, cluster) => {
+    const [broker] = cluster.brokers;
+    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
+    const kafka = stale.connect("app");
+    const options = { groupId: "s", topics: ["sole"] };
+    const consumer = kafka.shareConsumer({ ...options, shareAcknowledgementMode: "explicit" });
+    await consumer.poll({ timeoutMs: 10_000 });
+    await stale.send("sole", "a");
+    const records = await consumer.poll({ timeoutMs: 10_000 });
+    assert.equal(records.length, 1);
+
+    broker!.pause();
+    const accepted = consumer.accept(records);
+    await stale.wait(20_000);
+    broker!.resume();
+
+    await assert.doesNotReject(accepted);
+  }));
+
 for (const [name, options] of Object.entries({
   "a long poll": { topics: ["sole"], fetchMaxWaitMs: 15_000 },
   "an abandoned JoinGroup": { topics: ["t"], groupId: "g" },
