@@ -1,35 +1,17 @@
 // What clients do while broker 1 is stale or has vanished, and during healthy changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Consumer, Kafka } from "@naru/client";
-import { StaleBroker, THREE_BROKERS } from "@naru/harness/simulation/stale-broker";
+import type { Kafka } from "@naru/client";
+import type { StaleBroker } from "@naru/harness/simulation/stale-broker";
 import { sample, slow } from "@naru/harness/test-size";
-import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
+import type { Cluster } from "@naru/testing";
+import { valuesOf, withTopic } from "./stale-cluster.ts";
 
 const partition = { topic: "t", partition: 0 };
-
-/** Runs a test on a cluster in which broker 1 leads a topic with the records a, b and c. */
-async function withTopic(
-  program: (stale: StaleBroker, cluster: Cluster) => Promise<void>,
-  { coordinatorId = 2, ...options }: ClusterOptions & { coordinatorId?: 1 | 2 } = {},
-): Promise<void> {
-  await using cluster = await startCluster({ ...THREE_BROKERS, ...options });
-  const stale = new StaleBroker(cluster);
-  await cluster.run(async () => {
-    await stale.placeCoordinators(coordinatorId);
-    await stale.createTopic("t", 1);
-    await stale.send("t", "abc");
-    await program(stale, cluster);
-  });
-}
 
 async function commit(stale: StaleBroker, offset: number, leaderEpoch?: number): Promise<void> {
   await using kafka = stale.connectToOthers();
   await kafka.admin().alterConsumerGroupOffsets("g", [{ ...partition, offset, leaderEpoch }]);
-}
-
-async function valuesOf(consumer: Consumer, timeoutMs = 10_000): Promise<string> {
-  return (await consumer.poll({ timeoutMs })).map(({ value }) => String(value)).join("");
 }
 
 async function readToEnd(kafka: Kafka): Promise<string> {
@@ -165,123 +147,6 @@ for (const [fault, coordinatorId] of sample([
     ));
 }
 
-test("a request for a sole replica is not abandoned while its broker is paused", () =>
-  withTopic(async (stale, cluster) => {
-    const [broker] = cluster.brokers;
-    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-    const producer = stale.connect("app").producer({ enableIdempotence: false, retries: 0 });
-    await producer.send({ topic: "sole", value: "a" });
-
-    broker!.pause();
-    const sent = producer.send({ topic: "sole", value: "b" });
-    await stale.wait(20_000);
-    broker!.resume();
-
-    assert.equal((await sent).offset, 1);
-  }));
-
-test("a write to a sole replica is not abandoned behind a cross-check's request", () =>
-  withTopic(async (stale, cluster) => {
-    const [broker] = cluster.brokers;
-    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-    const options = { acks: 1, enableIdempotence: false, retries: 0 } as const;
-    const producer = stale.connect("app").producer(options);
-    await producer.send({ topic: "sole", value: "a" });
-
-    // The first cross-check borrows the producer's idle connection during the second wait.
-    await stale.wait(1_000);
-    broker!.pause();
-    await stale.wait(1_500);
-    const sent = producer.send({ topic: "sole", value: "b" });
-    await stale.wait(18_000);
-    broker!.resume();
-
-    assert.equal((await sent).offset, 1);
-  }));
-
-test("a share consumer keeps its locks on a sole replica while the broker is paused", () =>
-  withTopic(async (stale, cluster) => {
-    const [broker] = cluster.brokers;
-    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-    const kafka = stale.connect("app");
-    const options = { groupId: "s", topics: ["sole"] };
-    const consumer = kafka.shareConsumer({ ...options, shareAcknowledgementMode: "explicit" });
-    await consumer.poll({ timeoutMs: 10_000 });
-    await stale.send("sole", "a");
-    const records = await consumer.poll({ timeoutMs: 10_000 });
-    assert.equal(records.length, 1);
-
-    broker!.pause();
-    const accepted = consumer.accept(records);
-    await stale.wait(20_000);
-    broker!.resume();
-
-    await assert.doesNotReject(accepted);
-  }));
-
-for (const [name, options] of Object.entries({
-  "a long poll": { topics: ["sole"], fetchMaxWaitMs: 15_000 },
-  "an abandoned JoinGroup": { topics: ["t"], groupId: "g" },
-})) {
-  test(`${name} does not make the sole replica of a fenced broker unavailable`, () =>
-    withTopic(
-      async (stale, cluster) => {
-        await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-        const kafka = stale.connect("app");
-        const producer = kafka.producer({ deliveryTimeoutMs: 40_000 });
-        await producer.send({ topic: "sole", value: "a" });
-
-        // A static member does not leave on close, so the coordinator holds the next JoinGroup.
-        const member = { topics: ["t"], groupId: "g", groupInstanceId: "static" };
-        const closed = stale.connectToOthers().consumer(member);
-        await valuesOf(closed);
-        await closed.close();
-
-        const consumer = kafka.consumer(options);
-        const polled = valuesOf(consumer, 60_000);
-        await stale.wait(1_000);
-        cluster.disconnect([1], [2, 3, "controller"]);
-
-        for (let offset = 1; offset <= 3; offset++) {
-          await stale.wait(25_000);
-          assert.equal((await producer.send({ topic: "sole", value: "b" })).offset, offset);
-        }
-        await polled;
-      },
-      { coordinatorId: 1 },
-    ));
-}
-
-test("a consumer leaves a vanished broker although that also has a sole replica", () =>
-  withTopic(async (stale, cluster) => {
-    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-    const consumer = stale.connect("app").consumer({ topics: ["t", "sole"] });
-    await valuesOf(consumer);
-
-    await cluster.brokers[0]!.losePower();
-    await stale.wait(10_000);
-    await stale.send("t", "d");
-
-    assert.equal(await valuesOf(consumer, 5_000), "d");
-  }));
-
-test("a fenced broker keeps serving its sole replicas, and clients leave its other partitions", () =>
-  withTopic(async (stale, cluster) => {
-    await cluster.createTopic("sole", { replicasAssignments: [[1]] });
-    const kafka = stale.connect("app");
-    const producer = kafka.producer();
-    const consumer = kafka.consumer({ topics: ["t", "sole"] });
-    await producer.send({ topic: "sole", value: "x" });
-    await valuesOf(consumer);
-
-    await stale.isolate();
-    await stale.send("t", "d");
-    assert.equal(await valuesOf(consumer, 17_000), "d");
-    await producer.send({ topic: "sole", value: "e" });
-
-    assert.deepEqual([await valuesOf(consumer), stale.warnings], ["e", []]);
-  }));
-
 const members = {
   classic: (kafka: Kafka) => kafka.consumer({ groupId: "g", topics: ["t"] }),
   consumer: (kafka: Kafka) =>
@@ -324,23 +189,6 @@ test("a member leaves although its vanished coordinator also has a sole replica"
     },
     { coordinatorId: 1 },
   ));
-
-test("an idle producer avoids the sole replica of a vanished broker after its next refresh", () =>
-  withTopic(async (stale, cluster) => {
-    await cluster.createTopic("sole", { replicasAssignments: [[1], [2]] });
-    const producer = stale.connect("app", { metadataMaxAgeMs: 60_000 }).producer();
-    await producer.send({ topic: "sole", partition: 0, value: "a" });
-
-    await cluster.brokers[0]!.losePower();
-    await stale.wait(100_000);
-
-    const records = Array.from({ length: 20 }, () => ({
-      topic: "sole",
-      value: "x".repeat(20_000),
-    }));
-    const sent = await Promise.all(records.map((record) => producer.send(record)));
-    assert.deepEqual(new Set(sent.map((each) => each.partition)), new Set([1]));
-  }));
 
 test("a member that reaches no broker abandons its leave request after 5 s", () =>
   withTopic(async (stale, cluster) => {

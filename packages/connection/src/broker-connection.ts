@@ -74,6 +74,7 @@ export class BrokerConnection implements Receiver {
   readonly #usedApis = new Set<string>();
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
+  #isAbandoned = false;
   #correlationId = 0;
   /** Requests held until authentication completes. Undefined if none is in progress. */
   #heldWrites: Uint8Array[][] | undefined;
@@ -141,6 +142,11 @@ export class BrokerConnection implements Receiver {
   /** Whether the connection was closed because a request timed out. */
   get hasTimedOut(): boolean {
     return this.#error?.name === "TimeoutError";
+  }
+
+  /** Whether `abandon` caused that timeout. */
+  get isAbandoned(): boolean {
+    return this.#isAbandoned;
   }
 
   /** Whether no request is waiting for a response. */
@@ -334,6 +340,7 @@ export class BrokerConnection implements Receiver {
 
   /** Closes the connection as a request timeout does, without waiting for the timeout. */
   abandon(error: TimeoutError): void {
+    this.#isAbandoned = true;
     this.#fail(error);
     this.#options.onRequestTimeout?.(this.address);
   }

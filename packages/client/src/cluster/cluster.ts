@@ -95,7 +95,7 @@ export class Cluster {
   readonly logger: Logger;
   readonly retry: RetryPolicy;
   readonly requestTimeoutMs: number;
-  readonly metadata: Metadata = new Metadata((broker) => this.#connections.isInUse(broker));
+  readonly metadata: Metadata = new Metadata((broker) => this.#connections.isConnected(broker));
   readonly updates: MetadataUpdates;
   readonly crossCheck: CrossCheck;
   readonly coordinators: Coordinators = new Coordinators(this);

@@ -85,18 +85,20 @@ export class Connections {
   }
 
   /**
-   * Returns whether an address has a recently used connection, and none that has timed out. The
-   * timeout of a JoinGroup does not count, because an isolated coordinator holds it but still runs.
+   * Returns whether an address has an open connection, and none that has timed out. An abandoned
+   * connection does not count, because an isolated broker holds some requests but still runs. The
+   * others must then have been used recently.
    */
-  isInUse(address: BrokerAddress): boolean {
+  isConnected(address: BrokerAddress): boolean {
     const name = addressName(address);
-    const isRecent = ({ connection }: Slot): boolean =>
-      connection?.isOpen === true && connection.idleMs < this.#options.requestTimeoutMs;
+    const isUsable = ({ connection }: Slot): boolean =>
+      connection?.isOpen === true &&
+      (!this.#suspect.has(connection) || connection.idleMs < this.#options.requestTimeoutMs);
     const hasTimedOut = ({ connection }: Slot): boolean =>
-      connection?.hasTimedOut === true && !connection.usedApis.has("JoinGroup");
+      connection?.hasTimedOut === true && !connection.isAbandoned;
 
     const slots = [...this.#slots.values()].filter((slot) => addressName(slot.address) === name);
-    return slots.some(isRecent) && !slots.some(hasTimedOut);
+    return slots.some(isUsable) && !slots.some(hasTimedOut);
   }
 
   /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */

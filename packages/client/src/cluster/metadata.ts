@@ -10,7 +10,7 @@ import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluste
  *
  *   different topicId                     replace it, because the topic was recreated or upgraded
  *   no leader, one replica                keep the cached partition while its fenced broker is
- *                                         in use, because no other broker can take over
+ *                                         connected, because no other broker can take over
  *   no leaderEpoch                        replace it, because the responses cannot be ordered
  *   lower leaderEpoch                     keep the cached partition (KIP-320)
  *   lower leaderEpoch, several in a row   replace it if the leader is the same, because the cached
@@ -27,13 +27,13 @@ export class Metadata {
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
   readonly #unlistedBrokers = new Map<number, BrokerView>();
   #version = 0;
-  readonly #isInUse: (broker: BrokerView) => boolean;
-  /** The unlisted brokers that were in use when the current merge began. */
-  #fencedInUse: readonly number[] = [];
+  readonly #isConnected: (broker: BrokerView) => boolean;
+  /** The unlisted brokers that were connected when the current merge began. */
+  #fencedConnected: readonly number[] = [];
   #isLoaded = false;
 
-  constructor(isInUse: (broker: BrokerView) => boolean = () => false) {
-    this.#isInUse = isInUse;
+  constructor(isConnected: (broker: BrokerView) => boolean = () => false) {
+    this.#isConnected = isConnected;
   }
 
   /** Whether a Metadata response has arrived. Until then, only coordinators can be known. */
@@ -145,7 +145,7 @@ export class Metadata {
     if (isOtherCluster) this.#clear();
 
     const fenced = [...this.#unlistedBrokers.values()];
-    this.#fencedInUse = fenced.filter(this.#isInUse).map(({ nodeId }) => nodeId);
+    this.#fencedConnected = fenced.filter(this.#isConnected).map(({ nodeId }) => nodeId);
     for (const topic of view.topics.values()) {
       if (topic.error === "NONE") this.#mergeTopic(topic);
       else this.#recordError(topic);
@@ -260,7 +260,7 @@ export class Metadata {
   }
 
   #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
-    const isKept = received.leaderId < 0 && this.#fencedInUse.includes(cached.leaderId);
+    const isKept = received.leaderId < 0 && this.#fencedConnected.includes(cached.leaderId);
     if (isKept && received.replicas.length === 1 && cached.replicas.length === 1) return cached;
 
     if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;

@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@naru/runtime";
 import { ProtocolError } from "@naru/protocol";
 import type { TopicView } from "../cluster/cluster-view.ts";
+import type { Metadata } from "../cluster/metadata.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { Partitioner, PartitionerTopic } from "./partitioners/partitioner.ts";
 import type { OutgoingRecord, PartitionQueue } from "./producer-batch.ts";
@@ -12,6 +13,7 @@ export interface ProducerTopicOptions {
   readonly accumulator: RecordAccumulator;
   readonly settings: ProducerSettings;
   readonly leaders: LeaderAvailability;
+  readonly metadata: Pick<Metadata, "unlistedBrokers">;
   readonly clock: Clock;
   readonly random: Random;
   /** Called for each keyed record whose key does not determine its partition. */
@@ -52,8 +54,14 @@ export class ProducerTopic implements PartitionerTopic {
 
   /** Applies new metadata for the topic. */
   update(view: TopicView): void {
+    // A fenced broker may still serve its sole replicas, but it may also have vanished.
+    const { unlistedBrokers } = this.#options.metadata;
+    const withLeader = view.order.filter((index) => {
+      const leaderId = view.partitions[index]?.leaderId ?? -1;
+      return leaderId >= 0 && !unlistedBrokers.has(leaderId);
+    });
+
     this.#view = view;
-    const withLeader = view.order.filter((index) => (view.partitions[index]?.leaderId ?? -1) >= 0);
     this.available = withLeader.length > 0 ? withLeader : view.order;
     this.#availableSet = new Set(this.available);
   }

@@ -106,12 +106,14 @@ export class ProducerTopics {
   }
 
   #loadFromMetadata(name: string): ProducerTopic | undefined {
-    const { clock, random } = this.#options.cluster.runtime;
-    const view = this.#options.cluster.metadata.topic(name);
+    const { metadata, runtime } = this.#options.cluster;
+    const view = metadata.topic(name);
     if (view === undefined || view.partitions.length === 0) return undefined;
 
     const onKeyIgnored = (): void => this.#warnOfIgnoredKeys(name);
-    const topic = new ProducerTopic(view, { ...this.#options, clock, random, onKeyIgnored });
+    const { clock, random } = runtime;
+    const options = { ...this.#options, metadata, clock, random, onKeyIgnored };
+    const topic = new ProducerTopic(view, options);
     this.#topics.set(name, topic);
     return topic;
   }
