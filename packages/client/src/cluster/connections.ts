@@ -85,9 +85,9 @@ export class Connections {
   }
 
   /**
-   * Returns whether an address has an open connection, and none that has timed out. An abandoned
-   * connection does not count, because an isolated broker holds some requests but still runs. The
-   * others must then have been used recently.
+   * Returns whether an address has an open connection, and none that has timed out. Abandoning a
+   * request is no timeout here, because an isolated broker holds some requests but still runs. It
+   * makes the idle connections suspect, and a suspect one counts only if it was used recently.
    */
   isConnected(address: BrokerAddress): boolean {
     const name = addressName(address);
