@@ -57,7 +57,7 @@ export class RecordProcessing {
       kafka: this.#kafka,
       logger: this.#logger,
       call,
-      failures: new BatchFailures(policy, this.#logger),
+      failures: this.#batchFailures(policy),
       transactions,
     }).process;
   }
@@ -68,7 +68,7 @@ export class RecordProcessing {
     return spec.isBatch
       ? createBatchProcessor({
           call: call as RecordsCall,
-          failures: new BatchFailures(policy, this.#logger, { mayHalve: !this.#isShareGroup }),
+          failures: this.#batchFailures(policy),
           forwarder: this.#forwarder,
         })
       : createRecordProcessor(call, policy, this.#forwarder);
@@ -77,6 +77,14 @@ export class RecordProcessing {
   /** Call it after all containers have closed. The instance can be used again. */
   async close(): Promise<void> {
     await Promise.all([this.#forwarder.close(), this.transactions?.close()]);
+  }
+
+  #batchFailures(policy: FailurePolicy): BatchFailures {
+    return new BatchFailures(policy, {
+      clock: this.#kafka.runtime.clock,
+      logger: this.#logger,
+      mayHalve: !this.#isShareGroup,
+    });
   }
 }
 

@@ -14,6 +14,8 @@ export type FailureOutcome = Verdict | ForwardedCopy;
  */
 export interface FailurePolicy {
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
+  /** Returns the delay after a failed attempt. Absent if failed records do not wait in place. */
+  readonly backoffAfter?: ((attempt: number) => number) | undefined;
 }
 
 /** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */

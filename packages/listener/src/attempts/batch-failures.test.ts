@@ -11,7 +11,10 @@ async function errorsOf(
 ): Promise<Error[]> {
   const errors: Error[] = [];
   const failed = (_: unknown, error: unknown) => (errors.push(error as Error), "done" as const);
-  const failures = new BatchFailures({ failed }, scene.logger);
+  const failures = new BatchFailures(
+    { failed },
+    { clock: scene.clock, logger: scene.logger, mayHalve: true },
+  );
   const batch = deliveryOf(
     ...Array.from({ length: recordCount }, (_, offset) => recordOf({ offset })),
   );

@@ -1,11 +1,19 @@
+import type { Clock } from "@naru/runtime";
 import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { RETRY_ALONE, RETRY_NOW } from "../delivery/outcome.ts";
+import { RETRY_NOW } from "../delivery/outcome.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import type { FailedRecord, RecordsCall } from "./failed-records.ts";
 import { timeoutNotice } from "./handler-timeout.ts";
+
+export interface BatchFailuresOptions {
+  readonly clock: Clock;
+  readonly logger: ListenerLogger;
+  /** Without it, the records of a failed batch are retried one at a time. */
+  readonly mayHalve: boolean;
+}
 
 /**
  * Handles the failures of every kind of batch, with one rule: the failure policy sees a record only
@@ -15,17 +23,17 @@ import { timeoutNotice } from "./handler-timeout.ts";
  *
  * A batch that throws is divided without using an attempt. One record runs first, and the others
  * follow in halves. If single records fail too, as in an outage, the halving stops.
+ *
+ * A batch that times out may still be running. Its records wait for the backoff, so that the call
+ * can end before newer records are processed, and are then retried one at a time.
  */
 export class BatchFailures {
   readonly #policy: FailurePolicy;
-  readonly #logger: ListenerLogger;
-  readonly #mayHalve: boolean;
+  readonly #options: BatchFailuresOptions;
 
-  /** Without `mayHalve`, the records of a failed batch are retried one at a time. */
-  constructor(policy: FailurePolicy, logger: ListenerLogger, { mayHalve = true } = {}) {
+  constructor(policy: FailurePolicy, options: BatchFailuresOptions) {
     this.#policy = policy;
-    this.#logger = logger;
-    this.#mayHalve = mayHalve;
+    this.#options = options;
   }
 
   /** Invokes `call` and returns the failed records. A rejection is converted to failures. */
@@ -50,11 +58,14 @@ export class BatchFailures {
       return splitByRecord(delivery).map((single) => ({ delivery: single, thrown }));
 
     // Each half that contains a hanging record would wait for the timeout again.
-    const halves = this.#mayHalve && failureOf(thrown).name !== "TimeoutError";
-    if (!delivery.isAbandoned && !isDeferred) this.#log(delivery, thrown, halves);
+    const { clock, mayHalve } = this.#options;
+    const isTimeout = failureOf(thrown).name === "TimeoutError";
+    const halves = mayHalve && !isTimeout;
+    const delayMs = isTimeout ? (this.#policy.backoffAfter?.(delivery.attempt) ?? 0) : 0;
+    if (!delivery.isAbandoned && !isDeferred) this.#log(delivery, thrown, { halves, delayMs });
 
     const parts = halves ? halve(delivery, recordCount) : separate(delivery);
-    const redelivery = halves ? RETRY_NOW : RETRY_ALONE;
+    const redelivery = halves ? RETRY_NOW : { retryAtMs: clock.monotonicMs() + delayMs };
     return parts.map((part) => ({ delivery: part, thrown, redelivery }));
   }
 
@@ -66,13 +77,14 @@ export class BatchFailures {
     return redelivery;
   }
 
-  #log(batch: Delivery, thrown: unknown, halves: boolean): void {
+  #log(batch: Delivery, thrown: unknown, retry: { halves: boolean; delayMs: number }): void {
     const { name, message } = failureOf(thrown);
+    const how = retry.halves ? "in smaller batches" : "one record at a time";
+    const when = retry.delayMs > 0 ? `, in ${retry.delayMs} ms` : "";
     const text =
       `a batch of ${recordsOf(batch).length} records of ${batch.record.topic} failed, and will ` +
-      `be retried ${halves ? "in smaller batches" : "one record at a time"}: ` +
-      `${message}${timeoutNotice(thrown)}`;
-    this.#logger.summarized("warn", `batch retry after ${name}`, text);
+      `be retried ${how}${when}: ${message}${timeoutNotice(thrown)}`;
+    this.#options.logger.summarized("warn", `batch retry after ${name}`, text);
   }
 }
 

@@ -40,8 +40,13 @@ export class RetryInPlace implements FailurePolicy {
       : this.#verdictOn(delivery, thrown);
   }
 
+  readonly backoffAfter = (attempt: number): number => {
+    const { backoff = DEFAULT_BACKOFF, random } = this.#options;
+    return withJitter(delayBefore(attempt + 1, backoff), backoff, random);
+  };
+
   #verdictOn(delivery: Delivery, thrown: unknown): Verdict {
-    const { attempts, backoff = DEFAULT_BACKOFF, clock, random, logger, events } = this.#options;
+    const { attempts, clock, logger, events } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
     const message = error.message + timeoutNotice(thrown);
@@ -61,7 +66,7 @@ export class RetryInPlace implements FailurePolicy {
       return "stop";
     }
 
-    const delayMs = withJitter(delayBefore(attempt + 1, backoff), backoff, random);
+    const delayMs = this.backoffAfter(attempt);
     if (!isHold(thrown)) {
       const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
       logger.summarized("warn", `retry after ${error.name}`, text);

@@ -64,7 +64,7 @@ export function withSerdeOutages(
 
   return {
     call: (delivery) => (hasLastFailed(delivery) ? retry(delivery) : call(delivery)),
-    policy: { failed },
+    policy: { failed, backoffAfter: policy.backoffAfter },
   };
 }
 

@@ -13,9 +13,6 @@ export type Verdict =
 /** Delivers a record again without a backoff, after a call that used none of its attempts. */
 export const RETRY_NOW = { retryAtMs: 0 } as const;
 
-/** Like `RETRY_NOW`, but a member waits with the retries, which run alone until one succeeds. */
-export const RETRY_ALONE = { retryAtMs: 0 } as const;
-
 /** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
 export interface PartlyDone {
   readonly remaining: readonly Delivery[];

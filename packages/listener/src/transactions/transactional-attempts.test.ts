@@ -64,7 +64,11 @@ class Script {
           .filter(({ record }) => record.offset in this.outcomes)
           .map((single) => ({ delivery: single, thrown: "handler" }));
       },
-      failures: new BatchFailures(policy, scene.logger),
+      failures: new BatchFailures(policy, {
+        clock: scene.clock,
+        logger: scene.logger,
+        mayHalve: true,
+      }),
     });
   }
 
