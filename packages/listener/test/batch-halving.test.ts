@@ -179,3 +179,35 @@ test("only one record is a probe, however many slots are free", async () => {
 
   assert.deepEqual(sizes, [101, 1, 50, 50]);
 });
+
+for (const size of [2, 3]) {
+  test(`after an outage, records that failed in batches of ${size} share full batches`, () =>
+    withSimulatedBroker(1, async ({ clock }, kafka) => {
+      let isDown = true;
+      const savedSizes: number[] = [];
+      const options = { groupId: "g", batch: true, ordering: "key", concurrency: 4 } as const;
+      const retry = { backoff: { delay: 1_000 } };
+      const listener = new KafkaListeners(kafka).listen("t", { ...options, retry }, (messages) => {
+        if (isDown) throw new Error("the database is down");
+        savedSizes.push(messages.length);
+        return clock.after(200);
+      });
+      await listener.start();
+
+      const producer = kafka.producer();
+      for (let first = 0; first < 240; first += size) {
+        const keys = Array.from({ length: size }, (_, at) => String(first + at));
+        await producer.send(keys.map((key) => ({ topic: "t", key, value: key })));
+        await clock.after(10);
+      }
+      await clock.after(3_000);
+      isDown = false;
+      await clock.after(30_000);
+
+      assert.equal(
+        savedSizes.reduce((sum, each) => sum + each),
+        240,
+      );
+      assert.ok(savedSizes.length <= 30, savedSizes.join());
+    }));
+}

@@ -105,7 +105,7 @@ export class Delivery {
   members: readonly Delivery[] | undefined;
   /** The largest batch that it may be a member of. Each of its batches that throws halves this. */
   batchSizeMax = ANY_BATCH_SIZE;
-  /** Whether `batchSizeMax` has been reset after failed probes. */
+  /** Whether `batchSizeMax` has been reset. */
   wasBatchSizeReset = false;
   /** Whether it was a member of a batch that threw. */
   wasInFailedBatch = false;
@@ -163,6 +163,17 @@ export class Delivery {
 /** Returns whether a record was a member of a batch that threw, and so may be the cause. */
 export function isSuspect({ batchSizeMax }: Delivery): boolean {
   return batchSizeMax < ANY_BATCH_SIZE;
+}
+
+/**
+ * Lets a suspect join full batches again. It works only once for each record, because runs of bad
+ * records would undo the halving repeatedly.
+ */
+export function resetBatchSize(delivery: Delivery): void {
+  if (!isSuspect(delivery) || delivery.wasBatchSizeReset) return;
+
+  delivery.batchSizeMax = ANY_BATCH_SIZE;
+  delivery.wasBatchSizeReset = true;
 }
 
 /** Returns the records of a delivery. Only a batch listener's deliveries have more than one. */

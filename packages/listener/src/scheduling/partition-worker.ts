@@ -1,8 +1,8 @@
 import type { TopicPartition } from "@naru/client";
 import { Fifo } from "@naru/runtime";
 import {
-  ANY_BATCH_SIZE,
   isSuspect,
+  resetBatchSize,
   type BatchMemory,
   type Delivery,
 } from "../delivery/delivery.ts";
@@ -277,7 +277,6 @@ export class PartitionWorker implements TopicPartition {
   /**
    * Removes the ready members of failed batches, until `requeue` makes them ready again. An outage
    * explains why their batches threw, so they and their lanes may form full batches again.
-   * That holds only once, because runs of bad records would undo the halving repeatedly.
    */
   parkSuspects(): Delivery[] {
     if (!this.#ready.values().some(isSuspect)) return [];
@@ -286,11 +285,8 @@ export class PartitionWorker implements TopicPartition {
     for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
 
     const suspects = ready.filter(isSuspect);
-    for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])])) {
-      if (!isSuspect(each) || each.batchSizeMax === 1 || each.wasBatchSizeReset) continue;
-      each.batchSizeMax = ANY_BATCH_SIZE;
-      each.wasBatchSizeReset = true;
-    }
+    for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])]))
+      if (each.batchSizeMax > 1) resetBatchSize(each);
     return suspects;
   }
 

@@ -1,6 +1,6 @@
 import { TimeSlice } from "@naru/client/parts";
 import { toError, type Clock } from "@naru/runtime";
-import type { Delivery } from "../delivery/delivery.ts";
+import { resetBatchSize, type Delivery } from "../delivery/delivery.ts";
 import {
   RETRY_NOW,
   RunningAttempt,
@@ -185,6 +185,7 @@ export class WorkQueue {
       this.#options.onDone(worker);
       this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
     } else {
+      if (outcome !== "done" && mayJoinRetries(worker, delivery)) resetBatchSize(delivery);
       this.#applyVerdict(worker, delivery, outcome as Verdict);
       this.#retrySuspectsInOutage(worker);
     }
@@ -315,4 +316,13 @@ export class WorkQueue {
 /** A batch shares one attempt number, so a record that has failed itself waits with the retries. */
 function mayRejoinBatch({ keyBatches }: PartitionWorker, delivery: Delivery): boolean {
   return keyBatches !== undefined && delivery.attempt === 0 && !delivery.failureOutcome;
+}
+
+/**
+ * Returns whether a record that has failed alone may share a batch with other retries, once a retry
+ * has succeeded. An outage then ends with full batches, however small the halved ones were.
+ */
+function mayJoinRetries({ keyBatches }: PartitionWorker, delivery: Delivery): boolean {
+  const mustRunAlone = delivery.orderingKeyError !== undefined || delivery.hasTimedOut;
+  return keyBatches !== undefined && !mustRunAlone;
 }
