@@ -23,6 +23,12 @@ export class IsolatedKey {
   head: Delivery | undefined;
   /** The memory of its deliveries. */
   bytes = 0;
+  /**
+   * The memory that it kept when it was last trimmed, which grows as it processes records. Its quota
+   * changes with the other partitions' input, so a refill up to the quota could be dropped and
+   * fetched again indefinitely.
+   */
+  bytesMax = Infinity;
   readTo = 0;
   droppedTo = 0;
   /** Before this offset, a colliding key had its own lane. */
@@ -74,6 +80,7 @@ export class IsolatedKey {
     while (kept.length > 0 && isTooLarge() && !isInUse(kept.at(-1)!)) {
       const last = kept.pop()!;
       release(last);
+      this.bytesMax = this.bytes;
       this.readTo = last.record.offset;
       this.droppedTo = Math.max(this.droppedTo, last.nextOffset);
     }

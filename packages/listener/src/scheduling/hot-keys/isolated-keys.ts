@@ -12,6 +12,8 @@ import { hashOfLane, longLanes } from "./long-lanes.ts";
 const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
 /** A key's refill begins when it uses less than this part of its quota. */
 const REFILL_RATIO = 1 / 2;
+/** A trimmed key regains this part of each processed record's memory. The next trim may drop it. */
+const REGROWTH_RATIO = 1 / 4;
 
 /** The parts of a partition's worker that its isolated keys share. */
 export interface WorkerParts {
@@ -132,7 +134,8 @@ export class IsolatedKeys {
 
   /** Returns whether a key uses less than this part of its quota. */
   hasRoom(key: IsolatedKey, quotaRatio = 1): boolean {
-    return key.bytes < this.#quotaBytes * quotaRatio && this.#bytes < this.shareBytes;
+    const quotaBytes = Math.min(this.#quotaBytes, key.bytesMax);
+    return key.bytes < quotaBytes * quotaRatio && this.#bytes < this.shareBytes;
   }
 
   /** Updates and returns whether a key's dropped records should be fetched now. */
@@ -166,6 +169,7 @@ export class IsolatedKeys {
     const key = this.#byLane.get(delivery.lane)!;
     assert(key.head === delivery, "the records of a key complete in order");
 
+    key.bytesMax += this.#parts.memory.bytesAlone(delivery) * REGROWTH_RATIO;
     this.#release(key, delivery);
     key.head = key.lane.waiting.shift();
     // A member of the same batch is finished or parked next.
