@@ -238,3 +238,27 @@ test("the guide's size of maxBufferedBytes gives full batches", slow, () =>
     assert.ok(sizes.length <= 44, `${sizes.length} calls`);
   }),
 );
+
+test("a batch that hangs makes each of its partitions stuck", () =>
+  withSimulatedBroker(4, async (sim, kafka) => {
+    const options = { batch: { maxRecords: 100, maxWaitMs: 500 }, stuckAfterMs: 10_000 };
+    const listener = await listen(kafka, options, () => sim.clock.after(HOUR_MS));
+    const reported: string[] = [];
+    listener.on("stuck", ({ record, attempt }) =>
+      reported.push(`${record.partition} at ${record.offset}, attempt ${attempt}`),
+    );
+
+    await send(kafka, ["0a1", "0a2", "1a1", "1b1", "3a1"]);
+    await sim.clock.after(9_000);
+    assert.deepEqual(listener.state().stuckPartitions, []);
+
+    await sim.clock.after(3_000);
+    const stuck = listener
+      .state()
+      .stuckPartitions.map(
+        (each) => `${each.partition} at ${each.offset}, attempt ${each.attempt}`,
+      );
+    const expected = ["0 at 0, attempt 1", "1 at 0, attempt 1", "3 at 0, attempt 1"];
+    assert.deepEqual(stuck.toSorted(), expected);
+    assert.deepEqual(reported.toSorted(), expected);
+  }));

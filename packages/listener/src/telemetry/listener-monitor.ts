@@ -49,6 +49,7 @@ export class ListenerMonitor {
     return (delivery) => {
       this.#lastCallMs = clock.monotonicMs();
       if (delivery.beganMs < 0) delivery.beganMs = this.#lastCallMs;
+      if (delivery.members !== undefined) beginOtherPartitions(delivery, this.#lastCallMs);
       return call(delivery);
     };
   }
@@ -59,11 +60,18 @@ export class ListenerMonitor {
     const nowMs = clock.monotonicMs();
     const stuck = new Map<string, StuckPartition>();
 
-    for (const { record, attempt, beganMs } of unprocessed()) {
+    for (const delivery of unprocessed()) {
+      const { record, beganMs } = delivery;
       if (beganMs < 0 || nowMs < beganMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
       const { topic, partition, offset } = record;
       const durationMs = Math.round(nowMs - beganMs);
-      stuck.set(nameOf(record), { topic, partition, offset, attempt, durationMs });
+      stuck.set(nameOf(record), {
+        topic,
+        partition,
+        offset,
+        attempt: attemptOf(delivery),
+        durationMs,
+      });
     }
     return [...stuck.values()];
   }
@@ -90,7 +98,8 @@ export class ListenerMonitor {
   }
 
   #reportStuck(delivery: Delivery, nowMs: number): void {
-    const { record, attempt, beganMs } = delivery;
+    const { record, beganMs } = delivery;
+    const attempt = attemptOf(delivery);
     const durationMs = nowMs - beganMs;
     this.#nextReportMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
@@ -104,4 +113,20 @@ export class ListenerMonitor {
     this.#options.logger.summarized("warn", "stuck", text + effect);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
+}
+
+/** A batch blocks each of its partitions, so the first member of each is tracked. */
+function beginOtherPartitions({ record, members }: Delivery, nowMs: number): void {
+  let { partition } = record;
+  for (const member of members!) {
+    if (member.record.partition === partition) continue;
+
+    partition = member.record.partition;
+    if (member.beganMs < 0) member.beganMs = nowMs;
+  }
+}
+
+/** Only the first member of a batch counts its attempt. A batch of retries has one partition. */
+function attemptOf({ attempt }: Delivery): number {
+  return Math.max(1, attempt);
 }
