@@ -1,8 +1,7 @@
 import type { Attributes, Meter, Tracer } from "@opentelemetry/api";
-import { openTelemetryApi } from "@naru/runtime/node";
+import { hasOpenTelemetryProvider, openTelemetryApi } from "@naru/runtime/node";
 
 type Api = typeof import("@opentelemetry/api");
-type Providers = Readonly<Partial<Record<"trace" | "metrics", unknown>>>;
 
 /** The OpenTelemetry API with this package's tracer and meter. */
 export interface OpenTelemetry {
@@ -12,8 +11,6 @@ export interface OpenTelemetry {
 }
 
 const SCOPE = "@naru/listener";
-/** The global in which every copy of version 1 of the API stores the registered providers. */
-const PROVIDERS = Symbol.for("opentelemetry.js.api.1");
 
 /** The histogram bucket boundaries from the semantic conventions, in seconds. */
 const DURATION_BUCKETS = [
@@ -26,10 +23,7 @@ export const durationOptions = {
 
 /** Returns undefined if the API is not installed or no SDK is set up, so tracing costs nothing. */
 export function openTelemetry(): OpenTelemetry | undefined {
-  // Loading the API blocks the event loop for about 20 ms.
-  // oxlint-disable-next-line no-restricted-globals -- reads only OpenTelemetry's global
-  const providers = Reflect.get(globalThis, PROVIDERS) as Providers | undefined;
-  if (providers?.trace === undefined && providers?.metrics === undefined) return undefined;
+  if (!hasOpenTelemetryProvider()) return undefined;
 
   const api = openTelemetryApi(import.meta.url) as Api | undefined;
   if (api === undefined) return undefined;

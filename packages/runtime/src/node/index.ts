@@ -19,7 +19,7 @@ export { nodeRuntime } from "./node-runtime.ts";
 export type { NodeRuntimeOptions } from "./node-runtime.ts";
 export { locateModule } from "./node-workers.ts";
 export { nodeTlsOptions } from "./open-socket.ts";
-export { openTelemetryApi } from "./open-telemetry-api.ts";
+export { hasOpenTelemetryProvider, openTelemetryApi } from "./open-telemetry-api.ts";
 export { optionalModule } from "./optional-module.ts";
 export { readPkcs12Certificates } from "./pkcs12.ts";
 export { emitWarning, environmentVariable } from "./process.ts";

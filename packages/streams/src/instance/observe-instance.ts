@@ -1,6 +1,6 @@
 import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
 import type { TopicPartition } from "@naru/client";
-import { openTelemetryApi } from "@naru/runtime/node";
+import { hasOpenTelemetryProvider, openTelemetryApi } from "@naru/runtime/node";
 import type { StreamsMetrics, TaskHost } from "../task/task-host.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { Restoration } from "./instance-parts.ts";
@@ -30,9 +30,6 @@ const counters = [
   ],
 ] as const satisfies readonly (readonly [string, keyof StreamsMetrics, string])[];
 
-/** The global in which every copy of version 1 of the API stores the registered providers. */
-const PROVIDERS = Symbol.for("opentelemetry.js.api.1");
-
 /** Distinguishes the metrics of several instances in one process. */
 let instanceCount = 0;
 
@@ -41,10 +38,7 @@ let instanceCount = 0;
  * the SDK collects them, so processing does no extra work. Returns a function that stops reporting.
  */
 export function observeInstance(instance: ObservedInstance): () => void {
-  // Loading the API blocks the event loop for about 20 ms.
-  // oxlint-disable-next-line no-restricted-globals -- reads only OpenTelemetry's global
-  const providers = Reflect.get(globalThis, PROVIDERS) as { metrics?: unknown } | undefined;
-  if (providers?.metrics === undefined) return () => {};
+  if (!hasOpenTelemetryProvider()) return () => {};
 
   const api = openTelemetryApi(import.meta.url) as typeof import("@opentelemetry/api") | undefined;
   if (api === undefined) return () => {};
