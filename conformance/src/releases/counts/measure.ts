@@ -4,14 +4,12 @@ import { COUNT_NAMES, type Counts, type Measurement } from "./compare.ts";
 import type { Packages } from "./packages.ts";
 import type { Program } from "./program.ts";
 import { OUTPUT, VALUE_BYTES, checkDelivery, idOf } from "./records.ts";
-import { Testbed } from "./testbed.ts";
+import { Testbed, simulationOf } from "./testbed.ts";
 
 const SEED_COUNT = 3;
 const RUN_MS_MAX = 900_000;
 /** The time after a run in which late duplicates and the output are collected. */
 const SETTLE_MS = 5_000;
-/** Low jitter keeps the counts nearly independent of the seed. The link adds the latency. */
-const JITTER = { networkLatencyMsMax: 0.05, diskLatencyMsMax: 0.5 };
 
 /** Runs a program with consecutive seeds. Returns the median counts, or the first incorrect run. */
 export async function measure(program: Program, naru: Packages, seed = 1): Promise<Measurement> {
@@ -29,7 +27,7 @@ export async function measure(program: Program, naru: Packages, seed = 1): Promi
 }
 
 function runOnce(program: Program, naru: Packages, seed: number): Promise<Measurement> {
-  const sim = naru.simulated.simulatedRuntime({ seed, isFast: true, ...JITTER });
+  const sim = simulationOf(naru, seed);
   const testbed = new Testbed(program, naru, sim);
 
   return sim.run(async () => {

@@ -11,6 +11,8 @@ const PORT = 9092;
 export const BOOTSTRAP_SERVERS: string = `127.0.0.1:${PORT}`;
 const LOCAL_NETWORK: Link = { roundTripMs: 2, bytesPerSecond: 125_000_000 };
 const BROKER_DOWNTIME_MS = 2_000;
+/** Low jitter keeps the counts nearly independent of the seed. The link adds the latency. */
+const JITTER = { networkLatencyMsMax: 0.05, diskLatencyMsMax: 0.5 };
 /** The configuration of every measured broker. */
 export const BROKER_CONFIG = {
   // A constant wait in every run would hide a slowdown of the short programs.
@@ -30,6 +32,11 @@ export interface Workload {
   readonly backlog?: { readonly batchSize?: number };
   /** Differences from a local network. */
   readonly link?: Partial<Link>;
+}
+
+/** Creates the simulated runtime of one run. */
+export function simulationOf(naru: Packages, seed: number): SimulatedRuntime {
+  return naru.simulated.simulatedRuntime({ seed, isFast: true, ...JITTER });
 }
 
 /** A simulated broker, and the clients and handlers whose work is counted. */
