@@ -155,3 +155,27 @@ test("with key order, many busy live partitions do not starve the backlog", slow
     assert.equal(count, PARTITIONS * RECORDS);
   }),
 );
+
+test("with key order, a backlog shrinks beside live partitions that fill every slot", slow, () =>
+  withSimulatedBroker(PARTITIONS + 24, async (sim, kafka) => {
+    let count = 0;
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
+      if (partition < PARTITIONS) count += values.length;
+      return sim.clock.after(50);
+    });
+    await fill(kafka);
+    await listeners.start();
+
+    const producer = kafka.producer();
+    const live = Array.from({ length: 24 }, (_, at) => ({
+      topic: "t",
+      partition: PARTITIONS + at,
+      value: "v",
+    }));
+    for (let round = 0; round < 100; round += 1)
+      await Promise.all([producer.send(live), sim.clock.after(200)]);
+
+    assert.equal(count, PARTITIONS * RECORDS);
+  }),
+);

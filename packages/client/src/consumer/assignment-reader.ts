@@ -178,9 +178,10 @@ export class AssignmentReader implements MetadataFollower {
     this.#fetcher.wake();
     if (this.isDeliveryStopped || this.lease.blocksRecords()) return undefined;
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
+
     // Until a batch handler is free, its records stay here and can form a larger batch.
-    const isBusy = this.#memory.isRotating && flowControl.hasBacklog();
-    const from = isBusy ? this.#memory.livePartitions() : undefined;
+    const live = this.#memory.isRotating ? this.#memory.livePartitions() : undefined;
+    const from = live !== undefined && flowControl.hasBacklog() ? live : undefined;
     if (from?.length === 0) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {
@@ -190,7 +191,7 @@ export class AssignmentReader implements MetadataFollower {
     });
     if (batch === undefined) return undefined;
 
-    batch.partition.hasSkippedRotation = isBusy;
+    batch.partition.hasSkippedRotation = live?.includes(batch.partition) === true;
     RecordView.detach(batch.records);
     return batch;
   }

@@ -23,11 +23,16 @@ export class ReadyPartitions implements SlotSource {
     return this.#workers.size === 0;
   }
 
-  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
+  /**
+   * Whether the waiting first attempts of backlogs outnumber both their retries, which may never
+   * end, and the live partitions. Backlogs therefore get at least as many turns as live partitions.
+   */
   get hasBacklog(): boolean {
-    // Live partitions could otherwise keep the backlogs from ever getting a turn.
-    const waiting = [...this.#workers].filter((worker) => !worker.hasSkippedRotation());
-    return waiting.filter((worker) => worker.hasFirstAttempt).length > waiting.length / 2;
+    const backlogs = [...this.#workers].filter((worker) => !worker.hasSkippedRotation());
+    const firstAttemptCount = backlogs.filter((worker) => worker.hasFirstAttempt).length;
+    const retryCount = backlogs.length - firstAttemptCount;
+    const liveCount = this.#workers.size - backlogs.length;
+    return firstAttemptCount > Math.max(retryCount, liveCount);
   }
 
   add(worker: PartitionWorker): void {
