@@ -255,7 +255,7 @@ test("a batch that hangs makes each of its partitions stuck", () =>
     await sim.clock.after(3_000);
     const stuck = listener
       .state()
-      .stuckPartitions.map(
+      .stuckPartitions!.map(
         (each) => `${each.partition} at ${each.offset}, attempt ${each.attempt}`,
       );
     const expected = ["0 at 0, attempt 1", "1 at 0, attempt 1", "3 at 0, attempt 1"];
