@@ -24,7 +24,7 @@ export function drawLoad(number: number): Load {
     valueBytes: draw.between(50, 1_000),
     inputMs: draw.oneOf([40_000, 60_000]),
     // Each partition of a send costs CPU time in the broker.
-    sendIntervalMs: Math.max(draw.between(50, 500), 4 * topics[0]!.partitionCount),
+    sendIntervalMs: Math.max(draw.between(20, 300), 2 * topics[0]!.partitionCount),
     handler: { callMs: draw.between(10, 300), recordMs: 0 },
     options: drawOptions(draw, kind, faults),
     ...faults,
@@ -71,7 +71,7 @@ function drawFaults(draw: Draw): Faults {
   return {
     ...(draw.chance(0.3) && { takeover: { atMs: atMs(), pausedMs: draw.between(2_000, 20_000) } }),
     ...(draw.chance(0.1) && { scaleOut: { atMs: atMs() } }),
-    ...(draw.chance(0.3) && { outage: { atMs: atMs(), durationMs: draw.between(2_000, 20_000) } }),
+    ...(draw.chance(0.35) && { outage: { atMs: atMs(), durationMs: draw.between(4_000, 25_000) } }),
     ...(draw.chance(0.15) && { slowCall: { atMs: atMs(), durationMs: draw.between(6e3, 12e3) } }),
     ...(draw.chance(0.1) && { flakyFraction: draw.between(5, 200) / 1_000 }),
     ...(draw.chance(0.15) && { badFraction: draw.between(5, 200) / 10_000 }),
