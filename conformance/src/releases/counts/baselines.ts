@@ -1,6 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import type { Measurement, MemoryMeasurement } from "./compare.ts";
+import type { Outcome } from "./loads/figures.ts";
 
 const DIRECTORY = path.join(import.meta.dirname, "baselines");
 
@@ -18,7 +19,7 @@ export function baselinesOf<Recorded = Measurement>(programName: string): Map<st
 export function writeBaseline(
   release: string,
   { name }: { name: string },
-  measurement: Measurement | MemoryMeasurement,
+  measurement: Measurement | MemoryMeasurement | Outcome,
 ): void {
   const file = path.join(DIRECTORY, `${release}.json`);
   const measurements = { ...read(file), [name]: measurement };

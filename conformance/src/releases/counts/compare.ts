@@ -37,8 +37,8 @@ export interface MemoryMeasurement {
 }
 
 /** Higher limits for some counts. Each `reason` names the guarantee that needs the cost. */
-export type Allowances = {
-  readonly [Name in keyof Counts]?: { readonly max: number; readonly reason: string };
+export type Allowances<Names extends string = keyof Counts> = {
+  readonly [Name in Names]?: { readonly max: number; readonly reason: string };
 };
 
 /** Returns a message for an incorrect result, each excessive count and each unneeded allowance. */

@@ -6,9 +6,15 @@ import {
   COUNT_NAMES,
   compare,
   compareMemory,
+  type Allowances,
   type Measurement,
   type MemoryMeasurement,
 } from "./compare.ts";
+import { compareFigures } from "./loads/compare-figures.ts";
+import type { Outcome } from "./loads/figures.ts";
+import { printFigures } from "./loads/print-figures.ts";
+import { loadPrograms } from "./loads/programs.ts";
+import { runLoad } from "./loads/run-load.ts";
 import { measure } from "./measure.ts";
 import { startMemoryTestbed } from "./memory/memory-testbed.ts";
 import { memoryPrograms, type MemoryProgram } from "./memory/programs.ts";
@@ -26,7 +32,7 @@ const { positionals, values: flags } = parseArgs({
 const [filter = ""] = positionals;
 const seed = Number(flags.seed);
 const isSelected = ({ name }: { name: string }): boolean => name.includes(filter);
-const allPrograms = [...programs, ...memoryPrograms];
+const allPrograms = [...programs, ...loadPrograms, ...memoryPrograms];
 const selectedCount = allPrograms.filter(isSelected).length;
 let failedCount = 0;
 
@@ -44,11 +50,16 @@ async function compareWorkingTree(): Promise<void> {
     const baselines = baselinesOf(program.name);
     const current = await measure(program, naru, seed);
     printTable(program.name, COUNT_NAMES, [...baselines, ["current", current]]);
-
-    for (const [name, { max, reason }] of Object.entries(program.allowances ?? {})) {
-      console.log(`  Allowed: ${name} up to ${max}. ${reason}`);
-    }
+    printAllowances(program.allowances);
     reportProblems(compare(current, [...baselines.values()], program.allowances));
+  }
+
+  for (const program of loadPrograms.filter(isSelected)) {
+    const baselines = baselinesOf<Outcome>(program.name);
+    const current = await runLoad(program, naru, seed);
+    printFigures(program.name, [...baselines, ["current", current]]);
+    printAllowances(program.allowances);
+    reportProblems(compareFigures(program, current, [...baselines.values()]));
   }
 
   for await (const [program, current] of measureMemory(root)) {
@@ -69,6 +80,12 @@ async function record(release: string): Promise<void> {
     const measurement = await measure(program, naru, seed);
     printTable(program.name, COUNT_NAMES, [[release, measurement]]);
     writeBaseline(release, program, measurement);
+  }
+
+  for (const program of loadPrograms.filter(isSelected)) {
+    const outcome = await runLoad(program, naru, seed);
+    printFigures(program.name, [[release, outcome]]);
+    writeBaseline(release, program, outcome);
   }
 
   for await (const [program, measurement] of measureMemory(checkout.directory)) {
@@ -100,6 +117,12 @@ function printTable<Name extends string>(
     console.log(line(`  ${release}`, cells));
     if (failure !== undefined) console.log(`    Incorrect: ${failure}`);
     if (flags.requests && requestsByApi !== undefined) console.log(`    ${requestsByApi}`);
+  }
+}
+
+function printAllowances(allowances: Allowances = {}): void {
+  for (const [name, { max, reason }] of Object.entries(allowances)) {
+    console.log(`  Allowed: ${name} up to ${max}. ${reason}`);
   }
 }
 

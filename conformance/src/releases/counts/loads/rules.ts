@@ -19,6 +19,11 @@ export const RULES: Readonly<Record<string, Rule>> = {
     return `${duplicates} records were duplicated, and ${reordered} were reordered.`;
   },
 
+  lateWrite(load, { staleKeys }) {
+    if (staleKeys === 0 || !outlastsSlowCall(load)) return undefined;
+    return `The backoff outlasts the slow call, but ${staleKeys} keys became stale.`;
+  },
+
   catchUp(load, { finalLag }) {
     const limit = Math.ceil((inputRateOf(load) * (CAUGHT_UP_MS + roundMsOf(load))) / 1_000);
     if (!mustCatchUp(load) || finalLag <= limit) return undefined;
@@ -56,6 +61,14 @@ export function mustCatchUp(load: Load): boolean {
 
   // A backoff can double a delay. With half of the slots free, catching up takes as long again.
   return lastFaultMs + 4 * behindMs <= load.inputMs;
+}
+
+/** Returns whether the retry is due after the slow call's write. A new owner would not wait. */
+function outlastsSlowCall({ slowCall, takeover, scaleOut, options }: Load): boolean {
+  if (slowCall === undefined || takeover || scaleOut || options.ordering === "none") return false;
+
+  const { handlerTimeoutMs = 0, retry } = options;
+  return handlerTimeoutMs + (retry?.backoff?.delay ?? 0) > slowCall.durationMs;
 }
 
 /** Returns how long a record can wait for its batch, even without a backlog. */
