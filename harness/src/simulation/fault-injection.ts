@@ -1,8 +1,9 @@
 import type { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
+import type { Imitation } from "./imitated-brokers.ts";
 import { clientOn } from "./simulated-broker.ts";
-import { SimulatedBrokers } from "./simulated-brokers.ts";
+import { SimulatedBrokers, type Config } from "./simulated-brokers.ts";
 
 /** Probabilities of a broker power loss and a client outage. Other faults close connections. */
 const POWER_LOSS_PROBABILITY = 0.1;
@@ -22,6 +23,9 @@ export interface FaultyWorldOptions {
   readonly isFaultFree?: boolean;
   /** Only the first broker loses power at random. Default: 1. */
   readonly brokerCount?: 1 | 3;
+  /** Additional broker configuration. */
+  readonly config?: Config;
+  readonly imitation?: Imitation;
 }
 
 /** Brokers and their clients on simulated machines, with randomly injected faults. */
@@ -31,6 +35,8 @@ export class FaultyWorld {
   readonly kafka: Kafka;
   /** The warnings of the programs. */
   readonly warnings: string[] = [];
+  /** The errors that the programs have logged. */
+  readonly errors: string[] = [];
   readonly brokers: SimulatedBrokers;
   powerLosses = 0;
   /** Number of client processes started so far. */
@@ -45,7 +51,13 @@ export class FaultyWorld {
     this.#options = options;
     this.#sim = simulatedRuntime({ seed: options.seed });
     this.random = new SimulatedRandom(`faults of ${options.seed}`);
-    this.brokers = new SimulatedBrokers(this.#sim, options.brokerCount ?? 1, settings);
+    const { brokerCount = 1, config, imitation } = options;
+    this.brokers = new SimulatedBrokers(
+      this.#sim,
+      brokerCount,
+      { ...settings, ...config },
+      imitation,
+    );
     this.kafka = clientOn(this.#sim.node("observer"));
   }
 
@@ -72,7 +84,11 @@ export class FaultyWorld {
 
   /** Runs a program, and restarts it after each kill until it returns true. */
   async runWithRestarts(program: (kafka: Kafka) => Promise<boolean>): Promise<void> {
-    const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
+    const logger = {
+      ...silentLogger,
+      warn: (line: string) => void this.warnings.push(line),
+      error: (line: string) => void this.errors.push(line),
+    };
 
     for (let isDone = false; !isDone;) {
       this.processCount += 1;

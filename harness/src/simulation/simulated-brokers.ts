@@ -1,8 +1,9 @@
 import { startBroker, startController, type BrokerOptions } from "@naru/broker";
 import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
+import { imitationOptions, type Imitation } from "./imitated-brokers.ts";
 import { BROKER, startBrokerOn } from "./simulated-broker.ts";
 
-type Config = NonNullable<BrokerOptions["config"]>;
+export type Config = NonNullable<BrokerOptions["config"]>;
 
 const CONTROLLER = "controller";
 const CONTROLLER_PORT = 9093;
@@ -23,12 +24,14 @@ export class SimulatedBrokers {
   readonly hosts: readonly string[];
   readonly #sim: SimulatedRuntime;
   readonly #config: Config;
+  readonly #imitation: Imitation | undefined;
   readonly #machines: SimulatedNode[];
 
-  constructor(sim: SimulatedRuntime, count: 1 | 3, config: Config) {
+  constructor(sim: SimulatedRuntime, count: 1 | 3, config: Config, imitation?: Imitation) {
     this.hosts = [BROKER, "broker-2", "broker-3"].slice(0, count);
     this.#sim = sim;
     this.#config = count === 1 ? config : { ...replicationConfig, ...config };
+    this.#imitation = imitation;
     this.#machines = this.hosts.map((host) => sim.node(host));
   }
 
@@ -43,7 +46,9 @@ export class SimulatedBrokers {
 
   async start(id: number): Promise<void> {
     const machine = this.#machines[id - 1]!;
-    if (this.hosts.length === 1) return void (await startBrokerOn(machine, this.#config));
+    const imitation = this.#imitation;
+    if (this.hosts.length === 1)
+      return void (await startBrokerOn(machine, this.#config, imitation));
 
     const config = {
       ...this.#config,
@@ -51,7 +56,8 @@ export class SimulatedBrokers {
       "process.roles": "broker",
       "controller.quorum.bootstrap.servers": `${CONTROLLER}:${CONTROLLER_PORT}`,
     };
-    await startBroker({ ...optionsOf(machine, 9092), config });
+    const hooks = imitation && imitationOptions(imitation);
+    await startBroker({ ...optionsOf(machine, 9092), ...hooks, config });
   }
 
   /** Stops a broker's machine, which loses a random part of its unsynced data. */

@@ -23,15 +23,24 @@ export function isPassedBy(
   key: string | undefined,
 ): boolean {
   const { isolated } = commit;
-  const hash = key === undefined ? undefined : keyHashOf(Buffer.from(key));
+  const hash = key === undefined || !isolated ? undefined : keyHashOf(Buffer.from(key));
   const position = isolated?.keys.find((each) => each.hash === hash);
   if (position !== undefined) return offset < position.offset;
 
   const ranges = isolated?.done ?? commit.processedRanges;
-  return (
-    offset < (isolated ?? commit).offset ||
-    ranges.some(({ from, to }) => from <= offset && offset < to)
-  );
+  return offset < (isolated ?? commit).offset || includes(ranges, offset);
+}
+
+/** Uses a binary search, because full metadata has over a thousand ranges. */
+function includes(ranges: CommittedOffset["processedRanges"], offset: number): boolean {
+  for (let low = 0, high = ranges.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    const { from, to } = ranges[middle]!;
+    if (offset < from) high = middle;
+    else if (offset >= to) low = middle + 1;
+    else return true;
+  }
+  return false;
 }
 
 /** Returns every offset commit of every group, read from `__consumer_offsets`. */

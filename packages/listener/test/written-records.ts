@@ -24,13 +24,17 @@ export function writtenRecordOf(record: AnyRecord): WrittenRecord {
 
 /** Returns the committed records of the topic. */
 export async function writtenRecords(kafka: Kafka, topic: string): Promise<WrittenRecord[]> {
+  return (await committedRecords(kafka, [topic])).map(writtenRecordOf);
+}
+
+/** Returns the committed records of the topics, with their keys and headers. */
+export async function committedRecords(kafka: Kafka, topics: string[]): Promise<ConsumerRecord[]> {
   await using consumer = kafka.consumer({
-    topics: [topic],
+    topics,
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });
-  const found: WrittenRecord[] = [];
-  for await (const record of consumer.records({ until: "end" }))
-    found.push(writtenRecordOf(record));
+  const found: ConsumerRecord[] = [];
+  for await (const record of consumer.records({ until: "end" })) found.push(record);
   return found;
 }

@@ -1,6 +1,13 @@
 import { Hold, Reject } from "@naru/listener";
 import { SimulatedRandom } from "@naru/runtime/simulated";
-import { ConstraintError, hasDeadLetters, policyOf, TemporaryError, type Plan } from "./plan.ts";
+import {
+  ConstraintError,
+  hasDeadLetters,
+  policyOf,
+  stopsPartitions,
+  TemporaryError,
+  type Plan,
+} from "./plan.ts";
 
 /** What a record does to one handler call. Without a duration, the handler is synchronous. */
 export interface Effect {
@@ -41,6 +48,10 @@ const timeoutBehaviours: Record<string, Behaviour> = {
 const alwaysFails: Behaviour = () => ({ durationMs: 5, error: new ConstraintError("always") });
 const rejects: Behaviour = () => ({ error: new Reject("never") });
 
+/** The message of the error that stops a partition. An operator then resumes the partition. */
+export const STOP_REASON = "needs an operator";
+const stops: Behaviour = (callCount) => (callCount <= 2 ? { error: new Reject(STOP_REASON) } : {});
+
 export interface RecordBehaviour {
   readonly effectOf: (callCount: number) => Effect;
   /** Whether its error makes a whole batch throw, instead of going to `batch.fail`. */
@@ -49,12 +60,15 @@ export interface RecordBehaviour {
 
 /** Picks a behaviour by seed and message, so that it is the same in every process. */
 export function behaviourOf(message: string, seed: number, plan: Plan): RecordBehaviour {
+  if (plan.hasScatteredBacklog) return { effectOf: () => ({}), throwsBatch: false };
+
   const random = new SimulatedRandom(`${seed}, message ${message}`);
   const possible = Object.values({
     ...behaviours,
     ...(plan.handlerTimeoutMs !== undefined && timeoutBehaviours),
     ...(policyOf(plan).attempts < Infinity && { alwaysFails, rejects }),
     ...(hasDeadLetters(plan) && { rejects }),
+    ...(stopsPartitions(plan) && { stops }),
   });
 
   const behaviour = random.next() < 0.25 ? possible[random.integer(possible.length)] : undefined;

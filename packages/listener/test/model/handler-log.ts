@@ -1,3 +1,4 @@
+import type { TopicPartition } from "@naru/client";
 import type { ListenerRecord } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 import { writtenRecordOf, type WrittenRecord } from "../written-records.ts";
@@ -15,10 +16,35 @@ export type Outcome =
   | "failed"
   /** Like "failed", with an error that must not be retried. */
   | "rejected"
+  /** Like "rejected", in a listener that cannot skip or forward the record. */
+  | "stopped"
   /** The record was one of several in a call that threw or timed out. */
   | "batch failed"
   /** The handler left the record for a later call, or its signal was aborted. */
   | "not written";
+
+/** The period for which one process owns a partition. */
+export interface Assignment {
+  readonly began: Moment;
+  ended: Moment | undefined;
+}
+
+/** The last call of `pause` or `resume` that applies to a partition. */
+export interface Control {
+  readonly isPaused: boolean;
+  readonly since: Moment;
+}
+
+/** The state of a partition in one process, as observed by the application. */
+export interface PartitionState {
+  readonly assignment: Assignment | undefined;
+  readonly control: Control;
+}
+
+export interface Caller {
+  readonly name: string;
+  stateOf(partition: TopicPartition): PartitionState;
+}
 
 /** One handler call, as observed by the handler. */
 export interface HandlerCall {
@@ -31,13 +57,22 @@ export interface HandlerCall {
   aborted: Moment | undefined;
 }
 
-/** One record in one handler call. */
-export interface HandledRecord extends WrittenRecord {
+/** One record in one handler call, and the state of its partition when the call began. */
+export interface HandledRecord extends WrittenRecord, PartitionState {
   readonly call: HandlerCall;
   readonly attempt: number;
   /** The number of calls with this message so far, across all processes. */
   readonly callCount: number;
+  /** The message of `record.failure`. */
+  readonly lastFailure: string | undefined;
   outcome: Outcome;
+  /** The error that the handler threw, or passed to `batch.fail`. */
+  error: Error | undefined;
+}
+
+export interface RecordResult {
+  readonly outcome: Outcome;
+  readonly error?: Error;
 }
 
 /** An ordered log of the handler calls of all processes. */
@@ -56,15 +91,30 @@ export class HandlerLog {
     this.#clock = clock;
   }
 
-  begin(process: string, delivered: readonly ListenerRecord[]): HandlerCall {
+  begin(caller: Caller, delivered: readonly ListenerRecord[]): HandlerCall {
     const records: HandledRecord[] = [];
-    const call = { process, records, began: this.#now(), ended: undefined, aborted: undefined };
+    const call = {
+      process: caller.name,
+      records,
+      began: this.now(),
+      ended: undefined,
+      aborted: undefined,
+    };
 
     for (const each of delivered) {
       const record = writtenRecordOf(each);
       const callCount = (this.#callCounts.get(record.message) ?? 0) + 1;
       this.#callCounts.set(record.message, callCount);
-      records.push({ ...record, call, callCount, attempt: each.attempt, outcome: "running" });
+      records.push(
+        Object.assign(record, caller.stateOf(each), {
+          call,
+          callCount,
+          attempt: each.attempt,
+          lastFailure: each.failure?.message,
+          outcome: "running" as const,
+          error: undefined,
+        }),
+      );
     }
 
     this.calls.push(call);
@@ -72,23 +122,23 @@ export class HandlerLog {
     return call;
   }
 
-  /** Records the outcomes of a call. Later outcomes of the same call are ignored. */
-  end(call: HandlerCall, outcomeOf: (record: HandledRecord) => Outcome): void {
+  /** Records the results of a call. Later results of the same call are ignored. */
+  end(call: HandlerCall, resultOf: (record: HandledRecord) => RecordResult): void {
     if (call.ended !== undefined) return;
 
-    call.ended = this.#now();
-    for (const record of call.records) record.outcome = outcomeOf(record);
+    call.ended = this.now();
+    for (const record of call.records) Object.assign(record, resultOf(record));
   }
 
   abort(call: HandlerCall): void {
-    call.aborted ??= this.#now();
+    call.aborted ??= this.now();
   }
 
   close(process: string): void {
-    this.closed.set(process, this.#now());
+    this.closed.set(process, this.now());
   }
 
-  #now(): Moment {
+  now(): Moment {
     this.#order += 1;
     return { order: this.#order, ms: this.#clock.nowMs() };
   }
@@ -97,6 +147,10 @@ export class HandlerLog {
 /** Includes the message, because a log that has lost records reuses their offsets. */
 export function nameOf({ topic, partition, offset, message }: WrittenRecord): string {
   return `${topic}-${partition}@${offset} (${message})`;
+}
+
+export function partitionOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
 }
 
 export function rowOf({ partition, row, message }: WrittenRecord): string {

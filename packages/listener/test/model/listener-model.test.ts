@@ -1,38 +1,18 @@
 // Goal: a listener keeps its guarantees with every combination of options, under any fault.
-// Method: brokers and listeners run in a seeded simulation, and each seed draws a plan. Each check
-// must also detect a program that violates its guarantee on purpose.
+// Method: brokers and listeners run in a seeded simulation, and each seed draws a plan. This file
+// runs one seed, and shows that each check detects a violation.
+// The other seeds run in `scenarios.slow.test.ts`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { keyHashOf } from "@naru/client/parts";
-import { seedsOfTest } from "@naru/harness/seed";
-import { bySize, sample, slow } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { runModel, type InjectedBug } from "./listener-model.ts";
-import { conflicts, coveringSeeds, dimensions, includes, planOf, type Plan } from "./plan.ts";
+import { planOf, type Plan } from "./plan.ts";
 import { COLLIDING_ROWS } from "./writer.ts";
 
-const seeds = [
-  ...bySize({ small: () => [5], medium: coveringSeeds })(),
-  ...seedsOfTest({ first: 1_000, count: bySize({ small: 0, medium: 0, large: 150 }) }),
-];
-
-for (const seed of seeds) {
-  test(`listeners keep their guarantees, seed ${seed}`, async () => {
-    const { violations } = await runModel({ seed });
-    assert.deepEqual(violations, [], `${JSON.stringify(planOf(seed))}\n${violations.join("\n")}`);
-  });
-}
-
-test("the seeds cover every valid pair of options", slow, () => {
-  const plans = seeds.map(planOf);
-  const values = Object.entries(dimensions).flatMap(([name, all]) =>
-    all.map((value) => ({ [name]: value })),
-  );
-  const missing = values
-    .flatMap((one) => values.map((other) => ({ ...one, ...other })))
-    .filter((pair) => !conflicts.some((conflict) => includes(pair, conflict)))
-    .filter((pair) => !plans.some((plan) => includes(plan, pair)));
-
-  assert.deepEqual(missing, []);
+test("listeners keep their guarantees, seed 5", async () => {
+  const { violations } = await runModel({ seed: 5, plan: planOf(5) });
+  assert.deepEqual(violations, []);
 });
 
 const plan: Plan = {
@@ -49,7 +29,11 @@ const plan: Plan = {
   maxPollIntervalMs: undefined,
   maxBufferedBytes: undefined,
   hasAbortedInput: false,
-  hasDatabaseOutage: false,
+  partitionCount: 3,
+  outage: "none",
+  hasPauses: false,
+  hasDowntime: false,
+  rejected: "nothing",
   faults: "crashes",
 };
 /** Not every seed triggers a fault or a planted bug, so several are tried. */
@@ -116,7 +100,7 @@ const plants: Readonly<Record<string, Plant>> = {
   "a record gets too many attempts": {
     differs: { policy: "three attempts" },
     planted: { options: { retry: { attempts: 4 } } },
-    found: [/exceeds the limit/],
+    found: [/exceeds the limit/, /repeats a record that this owner has finished/],
   },
   "a record is dead-lettered too early": {
     differs: { policy: "retry topics" },
@@ -129,7 +113,7 @@ const plants: Readonly<Record<string, Plant>> = {
     found: [/follows no failed attempt/, /came after \d+ ms, not 500 ms/],
   },
   "aborted records reach handlers": {
-    differs: { hasAbortedInput: true },
+    differs: { hasAbortedInput: true, faults: "none" },
     planted: { options: { consumer: { autoOffsetReset: "earliest" } } },
     found: [/an aborted record/],
   },
@@ -144,9 +128,51 @@ const plants: Readonly<Record<string, Plant>> = {
     found: [/has a second output/],
   },
   "records are duplicated without any fault": {
-    differs: { faults: "none" },
+    differs: { faults: "rebalances" },
     planted: { options: { commitIntervalMs: 3_600_000 }, staysOpen: true },
-    found: [/was already processed/, /began after its listener was closed/],
+    found: [/was already processed/, /and not committed at/, /began after its listener was closed/],
+  },
+  "a paused listener continues": {
+    differs: { faults: "none", hasPauses: true },
+    planted: { tamper: (listener) => (listener.pause = () => {}) },
+    found: [/while its partition was paused/],
+  },
+  "a stopped partition continues": {
+    differs: { faults: "none" },
+    planted: {
+      tamper: (listener, clock) =>
+        listener.on("failed", () => void clock.schedule(1, () => listener.resume())),
+    },
+    found: [/while its partition was stopped/],
+  },
+  "a slot stays idle, and the memory is exceeded": {
+    differs: { faults: "none", ordering: "key", maxBufferedBytes: 8_000, partitionCount: 1 },
+    planted: { options: { retry: { backoff: { delay: 5_000 } }, maxBufferedBytes: 1e6 } },
+    found: [/although a slot was free/, /waited in memory/],
+  },
+  "a batch does not wait to fill": {
+    differs: { faults: "none", batch: "fills" },
+    planted: { options: { batch: true } },
+    found: [/starts a batch of \d+ after only/],
+  },
+  "a handler times out early": {
+    differs: { faults: "none" },
+    planted: { options: { handlerTimeoutMs: 9_000 } },
+    found: [/timed out early/],
+  },
+  "a failed record is committed without its dead letter": {
+    differs: { faults: "none", policy: "dead letters after three attempts" },
+    planted: { falsify: () => ({ forwarded: [] }) },
+    found: [/was committed before/, /began before an earlier record was done/],
+  },
+  "dead letters are repeated with another key": {
+    differs: { faults: "none", policy: "dead letters after three attempts" },
+    planted: {
+      falsify: ({ forwarded }) => ({
+        forwarded: forwarded.flatMap((it) => [it, { ...it, key: "other" }]),
+      }),
+    },
+    found: [/has the wrong key/, /a second copy/],
   },
   "close exceeds its timeout": {
     planted: { options: { handlerTimeoutMs: 60_000 }, closesLateByMs: 10_000 },

@@ -1,24 +1,30 @@
 // Runs listeners with one plan in a seeded simulation, and judges what their user would see.
 import type { Kafka } from "@naru/client";
 import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
-import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
+import { KafkaListeners, KafkaTemplate, type Listener, type ListenerOptions } from "@naru/listener";
 import { deferred, type Clock } from "@naru/runtime";
 import { allCommits } from "../committed-offsets.ts";
 import { writtenRecords, type WrittenRecord } from "../written-records.ts";
-import { lostRecords, violatedGuarantees, without } from "./guarantees.ts";
+import { forwardedRecords } from "./forwarded-records.ts";
+import { violatedGuarantees } from "./guarantees/all.ts";
+import { lostRecords } from "./guarantees/delivery.ts";
+import { without, type Observations } from "./guarantees/history.ts";
 import { HandlerLog } from "./handler-log.ts";
-import { hasDeadLetters, listenerOptionsOf, planOf, type Plan } from "./plan.ts";
-import { OUTPUT_TOPIC, Sink } from "./sink.ts";
-import { TOPIC, Writer } from "./writer.ts";
-
-/** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
-const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
-/** The broker rejects the offsets of a transaction that overlaps a cooperative rebalance. */
-const REBALANCE_ABORT = /ILLEGAL_GENERATION|transactions of .*: recovered/;
+import { Operator } from "./operator.ts";
+import { hasDeadLetters, isHealthy, listenerOptionsOf, type Plan } from "./plan.ts";
+import { Rejections } from "./rejections.ts";
+import { OUTPUT_TOPIC, Sink, type Process } from "./sink.ts";
+import { isHot, TOPIC, Writer } from "./writer.ts";
 
 const GROUP = "g";
 const PROCESS_COUNT = 3;
 const OUTAGE_MS_MAX = 20_000;
+/** Long enough for most processes to close. */
+const DOWNTIME_MS = 8_000;
+/** Long enough for the processes to start again. */
+const RESTART_MS = 3_000;
+/** Long enough for the offset metadata to fill, and for its partition to move. */
+const SCATTERED_LOCK_MS = 10_000;
 /** Longer than any backoff or rebalance. */
 const STALL_MS = 120_000;
 /** Until a killed process's transaction times out, it hides the later output. */
@@ -31,7 +37,7 @@ const ABORT_MS = 1_000;
 export interface ModelOptions {
   readonly seed: number;
   readonly recordCount?: number;
-  readonly plan?: Plan;
+  readonly plan: Plan;
   /** A deliberate bug that a check must detect. */
   readonly injectedBug?: InjectedBug;
 }
@@ -45,6 +51,10 @@ export interface InjectedBug {
   readonly closesLateByMs?: number;
   /** `close` is not called. */
   readonly staysOpen?: boolean;
+  /** Changes the listener before it starts. */
+  readonly tamper?: (listener: Listener, clock: Clock) => void;
+  /** Changes the observations before they are checked. */
+  readonly falsify?: (observed: Observations) => Partial<Observations>;
   /** The last process joins another group, and so starts again at the beginning. */
   readonly lastGroupId?: string;
 }
@@ -61,6 +71,11 @@ export interface ModelResult {
   readonly isolatedCommitCount: number;
 }
 
+interface Application {
+  readonly listeners: KafkaListeners;
+  readonly operator: Operator;
+}
+
 export function runModel(options: ModelOptions): Promise<ModelResult> {
   return new ListenerModel(options).run();
 }
@@ -74,24 +89,31 @@ class ListenerModel {
   readonly #log: HandlerLog;
   readonly #sink: Sink;
   readonly #writer: Writer;
+  readonly #rejections: Rejections;
+  readonly #operators: Operator[] = [];
   readonly #hasStarted = deferred<void>();
   readonly #violations: string[] = [];
   /** The records of the source topic, once all are written. */
   #written: readonly WrittenRecord[] = [];
+  #isDowntime = false;
   #isFinished = false;
   #isolatedCommitCount = 0;
 
-  constructor({ seed, recordCount, plan = planOf(seed), injectedBug = {} }: ModelOptions) {
+  constructor({ seed, recordCount, plan, injectedBug = {} }: ModelOptions) {
     this.#recordCount = recordCount ?? (plan.isolateHotKeys ? 600 : 240);
     this.#plan = plan;
     this.#injectedBug = injectedBug;
+    this.#rejections = new Rejections(plan);
     this.#world = new FaultyWorld({
       seed,
       level: 2,
       pauseMsMax: 4_000,
       lifetimeMsMax: 60_000,
-      isFaultFree: plan.faults === "none",
+      isFaultFree: isHealthy(plan),
       brokerCount: plan.faults === "unclean election" ? 3 : 1,
+      // The timestamp of a forwarded record is then the time at which the broker accepted it.
+      config: { "log.message.timestamp.type": "LogAppendTime", ...this.#rejections.config },
+      imitation: this.#rejections.imitation,
     });
     this.#clock = this.#world.kafka.runtime.clock;
     this.#log = new HandlerLog(this.#clock);
@@ -125,27 +147,43 @@ class ListenerModel {
       this.#world.runWithRestarts((kafka) => this.#runProcess(kafka)),
     );
     const finish = async (): Promise<void> => {
-      await this.#write();
+      if (this.#plan.autoOffsetReset === "latest") await this.#waitForFirstCommits();
+      await (this.#plan.hasScatteredBacklog ? this.#writeScatteredBacklog() : this.#write());
+      this.#sink.isLocked = () => false;
+      this.#written = await writtenRecords(this.#world.kafka, TOPIC);
+
       const progress = { written: this.#written, log: this.#log, plan: this.#plan };
       await this.#waitWhileHandlersRun(() => lostRecords(progress).length === 0);
       this.#isFinished = true;
     };
-    await Promise.all([finish(), ...processes]);
+    const rejections = this.#rejections.repeatUntil(() => this.#isFinished, this.#world);
+    await Promise.all([finish(), rejections, ...processes]);
   }
 
   async #write(): Promise<void> {
     const writer = this.#writer;
-    if (this.#plan.autoOffsetReset === "latest") await this.#waitForFirstCommits();
-
+    if (this.#plan.outage === "hot row") this.#sink.isLocked = isHot;
     await writer.writeUpTo(this.#recordCount * 0.3);
-    const outage = this.#plan.hasDatabaseOutage ? this.#takeDatabaseDown() : undefined;
-    await writer.removeRecords();
-    await writer.writeUpTo(this.#recordCount * 0.8);
-    await writer.removeRecords();
-    await writer.writeUpTo(writer.writtenCount + this.#recordCount * 0.2);
 
+    const outage = this.#plan.outage === "database" ? this.#takeDatabaseDown() : undefined;
+    for (const ratio of [0.4, 0.2]) {
+      await writer.removeRecords(() => this.#beginDowntime());
+      await writer.writeUpTo(writer.writtenCount + this.#recordCount * ratio);
+      this.#isDowntime = false;
+      if (this.#plan.hasDowntime) await this.#clock.after(RESTART_MS);
+    }
     await outage;
-    this.#written = await writtenRecords(this.#world.kafka, TOPIC);
+  }
+
+  async #writeScatteredBacklog(): Promise<void> {
+    this.#sink.isLocked = (row) => row !== undefined;
+    await this.#writer.writeScatteredBacklog();
+    await this.#clock.after(SCATTERED_LOCK_MS);
+  }
+
+  async #beginDowntime(): Promise<void> {
+    this.#isDowntime = this.#plan.hasDowntime;
+    if (this.#isDowntime) await this.#clock.after(DOWNTIME_MS);
   }
 
   async #takeDatabaseDown(): Promise<void> {
@@ -160,14 +198,16 @@ class ListenerModel {
 
     const admin = this.#world.kafka.admin();
     const committed = () => admin.listConsumerGroupOffsets(GROUP).catch(() => []);
-    while ((await committed()).length < this.#writer.partitionCount) await this.#clock.after(100);
+    while ((await committed()).length < this.#plan.partitionCount) await this.#clock.after(100);
   }
 
-  /** Waits for a condition, or until no handler has been called for a long time. */
+  /** Waits for a condition, or until handlers have only repeated failures for a long time. */
   async #waitWhileHandlersRun(condition: () => boolean | Promise<boolean>): Promise<void> {
     const beganMs = this.#clock.nowMs();
-    const idleMs = () =>
-      this.#clock.nowMs() - Math.max(beganMs, this.#log.calls.at(-1)?.began.ms ?? 0);
+    const lastProgressMs = () =>
+      this.#log.handled.findLast((it) => it.outcome === "done" || it.callCount === 1)?.call.began
+        .ms ?? 0;
+    const idleMs = () => this.#clock.nowMs() - Math.max(beganMs, lastProgressMs());
     while (!(await condition()) && idleMs() < STALL_MS) await this.#clock.after(1_000);
   }
 
@@ -176,15 +216,22 @@ class ListenerModel {
     const { clock } = kafka.runtime;
     const { random, processCount } = this.#world;
     const name = `process ${processCount}`;
-    const listeners = this.#listen(kafka, name);
+    while (this.#isDowntime) await clock.after(200);
+
+    const { listeners, operator } = this.#listen(kafka, name);
     await listeners.start();
     this.#hasStarted.resolve();
 
-    const leaveAtMs = clock.monotonicMs() + random.integer(30_000);
-    while (!this.#isFinished && clock.monotonicMs() < leaveAtMs) await clock.after(200);
+    const stayMs = this.#plan.faults === "none" ? Infinity : random.integer(30_000);
+    const leaveAtMs = clock.monotonicMs() + stayMs;
+    while (!this.#isFinished && !this.#isDowntime && clock.monotonicMs() < leaveAtMs) {
+      operator.checkState();
+      if (this.#plan.hasPauses) operator.pauseOrResume(random);
+      await clock.after(200);
+    }
 
     // Under faults, the timeout may be too short for the running handlers.
-    const timeoutMs = this.#plan.faults === "none" ? 60_000 : random.integer(20_000);
+    const timeoutMs = isHealthy(this.#plan) ? 60_000 : random.integer(20_000);
     if (this.#injectedBug.staysOpen !== true) await this.#close(listeners, clock, timeoutMs);
     this.#log.close(name);
 
@@ -193,8 +240,7 @@ class ListenerModel {
     return this.#isFinished;
   }
 
-  #listen(kafka: Kafka, name: string, groupId = GROUP): KafkaListeners {
-    const process = { name, clock: kafka.runtime.clock, template: new KafkaTemplate(kafka) };
+  #listen(kafka: Kafka, name: string, groupId = GROUP): Application {
     const dltHandler = (message: string): void => void this.#log.dead.add(message);
     const options = {
       groupId,
@@ -204,11 +250,21 @@ class ListenerModel {
     };
 
     const listeners = new KafkaListeners(kafka);
-    listeners.listen(TOPIC, options as { groupId: string }, (_, input) => {
+    const listener = listeners.listen(TOPIC, options as { groupId: string }, (_, input) => {
       const handled = this.#sink.handle(process, input);
       return this.#injectedBug.resolvesEarly === true ? void handled?.catch(() => {}) : handled;
     });
-    return listeners;
+    this.#injectedBug.tamper?.(listener, kafka.runtime.clock);
+
+    const operator = new Operator(listener, this.#log);
+    this.#operators.push(operator);
+    const process: Process = {
+      name,
+      clock: kafka.runtime.clock,
+      template: new KafkaTemplate(kafka),
+      stateOf: (partition) => operator.stateOf(partition),
+    };
+    return { listeners, operator };
   }
 
   async #close(listeners: KafkaListeners, clock: Clock, expectedMs: number): Promise<void> {
@@ -222,38 +278,50 @@ class ListenerModel {
   }
 
   async #check(): Promise<void> {
-    const { kafka, warnings } = this.#world;
+    const { kafka, warnings, errors } = this.#world;
     const plan = this.#plan;
     await this.#commitAll();
-    if (plan.transactional) await this.#clock.after(OPEN_TRANSACTION_MS_MAX);
+    if (plan.transactional && !isHealthy(plan)) await this.#clock.after(OPEN_TRANSACTION_MS_MAX);
 
     const { topicId, firstLossMs } = this.#writer;
     const commits = (await allCommits(kafka, topicId)).filter(({ ms }) => ms < firstLossMs);
     this.#isolatedCommitCount = commits.filter(({ isolated }) => isolated).length;
 
-    const output = (await writtenRecords(kafka, OUTPUT_TOPIC)).map(({ message }) => message);
-    const written = this.#written;
-    const { table, violations } = this.#sink;
-    this.#violations.push(
-      ...violations,
-      ...violatedGuarantees({ plan, log: this.#log, written, commits, table, output }),
-    );
-
-    if (plan.faults !== "none") return;
-    const isExpected = (line: string): boolean =>
-      EXPECTED_WARNINGS.test(line) ||
-      (plan.transactional && REBALANCE_ABORT.test(line)) ||
-      (listenerOptionsOf(plan).maxBufferedBytes !== undefined && line.includes("REFETCHED"));
-    this.#violations.push(...warnings.filter((line) => !isExpected(line)));
+    const observed = {
+      plan,
+      log: this.#log,
+      written: this.#written,
+      forwarded: await forwardedRecords(kafka),
+      output: await writtenRecords(kafka, OUTPUT_TOPIC),
+      table: this.#sink.table,
+      commits,
+      firstLossMs,
+      rejections: this.#rejections.periods,
+      waitingCountMax: Math.max(...this.#operators.map((each) => each.waitingCountMax)),
+      warnings,
+      errors,
+    };
+    const violations = violatedGuarantees({
+      ...observed,
+      ...this.#injectedBug.falsify?.(observed),
+    });
+    this.#violations.push(...this.#sink.violations, ...violations);
   }
 
   /** Runs a final process to commit the remaining offsets, and checks that no lag remains. */
   async #commitAll(): Promise<void> {
     const { lastGroupId } = this.#injectedBug;
-    const listeners = this.#listen(this.#world.kafka, "the last process", lastGroupId);
+    const { listeners, operator } = this.#listen(
+      this.#world.kafka,
+      "the last process",
+      lastGroupId,
+    );
     await listeners.start();
 
-    await this.#waitWhileHandlersRun(async () => (await this.#lag()) === 0);
+    await this.#waitWhileHandlersRun(async () => {
+      operator.checkState();
+      return (await this.#lag()) === 0;
+    });
     const lag = await this.#lag();
     if (lag > 0) this.#violations.push(`the committed offsets end ${lag} from the log ends`);
     await this.#close(listeners, this.#clock, 10_000);

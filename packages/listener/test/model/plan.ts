@@ -7,6 +7,7 @@ export class TemporaryError extends Error {}
 export class ConstraintError extends Error {}
 
 export const BATCH_SIZE_MAX = 12;
+export const BATCH_WAIT_MS = 400;
 
 /** How failures are handled. Each later delay is twice the one before it. */
 export interface Policy {
@@ -73,16 +74,35 @@ export const dimensions = {
   maxBufferedBytes: [undefined, 8_000],
   /** Whether the records are produced in transactions, some of which abort. */
   hasAbortedInput: [false, true],
-  hasDatabaseOutage: [false, true],
+  partitionCount: [1, 3, 6],
+  /** The handler fails for every record for a while, or for the hot row until the input ends. */
+  outage: ["none", "database", "hot row"],
+  /** Whether the application pauses and resumes its listener, and single partitions. */
+  hasPauses: [false, true],
+  /** Whether all processes stop twice. They miss the loss of records, and then find a backlog. */
+  hasDowntime: [false, true],
+  /** The requests that brokers reject repeatedly. Long offset metadata is always rejected. */
+  rejected: ["nothing", "forwarded records", "commits", "long metadata"],
   /**
-   * Handlers always fail, and processes always join and leave. Every value but the first adds
-   * killed processes, network faults and power losses. The later ones also remove records.
+   * Handlers always fail. From "rebalances" on, processes join and leave. From "crashes" on, there
+   * are killed processes, network faults and power losses. The later values also remove records.
    */
-  faults: ["none", "crashes", "power loss", "unclean election", "deleted records", "new topic"],
+  faults: [
+    "none",
+    "rebalances",
+    "crashes",
+    "power loss",
+    "unclean election",
+    "deleted records",
+    "new topic",
+  ],
 } as const;
 
 export type Plan = {
   readonly [Name in keyof typeof dimensions]: (typeof dimensions)[Name][number];
+} & {
+  /** Replaces the input with one that fills the offset metadata. It is too slow for a dimension. */
+  readonly hasScatteredBacklog?: true;
 };
 
 /** The pairs that a listener refuses, or for which it promises nothing. */
@@ -102,6 +122,10 @@ export const conflicts: readonly Partial<Plan>[] = [
     { isolateHotKeys, transactional: true },
   ]),
   { faults: "none", maxPollIntervalMs: 6_500 },
+  { faults: "rebalances", maxPollIntervalMs: 6_500 },
+  ...(["retries forever", "one attempt", "three attempts"] as const).map(
+    (policy): Partial<Plan> => ({ policy, rejected: "forwarded records" }),
+  ),
   // A transaction commits an offset by topic name, so a process can commit one for the new topic
   // and exit before it finds the new ID.
   { faults: "new topic", transactional: true },
@@ -121,7 +145,7 @@ export function listenerOptionsOf(
   return {
     ...policies[plan.policy].options,
     ordering,
-    batch: batch === "fills" ? { maxRecords: BATCH_SIZE_MAX, maxWaitMs: 400 } : batch,
+    batch: batch === "fills" ? { maxRecords: BATCH_SIZE_MAX, maxWaitMs: BATCH_WAIT_MS } : batch,
     transactional,
     concurrency,
     handlerTimeoutMs,
@@ -130,6 +154,7 @@ export function listenerOptionsOf(
       isolateHotKeys: ISOLATION_LIMITS[processIndex % ISOLATION_LIMITS.length],
       maxBufferedBytes: maxBufferedBytes ?? ISOLATION_BUFFER_BYTES,
     }),
+    ...(plan.hasScatteredBacklog && { isolateHotKeys: 128, maxBufferedBytes: undefined }),
     orderingKey: plan.hasOrderingKey ? ({ headers }) => headers.get("row") ?? null : undefined,
     consumer: {
       ...memberships[plan.membership],
@@ -153,19 +178,34 @@ export function hasDeadLetters(plan: Plan): boolean {
   return hasRetryTopics(plan) || policyOf(plan).options.deadLetterTopic === true;
 }
 
+/** Whether a rejected record stops its partition. */
+export function stopsPartitions(plan: Plan): boolean {
+  return policyOf(plan).attempts === Infinity && !hasDeadLetters(plan);
+}
+
+/** Whether processes, networks and brokers work without interruption. */
+export function isHealthy({ faults }: Plan): boolean {
+  return faults === "none" || faults === "rebalances";
+}
+
+/** Whether each revocation commits all finished records. */
+export function hasGracefulHandovers(plan: Plan): boolean {
+  return isHealthy(plan) && plan.rejected !== "commits" && plan.rejected !== "long metadata";
+}
+
 export function includes(plan: Partial<Plan>, part: Partial<Plan>): boolean {
   return keysOf(part).every((name) => name in plan && plan[name] === part[name]);
 }
 
-/** Draws a plan. Every valid combination is equally likely. */
-export function planOf(seed: number): Plan {
+/** Draws a plan with some fixed values. Every valid combination is equally likely. */
+export function planOf(seed: number, fixed: Partial<Plan> = {}): Plan {
   const random = new SimulatedRandom(`plan ${seed}`);
   for (;;) {
     const entries = Object.entries(dimensions).map(([name, values]) => [
       name,
       values[random.integer(values.length)],
     ]);
-    const plan = Object.fromEntries(entries) as Plan;
+    const plan = { ...Object.fromEntries(entries), ...fixed } as Plan;
     if (!conflicts.some((each) => includes(plan, each))) return plan;
   }
 }

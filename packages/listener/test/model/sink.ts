@@ -7,23 +7,25 @@ import {
   type TopicBatch,
 } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
-import { behaviourOf } from "./behaviours.ts";
+import { behaviourOf, type Effect } from "./behaviours.ts";
 import {
   nameOf,
   rowOf,
+  type Caller,
   type HandledRecord,
   type HandlerCall,
   type HandlerLog,
-  type Outcome,
+  type RecordResult,
 } from "./handler-log.ts";
-import { policyOf, TemporaryError, type Plan } from "./plan.ts";
+import { policyOf, stopsPartitions, TemporaryError, type Plan } from "./plan.ts";
 import { isColliding } from "./writer.ts";
 
 /** A transactional handler also sends the name of each record that it writes to this topic. */
 export const OUTPUT_TOPIC = "saved";
 
-export interface Process {
-  readonly name: string;
+const LOCKED = { error: new TemporaryError("locked") };
+
+export interface Process extends Caller {
   readonly clock: Clock;
   readonly template: KafkaTemplate;
 }
@@ -42,6 +44,8 @@ export class Sink {
   /** The wrong results of `willRedeliver`. */
   readonly violations: string[] = [];
   isDown = false;
+  /** Returns whether each write to a row fails. */
+  isLocked = (_row: string | undefined): boolean => false;
   readonly #seed: number;
   readonly #plan: Plan;
   readonly #log: HandlerLog;
@@ -54,7 +58,7 @@ export class Sink {
 
   /** Handles a record or a batch. Returns or throws synchronously if no record takes time. */
   handle(process: Process, input: ListenerRecord | TopicBatch): Promise<void> | undefined {
-    const call = this.#log.begin(process.name, "records" in input ? input.records : [input]);
+    const call = this.#log.begin(process, "records" in input ? input.records : [input]);
     const { signal } = input;
     signal.addEventListener("abort", () => {
       if ((signal.reason as Error).name === "TimeoutError") this.#failCall(call, signal.reason);
@@ -85,7 +89,9 @@ export class Sink {
     let thrown: Error | undefined;
     for (const record of records) {
       const { effectOf, throwsBatch } = behaviourOf(record.message, this.#seed, this.#plan);
-      const { durationMs: ownMs, error } = effectOf(record.callCount);
+      const { durationMs: ownMs, error }: Effect = this.isLocked(record.row)
+        ? LOCKED
+        : effectOf(record.callCount);
       if (ownMs !== undefined) durationMs = Math.max(ownMs, durationMs ?? 0);
 
       const lane = this.#laneOf(record);
@@ -127,7 +133,7 @@ export class Sink {
 
   #finish(call: HandlerCall, input: ListenerRecord | TopicBatch, result: Result): void {
     const { thrown, failed } = result;
-    if (input.signal.aborted) this.#log.end(call, () => "not written");
+    if (input.signal.aborted) this.#log.end(call, () => ({ outcome: "not written" }));
     if (thrown !== undefined) {
       this.#failCall(call, thrown);
       throw thrown;
@@ -142,8 +148,8 @@ export class Sink {
         failed.has(record) &&
         !("records" in input && input.willRedeliver(call.records.indexOf(record)))
       )
-        return this.#outcomeOf(failed.get(record)!);
-      return saved.includes(record) ? "done" : "not written";
+        return this.#resultOf(failed.get(record)!);
+      return { outcome: saved.includes(record) ? "done" : "not written" };
     });
   }
 
@@ -176,11 +182,14 @@ export class Sink {
 
   #failCall(call: HandlerCall, error: Error): void {
     const isOwnFailure = call.records.length === 1 || error instanceof Hold;
-    this.#log.end(call, () => (isOwnFailure ? this.#outcomeOf(error) : "batch failed"));
+    this.#log.end(call, () =>
+      isOwnFailure ? this.#resultOf(error) : { outcome: "batch failed", error },
+    );
   }
 
-  #outcomeOf(error: Error): Outcome {
+  #resultOf(error: Error): RecordResult {
     const isRejected = error instanceof Reject || policyOf(this.#plan).isRetried?.(error) === false;
-    return isRejected ? "rejected" : "failed";
+    if (!isRejected) return { outcome: "failed", error };
+    return { outcome: stopsPartitions(this.#plan) ? "stopped" : "rejected", error };
   }
 }

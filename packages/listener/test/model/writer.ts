@@ -1,7 +1,7 @@
 // Produces the model's records, and injects the faults that remove some of them from the log.
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
 import type { FaultyWorld } from "@naru/harness/simulation/fault-injection";
-import type { Plan } from "./plan.ts";
+import { isHealthy, type Plan } from "./plan.ts";
 
 export const TOPIC = "numbers";
 /** The value of aborted records, which no listener may receive. */
@@ -18,6 +18,17 @@ export function isColliding(row: string | undefined): boolean {
   return COLLIDING_ROWS.flat().some((each) => each === row);
 }
 
+export function isHot(row: string | undefined): boolean {
+  return row === "row 0" || row === COLLIDING_ROWS[0][0];
+}
+
+/** Returns the Kafka key of a row's records. */
+export function keyOf(row: string | null, { hasOrderingKey }: Plan): string | null {
+  return hasOrderingKey ? "tenant" : row;
+}
+
+/** The hot rows need more space in the offset metadata than its budget keeps in reserve. */
+const SCATTERED = { recordCount: 33_000, hotRowCount: 12, coldRowCount: 300 };
 const BURST_SIZE_MAX = 20;
 const PAUSE_MS_MAX = 150;
 /** How long listeners may read the records that a fault is about to remove. */
@@ -27,7 +38,6 @@ const REPLICAS = [2, 3];
 const uncleanConfigs = { "unclean.leader.election.enable": "true", "min.insync.replicas": "1" };
 
 export class Writer {
-  readonly partitionCount: number;
   /** When the first fault began that can reuse offsets. */
   firstLossMs = Infinity;
   /** The ID of the topic that the first records are written to. */
@@ -43,12 +53,11 @@ export class Writer {
     this.#world = world;
     this.#plan = plan;
     this.#kafka = world.kafka;
-    this.partitionCount = 1 + world.random.integer(4);
     this.#rowCount = 2 + world.random.integer(20);
   }
 
   async createTopic(): Promise<void> {
-    const { partitionCount: length } = this;
+    const length = this.#plan.partitionCount;
     const replicasAssignments = Array.from({ length }, () => REPLICAS);
     const { topicId } = await this.#kafka
       .admin()
@@ -72,26 +81,46 @@ export class Writer {
     }
   }
 
-  /** Injects the plan's fault. No record is in flight meanwhile. */
-  async removeRecords(): Promise<void> {
+  /**
+   * Produces a backlog in which every tenth record has a row. While the rows are locked, the other
+   * records leave more ranges than a commit can list. Half of the locked records have hot rows.
+   */
+  async writeScatteredBacklog(): Promise<void> {
+    const { recordCount, hotRowCount, coldRowCount } = SCATTERED;
+    const { random } = this.#world;
+    const nextRow = (): string =>
+      random.next() < 0.5
+        ? `hot ${random.integer(hotRowCount)}`
+        : `cold ${random.integer(coldRowCount)}`;
+
+    await using producer = this.#kafka.producer();
+    await producer.send(
+      Array.from({ length: recordCount }, (_, at) =>
+        this.#nextRecord(at % 10 === 0 ? nextRow() : null),
+      ),
+    );
+  }
+
+  /**
+   * Injects the plan's fault. No record is in flight meanwhile. Calls `beforeRemoval` once the
+   * listeners have had time to read the records that it removes.
+   */
+  async removeRecords(beforeRemoval: () => Promise<void>): Promise<void> {
     const { faults } = this.#plan;
-    if (faults === "none" || faults === "crashes") return;
-    if (faults === "deleted records") return this.#deleteRecords();
+    if (isHealthy(this.#plan) || faults === "crashes") return beforeRemoval();
+    if (faults === "deleted records") return beforeRemoval().then(() => this.#deleteRecords());
 
     // A log that loses a transaction marker blocks its readers permanently.
     while (await this.#hasOpenTransaction().catch(() => true)) await this.#sleepAtMost(500);
     this.firstLossMs = Math.min(this.firstLossMs, this.#kafka.runtime.clock.nowMs());
-    if (faults === "power loss") await this.#losePower();
-    else if (faults === "unclean election") await this.#electUncleanly();
-    else await this.#recreateTopic();
+    if (faults === "unclean election") return this.#electUncleanly(beforeRemoval);
+
+    if (faults === "power loss") await this.#writeUnsafely();
+    await beforeRemoval();
+    await (faults === "power loss" ? this.#world.losePower() : this.#recreateTopic());
   }
 
-  async #losePower(): Promise<void> {
-    await this.#writeUnsafely();
-    await this.#world.losePower();
-  }
-
-  async #electUncleanly(): Promise<void> {
+  async #electUncleanly(beforeRemoval: () => Promise<void>): Promise<void> {
     const { brokers } = this.#world;
     const leader = await this.#until(async () => {
       const partitions = await this.#partitions();
@@ -102,6 +131,7 @@ export class Writer {
     brokers.crash(follower);
     await this.#untilAllAreLedBy(leader);
     await this.#writeUnsafely();
+    await beforeRemoval();
 
     brokers.crash(leader);
     await brokers.start(follower);
@@ -154,17 +184,18 @@ export class Writer {
   }
 
   #nextBurst(): ProducerRecord[] {
-    const { random } = this.#world;
-    return Array.from({ length: 1 + random.integer(BURST_SIZE_MAX) }, () => {
-      const row = this.#nextRow();
-      return {
-        topic: TOPIC,
-        partition: random.integer(this.partitionCount),
-        key: this.#plan.hasOrderingKey ? "tenant" : row,
-        value: String(this.writtenCount++),
-        headers: row === null ? {} : { row },
-      };
-    });
+    const length = 1 + this.#world.random.integer(BURST_SIZE_MAX);
+    return Array.from({ length }, () => this.#nextRecord(this.#nextRow()));
+  }
+
+  #nextRecord(row: string | null): ProducerRecord {
+    return {
+      topic: TOPIC,
+      partition: this.#world.random.integer(this.#plan.partitionCount),
+      key: keyOf(row, this.#plan),
+      value: String(this.writtenCount++),
+      headers: row === null ? {} : { row },
+    };
   }
 
   /** One record in ten has no row. Two have the same hot row, or five with `isolateHotKeys`. */
@@ -185,7 +216,7 @@ export class Writer {
   }
 
   async #endOffsets(isolationLevel: "read_committed" | "read_uncommitted"): Promise<number[]> {
-    const queries = Array.from({ length: this.partitionCount }, (_, partition) => {
+    const queries = Array.from({ length: this.#plan.partitionCount }, (_, partition) => {
       return { topic: TOPIC, partition, spec: "latest" as const };
     });
     const ends = await this.#kafka.admin().listOffsets(queries, { isolationLevel });

@@ -1,0 +1,78 @@
+// A failed record is retried with the right attempt number, after its backoff, up to its limit.
+import { groupBy } from "@naru/runtime";
+import { nameOf, type Moment } from "../handler-log.ts";
+import { hasRetryTopics, policyOf } from "../plan.ts";
+import { isColliding } from "../writer.ts";
+import {
+  backoffBefore,
+  describe,
+  earlierOf,
+  isHeldWithOthers,
+  isRemoved,
+  type History,
+} from "./history.ts";
+
+/** Checks that attempts count from 1 without gaps, wait for their delay and have a limit. */
+export function attemptViolations({ log, plan }: History): string[] {
+  const { attempts } = policyOf(plan);
+  const violations: string[] = [];
+  /** Failed attempts. They are tracked per process for retries in place, and globally otherwise. */
+  const failures = new Map<string, Moment>();
+
+  for (const record of log.handled) {
+    const { attempt, call, outcome } = record;
+    const chain = hasRetryTopics(plan) ? record.message : `${call.process} ${nameOf(record)}`;
+    const failed = failures.get(`${chain} ${attempt - 1}`);
+    const delayMs = backoffBefore(attempt, plan);
+
+    if (attempt > attempts) violations.push(`${describe(record)} exceeds the limit`);
+    if (attempt > 1 && (failed === undefined || failed.order > call.began.order))
+      violations.push(`${describe(record)} follows no failed attempt`);
+    else if (failed !== undefined && call.began.ms - failed.ms < delayMs)
+      violations.push(
+        `${describe(record)} came after ${call.began.ms - failed.ms} ms, not ${delayMs} ms`,
+      );
+
+    // A crash can duplicate a forwarded record, so the delay counts from the first failure.
+    const name = `${chain} ${attempt}`;
+    const first = hasRetryTopics(plan) ? failures.get(name) : undefined;
+    if (outcome === "failed") failures.set(name, earlierOf(call.ended!, first));
+    // A resumed partition does not wait for a backoff.
+    if (outcome === "stopped") failures.set(name, { order: call.ended!.order, ms: -Infinity });
+  }
+  return violations;
+}
+
+/**
+ * Checks that a process remembers the result of each call while it owns the partition. A record is
+ * not delivered after it is finished, and uses an attempt exactly when it fails itself. An aborted
+ * transaction repeats its attempt.
+ */
+export function forgottenResults({ previous, plan }: History): string[] {
+  if (plan.transactional) return [];
+
+  return [...previous].flatMap(([record, last]) => {
+    if (isColliding(record.row) || isHeldWithOthers(last)) return [];
+    if (last.outcome === "done" || isRemoved(last, plan))
+      return `${describe(record)} repeats a record that this owner has finished`;
+
+    const usedCount = last.outcome === "failed" || last.outcome === "stopped" ? 1 : 0;
+    if (record.attempt === last.attempt + usedCount) return [];
+    return `${describe(record)} follows attempt ${last.attempt}, which was "${last.outcome}"`;
+  });
+}
+
+/** Checks that `record.failure` is an error of the same record, from the second attempt on. */
+export function wrongFailures({ log }: History): string[] {
+  const failures = groupBy(
+    log.handled.filter(({ error }) => error),
+    ({ message }) => message,
+  );
+
+  return log.handled.flatMap((record) => {
+    const { attempt, message, lastFailure } = record;
+    if (attempt === 1 || failures.get(message)?.some(({ error }) => error!.message === lastFailure))
+      return [];
+    return `${describe(record)} has the failure "${lastFailure}", which it never had`;
+  });
+}

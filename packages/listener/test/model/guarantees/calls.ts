@@ -1,0 +1,93 @@
+// A handler is called only when it may run, and its signal is aborted when it must stop.
+import { partitionOf, type HandledRecord, type HandlerCall } from "../handler-log.ts";
+import { BATCH_SIZE_MAX, isHealthy } from "../plan.ts";
+import { ABORTED } from "../writer.ts";
+import { describe, isRunningAt, NEVER, type History } from "./history.ts";
+
+/** Checks the number, the contents and the time of the calls. */
+export function invalidCalls({ log, plan }: History): string[] {
+  const running = new Map<string, HandlerCall[]>();
+
+  return log.calls.flatMap((call) => {
+    const { process, records, began } = call;
+    const container = `${process} ${records[0]!.topic}`;
+    const others = running.get(container)?.filter((each) => isRunningAt(began, each)) ?? [];
+    running.set(container, [...others, call]);
+
+    const problems = {
+      "exceeds the concurrency": others.length >= plan.concurrency,
+      "starts too large a batch": records.length > BATCH_SIZE_MAX,
+      "starts an unsorted batch": records.some((it, at) =>
+        records
+          .slice(0, at)
+          .some((each) => each.partition === it.partition && each.offset >= it.offset),
+      ),
+      "mixes partitions": plan.batch !== "fills" && new Set(records.map(partitionOf)).size > 1,
+      "has an unassigned partition": records.some(({ assignment }) => assignment === undefined),
+      "has an aborted record": records.some(({ message }) => message === ABORTED),
+      "began after its listener was closed":
+        began.order > (log.closed.get(process)?.order ?? Infinity),
+    };
+    return Object.entries(problems).flatMap(([problem, isFound]) =>
+      isFound ? `${describe(records[0]!)} ${problem}` : [],
+    );
+  });
+}
+
+/** Checks that no call begins in a paused partition, unless its transaction had begun. */
+export function callsWhilePaused({ log, plan }: History): string[] {
+  const firstCalls = new Map<string, HandlerCall>();
+
+  return log.handled.flatMap((record) => {
+    const { control, call } = record;
+    if (!control.isPaused) return [];
+
+    const pause = `${partitionOf(record)} ${control.since.order}`;
+    if (!firstCalls.has(pause)) firstCalls.set(pause, call);
+    if (plan.transactional && firstCalls.get(pause) === call) return [];
+    return `${describe(record)} began while its partition was paused`;
+  });
+}
+
+/** Checks that no call begins in a stopped partition until it is resumed or reassigned. */
+export function callsWhileStopped({ log, plan, firstLossMs }: History): string[] {
+  // A batch with partition order retries its failed records in order, so only the first counts.
+  const isFirstFailure = (record: HandledRecord): boolean =>
+    plan.ordering !== "partition" || record === record.call.records.find(({ error }) => error);
+  const stops = log.handled.filter((each) => each.outcome === "stopped" && isFirstFailure(each));
+
+  return stops.flatMap((stop) => {
+    const next = log.handled.find(
+      ({ assignment, control, call: { began } }) =>
+        assignment === stop.assignment &&
+        control === stop.control &&
+        began.ms > stop.call.ended!.ms &&
+        began.ms < firstLossMs,
+    );
+    return next ? `${describe(next)} began while its partition was stopped` : [];
+  });
+}
+
+/** Checks that a signal is aborted at the timeout or the loss of a partition, and not earlier. */
+export function wrongSignals({ log, plan }: History): string[] {
+  const timeoutMs = plan.handlerTimeoutMs ?? Infinity;
+
+  return log.handled.flatMap((record) => {
+    const { call, assignment, error } = record;
+    const durationMs = (call.ended ?? call.began).ms - call.began.ms;
+    const isTimeout = error?.message.includes("handlerTimeoutMs") === true;
+
+    const problems = {
+      "was not aborted when its partition was revoked": isRunningAt(
+        assignment?.ended ?? NEVER,
+        call,
+      ),
+      "was aborted in a graceful handover": isHealthy(plan) && call.aborted !== undefined,
+      "ran beyond its timeout": call.aborted === undefined && durationMs > timeoutMs + 1,
+      "timed out early": isTimeout && durationMs < (plan.handlerTimeoutMs ?? 0) - 1,
+    };
+    return Object.entries(problems).flatMap(([problem, isFound]) =>
+      isFound ? `${describe(record)} ${problem}` : [],
+    );
+  });
+}

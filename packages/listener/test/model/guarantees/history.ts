@@ -1,0 +1,150 @@
+// The observations of a run, and the terms that several checks share.
+import { Hold } from "@naru/listener";
+import { groupBy } from "@naru/runtime";
+import type { CommittedOffset } from "../../committed-offsets.ts";
+import type { WrittenRecord } from "../../written-records.ts";
+import { CHAIN, type ForwardedRecord } from "../forwarded-records.ts";
+import {
+  nameOf,
+  rowOf,
+  type HandledRecord,
+  type HandlerCall,
+  type HandlerLog,
+  type Moment,
+} from "../handler-log.ts";
+import { hasDeadLetters, hasRetryTopics, policyOf, type Plan } from "../plan.ts";
+import type { Period } from "../rejections.ts";
+import { TOPIC } from "../writer.ts";
+
+export interface Observations {
+  readonly plan: Plan;
+  readonly log: HandlerLog;
+  /** The records that are in the source topic at the end. */
+  readonly written: readonly WrittenRecord[];
+  readonly forwarded: readonly ForwardedRecord[];
+  /** The committed records of transactional handlers. Each message is the name of an input. */
+  readonly output: readonly WrittenRecord[];
+  readonly table: ReadonlyMap<string, WrittenRecord>;
+  /** The commits before `firstLossMs`. */
+  readonly commits: readonly CommittedOffset[];
+  /** When the first fault began that can reuse offsets. */
+  readonly firstLossMs: number;
+  /** When the brokers rejected the requests that the plan names. */
+  readonly rejections: readonly Period[];
+  /** The most records that waited in one process. */
+  readonly waitingCountMax: number;
+  readonly warnings: readonly string[];
+  readonly errors: readonly string[];
+}
+
+export interface History extends Observations {
+  /** When each record was first finished, by name. */
+  readonly finishTimes: ReadonlyMap<string, Moment>;
+  /** The previous delivery of a record in the same assignment, unless the log lost records. */
+  readonly previous: ReadonlyMap<HandledRecord, HandledRecord>;
+}
+
+export const NEVER: Moment = { order: Infinity, ms: Infinity };
+
+export function historyOf(observed: Observations): History {
+  return {
+    ...observed,
+    finishTimes: finishTimesOf(observed),
+    previous: previousDeliveries(observed),
+  };
+}
+
+/**
+ * A record is finished when it is processed or skipped, or when its copy is written to a retry or
+ * dead-letter topic. In a transaction, it is processed when the output that commits is written.
+ */
+function finishTimesOf({ plan, log, forwarded, output }: Observations): Map<string, Moment> {
+  const copies = groupBy(forwarded, ({ message }) => message);
+  const outputTimes = new Map(output.map(({ message, timestamp }) => [message, timestamp]));
+
+  const storedMs = (record: HandledRecord): number => {
+    if (record.outcome === "done")
+      return plan.transactional ? (outputTimes.get(nameOf(record)) ?? Infinity) : 0;
+    if (!isRemoved(record, plan)) return Infinity;
+    if (!hasDeadLetters(plan)) return 0;
+
+    const isLater = ({ topic }: WrittenRecord) =>
+      CHAIN.indexOf(topic) > CHAIN.indexOf(record.topic);
+    return Math.min(
+      ...(copies.get(record.message) ?? []).filter(isLater).map((it) => it.timestamp),
+    );
+  };
+
+  const times = new Map<string, Moment>();
+  for (const record of log.handled) {
+    const { order, ms } = record.call.ended ?? NEVER;
+    const finished = { order, ms: Math.max(ms, storedMs(record)) };
+    if (finished.ms < Infinity)
+      times.set(nameOf(record), earlierOf(finished, times.get(nameOf(record))));
+  }
+  return times;
+}
+
+/** A truncation restarts a partition without a rebalance. */
+function previousDeliveries({ log, firstLossMs }: Observations): Map<HandledRecord, HandledRecord> {
+  const previous = new Map<HandledRecord, HandledRecord>();
+  const latest = new Map<string, HandledRecord>();
+
+  for (const record of log.handled.filter(({ call }) => call.began.ms < firstLossMs)) {
+    const last = latest.get(nameOf(record));
+    if (last !== undefined && last.assignment === record.assignment) previous.set(record, last);
+    latest.set(nameOf(record), record);
+  }
+  return previous;
+}
+
+/** Returns the delay before an attempt. */
+export function backoffBefore(attempt: number, plan: Plan): number {
+  return Math.min(30_000, policyOf(plan).firstDelayMs * 2 ** (attempt - 2));
+}
+
+/** Returns the messages that occur a second time. */
+export function repeated(all: readonly string[]): string[] {
+  return all.filter((each, index) => all.indexOf(each) < index);
+}
+
+export function without(all: Iterable<string>, excluded: ReadonlySet<string>): string[] {
+  return [...all].filter((each) => !excluded.has(each));
+}
+
+export function earlierOf(one: Moment, other: Moment | undefined): Moment {
+  return other !== undefined && other.order < one.order ? other : one;
+}
+
+export function isRunningAt({ order }: Moment, { ended, aborted }: HandlerCall): boolean {
+  return Math.min(ended?.order ?? Infinity, aborted?.order ?? Infinity) > order;
+}
+
+/** Whether the listener may now skip the record, or forward it to another topic. */
+export function isRemoved(record: HandledRecord, plan: Plan): boolean {
+  return hasRetryTopics(plan) ? hasFailed(record) : isLastAttempt(record, plan);
+}
+
+export function isLastAttempt({ outcome, attempt }: HandledRecord, plan: Plan): boolean {
+  return outcome === "rejected" || (outcome === "failed" && attempt === policyOf(plan).attempts);
+}
+
+export function hasFailed({ outcome }: HandledRecord): boolean {
+  return outcome === "failed" || outcome === "rejected";
+}
+
+/** A `Hold` of a whole batch uses an attempt of only some records. */
+export function isHeldWithOthers({ error, call }: HandledRecord): boolean {
+  return error instanceof Hold && call.records.length > 1;
+}
+
+export function laneOf(record: WrittenRecord, { ordering }: Plan): string | undefined {
+  if (ordering === "none" || record.topic !== TOPIC) return undefined;
+  if (ordering === "partition") return String(record.partition);
+  return record.row === undefined ? undefined : rowOf(record);
+}
+
+export function describe(record: HandledRecord): string {
+  const { attempt, call } = record;
+  return `attempt ${attempt} of ${nameOf(record)} in ${call.process} at ${call.began.ms} ms`;
+}

@@ -1,0 +1,112 @@
+// Without faults, a record waits only for a reason that the documentation names.
+import { groupBy } from "@naru/runtime";
+import type { WrittenRecord } from "../../written-records.ts";
+import { nameOf, partitionOf, type HandledRecord, type HandlerCall } from "../handler-log.ts";
+import { BATCH_SIZE_MAX, BATCH_WAIT_MS, isHealthy, listenerOptionsOf, type Plan } from "../plan.ts";
+import { TOPIC } from "../writer.ts";
+import { backoffBefore, describe, isRunningAt, laneOf, NEVER, type History } from "./history.ts";
+
+/** Covers a fetch, the wait of a batch that fills, and the first commit of a new owner. */
+const IDLE_MS_MAX = 1_000;
+/** The part of the concurrency that retries may use, unless the listener has partition order. */
+const RETRY_SLOT_RATIO = 3 / 4;
+
+/** Checks that a record that may start does not wait beside a free concurrency slot. */
+export function idleWaits(history: History): string[] {
+  const { plan, log, previous } = history;
+  const backsOff = plan.rejected === "commits" || (plan.transactional && plan.faults !== "none");
+  if (!isHealthy(plan) || backsOff) return [];
+
+  const unblockedTimes = unblockedTimesOf(history);
+  const callsByContainer = groupBy(log.calls, containerOf);
+
+  return log.handled.flatMap((record) => {
+    const { call, assignment, control, topic } = record;
+    const last = previous.get(record);
+    // The records of a failed batch wait for the backoff of other records during an outage.
+    if (last?.outcome === "batch failed" || last?.outcome === "not written") return [];
+
+    const readyMs = Math.max(
+      record.timestamp + (topic === TOPIC ? 0 : backoffBefore(record.attempt, plan)),
+      last === undefined ? 0 : last.call.ended!.ms + backoffBefore(record.attempt, plan),
+      unblockedTimes.get(nameOf(record)) ?? 0,
+      assignment?.began.ms ?? 0,
+      control.since.ms,
+    );
+    const idleMs = call.began.ms - readyMs;
+    if (idleMs <= IDLE_MS_MAX) return [];
+
+    const runningCount = peakBefore(call, callsByContainer.get(containerOf(call))!);
+    if (runningCount >= slotCountOf(record, plan)) return [];
+    return `${describe(record)} waited for ${idleMs} ms, although a slot was free`;
+  });
+}
+
+/** Checks that a batch that fills starts only when it is full or its oldest record has waited. */
+export function earlyBatches({ plan, log }: History): string[] {
+  if (plan.batch !== "fills" || isMemoryLimited(plan)) return [];
+
+  return log.calls.flatMap(({ records, began }) => {
+    const isNew = records.every(({ topic, callCount }) => topic === TOPIC && callCount === 1);
+    const waitMs = began.ms - Math.min(...records.map(({ timestamp }) => timestamp));
+    if (!isNew || records.length === BATCH_SIZE_MAX || waitMs >= BATCH_WAIT_MS) return [];
+    return `${describe(records[0]!)} starts a batch of ${records.length} after only ${waitMs} ms`;
+  });
+}
+
+/**
+ * Returns when the records ahead of each record were finished, by name. Those are the earlier
+ * records of its lane, or of its partition if they can fill the memory or the offset metadata.
+ */
+function unblockedTimesOf({
+  plan,
+  log,
+  written,
+  forwarded,
+  finishTimes,
+}: History): Map<string, number> {
+  const queueOf = (record: WrittenRecord): string | undefined =>
+    isMemoryLimited(plan) || plan.hasScatteredBacklog || record.topic !== TOPIC
+      ? partitionOf(record)
+      : laneOf(record, plan);
+  // A finished record that is redelivered blocks the later ones again.
+  const lastEnds = new Map(log.handled.map((record) => [nameOf(record), record.call.ended]));
+  const releaseMs = (name: string): number =>
+    Math.max((finishTimes.get(name) ?? NEVER).ms, (lastEnds.get(name) ?? NEVER).ms);
+
+  const queueTimes = new Map<string, number>();
+  const times = new Map<string, number>();
+
+  for (const record of [...written, ...forwarded]) {
+    const queue = queueOf(record);
+    if (queue === undefined) continue;
+
+    const unblockedMs = queueTimes.get(queue) ?? 0;
+    times.set(nameOf(record), unblockedMs);
+    queueTimes.set(queue, Math.max(unblockedMs, releaseMs(nameOf(record))));
+  }
+  return times;
+}
+
+/** Returns the most calls that ran at once shortly before a call. */
+function peakBefore({ began }: HandlerCall, calls: readonly HandlerCall[]): number {
+  const recent = calls.filter(
+    (each) => each.began.order < began.order && (each.ended ?? NEVER).ms > began.ms - IDLE_MS_MAX,
+  );
+  const runningCountAt = (start: HandlerCall, index: number): number =>
+    1 + recent.slice(0, index).filter((each) => isRunningAt(start.began, each)).length;
+  return Math.max(0, ...recent.map(runningCountAt));
+}
+
+function slotCountOf({ callCount }: HandledRecord, { concurrency, ordering }: Plan): number {
+  const isLimited = callCount > 1 && ordering !== "partition";
+  return isLimited ? Math.ceil(concurrency * RETRY_SLOT_RATIO) : concurrency;
+}
+
+function containerOf({ process, records }: HandlerCall): string {
+  return `${process} ${records[0]!.topic}`;
+}
+
+function isMemoryLimited(plan: Plan): boolean {
+  return listenerOptionsOf(plan).maxBufferedBytes !== undefined;
+}

@@ -1,0 +1,89 @@
+// The runs of the model in CI. A scenario fixes the values that some rare branches need, and the
+// seed draws the others. It therefore keeps reaching those branches when the scheduling changes.
+import assert from "node:assert/strict";
+import { coveringSeeds, planOf, type Plan } from "./plan.ts";
+
+interface Scenario {
+  readonly fixed: Partial<Plan>;
+  readonly seeds: readonly number[];
+}
+
+const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
+
+export const scenarios: Readonly<Record<string, Scenario>> = {
+  // Only runs without faults check the waits, the delay of commits, and all duplicates.
+  "stable group": { fixed: { faults: "none" }, seeds: firstSeeds(6) },
+  "graceful handovers": {
+    fixed: { faults: "rebalances", rejected: "nothing" },
+    seeds: firstSeeds(10),
+  },
+  "full metadata": {
+    fixed: {
+      hasScatteredBacklog: true,
+      partitionCount: 1,
+      ordering: "key",
+      isolateHotKeys: true,
+      policy: "retries forever",
+      concurrency: 8,
+      handlerTimeoutMs: undefined,
+      hasAbortedInput: false,
+      hasPauses: false,
+      rejected: "nothing",
+      faults: "rebalances",
+    },
+    seeds: firstSeeds(2),
+  },
+  "replaced ranges": {
+    fixed: {
+      faults: "unclean election",
+      hasDowntime: true,
+      outage: "hot row",
+      ordering: "key",
+      policy: "retries forever",
+      concurrency: 8,
+      maxBufferedBytes: undefined,
+      hasPauses: false,
+      rejected: "nothing",
+    },
+    seeds: firstSeeds(3),
+  },
+  "partial revocations": {
+    fixed: {
+      batch: "fills",
+      partitionCount: 6,
+      membership: "cooperative-sticky",
+      maxPollIntervalMs: 6_500,
+      handlerTimeoutMs: 10_000,
+      faults: "crashes",
+    },
+    seeds: firstSeeds(2),
+  },
+  "interrupted transactions": {
+    fixed: {
+      transactional: true,
+      partitionCount: 6,
+      maxPollIntervalMs: 6_500,
+      concurrency: 8,
+      outage: "none",
+      faults: "crashes",
+    },
+    seeds: [3, 8],
+  },
+  "any plan": { fixed: {}, seeds: coveringSeeds() },
+};
+
+export interface Run {
+  readonly name: string;
+  readonly seed: number;
+  readonly plan: Plan;
+}
+
+export function runOf(scenario: string, seed: number): Run {
+  const { fixed } = scenarios[scenario] ?? assert.fail(`there is no scenario "${scenario}"`);
+  const plan = planOf(seed, fixed);
+  return { name: `${scenario}, seed ${seed}`, seed, plan };
+}
+
+export const runs: readonly Run[] = Object.entries(scenarios).flatMap(([name, { seeds }]) =>
+  seeds.map((seed) => runOf(name, seed)),
+);
