@@ -26,6 +26,7 @@ export function createRecordProcessor(
 ): PlainProcess {
   const handleFailure = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
+    // Mark: a handler fails after its partition was lost
     if (delivery.isAbandoned) return "stop";
 
     return forwarder.verdictOn(delivery, await policy.failed(delivery, thrown));

@@ -106,6 +106,7 @@ function halve(batch: Delivery, recordCount: number): readonly Delivery[] {
 function separate(batch: Delivery): readonly Delivery[] {
   const singles = splitByRecord(batch);
   for (const each of singles) {
+    // Mark: a record is in a second batch that times out
     if (each.hasTimedOut) each.batchSizeMax = 1;
     each.hasTimedOut = true;
   }

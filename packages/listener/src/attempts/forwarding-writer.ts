@@ -42,6 +42,7 @@ export class ForwardingWriter {
     try {
       copy.written(await this.#producer.send([copy, ...(copy.smaller ?? [])]));
       // A topic may accept other records while it rejects a large one.
+      // Mark: a forwarded record is written after a failed write
       if (isRetry) this.#outages.recovered(subject);
       return "done";
     } catch (error) {

@@ -151,6 +151,7 @@ export class HotKeys {
       this.#errors.recovered(assigned.name);
     } catch (error) {
       if (worker.isClosed || reader.isClosed) return;
+      // Mark: a refill fails
       this.#errors.failed(error, assigned.name);
     }
 

@@ -64,6 +64,7 @@ export class ListenerContainer {
 
   /** Pauses processing of the given partitions, or of all partitions, without a rebalance. */
   pause(partitions?: readonly TopicPartition[]): void {
+    // Mark: the application pauses a listener
     this.#setPaused(partitions, true);
   }
 

@@ -108,6 +108,7 @@ export class OffsetCommits {
 
     // A partition that moved while the commit was queued must not fail the others.
     const owned = pending.map(({ worker }) => worker).filter(this.#options.assignedOf);
+    // Mark: a partition moves while its commit is queued
     if (owned.length < pending.length) return this.commitNow(owned);
     if (this.#shortenMetadata(error, pending)) return this.commitNow(owned);
 
@@ -142,6 +143,7 @@ export class OffsetCommits {
           `offset.metadata.max.bytes to ${METADATA_LENGTH_MAX} and restart the listener.`,
       );
     }
+    // Mark: the broker rejects long offset metadata
     this.#metadataLengthMax = Math.floor(length * SHORTENING_RATIO);
     return true;
   }

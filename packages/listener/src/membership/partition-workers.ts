@@ -202,6 +202,7 @@ export class PartitionWorkers {
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
+      // Mark: a revocation or close stops waiting for a handler
       const { record } = [...worker.unprocessed()].find(({ isInProgress }) => isInProgress)!;
       const location = `${nameOf(worker)} at offset ${record.offset}`;
       logger.warn(
@@ -247,6 +248,7 @@ export class PartitionWorkers {
     await drained;
     if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
 
+    // Mark: a partition restarts after a truncation
     const start = old.offsets.restartPosition(assigned.position);
     this.#delete(old);
 
@@ -263,6 +265,7 @@ export class PartitionWorkers {
     worker.mayHaveMoved = () =>
       !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
     worker.isPaused = this.#options.isPaused(partition);
+    // Mark: a partition is assigned to a closing listener
     if (this.#isClosing) void worker.close();
 
     const assigned = this.#options.reader.assignment.find(partition)!;
@@ -298,6 +301,7 @@ export class PartitionWorkers {
       if (pending.length === 0) return;
 
       if (error !== undefined && outages.isNew(subject, error)) onFirstCommitFailed(error);
+      // Mark: the commit of a starting offset is retried
       await clock.after(COMMIT_RETRY_MS);
     }
   }

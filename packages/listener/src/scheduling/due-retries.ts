@@ -49,8 +49,10 @@ export class DueRetries {
 
     // The iteration also visits the queues that move to the end.
     for (const [worker, queue] of this.#waiting) {
+      // Mark: retries use all of their slots
       if (this.#admitted.size >= this.#limit) return;
       // These retries can share batches only if they stay here during the pause.
+      // Mark: a retry becomes due in a paused partition
       if (worker.keyBatches !== undefined && worker.isPaused && !worker.isClosed) continue;
 
       const delivery = this.#takeNext(worker, queue);

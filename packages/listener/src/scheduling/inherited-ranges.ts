@@ -33,6 +33,7 @@ export class InheritedRanges {
   /** Passes the next records of the log, and returns whether they are processed. */
   pass({ from, to }: OffsetRange, lastLeaderEpoch: number): boolean {
     const ranges = this.#ranges;
+    // Mark: the log has replaced the records of inherited ranges
     if (this.#isReplacedBy(lastLeaderEpoch)) [ranges.length, this.end] = [0, from];
     while (ranges.length > 0 && ranges.at(-1)!.to <= from) ranges.pop();
 

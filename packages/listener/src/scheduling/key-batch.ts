@@ -124,6 +124,7 @@ export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Del
   }
   if (members.length === 1) return members[0]!;
 
+  // Mark: retries share a batch
   members.sort((one, other) => one.nextOffset - other.nextOffset);
   return Object.assign(members[0]!, { members });
 }

@@ -44,6 +44,7 @@ export class MetadataBudget {
     const spanMax = end === this.#inheritedEnd ? METADATA_SPAN_WITHOUT_BASE : METADATA_SPAN;
     if (end - firstOffset <= spanMax - 8 * this.keyTableBytes) return true;
 
+    // Mark: the offset metadata is nearly full
     const addedBytes = this.#addedBytes(from, to);
     const bytesMax = to > lastBoundary ? ADVANCING_BYTES_MAX : METADATA_BYTES;
     return addedBytes <= 0 || bytes + addedBytes <= bytesMax;

@@ -127,6 +127,7 @@ export class PartitionOffsets {
     const isDone =
       !this.#inherited.isEmpty &&
       this.#inherited.pass({ from: record.offset, to: nextOffset }, this.#positionEpoch);
+    // Mark: the previous owner has processed a record
     if (isDone) {
       this.#metadataBudget?.release(this.#last?.nextOffset, nextOffset);
       return false;

@@ -243,6 +243,7 @@ export class PartitionWorker implements TopicPartition {
   startMembers(batch: KeyBatch): Delivery[] {
     const first = this.#ready.peek();
     if (first === undefined || this.isPaused || this.#isClosed) return [];
+    // Mark: a record of a failed batch runs as a probe
     if (batch.size === 0 && this.probes!.start(first)) batch.sizeMax = 1;
 
     const keyCount = this.#lanes.size + (this.isolatedKeys?.size ?? 0);
@@ -281,6 +282,7 @@ export class PartitionWorker implements TopicPartition {
   parkSuspects(): Delivery[] {
     if (!this.#ready.values().some(isSuspect)) return [];
 
+    // Mark: the records of failed batches wait for an outage to end
     const ready = Array.from({ length: this.#ready.size }, () => this.#ready.shift()!);
     for (const each of ready) if (!isSuspect(each)) this.#ready.push(each);
 
@@ -306,6 +308,7 @@ export class PartitionWorker implements TopicPartition {
    * first takes the batch's place as in progress.
    */
   split(batch: Delivery, remaining: readonly Delivery[]): void {
+    // Mark: a polled batch is split after a failure
     const { lane, memory } = batch;
     dropCopies(batch);
     for (const each of remaining) Object.assign(each, { lane, memory });

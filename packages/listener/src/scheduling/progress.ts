@@ -60,9 +60,11 @@ export function truncatedAt(
   position: Required<StartPosition>,
 ): Required<StartPosition> {
   const keys = position.keys.filter(({ offset }) => offset < endOffset);
+  // Mark: a truncation removes processed records
   if (position.offset > endOffset)
     return { offset: endOffset, leaderEpoch: -1, done: [], doneEpoch: -1, keys };
 
+  // Mark: a truncation keeps the first unprocessed record
   const done = position.done
     .filter(({ from }) => from < endOffset)
     .map(({ from, to }) => ({ from, to: Math.min(to, endOffset) }));

@@ -96,6 +96,7 @@ export class WorkQueue {
     const abandoned = worker.abandon();
     // The other partitions' members stay in progress until the call has ended.
     for (const [first, parts] of this.#topicBatches?.spanning ?? [])
+      // Mark: a running batch that fills loses a partition
       if (parts.delete(worker)) abandoned.push(Object.assign(first, { isAbandoned: true }));
 
     for (const delivery of abandoned) {
@@ -151,6 +152,7 @@ export class WorkQueue {
       delivery.hasSlot = false;
       this.#dueRetries?.onAttemptEnded(delivery, outcome === "done");
       // `abandon` has already released this slot.
+      // Mark: a handler ends after its partition was lost
       if (delivery.isAbandoned) return this.#redeliverOtherParts(worker, delivery);
 
       this.#applyOutcome(worker, delivery, outcome);
@@ -205,6 +207,7 @@ export class WorkQueue {
     if (this.#topicBatches?.spanning.has(first) !== true) return;
 
     const parts = this.#endBatch(worker, first);
+    // Mark: an aborted batch keeps the partition of its first record
     if (parts.has(worker)) Object.assign(first, { isAbandoned: false, attempt: 0 });
     for (const [owner, members] of parts) this.#applyToMembers(owner, members, RETRY_NOW);
     this.#fillSlots();
@@ -256,6 +259,7 @@ export class WorkQueue {
       worker.park(delivery);
       const reason = delivery.failure?.message ?? "the record could not be processed";
       worker.stoppedBy ??= { offset: delivery.record.offset, reason };
+      // Mark: a record stops its partition
       worker.isPaused = true;
       worker.requeue(delivery);
     } else {
@@ -306,6 +310,7 @@ export class WorkQueue {
     if (this.#isYielding || this.#ready.isEmpty) return undefined;
 
     const nowMs = this.#options.clock.monotonicMs();
+    // Mark: records wait because the session may have expired
     if (this.#options.isBlocked?.(nowMs)) return undefined;
     if (this.#slice.isSpent(nowMs)) return void this.#yieldToEventLoop();
 

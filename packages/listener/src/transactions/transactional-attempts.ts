@@ -68,6 +68,7 @@ export class TransactionalAttempts {
 
   readonly process: Process = async (delivery, worker) => {
     const inProgress = { delivery, worker };
+    // Mark: the transaction of a skipped or forwarded record is repeated
     if (delivery.failureOutcome !== undefined)
       return this.#settle(inProgress, [{ delivery, verdict: "done" }]);
     delivery.beginAttempt();
@@ -171,6 +172,7 @@ export class TransactionalAttempts {
     const origin = delivery.batch.origin!;
     const { topic, partition } = worker;
     await this.#options.transactions.offsetsSettled();
+    // Mark: a partition is lost before its transaction commits
     if (delivery.isAbandoned || !origin.isOwned()) {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }

@@ -78,6 +78,7 @@ export class IsolatedKey {
 
     // A member of a batch has state that the log does not.
     while (kept.length > 0 && isTooLarge() && !isInUse(kept.at(-1)!)) {
+      // Mark: an isolated key drops a waiting record
       const last = kept.pop()!;
       release(last);
       this.bytesMax = this.bytes;

@@ -68,6 +68,7 @@ export class IsolatedKeys {
 
   /** Continues the keys of the partition's previous owner. */
   inherit({ offset: start, keys = [] }: StartPosition): void {
+    // Mark: a new owner inherits isolated keys
     this.#mayBeAhead = true;
     for (const { hash, offset } of keys)
       Object.assign(this.#add(new IsolatedKey(hash)), { readTo: offset, droppedTo: start });
@@ -82,6 +83,7 @@ export class IsolatedKeys {
     const isChosen = ({ lane }: Delivery): boolean => chosen.has(lane);
     if (!offsets.fitsWithout(isChosen, keyTableBytes(this.size + chosen.size))) return false;
 
+    // Mark: keys are isolated
     for (const lane of chosen as Set<Lane>) {
       lanes.delete(lane);
       this.#add(new IsolatedKey(hashOfLane(lane), lane)).isolatedAt = offsets.position;
@@ -125,6 +127,7 @@ export class IsolatedKeys {
     memory.release(delivery);
 
     // The previous owner has processed it.
+    // Mark: the previous owner has processed a record of an isolated key
     if (record.offset < key.readTo) return true;
 
     if (key.hasDropped || !this.hasRoom(key)) key.drop(delivery);
@@ -184,6 +187,7 @@ export class IsolatedKeys {
 
     const caughtUp = this.all.filter(({ isCaughtUp }) => isCaughtUp);
     for (const { hash, lane } of caughtUp) {
+      // Mark: an isolated key catches up
       this.#byHash.delete(hash);
       this.#byLane.delete(lane);
     }
