@@ -115,6 +115,18 @@ export class FaultyWorld {
     return (this.#restart ??= restart());
   }
 
+  /** Starts a broker that cannot reach another one, until a network partition heals. */
+  async startApart(id: number, otherId: number): Promise<void> {
+    const { hosts } = this.brokers;
+    this.#sim.links.partition([hosts[id - 1]!], [hosts[otherId - 1]!]);
+    await this.brokers.start(id);
+  }
+
+  /** Ends all network partitions. */
+  heal(): void {
+    this.#sim.links.heal();
+  }
+
   async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
     while (this.#options.isFaultFree !== true) {

@@ -1,6 +1,6 @@
 // Goal: a listener keeps its guarantees with every combination of options, under any fault.
 // Method: brokers and listeners run in a seeded simulation, and each seed draws a plan. This file
-// runs one seed, and shows that each check detects a violation.
+// runs one seed, and shows that the checks detect violations.
 // The other seeds run in `scenarios.slow.test.ts`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -173,6 +173,21 @@ const plants: Readonly<Record<string, Plant>> = {
       }),
     },
     found: [/has the wrong key/, /a second copy/],
+  },
+  "nothing is committed, and an assertion fails": {
+    differs: { faults: "none" },
+    planted: { falsify: () => ({ commits: [], errors: ["stopped after an unrecoverable error"] }) },
+    found: [/before its first commit/, /unrecoverable error/],
+  },
+  "a batch that timed out is retried too early": {
+    differs: { faults: "none", batch: true },
+    planted: { options: { retry: { backoff: { delay: 10 } } } },
+    found: [/came 10 ms after a timeout/],
+  },
+  "retries use every slot": {
+    differs: { faults: "none", ordering: "none", concurrency: 1, outage: "database" },
+    planted: { options: { concurrency: 100 } },
+    found: [/one retry too many/],
   },
   "close exceeds its timeout": {
     planted: { options: { handlerTimeoutMs: 60_000 }, closesLateByMs: 10_000 },

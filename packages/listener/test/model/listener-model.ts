@@ -100,7 +100,7 @@ class ListenerModel {
   #isolatedCommitCount = 0;
 
   constructor({ seed, recordCount, plan, injectedBug = {} }: ModelOptions) {
-    this.#recordCount = recordCount ?? (plan.isolateHotKeys ? 600 : 240);
+    this.#recordCount = recordCount ?? (plan.isolateHotKeys ? 480 : 240);
     this.#plan = plan;
     this.#injectedBug = injectedBug;
     this.#rejections = new Rejections(plan);

@@ -8,6 +8,8 @@ export class ConstraintError extends Error {}
 
 export const BATCH_SIZE_MAX = 12;
 export const BATCH_WAIT_MS = 400;
+/** The part of the concurrency that retries may use, unless the listener has partition order. */
+const RETRY_SLOT_RATIO = 3 / 4;
 
 /** How failures are handled. Each later delay is twice the one before it. */
 export interface Policy {
@@ -178,6 +180,10 @@ export function hasDeadLetters(plan: Plan): boolean {
   return hasRetryTopics(plan) || policyOf(plan).options.deadLetterTopic === true;
 }
 
+export function retrySlotCountOf({ concurrency, ordering }: Plan): number {
+  return ordering === "partition" ? concurrency : Math.ceil(concurrency * RETRY_SLOT_RATIO);
+}
+
 /** Whether a rejected record stops its partition. */
 export function stopsPartitions(plan: Plan): boolean {
   return policyOf(plan).attempts === Infinity && !hasDeadLetters(plan);
@@ -210,10 +216,10 @@ export function planOf(seed: number, fixed: Partial<Plan> = {}): Plan {
   }
 }
 
-/** Returns a few seeds whose plans together contain every valid pair of values. */
-export function coveringSeeds(): number[] {
+/** Returns seeds whose plans contain every valid pair of values. The first ones add the most. */
+export function coveringSeeds(fixed: Partial<Plan> = {}): number[] {
   const candidates = Array.from({ length: 1_000 }, (_, seed) => {
-    const values = Object.entries(planOf(seed)).map((entry) => entry.join("="));
+    const values = Object.entries(planOf(seed, fixed)).map((entry) => entry.join("="));
     const pairs = values.flatMap((one, at) => values.slice(at + 1).map((other) => one + other));
     return { seed, pairs };
   });

@@ -10,34 +10,39 @@ interface Scenario {
 
 const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
 
+/** Returns a scenario whose plans have many different pairs of values. */
+function varied(fixed: Partial<Plan>, count: number): Scenario {
+  return { fixed, seeds: coveringSeeds(fixed).slice(0, count) };
+}
+
+const scattered: Partial<Plan> = {
+  hasScatteredBacklog: true,
+  partitionCount: 1,
+  ordering: "key",
+  isolateHotKeys: true,
+  policy: "retries forever",
+  concurrency: 8,
+  handlerTimeoutMs: undefined,
+  hasAbortedInput: false,
+  hasPauses: false,
+  rejected: "nothing",
+  faults: "rebalances",
+};
+
 export const scenarios: Readonly<Record<string, Scenario>> = {
   // Only runs without faults check the waits, the delay of commits, and all duplicates.
-  "stable group": { fixed: { faults: "none" }, seeds: firstSeeds(6) },
-  "graceful handovers": {
-    fixed: { faults: "rebalances", rejected: "nothing" },
-    seeds: firstSeeds(10),
-  },
-  "full metadata": {
-    fixed: {
-      hasScatteredBacklog: true,
-      partitionCount: 1,
-      ordering: "key",
-      isolateHotKeys: true,
-      policy: "retries forever",
-      concurrency: 8,
-      handlerTimeoutMs: undefined,
-      hasAbortedInput: false,
-      hasPauses: false,
-      rejected: "nothing",
-      faults: "rebalances",
-    },
-    seeds: firstSeeds(2),
-  },
+  "stable group": varied({ faults: "none" }, 10),
+  "graceful handovers": varied({ faults: "rebalances", rejected: "nothing" }, 12),
+  "full metadata": { fixed: { ...scattered, batch: false }, seeds: firstSeeds(2) },
+  "full metadata in batches": { fixed: { ...scattered, batch: true }, seeds: firstSeeds(1) },
   "replaced ranges": {
     fixed: {
       faults: "unclean election",
       hasDowntime: true,
       outage: "hot row",
+      isolateHotKeys: false,
+      handlerTimeoutMs: undefined,
+      partitionCount: 3,
       ordering: "key",
       policy: "retries forever",
       concurrency: 8,
@@ -56,7 +61,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       handlerTimeoutMs: 10_000,
       faults: "crashes",
     },
-    seeds: firstSeeds(2),
+    seeds: [1, 3],
   },
   "interrupted transactions": {
     fixed: {

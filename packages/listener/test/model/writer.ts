@@ -133,8 +133,10 @@ export class Writer {
     await this.#writeUnsafely();
     await beforeRemoval();
 
+    // The follower replaces the leader directly, so that the new records have the very next epoch.
+    await this.#world.startApart(follower, leader);
     brokers.crash(leader);
-    await brokers.start(follower);
+    this.#world.heal();
     await this.#untilAllAreLedBy(follower);
     await brokers.start(leader);
   }

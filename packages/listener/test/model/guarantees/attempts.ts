@@ -1,7 +1,7 @@
 // A failed record is retried with the right attempt number, after its backoff, up to its limit.
 import { groupBy } from "@naru/runtime";
-import { nameOf, type Moment } from "../handler-log.ts";
-import { hasRetryTopics, policyOf } from "../plan.ts";
+import { nameOf, type HandlerCall, type Moment } from "../handler-log.ts";
+import { hasRetryTopics, policyOf, retrySlotCountOf, stopsPartitions } from "../plan.ts";
 import { isColliding } from "../writer.ts";
 import {
   backoffBefore,
@@ -9,6 +9,8 @@ import {
   earlierOf,
   isHeldWithOthers,
   isRemoved,
+  isRunningAt,
+  isTimeout,
   type History,
 } from "./history.ts";
 
@@ -59,6 +61,35 @@ export function forgottenResults({ previous, plan }: History): string[] {
     const usedCount = last.outcome === "failed" || last.outcome === "stopped" ? 1 : 0;
     if (record.attempt === last.attempt + usedCount) return [];
     return `${describe(record)} follows attempt ${last.attempt}, which was "${last.outcome}"`;
+  });
+}
+
+/** Checks that the records of a batch that timed out wait for a backoff, if they retry in place. */
+export function earlyRedeliveries({ previous, plan }: History): string[] {
+  if (hasRetryTopics(plan)) return [];
+
+  return [...previous].flatMap(([record, last]) => {
+    if (last.outcome !== "batch failed" || !isTimeout(last)) return [];
+
+    const waitMs = record.call.began.ms - last.call.ended!.ms;
+    return waitMs < backoffBefore(2, plan)
+      ? `${describe(record)} came ${waitMs} ms after a timeout`
+      : [];
+  });
+}
+
+/** Checks that retries in place leave some slots to first attempts. A pause lifts that limit. */
+export function excessRetries({ log, plan }: History): string[] {
+  if (plan.hasPauses || stopsPartitions(plan) || hasRetryTopics(plan)) return [];
+
+  let running: HandlerCall[] = [];
+  const retries = log.calls.filter(({ records }) => records[0]!.attempt > 1);
+  return retries.flatMap((call) => {
+    running = [...running.filter((each) => isRunningAt(call.began, each)), call];
+    const count = running.filter(({ process }) => process === call.process).length;
+    return count > retrySlotCountOf(plan)
+      ? `${describe(call.records[0]!)} is one retry too many`
+      : [];
   });
 }
 

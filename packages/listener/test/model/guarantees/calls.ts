@@ -2,7 +2,7 @@
 import { partitionOf, type HandledRecord, type HandlerCall } from "../handler-log.ts";
 import { BATCH_SIZE_MAX, isHealthy } from "../plan.ts";
 import { ABORTED } from "../writer.ts";
-import { describe, isRunningAt, NEVER, type History } from "./history.ts";
+import { describe, isRunningAt, isTimeout, NEVER, type History } from "./history.ts";
 
 /** Checks the number, the contents and the time of the calls. */
 export function invalidCalls({ log, plan }: History): string[] {
@@ -31,6 +31,19 @@ export function invalidCalls({ log, plan }: History): string[] {
     return Object.entries(problems).flatMap(([problem, isFound]) =>
       isFound ? `${describe(records[0]!)} ${problem}` : [],
     );
+  });
+}
+
+/** Checks that an ordered listener starts no call after the next owner has started one. */
+export function callsOfFormerOwners({ log, plan }: History): string[] {
+  if (plan.ordering === "none") return [];
+
+  const newestOwners = new Map<string, number>();
+  return log.handled.flatMap((record) => {
+    const owner = (record.assignment?.began ?? NEVER).order;
+    const newest = Math.max(owner, newestOwners.get(partitionOf(record)) ?? 0);
+    newestOwners.set(partitionOf(record), newest);
+    return owner < newest ? `${describe(record)} began after its partition had moved` : [];
   });
 }
 
@@ -73,9 +86,8 @@ export function wrongSignals({ log, plan }: History): string[] {
   const timeoutMs = plan.handlerTimeoutMs ?? Infinity;
 
   return log.handled.flatMap((record) => {
-    const { call, assignment, error } = record;
+    const { call, assignment } = record;
     const durationMs = (call.ended ?? call.began).ms - call.began.ms;
-    const isTimeout = error?.message.includes("handlerTimeoutMs") === true;
 
     const problems = {
       "was not aborted when its partition was revoked": isRunningAt(
@@ -84,7 +96,7 @@ export function wrongSignals({ log, plan }: History): string[] {
       ),
       "was aborted in a graceful handover": isHealthy(plan) && call.aborted !== undefined,
       "ran beyond its timeout": call.aborted === undefined && durationMs > timeoutMs + 1,
-      "timed out early": isTimeout && durationMs < (plan.handlerTimeoutMs ?? 0) - 1,
+      "timed out early": isTimeout(record) && durationMs < (plan.handlerTimeoutMs ?? 0) - 1,
     };
     return Object.entries(problems).flatMap(([problem, isFound]) =>
       isFound ? `${describe(record)} ${problem}` : [],

@@ -56,6 +56,15 @@ export function lateCommits(history: History): string[] {
   });
 }
 
+/** Checks that a partition has a committed offset before its first call. */
+export function missingFirstCommits({ log, commits, firstLossMs }: History): string[] {
+  return [...groupBy(log.handled, partitionOf)].flatMap(([name, [first]]) => {
+    const { ms } = first!.call.began;
+    const isCommitted = commits.some((each) => partitionOf(each) === name && each.ms <= ms);
+    return isCommitted || ms >= firstLossMs ? [] : `${name} had a call before its first commit`;
+  });
+}
+
 function commitDueMs(finishedMs: number, rejections: History["rejections"]): number {
   let dueMs = finishedMs + COMMIT_DELAY_MS_MAX;
   for (const { fromMs, toMs } of rejections)

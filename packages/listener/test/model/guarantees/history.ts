@@ -103,7 +103,7 @@ export function backoffBefore(attempt: number, plan: Plan): number {
   return Math.min(30_000, policyOf(plan).firstDelayMs * 2 ** (attempt - 2));
 }
 
-/** Returns the messages that occur a second time. */
+/** Returns the names that occur a second time. */
 export function repeated(all: readonly string[]): string[] {
   return all.filter((each, index) => all.indexOf(each) < index);
 }
@@ -136,6 +136,10 @@ export function hasFailed({ outcome }: HandledRecord): boolean {
 /** A `Hold` of a whole batch uses an attempt of only some records. */
 export function isHeldWithOthers({ error, call }: HandledRecord): boolean {
   return error instanceof Hold && call.records.length > 1;
+}
+
+export function isTimeout({ error }: HandledRecord): boolean {
+  return error?.message.includes("(handlerTimeoutMs)") === true;
 }
 
 export function laneOf(record: WrittenRecord, { ordering }: Plan): string | undefined {

@@ -1,15 +1,26 @@
 // Without faults, a record waits only for a reason that the documentation names.
 import { groupBy } from "@naru/runtime";
 import type { WrittenRecord } from "../../written-records.ts";
-import { nameOf, partitionOf, type HandledRecord, type HandlerCall } from "../handler-log.ts";
-import { BATCH_SIZE_MAX, BATCH_WAIT_MS, isHealthy, listenerOptionsOf, type Plan } from "../plan.ts";
+import {
+  nameOf,
+  partitionOf,
+  type HandledRecord,
+  type HandlerCall,
+  type Moment,
+} from "../handler-log.ts";
+import {
+  BATCH_SIZE_MAX,
+  BATCH_WAIT_MS,
+  isHealthy,
+  listenerOptionsOf,
+  retrySlotCountOf,
+  type Plan,
+} from "../plan.ts";
 import { TOPIC } from "../writer.ts";
 import { backoffBefore, describe, isRunningAt, laneOf, NEVER, type History } from "./history.ts";
 
 /** Covers a fetch, the wait of a batch that fills, and the first commit of a new owner. */
 const IDLE_MS_MAX = 1_000;
-/** The part of the concurrency that retries may use, unless the listener has partition order. */
-const RETRY_SLOT_RATIO = 3 / 4;
 
 /** Checks that a record that may start does not wait beside a free concurrency slot. */
 export function idleWaits(history: History): string[] {
@@ -21,23 +32,18 @@ export function idleWaits(history: History): string[] {
   const callsByContainer = groupBy(log.calls, containerOf);
 
   return log.handled.flatMap((record) => {
-    const { call, assignment, control, topic } = record;
+    const { call } = record;
     const last = previous.get(record);
     // The records of a failed batch wait for the backoff of other records during an outage.
     if (last?.outcome === "batch failed" || last?.outcome === "not written") return [];
 
-    const readyMs = Math.max(
-      record.timestamp + (topic === TOPIC ? 0 : backoffBefore(record.attempt, plan)),
-      last === undefined ? 0 : last.call.ended!.ms + backoffBefore(record.attempt, plan),
-      unblockedTimes.get(nameOf(record)) ?? 0,
-      assignment?.began.ms ?? 0,
-      control.since.ms,
-    );
+    const readyMs = Math.max(dueMsOf(record, last, plan), unblockedTimes.get(nameOf(record)) ?? 0);
     const idleMs = call.began.ms - readyMs;
     if (idleMs <= IDLE_MS_MAX) return [];
 
     const runningCount = peakBefore(call, callsByContainer.get(containerOf(call))!);
-    if (runningCount >= slotCountOf(record, plan)) return [];
+    const slotCount = record.callCount > 1 ? retrySlotCountOf(plan) : plan.concurrency;
+    if (runningCount >= slotCount) return [];
     return `${describe(record)} waited for ${idleMs} ms, although a slot was free`;
   });
 }
@@ -46,12 +52,31 @@ export function idleWaits(history: History): string[] {
 export function earlyBatches({ plan, log }: History): string[] {
   if (plan.batch !== "fills" || isMemoryLimited(plan)) return [];
 
+  // A record that waits for its redelivery can make a batch due, without fitting into it.
+  const redelivered = [...groupBy(log.handled, nameOf).values()].filter((all) => all.length > 1);
+  const hasRedeliveryAt = ({ order }: Moment): boolean =>
+    redelivered.some(
+      (all) => all[0]!.call.began.order < order && order < all.at(-1)!.call.began.order,
+    );
+
   return log.calls.flatMap(({ records, began }) => {
     const isNew = records.every(({ topic, callCount }) => topic === TOPIC && callCount === 1);
     const waitMs = began.ms - Math.min(...records.map(({ timestamp }) => timestamp));
     if (!isNew || records.length === BATCH_SIZE_MAX || waitMs >= BATCH_WAIT_MS) return [];
+    if (hasRedeliveryAt(began)) return [];
     return `${describe(records[0]!)} starts a batch of ${records.length} after only ${waitMs} ms`;
   });
+}
+
+/** Returns when a record was written, assigned and resumed, and its backoff had ended. */
+function dueMsOf(record: HandledRecord, last: HandledRecord | undefined, plan: Plan): number {
+  const backoffMs = backoffBefore(record.attempt, plan);
+  return Math.max(
+    record.timestamp + (record.topic === TOPIC ? 0 : backoffMs),
+    last === undefined ? 0 : last.call.ended!.ms + backoffMs,
+    record.assignment?.began.ms ?? 0,
+    record.control.since.ms,
+  );
 }
 
 /**
@@ -96,11 +121,6 @@ function peakBefore({ began }: HandlerCall, calls: readonly HandlerCall[]): numb
   const runningCountAt = (start: HandlerCall, index: number): number =>
     1 + recent.slice(0, index).filter((each) => isRunningAt(start.began, each)).length;
   return Math.max(0, ...recent.map(runningCountAt));
-}
-
-function slotCountOf({ callCount }: HandledRecord, { concurrency, ordering }: Plan): number {
-  const isLimited = callCount > 1 && ordering !== "partition";
-  return isLimited ? Math.ceil(concurrency * RETRY_SLOT_RATIO) : concurrency;
 }
 
 function containerOf({ process, records }: HandlerCall): string {
