@@ -185,8 +185,8 @@ const plants: Readonly<Record<string, Plant>> = {
     found: [/came 10 ms after a timeout/],
   },
   "retries use every slot": {
-    differs: { faults: "none", ordering: "none", concurrency: 1, outage: "database" },
-    planted: { options: { concurrency: 100 } },
+    differs: { faults: "none", ordering: "none", policy: "three attempts", outage: "database" },
+    planted: { options: { concurrency: 20 } },
     found: [/one retry too many/],
   },
   "close exceeds its timeout": {
