@@ -8,7 +8,7 @@ import { KafkaListeners } from "@naru/listener";
 
 const [PARTITIONS, HOT_COUNT, VALUE_BYTES] = [6, 1_000, 1_000];
 
-/** Runs a hot key beside live input. Returns `rereadBytes` after every 10 s, and the key's count. */
+/** Runs a hot key beside live input. Returns `rereadBytes` every 10 s, and the key's count. */
 async function run({ isFailing = false, seconds = 30 }) {
   const result = { rereadBytes: [] as number[], hotCount: 0 };
 

@@ -63,11 +63,7 @@ export class FetchMemory {
   #excessBytes = 0;
 
   constructor(settings: ConsumerSettings, assignment: Assignment) {
-    this.queues = new ListenerQueues(
-      settings.flowControl,
-      (bytes) => this.#shareBytes(bytes),
-      () => this.isRotating,
-    );
+    this.queues = new ListenerQueues(settings.flowControl, (bytes) => this.#shareBytes(bytes));
     this.#settings = settings;
     this.#budgetBytes = settings.flowControl?.budgetBytes ?? settings.fetchMaxBytes;
     this.#buffered = assignment.buffered;

@@ -10,21 +10,15 @@ export class ListenerQueues {
   readonly #flowControl: FlowControl | undefined;
   /** Returns the share of a partition that has queued `ownBytes`. */
   readonly #shareBytes: (ownBytes: number) => number;
-  readonly #isRotating: () => boolean;
   /** The non-empty queues. */
   readonly #sizes = new Map<AssignedPartition, number>();
   readonly #drained = new Set<AssignedPartition>();
   /** Whether open records alone have filled their part of the budget, and no refill is due yet. */
   #isFullOfOpenRecords = false;
 
-  constructor(
-    flowControl: FlowControl | undefined,
-    shareBytes: (ownBytes: number) => number,
-    isRotating: () => boolean,
-  ) {
+  constructor(flowControl: FlowControl | undefined, shareBytes: (ownBytes: number) => number) {
     this.#flowControl = flowControl;
     this.#shareBytes = shareBytes;
-    this.#isRotating = isRotating;
   }
 
   get count(): number {
@@ -96,7 +90,10 @@ export class ListenerQueues {
     const bytes = this.#sizes.get(partition);
     if (bytes === undefined || this.#mayExceedShare(partition)) return false;
 
-    const isFilling = !partition.isQueueFull && !this.#isRotating();
+    // Polled batches are not joined, so filling the rest of a share would add a small one.
+    const { batchConcurrency, fullBatchBytes } = this.#flowControl!;
+    const hasPolledBatches = batchConcurrency !== undefined && fullBatchBytes === undefined;
+    const isFilling = !partition.isQueueFull && !hasPolledBatches;
     const refillRatio = REFILL_RATIOS[this.#drained.has(partition) ? "drained" : "undrained"];
     return bytes >= this.#shareBytes(bytes) * (isFilling ? 1 : refillRatio);
   }
