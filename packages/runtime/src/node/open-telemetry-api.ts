@@ -29,6 +29,7 @@ export function openTelemetryApi(from: string | undefined): unknown {
  * agent registers only that one, and patches the API to supply its meters.
  */
 export function hasOpenTelemetryProvider(): boolean {
+  // oxlint-disable-next-line no-restricted-globals -- reads only OpenTelemetry's global
   const providers = Reflect.get(globalThis, PROVIDERS) as Providers | undefined;
   return providers?.trace !== undefined || providers?.metrics !== undefined;
 }
