@@ -19,12 +19,12 @@ export class HandlerScope {
     this.#isFrozen = true;
   }
 
-  /** Wraps a handler call so that it runs in this context, and in the delivery's transaction. */
+  /** Wraps a handler call so that it runs in this context, and in the attempt's transaction. */
   wrap(call: Call): Call {
-    return (delivery) => {
-      const { transaction } = delivery;
-      const work = (): unknown => call(delivery);
-      return this.run(transaction === undefined ? work : () => transaction.run(work));
+    return (work) => {
+      const { transaction } = work;
+      const invoke = (): unknown => call(work);
+      return this.run(transaction === undefined ? invoke : () => transaction.run(invoke));
     };
   }
 }

@@ -268,7 +268,7 @@ export class Listener {
       ? new BatchCall({ ...options, hasPartition: topicBatches === undefined }, this.#logger)
       : new HandlerCall(options);
 
-    const call: Call = (delivery) => target.call(delivery);
+    const call: Call = (work) => target.call(work);
     return orderingKey === undefined ? call : withOrderingKeyErrors(call);
   }
 
@@ -278,7 +278,7 @@ export class Listener {
   ): ListenerContainer | ShareContainer {
     const { groupType, groupId = "", retryableTopic, stuckAfterMs } = this.settings;
     if (groupType !== "share")
-      return new ListenerContainer({ ...container, process: this.#processing.create(handlerSpec) });
+      return new ListenerContainer({ ...container, ...this.#processing.create(handlerSpec) });
 
     const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
     const limits = new GroupLimits(this.#kafka, groupId, { hasDeadLetters });
@@ -291,7 +291,7 @@ export class Listener {
         call,
         isBatch: handlerSpec.isBatch,
         policy: handlerSpec.policy,
-      }),
+      }).process,
     });
   }
 

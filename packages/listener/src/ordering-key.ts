@@ -1,6 +1,7 @@
 import { ConsumedRecord } from "@naru/client/parts";
-import type { Delivery, RawRecord } from "./delivery/delivery.ts";
+import type { RawRecord } from "./delivery/delivery.ts";
 import { failureOf } from "./delivery/failure.ts";
+import type { Work } from "./delivery/running-batch.ts";
 import { Reject } from "./hold-and-reject.ts";
 
 /** The order in which the records of one partition are processed. */
@@ -31,10 +32,11 @@ export function orderingKeyOf(record: RawRecord, orderingKey: OrderingKey): Buff
 }
 
 /** Wraps a handler call so that it fails for a record whose `orderingKey` failed. */
-export function withOrderingKeyErrors(call: (delivery: Delivery) => unknown): typeof call {
-  return (delivery) => {
-    if (delivery.orderingKeyError !== undefined) throw delivery.orderingKeyError;
-    return call(delivery);
+export function withOrderingKeyErrors(call: (work: Work) => unknown): typeof call {
+  return (work) => {
+    // Such a record joins no batch.
+    if (work.members === undefined && work.orderingKeyError) throw work.orderingKeyError;
+    return call(work);
   };
 }
 

@@ -1,13 +1,18 @@
 import type { Kafka } from "@naru/client";
-import { createRecordProcessor, type Call, type FailurePolicy } from "./attempts/attempts.ts";
+import {
+  createRecordProcessor,
+  usingAttempts,
+  type Call,
+  type FailurePolicy,
+} from "./attempts/attempts.ts";
 import { BatchFailures } from "./attempts/batch-failures.ts";
 import type { RecordsCall } from "./attempts/failed-records.ts";
 import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
 import { withSerdeOutages } from "./attempts/serde-outages.ts";
-import { createBatchProcessor } from "./batches/batch-attempts.ts";
-import type { PlainProcess } from "./delivery/outcome.ts";
+import { createBatchProcessor, createRunningBatchProcessor } from "./batches/batch-attempts.ts";
+import type { PlainProcess, ProcessBatch } from "./delivery/outcome.ts";
 import type { ListenerLogger } from "./listener-logger.ts";
-import type { Process } from "./scheduling/work-queue.ts";
+import type { Processors } from "./scheduling/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
 import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";
@@ -47,36 +52,49 @@ export class RecordProcessing {
     this.#forwarder = new ForwardingWriter(kafka, logger);
   }
 
-  create(spec: HandlerSpec): Process {
+  create(spec: HandlerSpec): Processors {
     const { transactions } = this;
     if (transactions === undefined) return this.createNonTransactional(spec);
 
-    const { call: handle, policy } = withSerdeOutages(spec, this.#kafka, this.#logger);
+    const { call: handle, policy } = this.#withAttempts(spec);
     const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
-    return new TransactionalAttempts({
+    const { process } = new TransactionalAttempts({
       kafka: this.#kafka,
       logger: this.#logger,
       call,
       failures: this.#batchFailures(policy),
       transactions,
-    }).process;
+    });
+    return { process };
   }
 
-  /** Creates a processing function that uses no transactions. */
-  createNonTransactional(spec: HandlerSpec): PlainProcess {
-    const { call, policy } = withSerdeOutages(spec, this.#kafka, this.#logger);
-    return spec.isBatch
-      ? createBatchProcessor({
-          call: call as RecordsCall,
-          failures: this.#batchFailures(policy),
-          forwarder: this.#forwarder,
-        })
-      : createRecordProcessor(call, policy, this.#forwarder);
+  /** Creates processing functions that use no transactions. */
+  createNonTransactional(spec: HandlerSpec): {
+    process: PlainProcess;
+    processBatch?: ProcessBatch;
+  } {
+    const { call, policy } = this.#withAttempts(spec);
+    if (!spec.isBatch) return { process: createRecordProcessor(call, policy, this.#forwarder) };
+
+    const handling = {
+      call: call as RecordsCall,
+      failures: this.#batchFailures(policy),
+      forwarder: this.#forwarder,
+    };
+    return {
+      process: createBatchProcessor(handling),
+      processBatch: createRunningBatchProcessor(handling),
+    };
   }
 
   /** Call it after all containers have closed. The instance can be used again. */
   async close(): Promise<void> {
     await Promise.all([this.#forwarder.close(), this.transactions?.close()]);
+  }
+
+  /** Makes every failure of a record use an attempt, except in a serde outage. */
+  #withAttempts({ call, policy }: HandlerSpec): Pick<HandlerSpec, "call" | "policy"> {
+    return withSerdeOutages({ call, policy: usingAttempts(policy) }, this.#kafka, this.#logger);
   }
 
   #batchFailures(policy: FailurePolicy): BatchFailures {
@@ -89,8 +107,8 @@ export class RecordProcessing {
 }
 
 function asRecordsCall(call: Call): RecordsCall {
-  return async (delivery) => {
-    await call(delivery);
+  return async (work) => {
+    await call(work);
     return [];
   };
 }

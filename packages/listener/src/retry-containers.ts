@@ -166,7 +166,7 @@ export class RetryContainers {
       clock: kafka.runtime.clock,
       groupId: this.#groupId,
       delayMs: topic.delayMs,
-      process: this.#processing.create({ call: this.#call, isBatch, policy }),
+      process: this.#processing.create({ call: this.#call, isBatch, policy }).process,
     });
     return this.#createContainer(topic.suffix, sources, ordering, process);
   }
@@ -184,8 +184,8 @@ export class RetryContainers {
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.
     const handlerCall = new HandlerCall({ handler, topics: new Map() });
-    const call = this.#instrument((delivery) => handlerCall.call(delivery));
-    const process = this.#processing.create({ call, isBatch: false, policy });
+    const call = this.#instrument((work) => handlerCall.call(work));
+    const { process } = this.#processing.create({ call, isBatch: false, policy });
 
     // Dead letters are unordered, so that a failing one blocks no others. Transactions require
     // partition ordering.

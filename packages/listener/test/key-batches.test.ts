@@ -302,3 +302,21 @@ test("a lost partition frees one slot for each of its batches", () =>
     );
     assert.partialDeepStrictEqual(listener.state(), { runningHandlers: 2, waitingRecords: 32 });
   }));
+
+test("a batch's signal reads as aborted once its records are in a later call", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    await kafka.producer().send(["a", "b"].map((key) => ({ topic: "t", key, value: key })));
+    const batches: { signal: AbortSignal }[] = [];
+    const consumer = { autoOffsetReset: "earliest" } as const;
+    const options = { groupId: "g", batch: true, ordering: "key", consumer } as const;
+    const listener = new KafkaListeners(kafka).listen("t", options, (_, batch) => {
+      if (batches.push(batch) === 1) throw new Error("deadlock");
+    });
+    await listener.start();
+    await sim.clock.after(1_000);
+
+    assert.deepEqual(
+      batches.map(({ signal }) => signal.aborted),
+      [true, false, false],
+    );
+  }));

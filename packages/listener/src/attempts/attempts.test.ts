@@ -25,7 +25,7 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
   return {
     seen,
     delivery: deliveryOf(recordOf()),
-    process: (each: Parameters<Call>[0]) => outcomeOf(process(each)),
+    process: (each: Parameters<typeof process>[0]) => outcomeOf(process(each)),
   };
 }
 

@@ -1,9 +1,10 @@
 import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import { RunningAttempt, type PlainProcess, type Verdict } from "../delivery/outcome.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import type { ForwardingWriter } from "./forwarding-writer.ts";
 
-/** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
-export type Call = (delivery: Delivery) => unknown;
+/** Calls the handler once. An exception or a rejection is a failed attempt. */
+export type Call = (work: Work) => unknown;
 
 /** The outcome of a failed attempt: retry in place, forward, stop or skip. */
 export type FailureOutcome = Verdict | ForwardedCopy;
@@ -16,6 +17,17 @@ export interface FailurePolicy {
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
   /** Returns the delay after a failed attempt. Absent if failed records do not wait in place. */
   readonly backoffAfter?: ((attempt: number) => number) | undefined;
+}
+
+/** Wraps a policy so that each failure that reaches it uses one of the record's attempts. */
+export function usingAttempts(policy: FailurePolicy): FailurePolicy {
+  return {
+    failed(delivery, thrown) {
+      delivery.useAttempt();
+      return policy.failed(delivery, thrown);
+    },
+    backoffAfter: policy.backoffAfter,
+  };
 }
 
 /** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */

@@ -1,7 +1,7 @@
 import type { Clock } from "@naru/runtime";
-import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
+import { recordsOf, splitAt, splitByRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import { RETRY_NOW } from "../delivery/outcome.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
@@ -18,14 +18,8 @@ export interface BatchFailuresOptions {
 /**
  * Handles the failures of every kind of batch, with one rule: the failure policy sees a record only
  * after it has failed alone or through `batch.fail`. A `Hold` and a serde outage are the
- * exceptions, because they apply to every record. Members are regrouped for their retries, so they
- * share such a failure only once. One held record would otherwise use the attempts of all.
- *
- * A batch that throws is divided without using an attempt. One record runs first, and the others
- * follow in halves. If single records fail too, as in an outage, the halving stops.
- *
- * A batch that times out may still be running. Its records wait for the backoff, so that the call
- * can end before newer records are processed, and are then retried one at a time.
+ * exceptions, because they apply to every record. docs/decisions/0075-failed-batches.md has the
+ * other rules and their reasons.
  */
 export class BatchFailures {
   readonly #policy: FailurePolicy;
@@ -37,78 +31,80 @@ export class BatchFailures {
   }
 
   /** Invokes `call` and returns the failed records. A rejection is converted to failures. */
-  async collect(call: RecordsCall, delivery: Delivery): Promise<readonly FailedRecord[]> {
-    delivery.hasThrown = false;
+  async collect(call: RecordsCall, work: Work): Promise<readonly FailedRecord[]> {
+    work.hasThrown = false;
     try {
-      return await call(delivery);
+      return await call(work);
     } catch (thrown) {
-      return this.failAll(delivery, thrown);
+      return this.failAll(work, thrown);
     }
   }
 
-  /** Fails every record of a delivery. */
-  failAll(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
-    delivery.hasThrown = true;
-    const recordCount = recordsOf(delivery).length;
-    const isDeferred = isHold(thrown) || isSerdeUnavailable(thrown);
-    const isShared = isDeferred && !hasFailedMember(delivery);
-    for (const member of delivery.members ?? []) member.wasInFailedBatch = true;
-
-    if (recordCount === 1 || isShared)
-      return splitByRecord(delivery).map((single) => ({ delivery: single, thrown }));
+  /** Fails every record of a call. */
+  failAll(work: Work, thrown: unknown): readonly FailedRecord[] {
+    work.hasThrown = true;
+    if (recordsOf(work).length === 1 || (isDeferral(thrown) && !hasFailedMember(work)))
+      return failTogether(work, thrown);
 
     // Each half that contains a hanging record would wait for the timeout again.
-    const { clock, mayHalve } = this.#options;
-    const isTimeout = failureOf(thrown).name === "TimeoutError";
-    const halves = mayHalve && !isTimeout;
-    const delayMs = isTimeout ? (this.#policy.backoffAfter?.(delivery.attempt) ?? 0) : 0;
-    if (!delivery.isAbandoned && !isDeferred) this.#log(delivery, thrown, { halves, delayMs });
+    if (failureOf(thrown).name === "TimeoutError") {
+      for (const member of work.members ?? []) member.history = member.history.afterTimeout();
+      return this.#retrySingly(work, thrown, this.#policy.backoffAfter?.(work.attempt) ?? 0);
+    }
 
-    const parts = halves ? halve(delivery, recordCount) : separate(delivery);
-    const redelivery = halves ? RETRY_NOW : { retryAtMs: clock.monotonicMs() + delayMs };
-    return parts.map((part) => ({ delivery: part, thrown, redelivery }));
+    return this.#options.mayHalve ? this.#halve(work, thrown) : this.#retrySingly(work, thrown, 0);
   }
 
-  decide(failed: FailedRecord): FailureOutcome | Promise<FailureOutcome> {
-    const { delivery, thrown, redelivery } = failed;
-    if (redelivery === undefined) return this.#policy.failed(delivery, thrown);
-
-    delivery.attempt -= 1;
-    return redelivery;
+  decide({ delivery, thrown, redelivery }: FailedRecord): FailureOutcome | Promise<FailureOutcome> {
+    return redelivery ?? this.#policy.failed(delivery, thrown);
   }
 
-  #log(batch: Delivery, thrown: unknown, retry: { halves: boolean; delayMs: number }): void {
+  #halve(batch: Work, thrown: unknown): readonly FailedRecord[] {
+    this.#log(batch, thrown, "in smaller batches");
+
+    const size = recordsOf(batch).length;
+    for (const member of batch.members ?? []) member.history = member.history.afterHalving(size);
+
+    // The scheduler regroups members within their new limit. Other batches are divided here.
+    const parts =
+      batch.members !== undefined || size < 4
+        ? splitByRecord(batch)
+        : splitAt(batch, [1, 1 + Math.floor(size / 2)]);
+    return parts.map((delivery) => ({ delivery, thrown, redelivery: "redeliver" }));
+  }
+
+  /** A call that has timed out may still be running. The delay lets it end first. */
+  #retrySingly(batch: Work, thrown: unknown, delayMs: number): readonly FailedRecord[] {
+    this.#log(batch, thrown, `one record at a time${delayMs > 0 ? `, in ${delayMs} ms` : ""}`);
+
+    const redelivery = { retryAtMs: this.#options.clock.monotonicMs() + delayMs };
+    return splitByRecord(batch).map((delivery) => ({ delivery, thrown, redelivery }));
+  }
+
+  #log(batch: Work, thrown: unknown, how: string): void {
+    if (batch.isAbandoned || isDeferral(thrown)) return;
+
     const { name, message } = failureOf(thrown);
-    const how = retry.halves ? "in smaller batches" : "one record at a time";
-    const when = retry.delayMs > 0 ? `, in ${retry.delayMs} ms` : "";
     const text =
       `a batch of ${recordsOf(batch).length} records of ${batch.record.topic} failed, and will ` +
-      `be retried ${how}${when}: ${message}${timeoutNotice(thrown)}`;
+      `be retried ${how}: ${message}${timeoutNotice(thrown)}`;
     this.#options.logger.summarized("warn", `batch retry after ${name}`, text);
   }
 }
 
-/** Returns whether a member has failed before, alone or with its batch. */
-function hasFailedMember({ members, attempt }: Delivery): boolean {
-  return members !== undefined && (attempt > 1 || members.some((each) => each.wasInFailedBatch));
+/** Returns whether an error asks for a later attempt, and blames no record. */
+function isDeferral(thrown: unknown): boolean {
+  return isHold(thrown) || isSerdeUnavailable(thrown);
 }
 
-/** Returns the parts of a batch. Members get a limit instead, and the scheduler regroups them. */
-function halve(batch: Delivery, recordCount: number): readonly Delivery[] {
-  const sizeMax = Math.floor(recordCount / 2);
-  for (const member of batch.members ?? []) member.batchSizeMax = sizeMax;
-
-  const isSplitByRecord = batch.members !== undefined || sizeMax === 1;
-  return isSplitByRecord ? splitByRecord(batch) : splitAt(batch, [1, 1 + sizeMax]);
+/** Members are regrouped for their retries, so one held record could use the attempts of all. */
+function hasFailedMember({ members, usedAttempts }: Work): boolean {
+  if (members === undefined) return false;
+  return usedAttempts > 0 || members.some(({ history }) => history.state !== "clean");
 }
 
-/** Members share batches again after one has succeeded, unless their batch had timed out before. */
-function separate(batch: Delivery): readonly Delivery[] {
-  const singles = splitByRecord(batch);
-  for (const each of singles) {
-    // Mark: a record is in a second batch that times out
-    if (each.hasTimedOut) each.batchSizeMax = 1;
-    each.hasTimedOut = true;
-  }
-  return singles;
+/** Passes every record to the failure policy. */
+function failTogether(work: Work, thrown: unknown): readonly FailedRecord[] {
+  for (const member of work.members ?? []) member.history = member.history.afterSharedFailure();
+  return splitByRecord(work).map((delivery) => ({ delivery, thrown }));
 }

@@ -1,5 +1,6 @@
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Outcome, Verdict } from "../delivery/outcome.ts";
+import type { Work } from "../delivery/running-batch.ts";
 
 /** A record whose attempt failed, as a single-record delivery, or a part of a divided batch. */
 export interface FailedRecord {
@@ -10,10 +11,10 @@ export interface FailedRecord {
 }
 
 /**
- * Calls the handler once for all records of a delivery. Resolves to the records that failed. A
+ * Calls the handler once for all records of a batch. Resolves to the records that failed. A
  * rejection fails all of them.
  */
-export type RecordsCall = (delivery: Delivery) => Promise<readonly FailedRecord[]>;
+export type RecordsCall = (work: Work) => Promise<readonly FailedRecord[]>;
 
 /** Returns the outcome of a delivery from the verdicts on its failed records. */
 export function combinedOutcome(

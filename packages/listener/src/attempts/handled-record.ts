@@ -1,6 +1,7 @@
 import type { Topic } from "@naru/client";
 import { RecordData, type RecordParts } from "@naru/client/parts";
-import type { Delivery, Failure, RawRecord } from "../delivery/delivery.ts";
+import type { Failure, RawRecord } from "../delivery/delivery.ts";
+import type { WorkItem } from "../delivery/work-item.ts";
 import { deliveryCountOf, type Attempt } from "../listener-record.ts";
 
 /** The record for one call of a handler. */
@@ -10,12 +11,12 @@ export class HandledRecord extends RecordData implements Attempt {
   readonly failure: Failure | undefined;
   declare readonly signal: AbortSignal;
   readonly #timestamp: number;
-  readonly #delivery: Delivery;
+  readonly #work: WorkItem;
   #callCount: number;
 
   /** An accessor, because an AbortSignal is expensive to create. */
   static readonly #signal = function (this: HandledRecord): AbortSignal {
-    return this.#delivery.signalOf(this.#callCount);
+    return this.#work.signalOf(this.#callCount);
   };
 
   static {
@@ -24,8 +25,8 @@ export class HandledRecord extends RecordData implements Attempt {
   }
 
   /** Deserializes a record. Rejects if the value's serde or an asynchronous key serde fails. */
-  static async of(delivery: Delivery, record: RawRecord, topic: Topic): Promise<HandledRecord> {
-    const { attempt, failure, callCount } = delivery;
+  static async of(work: WorkItem, record: RawRecord, topic: Topic): Promise<HandledRecord> {
+    const { attempt, failure, callCount } = work;
     const read = (part: "key" | "value"): unknown => {
       const context = { topic: record.topic, headers: record.headers, isKey: part === "key" };
       return record[part] === null ? null : topic[part].deserialize(record[part], context);
@@ -40,19 +41,19 @@ export class HandledRecord extends RecordData implements Attempt {
     };
 
     // The attempt may have timed out while a serde was running.
-    const handled = new HandledRecord(delivery, record, parts);
+    const handled = new HandledRecord(work, record, parts);
     handled.#callCount = callCount;
     return Object.assign(handled, { attempt, failure });
   }
 
-  constructor(delivery: Delivery, record: RawRecord, parts?: RecordParts) {
+  constructor(work: WorkItem, record: RawRecord, parts?: RecordParts) {
     super(record, parts);
-    this.attempt = delivery.attempt;
+    this.attempt = work.attempt;
     this.deliveryCount = deliveryCountOf(record);
-    this.failure = delivery.failure;
+    this.failure = work.failure;
     this.#timestamp = record.timestamp;
-    this.#delivery = delivery;
-    this.#callCount = delivery.callCount;
+    this.#work = work;
+    this.#callCount = work.callCount;
     // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
     this.__defineGetter__("signal", HandledRecord.#signal);
   }

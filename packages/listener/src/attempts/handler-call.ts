@@ -1,7 +1,8 @@
 import type { Topic } from "@naru/client";
 import { isMarkedRetriable } from "@naru/runtime";
-import type { Delivery, RawRecord } from "../delivery/delivery.ts";
+import type { RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
+import type { WorkItem } from "../delivery/work-item.ts";
 import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import { HandledRecord } from "./handled-record.ts";
 
@@ -25,23 +26,23 @@ export class HandlerCall {
   }
 
   /** Throws what the handler throws, or the `serdeFailure` of a value that cannot be read. */
-  call(delivery: Delivery): unknown {
-    const { record } = delivery;
+  call(work: WorkItem): unknown {
+    const { record } = work;
     const topic = this.#options.topics.get(record.topic);
-    if (topic !== undefined) return this.#decodeAndCall(delivery, topic);
+    if (topic !== undefined) return this.#decodeAndCall(work, topic);
 
-    const handled = new HandledRecord(delivery, record);
-    delivery.transaction?.attachTo(handled);
+    const handled = new HandledRecord(work, record);
+    work.transaction?.attachTo(handled);
     return this.#handler(record.value?.toString() ?? "", handled);
   }
 
-  async #decodeAndCall(delivery: Delivery, topic: Topic): Promise<unknown> {
-    const { transaction } = delivery;
+  async #decodeAndCall(work: WorkItem, topic: Topic): Promise<unknown> {
+    const { transaction } = work;
     let handled: HandledRecord;
     try {
-      handled = await HandledRecord.of(delivery, delivery.record, topic);
+      handled = await HandledRecord.of(work, work.record, topic);
     } catch (error) {
-      throw serdeFailure(delivery.record, error);
+      throw serdeFailure(work.record, error);
     }
 
     transaction?.attachTo(handled);

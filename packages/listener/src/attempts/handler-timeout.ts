@@ -10,17 +10,17 @@ const timeouts = new WeakSet<object>();
  */
 export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number | undefined): Call {
   if (timeoutMs === undefined) return call;
-  return (delivery) =>
+  return (work) =>
     new Promise((resolve, reject) => {
       const timer = clock.schedule(timeoutMs, () => {
         const error = new TimeoutError(
           `the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`,
         );
         timeouts.add(error);
-        delivery.abortAttempt(error);
+        work.abortAttempt(error);
         reject(error);
       });
-      const run = async (): Promise<unknown> => call(delivery);
+      const run = async (): Promise<unknown> => call(work);
       void run()
         .then(resolve, reject)
         .finally(() => timer.cancel());

@@ -1,7 +1,8 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
 import { isMarkedRetriable, messageOf, type Logger } from "@naru/runtime";
-import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
+import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { Call, FailurePolicy } from "./attempts.ts";
 
@@ -40,22 +41,21 @@ export function withSerdeOutages(
 
     lastFailed = delivery.record;
     lastFailedMs = nowMs;
-    delivery.attempt -= 1;
     return { retryAtMs: nowMs + RETRY_DELAY_MS };
   };
 
-  const hasLastFailed = (delivery: Delivery): boolean =>
-    lastFailed !== undefined && recordsOf(delivery).includes(lastFailed);
+  const hasLastFailed = (work: Work): boolean =>
+    lastFailed !== undefined && recordsOf(work).includes(lastFailed);
 
-  const retry = async (delivery: Delivery): Promise<unknown> => {
+  const retry = async (work: Work): Promise<unknown> => {
     let isAvailable = true;
     try {
-      return await call(delivery);
+      return await call(work);
     } catch (thrown) {
       isAvailable = !isOutage(thrown);
       throw thrown;
     } finally {
-      if (isAvailable && hasLastFailed(delivery)) {
+      if (isAvailable && hasLastFailed(work)) {
         lastFailed = undefined;
         outages.recovered(OUTAGE_SUBJECT);
       }
@@ -63,7 +63,7 @@ export function withSerdeOutages(
   };
 
   return {
-    call: (delivery) => (hasLastFailed(delivery) ? retry(delivery) : call(delivery)),
+    call: (work) => (hasLastFailed(work) ? retry(work) : call(work)),
     policy: { failed, backoffAfter: policy.backoffAfter },
   };
 }

@@ -6,7 +6,8 @@ import {
 } from "../attempts/failed-records.ts";
 import type { ForwardingWriter } from "../attempts/forwarding-writer.ts";
 import { isCopy, type Delivery, type Lane } from "../delivery/delivery.ts";
-import type { KeyBatchOutcome, Outcome, PlainProcess } from "../delivery/outcome.ts";
+import type { KeyBatchOutcome, Outcome, PlainProcess, ProcessBatch } from "../delivery/outcome.ts";
+import type { RunningBatch } from "../delivery/running-batch.ts";
 
 export interface BatchHandling {
   readonly call: RecordsCall;
@@ -14,16 +15,22 @@ export interface BatchHandling {
   readonly forwarder: ForwardingWriter;
 }
 
-/** Processes a batch. After a full or partial failure, each failed record is handled separately. */
+/** Processes a delivery with a batch handler. Each failed record is handled separately. */
 export function createBatchProcessor(handling: BatchHandling): PlainProcess {
   return async (delivery) => {
-    const { failureOutcome, members } = delivery;
+    const { failureOutcome } = delivery;
     if (isCopy(failureOutcome)) return handling.forwarder.write(delivery, failureOutcome);
 
     delivery.beginAttempt();
-    return members === undefined
-      ? attemptBatch(delivery, handling)
-      : attemptKeyBatch(delivery, handling);
+    return attemptBatch(delivery, handling);
+  };
+}
+
+/** Processes a running batch, whose members each get a verdict unless all are done. */
+export function createRunningBatchProcessor(handling: BatchHandling): ProcessBatch {
+  return async (batch) => {
+    batch.beginAttempt();
+    return attemptKeyBatch(batch, handling);
   };
 }
 
@@ -40,7 +47,10 @@ async function attemptBatch(batch: Delivery, handling: BatchHandling): Promise<O
   return combinedOutcome(batch, await Promise.all(decisions));
 }
 
-async function attemptKeyBatch(batch: Delivery, handling: BatchHandling): Promise<Outcome> {
+async function attemptKeyBatch(
+  batch: RunningBatch,
+  handling: BatchHandling,
+): ReturnType<ProcessBatch> {
   const failed = await handling.failures.collect(handling.call, batch);
   if (batch.isAbandoned) return "stop";
   return failed.length === 0 ? "done" : verdictsOnMembers(batch, failed, handling);
@@ -48,7 +58,7 @@ async function attemptKeyBatch(batch: Delivery, handling: BatchHandling): Promis
 
 /** Only the first failure of each key counts. The key's later records get no verdict. */
 async function verdictsOnMembers(
-  { members, attempt, beganMs }: Delivery,
+  { members, beganMs }: RunningBatch,
   failed: readonly FailedRecord[],
   { failures, forwarder }: BatchHandling,
 ): Promise<KeyBatchOutcome> {
@@ -56,7 +66,7 @@ async function verdictsOnMembers(
   const failedLanes = new Set<Lane>();
   const verdicts: KeyBatchOutcome = new Map();
 
-  for (const member of members!) {
+  for (const member of members) {
     const { lane } = member;
     if (lane !== undefined && failedLanes.has(lane)) continue;
 
@@ -67,8 +77,7 @@ async function verdictsOnMembers(
     }
 
     if (lane !== undefined) failedLanes.add(lane);
-    member.attempt = attempt;
-    if (member.beganMs < 0) member.beganMs = beganMs;
+    member.markBegun(beganMs);
     verdicts.set(member, forwarder.verdictOn(member, await failures.decide(failure)));
   }
   return verdicts;

@@ -10,6 +10,7 @@ import {
   type Lane,
   type RawRecord,
 } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { TopicBatch } from "../listener-batch.ts";
 import { HandledBatch } from "./handled-batch.ts";
@@ -51,15 +52,15 @@ export class BatchCall {
    * Resolves to the records that the handler marked as failed and the records that could not be
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
-  async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
-    const { transaction } = delivery;
-    const topic = this.#topics.get(delivery.record.topic);
+  async call(work: Work): Promise<readonly FailedRecord[]> {
+    const { transaction } = work;
+    const topic = this.#topics.get(work.record.topic);
     const { raws, members, records, messages, serdeFailures } =
-      topic === undefined ? readAsText(delivery) : await deserialize(delivery, topic);
+      topic === undefined ? readAsText(work) : await deserialize(work, topic);
 
     if (members !== undefined) adoptFailures(records, members);
 
-    const batch = new HandledBatch(delivery, { records, messages, members }, this.#hasPartition);
+    const batch = new HandledBatch(work, { records, messages, members }, this.#hasPartition);
     for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
     if (messages.length > 0) await this.#handler(messages, batch);
@@ -70,7 +71,7 @@ export class BatchCall {
       batch.failures,
       ([index, thrown]) => [raws[index]!, thrown] as const,
     );
-    return failedRecords(delivery, [...serdeFailures, ...failures]);
+    return failedRecords(work, [...serdeFailures, ...failures]);
   }
 
   /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
@@ -88,31 +89,31 @@ export class BatchCall {
   }
 }
 
-function readAsText(delivery: Delivery): BatchContents {
-  const raws = recordsOf(delivery);
+function readAsText(work: Work): BatchContents {
+  const raws = recordsOf(work);
   return {
     raws,
-    members: delivery.members,
-    records: raws.map((raw) => new HandledRecord(delivery, raw)),
+    members: work.members,
+    records: raws.map((raw) => new HandledRecord(work, raw)),
     messages: raws.map(({ value }) => value?.toString() ?? ""),
     serdeFailures: [],
   };
 }
 
-async function deserialize(delivery: Delivery, topic: Topic): Promise<BatchContents> {
-  const { members } = delivery;
+async function deserialize(work: Work, topic: Topic): Promise<BatchContents> {
+  const { members } = work;
   const records: HandledRecord[] = [];
   const raws: RawRecord[] = [];
   const serdeFailures: RecordFailure[] = [];
   const failedLanes = new Set<Lane>();
 
-  for (const [index, raw] of recordsOf(delivery).entries()) {
+  for (const [index, raw] of recordsOf(work).entries()) {
     // In a key-ordered batch, a record must not overtake one that cannot be deserialized.
     const lane = members?.[index]!.lane;
     if (lane !== undefined && failedLanes.has(lane)) continue;
 
     try {
-      records.push(await HandledRecord.of(delivery, raw, topic));
+      records.push(await HandledRecord.of(work, raw, topic));
       raws.push(raw);
     } catch (error) {
       const thrown = serdeFailure(raw, error);
@@ -142,13 +143,10 @@ function adoptFailures(records: readonly HandledRecord[], members: readonly Deli
     Object.assign(record, { failure: members[index]!.failure });
 }
 
-function failedRecords(
-  delivery: Delivery,
-  failures: readonly RecordFailure[],
-): readonly FailedRecord[] {
+function failedRecords(work: Work, failures: readonly RecordFailure[]): readonly FailedRecord[] {
   if (failures.length === 0) return [];
   const thrown = new Map(failures);
-  return splitByRecord(delivery)
+  return splitByRecord(work)
     .filter(({ record }) => thrown.has(record))
     .map((single) => ({ delivery: single, thrown: thrown.get(single.record) }));
 }

@@ -1,5 +1,6 @@
 import type { HandledRecord } from "../attempts/handled-record.ts";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
+import type { WorkItem } from "../delivery/work-item.ts";
 import type { TopicBatch } from "../listener-batch.ts";
 
 interface Contents {
@@ -29,11 +30,11 @@ export class HandledBatch implements TopicBatch {
   #isModified = false;
   #hasEnded = false;
 
-  constructor(delivery: Delivery, { records, messages, members }: Contents, hasPartition: boolean) {
-    this.topic = delivery.record.topic;
-    if (hasPartition) this.partition = delivery.record.partition;
+  constructor(work: WorkItem, { records, messages, members }: Contents, hasPartition: boolean) {
+    this.topic = work.record.topic;
+    if (hasPartition) this.partition = work.record.partition;
     this.records = [...records] as unknown as TopicBatch["records"];
-    this.#signalOwner = records[0] ?? delivery;
+    this.#signalOwner = records[0] ?? work;
     this.#recordCount = records.length;
     this.#members = members;
     this.#arrays = [

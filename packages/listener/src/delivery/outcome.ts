@@ -1,5 +1,6 @@
 // The results of an attempt, which determine what the scheduler does with its delivery.
 import type { Delivery } from "./delivery.ts";
+import type { RunningBatch } from "./running-batch.ts";
 
 /** The result of an attempt. */
 export type Verdict =
@@ -7,11 +8,10 @@ export type Verdict =
   | "done"
   /** Pauses the partition. The delivery is retried when the partition is resumed. */
   | "stop"
+  /** Another record may have failed the call. This one has no backoff, and may join a new batch. */
+  | "redeliver"
   /** Calls `process` again at this time, in monotonic milliseconds. */
   | { readonly retryAtMs: number };
-
-/** Delivers a record again without a backoff, after a call that used none of its attempts. */
-export const RETRY_NOW = { retryAtMs: 0 } as const;
 
 /** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
 export interface PartlyDone {
@@ -48,3 +48,6 @@ export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
 
 /** Processes a delivery without transactions, which needs no partition. */
 export type PlainProcess = (delivery: Delivery) => ProcessResult;
+
+/** Processes a batch that has a member for each record. */
+export type ProcessBatch = (batch: RunningBatch) => Promise<Verdict | KeyBatchOutcome>;

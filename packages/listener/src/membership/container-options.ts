@@ -3,11 +3,11 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { OrderingKey, Ordering } from "../ordering-key.ts";
-import type { Process } from "../scheduling/work-queue.ts";
+import type { Processors } from "../scheduling/work-queue.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
 
 /** Options of a container: its subscription, its concurrency and its processing function. */
-export interface ContainerOptions {
+export interface ContainerOptions extends Processors {
   /** The listener's name in log and error messages. */
   readonly name: string;
   readonly kafka: Kafka;
@@ -30,7 +30,6 @@ export interface ContainerOptions {
   readonly maxBufferedBytes: number;
   /** The fraction of the listener's `maxBufferedBytes` that the container has. */
   readonly memoryShare: number;
-  readonly process: Process;
   /** Called when closed workers begin to wait for their deliveries in progress. */
   readonly onDraining?: (() => void) | undefined;
   /** Called when an error that a retry cannot fix closes the consumer. */

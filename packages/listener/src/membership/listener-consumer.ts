@@ -144,13 +144,14 @@ export class ListenerConsumer {
   }
 
   #createQueue(): WorkQueue {
-    const { concurrency, process } = this.#options;
+    const { concurrency, process, processBatch } = this.#options;
     return new WorkQueue({
       limitsRetries: this.#options.ordering !== "partition",
       clock: this.#clock,
       concurrency,
       topicBatches: this.#options.topicBatches,
       process,
+      processBatch,
       isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
@@ -214,6 +215,10 @@ export class ListenerConsumer {
   /** Whether no heartbeat has succeeded within the session timeout, apart from during a join. */
   get hasLostSession(): boolean {
     return this.#hasGroup && !this.isClosing && this.lease.hasLapsed() && !this.lease.isJoining;
+  }
+
+  get runningBatchCount(): number {
+    return this.#queue.runningBatchCount;
   }
 
   get isClosing(): boolean {

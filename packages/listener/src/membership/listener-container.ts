@@ -84,14 +84,14 @@ export class ListenerContainer {
   }
 
   load(): ListenerLoad {
-    let [runningHandlers, waitingRecords] = [0, 0];
+    let runningHandlers = this.#consumer?.runningBatchCount ?? 0;
+    let waitingRecords = 0;
 
     for (const worker of this.workers) {
       if (!worker.isClosed) waitingRecords += worker.queuedCount;
       for (const delivery of worker.unprocessed()) {
         if (delivery.isInProgress) runningHandlers += Number(delivery.hasSlot);
-        else if (!worker.isClosed)
-          waitingRecords += delivery.members ? 1 : recordsOf(delivery).length;
+        else if (!worker.isClosed) waitingRecords += recordsOf(delivery).length;
       }
     }
 

@@ -4,7 +4,7 @@ import type { GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client
 import type { TestHooks } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { errorWithCode, ListenerScene } from "../listener-scene.fixture.ts";
-import { deliveriesOf } from "../scheduling/example-deliveries.fixture.ts";
+import { deliveriesOf, takeFrom } from "../scheduling/example-deliveries.fixture.ts";
 import { PartitionWorker } from "../scheduling/partition-worker.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 
@@ -51,7 +51,7 @@ function setUp(
 }
 
 function processOne(worker: PartitionWorker): void {
-  worker.finish(worker.take()!);
+  worker.finish(takeFrom(worker)!);
 }
 
 test("progress is committed once, commitIntervalMs after the first change", () =>
@@ -88,7 +88,7 @@ test("a partition is committed if its offset or metadata has changed, or it has 
   ListenerScene.run(async (scene) => {
     const { a, b, commits, requestsAfter } = setUp(scene);
     const notBegun = new PartitionWorker({ topic: "c", partition: 0 }, "none");
-    a.take();
+    takeFrom(a);
     processOne(a);
     b.offsets.committed = undefined;
     for (const expected of [["a@0+ b@0"], []]) {

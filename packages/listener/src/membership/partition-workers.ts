@@ -145,7 +145,7 @@ export class PartitionWorkers {
     if (worker.isLimitedByMetadata) return "offsetMetadata";
 
     const needsRecords = worker.isDrained && !worker.hasReady;
-    return needsRecords && worker.isQueueFull() ? "memory" : undefined;
+    return needsRecords && worker.source.isQueueFull() ? "memory" : undefined;
   }
 
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
@@ -259,20 +259,24 @@ export class PartitionWorkers {
   }
 
   #add(partition: TopicPartition): PartitionWorker {
-    const { ordering, workerOptionsOf } = this.#options;
-    const worker = new PartitionWorker(partition, ordering, workerOptionsOf(partition.topic));
-    worker.onDrained = () => this.applyBackpressure(worker);
-    worker.mayHaveMoved = () =>
-      !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
-    worker.isPaused = this.#options.isPaused(partition);
+    const { ordering, workerOptionsOf, reader, metadata, isPaused } = this.#options;
+    const assigned = reader.assignment.find(partition)!;
+    const worker: PartitionWorker = new PartitionWorker(partition, ordering, {
+      ...workerOptionsOf(partition.topic),
+      source: {
+        mayHaveMoved: () => !this.#assigned.has(worker) || reader.lease.blocksRecords(),
+        isTopicDeleted: () => !isCommittable(metadata, assigned),
+        isQueueFull: () => assigned.isQueueFull,
+        hasSkippedRotation: () => assigned.hasSkippedRotation,
+        onDrained: () => this.applyBackpressure(worker),
+      },
+    });
+
+    worker.isPaused = isPaused(partition);
     // Mark: a partition is assigned to a closing listener
     if (this.#isClosing) void worker.close();
 
-    const assigned = this.#options.reader.assignment.find(partition)!;
     assigned.onTruncated = (offset) => void this.#restartAfterTruncation(worker, offset);
-    worker.isTopicDeleted = () => !isCommittable(this.#options.metadata, assigned);
-    worker.isQueueFull = () => assigned.isQueueFull;
-    worker.hasSkippedRotation = () => assigned.hasSkippedRotation;
     this.#workers.set(nameOf(partition), worker);
     this.#assigned.set(worker, assigned);
     return worker;

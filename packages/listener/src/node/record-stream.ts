@@ -188,7 +188,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
   async #pushNext(): Promise<void> {
     while (this.#isRecordRequested && this.#deserializing === undefined && this.#unread.size > 0) {
       const { worker } = this.#unread.peek()!;
-      if (!worker.isClosed && worker.mayHaveMoved()) return;
+      if (!worker.isClosed && worker.source.mayHaveMoved()) return;
 
       const next = this.#unread.shift()!;
       if (!worker.isClosed) this.#watchLease();

@@ -137,6 +137,7 @@ function handling(calls: unknown[]) {
   return (delivery: Delivery): "stop" => {
     delivery.beginAttempt();
     calls.push([delivery.attempt, delivery.failure?.message]);
+    delivery.useAttempt();
     return "stop";
   };
 }

@@ -26,8 +26,8 @@ export function retryTopicProcessor({
     // early.
     const waitMs = dueMs(record, delayMs) + 1 - clock.nowMs();
     if (waitMs > 0) return { retryAtMs: clock.monotonicMs() + waitMs };
-    if (delivery.attempt === 0) {
-      delivery.attempt = attemptOf(record) - 1;
+    if (delivery.usedAttempts === 0) {
+      delivery.usedAttempts = attemptOf(record) - 1;
       readFailure(delivery);
     }
     return process(delivery, worker);

@@ -1,5 +1,6 @@
 import { Fifo } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
+import { workOf, type Work } from "../delivery/running-batch.ts";
 import { takeRetryBatch } from "./key-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
@@ -16,7 +17,7 @@ export class DueRetries {
   /** The non-empty queues, in the order of their next turn. */
   readonly #waiting = new Map<PartitionWorker, Fifo<Delivery>>();
   /** The retries that are ready or in progress. */
-  readonly #admitted = new Map<Delivery, PartitionWorker>();
+  readonly #admitted = new Map<Work, PartitionWorker>();
   /** The partitions whose last retry succeeded. Their retries may share key-ordered batches. */
   readonly #recovering = new WeakSet<PartitionWorker>();
 
@@ -31,11 +32,11 @@ export class DueRetries {
     this.#waiting.set(worker, queue);
   }
 
-  onAttemptEnded(delivery: Delivery, isDone: boolean): void {
-    const worker = this.#admitted.size > 0 ? this.#admitted.get(delivery) : undefined;
+  onAttemptEnded(work: Work, isDone: boolean): void {
+    const worker = this.#admitted.size > 0 ? this.#admitted.get(work) : undefined;
     if (worker === undefined) return;
 
-    this.#admitted.delete(delivery);
+    this.#admitted.delete(work);
     if (isDone) this.#recovering.add(worker);
     else this.#recovering.delete(worker);
   }
@@ -44,8 +45,8 @@ export class DueRetries {
   admit(): void {
     if (this.#waiting.size === 0) return;
 
-    for (const [delivery, worker] of this.#admitted)
-      if (!delivery.isInProgress && !isActive(worker)) this.#admitted.delete(delivery);
+    for (const [work, worker] of this.#admitted)
+      if (!work.hasSlot && !isActive(worker)) this.#admitted.delete(work);
 
     // The iteration also visits the queues that move to the end.
     for (const [worker, queue] of this.#waiting) {
@@ -55,19 +56,20 @@ export class DueRetries {
       // Mark: a retry becomes due in a paused partition
       if (worker.keyBatches !== undefined && worker.isPaused && !worker.isClosed) continue;
 
-      const delivery = this.#takeNext(worker, queue);
+      const work = this.#takeNext(worker, queue);
       this.#waiting.delete(worker);
       if (queue.size > 0) this.#waiting.set(worker, queue);
 
-      if (isActive(worker)) this.#admitted.set(delivery, worker);
-      worker.requeue(delivery);
+      if (isActive(worker)) this.#admitted.set(work, worker);
+      worker.requeue(work);
       this.#onReady(worker);
     }
   }
 
-  #takeNext(worker: PartitionWorker, queue: Fifo<Delivery>): Delivery {
+  #takeNext(worker: PartitionWorker, queue: Fifo<Delivery>): Work<PartitionWorker> {
     const limits = this.#recovering.has(worker) ? worker.keyBatches : undefined;
-    return limits === undefined ? queue.shift()! : takeRetryBatch(queue, limits.recordCountMax);
+    if (limits === undefined) return queue.shift()!;
+    return workOf(worker, takeRetryBatch(queue, limits.recordCountMax));
   }
 }
 

@@ -1,6 +1,7 @@
 // Delivery fixtures for the tests in this directory.
 import type { ConsumerBatch } from "@naru/client";
 import { Delivery, type RawRecord } from "../delivery/delivery.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
 import { queuedRecords, type QueuedBatch } from "./queued-batch.ts";
 
 export interface LogRecord {
@@ -27,4 +28,9 @@ export function deliveriesOf(records: readonly LogRecord[]): Delivery[] {
 /** A batch that creates its deliveries on demand. */
 export function queuedBatchOf(records: readonly LogRecord[]): QueuedBatch {
   return queuedRecords(deliveriesOf(records)[0]!.batch as ConsumerBatch<RawRecord>);
+}
+
+/** Takes the next delivery of a worker that forms no batches. */
+export function takeFrom(worker: PartitionWorker): Delivery | undefined {
+  return worker.take() as Delivery | undefined;
 }

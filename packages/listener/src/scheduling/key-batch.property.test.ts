@@ -6,8 +6,9 @@ import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import type { Delivery } from "../delivery/delivery.ts";
-import { queuedBatchOf } from "./example-deliveries.fixture.ts";
+import { splitByRecord } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
+import { queuedBatchOf, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 1) {
@@ -27,16 +28,16 @@ for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 
     const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key", { keyBatches });
     worker.offsets.startAt({ offset: 0, done: [] });
     worker.enqueue(queuedBatchOf(log.splice(0, 1)));
-    worker.park(worker.take()!);
+    worker.park(takeFrom(worker)!);
     worker.enqueue(queuedBatchOf(log));
 
-    const running: Delivery[] = [];
+    const running: Work[] = [];
     do {
       while (running.length < keyBatches.concurrency && worker.hasReady)
         running.push(worker.take()!);
 
       const [batch] = running.splice(random.integer(running.length), 1);
-      for (const member of batch!.members ?? [batch!]) worker.finish(member);
+      for (const member of splitByRecord(batch!)) worker.finish(member);
     } while (running.length > 0 || worker.hasReady);
 
     const ranges = decodeOffsetMetadata(0, worker.offsets.progress().metadata);

@@ -4,7 +4,6 @@
 //   keys      a b c a c b a b
 //   batch     x x   x   x          key c is left for another batch
 //
-// The first member stands for the batch during the handler call: it has the attempt and the signal.
 // A member that follows another of its key stays in its lane until that one is processed.
 //
 // A batch that fills from several partitions repeats this selection in each. With partition order,
@@ -52,13 +51,13 @@ export class KeyBatch {
     return this.size >= this.sizeMax;
   }
 
-  accepts({ batchSizeMax }: Delivery): boolean {
-    return this.size < Math.min(this.sizeMax, batchSizeMax);
+  accepts({ history }: Delivery): boolean {
+    return this.size < Math.min(this.sizeMax, history.sizeMax);
   }
 
-  add({ batchSizeMax }: Delivery): void {
+  add({ history }: Delivery): void {
     this.size += 1;
-    this.sizeMax = Math.min(this.sizeMax, batchSizeMax);
+    this.sizeMax = Math.min(this.sizeMax, history.sizeMax);
   }
 }
 
@@ -99,19 +98,19 @@ export function startMembers(
 }
 
 /**
- * Takes the next due retry and those that failed alike, and returns their first member. After an
+ * Takes the next due retry and those that failed alike, and returns them in offset order. After an
  * outage, the whole buffer would otherwise be retried one record at a time.
  */
-export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery {
-  const { attempt, failure } = due.peek()!;
+export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery[] {
+  const { usedAttempts, failure, history } = due.peek()!;
   const batch = new KeyBatch(recordCountMax);
   const mayJoin = (each: Delivery): boolean =>
     batch.accepts(each) &&
     each.failureOutcome === undefined &&
-    each.attempt === attempt &&
+    each.usedAttempts === usedAttempts &&
     each.failure?.name === failure?.name;
 
-  if (due.peek()!.batchSizeMax === 1 || !mayJoin(due.peek()!)) return due.shift()!;
+  if (history.sizeMax === 1 || !mayJoin(due.peek()!)) return [due.shift()!];
 
   // Records that arrived at different times of the outage interleave, with different attempts.
   const members: Delivery[] = [];
@@ -122,11 +121,7 @@ export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Del
       members.push(each);
     } else due.push(each);
   }
-  if (members.length === 1) return members[0]!;
-
-  // Mark: retries share a batch
-  members.sort((one, other) => one.nextOffset - other.nextOffset);
-  return Object.assign(members[0]!, { members });
+  return members.sort((one, other) => one.nextOffset - other.nextOffset);
 }
 
 /** Returns the deliveries that follow no other of the same key. They must be in offset order. */

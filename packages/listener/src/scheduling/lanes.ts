@@ -1,4 +1,5 @@
 import { Fifo } from "@naru/runtime";
+import { BatchHistory } from "../delivery/batch-history.ts";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
 import { orderingKeyOf, type Ordering, type OrderingKey } from "../ordering-key.ts";
 
@@ -65,7 +66,7 @@ export class Lanes {
     if (key === null || Buffer.isBuffer(key)) return key?.toString("latin1");
 
     delivery.orderingKeyError = key;
-    delivery.batchSizeMax = 1;
+    delivery.history = BatchHistory.ALONE;
     return undefined;
   }
 }

@@ -1,5 +1,6 @@
-import { isSuspect, type Delivery } from "../delivery/delivery.ts";
+import type { Delivery } from "../delivery/delivery.ts";
 import type { Outcome } from "../delivery/outcome.ts";
+import type { Work } from "../delivery/running-batch.ts";
 
 /** Fewer failed probes in a row are often bad records, whose backoff must not delay the others. */
 const OUTAGE_PROBE_COUNT = 3;
@@ -27,33 +28,28 @@ export class OutageProbes {
    * its attempts before the other probes have started.
    */
   precedesRetries(delivery: Delivery): boolean {
-    return this.#failedCount > 0 && !this.isOutage && isSuspect(delivery);
+    return this.#failedCount > 0 && !this.isOutage && delivery.history.isSuspect;
   }
 
   /** Returns whether the delivery is a probe. */
   start(delivery: Delivery): boolean {
-    const isProbe = this.#needsProbe && mayProbe(delivery);
+    const isProbe = this.#needsProbe && delivery.history.mayProbe;
     if (isProbe) this.#needsProbe = false;
     return isProbe;
   }
 
-  /** Call it before the members of a batch are removed from `delivery`. */
-  onCallEnded(delivery: Delivery, outcome: Outcome, nowMs: number): void {
-    if (!delivery.hasThrown) {
+  /** Call it before the outcome changes the history of a record. */
+  onCallEnded(work: Work, outcome: Outcome, nowMs: number): void {
+    if (!work.hasThrown) {
       this.#failedCount = 0;
       this.#needsProbe = false;
-    } else if (delivery.members !== undefined) {
+    } else if (work.members !== undefined) {
       this.#needsProbe = true;
-    } else if (delivery.attempt === 1 && mayProbe(delivery)) {
+    } else if (work.usedAttempts === 1 && work.history.mayProbe) {
       const isRetried = typeof outcome === "object" && "retryAtMs" in outcome;
       this.#failedCount += 1;
       if (!this.isOutage) this.#needsProbe = true;
       this.backoffMs = isRetried ? outcome.retryAtMs - nowMs : 0;
     }
   }
-}
-
-/** A record that must run alone anyway is likely to be bad. */
-function mayProbe(delivery: Delivery): boolean {
-  return isSuspect(delivery) && delivery.batchSizeMax > 1;
 }

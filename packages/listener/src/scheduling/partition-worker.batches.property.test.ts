@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
-import { deliveriesOf } from "./example-deliveries.fixture.ts";
+import { deliveriesOf, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 function workOn(
@@ -44,7 +44,7 @@ test("failed records of a batch are retried individually, and no record is proce
     fc.property(batchesOf, fc.infiniteStream(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
       const done: number[] = [];
       const step = (worker: PartitionWorker): boolean => {
-        const delivery = worker.take();
+        const delivery = takeFrom(worker);
         if (delivery === undefined) return false;
         const isFailed = (): boolean => fails.next().value === true;
         const remaining: Delivery[] = [];

@@ -5,7 +5,7 @@ import { decodeOffsetMetadata, type OffsetRange } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "../delivery/delivery.ts";
-import { queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
+import { queuedBatchOf, type LogRecord, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 function workerOf(log: LogRecord[], offset = 0, done: OffsetRange[] = [], options = {}) {
@@ -26,7 +26,7 @@ function scattered(count: number, distance: number, key: (index: number) => stri
 /** Completes every keyless record that can start. Returns the others, which have failed. */
 function failKeyed(worker: PartitionWorker): Delivery[] {
   const failed: Delivery[] = [];
-  for (let next = worker.take(); next !== undefined; next = worker.take()) {
+  for (let next = takeFrom(worker); next !== undefined; next = takeFrom(worker)) {
     if (next.record.key === null) worker.finish(next);
     else {
       worker.park(next);
@@ -65,7 +65,7 @@ test("with full metadata, the next owner retries every record, and each success 
   assert.equal(failed.length, 1_002);
 
   second.requeue(failed[500]!);
-  second.finish(second.take()!);
+  second.finish(takeFrom(second)!);
   assert.equal(failKeyed(second).length, 1);
 });
 
@@ -79,7 +79,7 @@ test("a hot key that has filled the metadata catches up behind a failing record"
   assert.ok(rangesOf(worker).length < 1_000);
 
   worker.requeue(hot!);
-  while (worker.hasReady) worker.finish(worker.take()!);
+  while (worker.hasReady) worker.finish(takeFrom(worker)!);
   assert.deepEqual(rangesOf(worker), [{ from: 1, to: worker.position }]);
 });
 
@@ -119,7 +119,7 @@ for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 100 }); seed +=
     let running: Delivery[] = [];
     let hasReachedBound = false;
     while (!worker.isDone) {
-      while (running.length < 300 && worker.hasReady) running.push(worker.take()!);
+      while (running.length < 300 && worker.hasReady) running.push(takeFrom(worker)!);
       hasReachedBound ||= running.length < 300 && !worker.isDrained;
 
       const [delivery] = running.splice(random.integer(running.length), 1);

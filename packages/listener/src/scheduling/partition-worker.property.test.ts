@@ -7,7 +7,7 @@ import { decodeOffsetMetadata } from "@naru/client/parts";
 import fc from "fast-check";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Ordering } from "../ordering-key.ts";
-import { epochAt, queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
+import { epochAt, queuedBatchOf, type LogRecord, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import type { Progress } from "./progress.ts";
 
@@ -74,7 +74,7 @@ class Model {
   }
 
   #start(): void {
-    const delivery = this.#worker.take();
+    const delivery = takeFrom(this.#worker);
     if (delivery === undefined) return;
     const { offset } = delivery.record;
     assert.ok(!this.done.has(offset), `${offset} is done already`);

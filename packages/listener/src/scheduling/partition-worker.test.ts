@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { decodeOffsetMetadata, METADATA_SPAN, type OffsetRange } from "@naru/client/parts";
 import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import type { Ordering } from "../ordering-key.ts";
-import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
+import { deliveriesOf, epochAt, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { DELIVERY_BYTES } from "./record-memory.ts";
 
@@ -16,10 +16,10 @@ for (const [description, distance] of Object.entries({ adjacent: 1, "far apart":
     });
     worker.add(deliveriesOf(log));
     // Worst case for the metadata: the first record hangs, and every second record fails.
-    const first = worker.take()!;
+    const first = takeFrom(worker)!;
     const failed: Delivery[] = [];
     const done: number[] = [];
-    for (let each = worker.take(); each !== undefined; each = worker.take()) {
+    for (let each = takeFrom(worker); each !== undefined; each = takeFrom(worker)) {
       if (done.length > failed.length) {
         worker.park(each);
         failed.push(each);
@@ -34,10 +34,10 @@ for (const [description, distance] of Object.entries({ adjacent: 1, "far apart":
     const noted = decodeOffsetMetadata(0, metadata).map(({ from }) => from);
     assert.deepEqual(noted.length, done.length, "the metadata has every processed offset");
     for (const each of failed) worker.requeue(each);
-    assert.equal(worker.take(), failed[0], "a started record can still be retried");
+    assert.equal(takeFrom(worker), failed[0], "a started record can still be retried");
     worker.finish(failed[0]!);
     worker.finish(first);
-    assert.ok(worker.take() !== undefined);
+    assert.ok(takeFrom(worker) !== undefined);
   });
 }
 
@@ -50,8 +50,8 @@ test("a record drops its copies while it waits for a retry, and a running record
     Object.assign(record, { dropCopies: () => dropped.push(record.offset) });
   worker.add(deliveries);
 
-  worker.take();
-  worker.park(worker.take()!);
+  takeFrom(worker);
+  worker.park(takeFrom(worker)!);
 
   assert.deepEqual(dropped, [1]);
 });
@@ -60,7 +60,7 @@ test("a batch's bytes stay counted until its last record is done", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
   worker.offsets.startAt({ offset: 0, done: [] });
   worker.add(deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" }))));
-  const [one, two] = [worker.take()!, worker.take()!];
+  const [one, two] = [takeFrom(worker)!, takeFrom(worker)!];
   const { bytes } = worker;
   assert.ok(bytes > 0);
   worker.finish(one);
@@ -89,7 +89,7 @@ function addBatch(worker: PartitionWorker, offsets: readonly number[]): Delivery
 
 function takeOffsets(worker: PartitionWorker): number[] {
   const offsets: number[] = [];
-  while (worker.hasReady) offsets.push(worker.take()!.record.offset);
+  while (worker.hasReady) offsets.push(takeFrom(worker)!.record.offset);
   return offsets;
 }
 
@@ -132,9 +132,9 @@ test("progress() has the leader epoch of the record before its offset, or -1 if 
   assert.deepEqual(progress(), [6, -1, ""]);
   worker.add(deliveriesOf([6, 7].map((offset) => ({ offset, key: null }))));
   assert.deepEqual(progress(20), [6, -1, ""]);
-  worker.finish(worker.take()!);
+  worker.finish(takeFrom(worker)!);
   assert.deepEqual(progress(20), [7, epochAt(6), ""]);
-  worker.finish(worker.take()!);
+  worker.finish(takeFrom(worker)!);
   assert.deepEqual(progress(3), [8, epochAt(7), ""]);
   assert.deepEqual(progress(9), [9, -1, ""]);
 });
@@ -174,7 +174,7 @@ test("the failed records of a batch run one at a time, before the next batch", (
   const worker = workerAt(0, "partition");
   addBatch(worker, [0, 1, 2]);
   addBatch(worker, [3, 4]);
-  const batch = worker.take()!;
+  const batch = takeFrom(worker)!;
   const remaining = splitByRecord(batch).toSpliced(1, 1);
   worker.split(batch, remaining);
   assert.deepEqual([remaining[0]!.isInProgress, worker.inProgress], [true, 1]);
@@ -189,7 +189,7 @@ test("a paused partition starts no record", () => {
   const worker = workerAt(0, "none");
   worker.add(withKeys("a"));
   worker.isPaused = true;
-  assert.equal(worker.take(), undefined);
+  assert.equal(takeFrom(worker), undefined);
   worker.isPaused = false;
   assert.deepEqual(takeOffsets(worker), [0]);
 });
@@ -197,7 +197,7 @@ test("a paused partition starts no record", () => {
 test("close() cancels retries, stops dispatching, and resolves once no record is being processed", async () => {
   const worker = workerAt(0, "none");
   worker.add(withKeys("a", "b", "c", "d"));
-  const [parked, finished, hanging] = [worker.take()!, worker.take()!, worker.take()!];
+  const [parked, finished, hanging] = [takeFrom(worker)!, takeFrom(worker)!, takeFrom(worker)!];
   const events: string[] = [];
   worker.park(parked);
   parked.retryTimer = { cancel: () => void events.push("cancelled") };
@@ -219,7 +219,7 @@ test("each part of a split batch is committed with the leader epoch of its own l
     [9, epochAt(8)],
     [15, epochAt(14)],
   ]) {
-    worker.finish(worker.take()!);
+    worker.finish(takeFrom(worker)!);
     const { offset, leaderEpoch } = worker.offsets.progress();
     assert.deepEqual([offset, leaderEpoch], expected);
   }

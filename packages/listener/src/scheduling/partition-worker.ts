@@ -1,17 +1,14 @@
 import type { TopicPartition } from "@naru/client";
-import { Fifo } from "@naru/runtime";
-import {
-  isSuspect,
-  resetBatchSize,
-  type BatchMemory,
-  type Delivery,
-} from "../delivery/delivery.ts";
+import { assert, Fifo } from "@naru/runtime";
+import type { BatchMemory, Delivery } from "../delivery/delivery.ts";
+import { workOf, type Work } from "../delivery/running-batch.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
 import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
 import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
 import { PartitionOffsets } from "./partition-offsets.ts";
+import { NO_SOURCE, type PartitionSource } from "./partition-source.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 import {
@@ -23,6 +20,7 @@ import {
 } from "./record-memory.ts";
 
 export interface WorkerOptions {
+  readonly source?: PartitionSource;
   /** Whether the application may need more records before it completes any, as with a stream. */
   readonly hasOpenRecords?: boolean | undefined;
   readonly orderingKey?: OrderingKey | undefined;
@@ -48,6 +46,7 @@ export interface WorkerOptions {
 export class PartitionWorker implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
+  readonly source: PartitionSource;
   readonly keyBatches: KeyBatchLimits | undefined;
   readonly offsets: PartitionOffsets;
   /** Set with `keyBatches`. */
@@ -62,22 +61,12 @@ export class PartitionWorker implements TopicPartition {
   fetchError: string | undefined;
   /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
-  /** Returns whether another member may own the partition by now. */
-  mayHaveMoved = (): boolean => false;
-  /** Returns whether the topic is deleted, so that a commit would fail or apply to a new one. */
-  isTopicDeleted = (): boolean => false;
-  /** Returns whether the consumer delivers no more records until some are processed. */
-  isQueueFull = (): boolean => false;
-  /** Returns whether its last records skipped the consumer's rotation of backlogs. */
-  hasSkippedRotation = (): boolean => false;
-  /** Called when starting a delivery has drained the queue. */
-  onDrained = (): void => {};
   readonly #ordering: Ordering;
   readonly #memory: RecordMemory;
   readonly #queued = new Fifo<QueuedBatch>();
   readonly #ready = new ReadyDeliveries();
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
-  readonly #readyRetries = new ReadyDeliveries();
+  readonly #readyRetries = new ReadyDeliveries<Work<PartitionWorker>>();
   readonly #lanes: Lanes;
   #inProgress = 0;
   #lastQueuedMs = 0;
@@ -88,10 +77,17 @@ export class PartitionWorker implements TopicPartition {
   constructor(
     { topic, partition }: TopicPartition,
     ordering: Ordering,
-    { hasOpenRecords = false, orderingKey, keyBatches, probes }: WorkerOptions = {},
+    {
+      source = NO_SOURCE,
+      hasOpenRecords = false,
+      orderingKey,
+      keyBatches,
+      probes,
+    }: WorkerOptions = {},
   ) {
     this.topic = topic;
     this.partition = partition;
+    this.source = source;
     this.#ordering = ordering;
     this.keyBatches = keyBatches;
     this.probes = keyBatches && (probes ?? new OutageProbes());
@@ -161,7 +157,7 @@ export class PartitionWorker implements TopicPartition {
   /** Whether the next ready delivery has been in a handler call that failed. */
   get hasRedelivery(): boolean {
     const ready = this.#nextReady();
-    return ready === this.#readyRetries || (ready !== undefined && isSuspect(ready.peek()!));
+    return ready === this.#ready ? this.#ready.peek()!.history.isSuspect : ready !== undefined;
   }
 
   /** When the oldest first attempt that may start was queued, or Infinity if there is none. */
@@ -217,26 +213,25 @@ export class PartitionWorker implements TopicPartition {
     this.readAhead();
   }
 
-  /** Returns the next ready delivery, and marks it and any members of its batch as in progress. */
-  take(): Delivery | undefined {
+  /** Returns the next ready delivery or batch, and marks its deliveries as in progress. */
+  take(): Work<PartitionWorker> | undefined {
     const ready = this.#nextReady();
-    if (ready === this.#ready && this.keyBatches !== undefined) {
-      const members = this.startMembers(new KeyBatch(this.keyBatches.recordCountMax));
-      if (members.length > 1) members[0]!.members = members;
-      return members[0];
+    if (ready === this.#ready && this.keyBatches !== undefined)
+      return workOf(this, this.startMembers(new KeyBatch(this.keyBatches.recordCountMax)));
+
+    const work = ready?.shift();
+    if (work === undefined) return undefined;
+
+    // Mark: retries share a batch
+    if (work.members !== undefined) for (const member of work.members) this.#start(member);
+    else this.#start(work);
+
+    if (this.keyBatches === undefined) {
+      if (this.#queued.size === 0) return work;
+      this.readAhead();
     }
-
-    const delivery = ready?.shift();
-    if (delivery === undefined) return undefined;
-
-    this.#start(delivery);
-    if (this.keyBatches !== undefined) {
-      for (const member of delivery.members?.slice(1) ?? []) this.#start(member);
-    } else if (this.#queued.size > 0) this.readAhead();
-    else return delivery;
-
-    if (this.isDrained) this.onDrained();
-    return delivery;
+    if (this.isDrained) this.source.onDrained();
+    return work;
   }
 
   /** Marks the first attempts that join a batch as in progress, and returns them. */
@@ -255,7 +250,7 @@ export class PartitionWorker implements TopicPartition {
       start: (each) => this.#start(each),
     });
 
-    if (members.length > 0 && this.isDrained) this.onDrained();
+    if (members.length > 0 && this.isDrained) this.source.onDrained();
     return members;
   }
 
@@ -265,9 +260,9 @@ export class PartitionWorker implements TopicPartition {
     this.#endInProgress(delivery);
   }
 
-  /** Makes a parked delivery ready for its next attempt. */
-  requeue(delivery: Delivery): void {
-    this.#readyRetries.push(delivery);
+  /** Makes a parked delivery, or a batch of them, ready for its next attempt. */
+  requeue(work: Work<PartitionWorker>): void {
+    this.#readyRetries.push(work);
   }
 
   /** Makes a parked member ready again, like a record that has had no attempt. */
@@ -288,7 +283,7 @@ export class PartitionWorker implements TopicPartition {
 
     const suspects = ready.filter(isSuspect);
     for (const each of suspects.flatMap((first) => [first, ...(first.lane?.waiting ?? [])]))
-      if (each.batchSizeMax > 1) resetBatchSize(each);
+      each.history = each.history.afterOutage();
     return suspects;
   }
 
@@ -353,9 +348,11 @@ export class PartitionWorker implements TopicPartition {
       if (delivery === undefined) this.#dequeueBatch();
       else this.#track(delivery, batch.memory);
     }
+    assert(this.#queued.size === 0 || this.offsets.size > 0, "progress passes no queued record");
   }
 
   #start(delivery: Delivery): void {
+    assert(!delivery.isInProgress, "a delivery is in one call at a time");
     if (!this.isolatedKeys?.has(delivery)) this.offsets.reserveMetadataSpace(delivery);
     delivery.isInProgress = true;
     this.#inProgress += 1;
@@ -406,6 +403,7 @@ export class PartitionWorker implements TopicPartition {
   }
 
   #endInProgress(delivery: Delivery): void {
+    assert(delivery.isInProgress, "each call of a delivery has one outcome");
     delivery.isInProgress = false;
     this.#inProgress -= 1;
     if (this.#inProgress > 0 || this.#closeWaiters.length === 0) return;
@@ -415,7 +413,7 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Returns the heap whose delivery starts next, which normally has the lowest offset. */
-  #nextReady(): ReadyDeliveries | undefined {
+  #nextReady(): ReadyDeliveries<Work<PartitionWorker>> | undefined {
     if (this.isPaused || this.#isClosed) return undefined;
 
     const next = this.#ready.peek();
@@ -426,4 +424,8 @@ export class PartitionWorker implements TopicPartition {
     const mayStart = isNextFirst && this.offsets.hasMetadataSpace(next);
     return mayStart ? this.#ready : retry && this.#readyRetries;
   }
+}
+
+function isSuspect({ history }: Delivery): boolean {
+  return history.isSuspect;
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Ordering } from "../ordering-key.ts";
-import { queuedBatchOf } from "./example-deliveries.fixture.ts";
+import { queuedBatchOf, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 /** Returns a worker with one batch per string. Each letter is the key of a record. */
@@ -17,7 +17,7 @@ function workerWith(ordering: Ordering, ...batches: string[]): PartitionWorker {
 
 test("with partition order, only the next record has a delivery", () => {
   const worker = workerWith("partition", "abc", "def");
-  worker.finish(worker.take()!);
+  worker.finish(takeFrom(worker)!);
 
   assert.equal([...worker.offsets.unprocessed()].length, 1);
   assert.equal(worker.position, 6);
@@ -26,14 +26,14 @@ test("with partition order, only the next record has a delivery", () => {
 test("with key order, the worker reads past a busy key, and no further than it must", () => {
   const worker = workerWith("key", "aaa", "aab", "cdef");
 
-  assert.deepEqual([worker.take()!.record.offset, worker.take()!.record.offset], [0, 5]);
+  assert.deepEqual([takeFrom(worker)!.record.offset, takeFrom(worker)!.record.offset], [0, 5]);
   assert.equal([...worker.offsets.unprocessed()].length, 7);
 });
 
 test("the progress of a closed worker does not pass its queued records", () => {
   for (const ordering of ["partition", "key", "none"] as const) {
     const worker = workerWith(ordering, "a", "bc");
-    const delivery = worker.take()!;
+    const delivery = takeFrom(worker)!;
     void worker.close();
     worker.finish(delivery);
 

@@ -1,23 +1,24 @@
 import type { Delivery } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
 
 /** A binary min-heap of the deliveries that are ready to be processed, ordered by offset. */
-export class ReadyDeliveries {
-  readonly #heap: Delivery[] = [];
+export class ReadyDeliveries<Item extends Work = Delivery> {
+  readonly #heap: Item[] = [];
 
   get size(): number {
     return this.#heap.length;
   }
 
-  peek(): Delivery | undefined {
+  peek(): Item | undefined {
     return this.#heap[0];
   }
 
   /** Returns the deliveries in any order. */
-  values(): readonly Delivery[] {
+  values(): readonly Item[] {
     return this.#heap;
   }
 
-  push(delivery: Delivery): void {
+  push(delivery: Item): void {
     const heap = this.#heap;
     let at = heap.length;
     while (at > 0) {
@@ -29,7 +30,7 @@ export class ReadyDeliveries {
     heap[at] = delivery;
   }
 
-  shift(): Delivery | undefined {
+  shift(): Item | undefined {
     const heap = this.#heap;
     const first = heap[0];
     const last = heap.pop();
@@ -48,6 +49,6 @@ export class ReadyDeliveries {
 }
 
 /** Uses `nextOffset`, which sorts the same and avoids reading the record. */
-function offsetOf({ nextOffset }: Delivery): number {
+function offsetOf({ nextOffset }: Work): number {
   return nextOffset;
 }

@@ -1,5 +1,5 @@
 import { Fifo } from "@naru/runtime";
-import type { Delivery } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
 /** Chooses the partition that gets the next free slot. */
@@ -12,7 +12,7 @@ export interface SlotSource {
   add(worker: PartitionWorker): void;
   /** Returns the next partition that has work for a slot. `take` must follow. */
   next(nowMs: number): PartitionWorker | undefined;
-  take(worker: PartitionWorker): Delivery;
+  take(worker: PartitionWorker): Work<PartitionWorker>;
 }
 
 /** Serves the partitions that have ready deliveries round-robin. */
@@ -25,10 +25,10 @@ export class ReadyPartitions implements SlotSource {
 
   /**
    * Whether the waiting first attempts of backlogs outnumber both their retries, which may never
-   * end, and the live partitions. Backlogs therefore get at least as many turns as live partitions.
+   * end, and the live partitions, which would otherwise take nearly every turn.
    */
   get hasBacklog(): boolean {
-    const backlogs = [...this.#workers].filter((worker) => !worker.hasSkippedRotation());
+    const backlogs = [...this.#workers].filter((worker) => !worker.source.hasSkippedRotation());
     const firstAttemptCount = backlogs.filter((worker) => worker.hasFirstAttempt).length;
     const retryCount = backlogs.length - firstAttemptCount;
     const liveCount = this.#workers.size - backlogs.length;
@@ -49,9 +49,9 @@ export class ReadyPartitions implements SlotSource {
     return undefined;
   }
 
-  take(worker: PartitionWorker): Delivery {
-    const delivery = worker.take()!;
+  take(worker: PartitionWorker): Work<PartitionWorker> {
+    const work = worker.take()!;
     this.add(worker);
-    return delivery;
+    return work;
   }
 }

@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
+import { RunningBatch, workOf, type Work } from "../delivery/running-batch.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import { KeyBatch } from "./key-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
@@ -16,7 +17,7 @@ interface WaitingTopic {
 }
 
 /** The members of a batch, by partition. */
-export type BatchParts = Map<PartitionWorker, readonly Delivery[]>;
+type BatchParts = Map<PartitionWorker, readonly Delivery[]>;
 
 /**
  * Forms batches from all partitions of a topic, for `batch: { maxRecords, maxWaitMs }`. A batch is
@@ -24,8 +25,6 @@ export type BatchParts = Map<PartitionWorker, readonly Delivery[]>;
  * Retries and the records of a failed batch do not wait.
  */
 export class TopicBatches implements SlotSource {
-  /** The running batches that span partitions, by their first member. */
-  readonly spanning = new Map<Delivery, BatchParts>();
   readonly #options: BatchOptions;
   readonly #clock: Clock;
   readonly #onDue: () => void;
@@ -74,7 +73,7 @@ export class TopicBatches implements SlotSource {
     return undefined;
   }
 
-  take(first: PartitionWorker): Delivery {
+  take(first: PartitionWorker): Work<PartitionWorker> {
     const topic = this.#topics.get(first.topic)!;
     moveToEnd(topic.workers, first);
     this.#topics.delete(first.topic);
@@ -83,10 +82,7 @@ export class TopicBatches implements SlotSource {
 
     topic.fullSinceMs = undefined;
     const parts = this.#fill(first, topic.workers);
-    const members = [...parts.values()].flat();
-    if (members.length > 1) members[0]!.members = members;
-    if (parts.size > 1) this.spanning.set(members[0]!, parts);
-    return members[0]!;
+    return parts.size > 1 ? new RunningBatch(parts) : workOf(first, parts.get(first)!);
   }
 
   /** Cancels the timer, which would keep the process alive. */
@@ -123,7 +119,7 @@ export class TopicBatches implements SlotSource {
     if (this.#fillsBatch(ready)) return nowMs;
 
     const hasFullQueue = ready.some(
-      (worker) => worker.isQueueFull() || worker.isolatedKeys?.hasFullKey,
+      (worker) => worker.source.isQueueFull() || worker.isolatedKeys?.hasFullKey,
     );
     topic.fullSinceMs = hasFullQueue ? (topic.fullSinceMs ?? nowMs) : undefined;
 

@@ -171,7 +171,8 @@ export class ShareDeliveries {
     this.#queue.remove(job);
     if (!job.hasFailed) this.#backpressure.recordFailure(job);
     job.hasFailed = true;
-    job.backoffTimer = clock.schedule(Math.max(0, verdict.retryAtMs - clock.monotonicMs()), () => {
+    const delayMs = verdict === "redeliver" ? 0 : verdict.retryAtMs - clock.monotonicMs();
+    job.backoffTimer = clock.schedule(Math.max(0, delayMs), () => {
       if (this.#isDeadLetter(job)) void this.#attempt(job);
       else if (this.#phase === "running") this.#queue.add(job);
       this.advance();

@@ -46,11 +46,10 @@ export class ListenerMonitor {
   /** Wraps a handler call to record when it starts. */
   trackCalls(call: Call): Call {
     const { clock } = this.#options;
-    return (delivery) => {
+    return (work) => {
       this.#lastCallMs = clock.monotonicMs();
-      if (delivery.beganMs < 0) delivery.beganMs = this.#lastCallMs;
-      if (delivery.members !== undefined) beginOtherPartitions(delivery, this.#lastCallMs);
-      return call(delivery);
+      work.markBegun(this.#lastCallMs);
+      return call(work);
     };
   }
 
@@ -60,18 +59,11 @@ export class ListenerMonitor {
     const nowMs = clock.monotonicMs();
     const stuck = new Map<string, StuckPartition>();
 
-    for (const delivery of unprocessed()) {
-      const { record, beganMs } = delivery;
+    for (const { record, attempt, beganMs } of unprocessed()) {
       if (beganMs < 0 || nowMs < beganMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
       const { topic, partition, offset } = record;
       const durationMs = Math.round(nowMs - beganMs);
-      stuck.set(nameOf(record), {
-        topic,
-        partition,
-        offset,
-        attempt: attemptOf(delivery),
-        durationMs,
-      });
+      stuck.set(nameOf(record), { topic, partition, offset, attempt, durationMs });
     }
     return [...stuck.values()];
   }
@@ -98,8 +90,7 @@ export class ListenerMonitor {
   }
 
   #reportStuck(delivery: Delivery, nowMs: number): void {
-    const { record, beganMs } = delivery;
-    const attempt = attemptOf(delivery);
+    const { record, attempt, beganMs } = delivery;
     const durationMs = nowMs - beganMs;
     this.#nextReportMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
@@ -113,20 +104,4 @@ export class ListenerMonitor {
     this.#options.logger.summarized("warn", "stuck", text + effect);
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }
-}
-
-/** A batch blocks each of its partitions, so the first member of each is tracked. */
-function beginOtherPartitions({ record, members }: Delivery, nowMs: number): void {
-  let { partition } = record;
-  for (const member of members!) {
-    if (member.record.partition === partition) continue;
-
-    partition = member.record.partition;
-    if (member.beganMs < 0) member.beganMs = nowMs;
-  }
-}
-
-/** Only the first member of a batch counts its attempt. A batch of retries has one partition. */
-function attemptOf({ attempt }: Delivery): number {
-  return Math.max(1, attempt);
 }

@@ -1,7 +1,8 @@
 import type { Attributes } from "@opentelemetry/api";
 import { describeThrown, type Clock } from "@naru/runtime";
 import type { Call } from "../attempts/attempts.ts";
-import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
+import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import { isHold } from "../hold-and-reject.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import {
@@ -17,13 +18,13 @@ type Settings = Pick<ListenerSettings, "observationEnabled" | "groupId" | "topic
 export function withTracing(call: Call, settings: Settings, clock: Clock): Call {
   if (!settings.observationEnabled) return call;
   let resolvedCall: Call | undefined;
-  return (delivery) => {
+  return (work) => {
     if (resolvedCall === undefined) {
       const telemetry = openTelemetry();
       resolvedCall =
         telemetry === undefined ? call : withSpans(call, telemetry, { settings, clock });
     }
-    return resolvedCall(delivery);
+    return resolvedCall(work);
   };
 }
 
@@ -43,9 +44,9 @@ function withSpans(
     unit: "{message}",
   });
 
-  return (delivery) => {
-    const records = recordsOf(delivery);
-    const { topic, partition } = delivery.record;
+  return (work) => {
+    const records = recordsOf(work);
+    const { topic, partition } = work.record;
     const groupId = groupOf(topic, settings);
     const attributes: Attributes = {
       ...messagingAttributes("process", topic),
@@ -60,11 +61,11 @@ function withSpans(
       return context === undefined ? [] : [{ context }];
     });
     const parent = records.length === 1 ? contexts[0]! : ROOT_CONTEXT;
-    const spanAttributes = { ...attributes, ...recordAttributes(delivery, records) };
+    const spanAttributes = { ...attributes, ...recordAttributes(work, records) };
     const options = { kind: SpanKind.CONSUMER, attributes: spanAttributes, links };
     const span = tracer.startSpan(`process ${topic}`, options, parent);
     const beganMs = clock.monotonicMs();
-    const newCount = countOnce(delivery, records);
+    const newCount = countOnce(work, records);
     if (newCount > 0) consumed.add(newCount, attributes);
 
     const end = (outcome: Attributes = {}): void => {
@@ -74,7 +75,7 @@ function withSpans(
     };
     return api.context.with(trace.setSpan(parent, span), async () => {
       try {
-        const result = await call(delivery);
+        const result = await call(work);
         end();
         return result;
       } catch (thrown) {
@@ -92,11 +93,11 @@ function withSpans(
 }
 
 /** Returns the number of records in their first handler call, and marks them as counted. */
-function countOnce(delivery: Delivery, records: readonly RawRecord[]): number {
-  const uncounted = (delivery.members ?? [delivery]).filter(({ isCounted }) => !isCounted);
+function countOnce(work: Work, records: readonly RawRecord[]): number {
+  const uncounted = (work.members ?? [work]).filter(({ isCounted }) => !isCounted);
   for (const each of uncounted) each.isCounted = true;
 
-  return delivery.members === undefined ? uncounted.length * records.length : uncounted.length;
+  return work.members === undefined ? uncounted.length * records.length : uncounted.length;
 }
 
 /** Returns the group that consumes a topic. A retry topic's group has the topic's suffix. */
@@ -105,7 +106,7 @@ function groupOf(topic: string, { groupId, topics }: Settings): string | undefin
   return groupId === undefined ? undefined : groupId + topic.slice(source.length);
 }
 
-function recordAttributes({ attempt }: Delivery, records: readonly RawRecord[]): Attributes {
+function recordAttributes({ attempt }: Work, records: readonly RawRecord[]): Attributes {
   const [record] = records;
   if (records.length !== 1 || record === undefined) {
     return { "naru.attempt": attempt, "messaging.batch.message_count": records.length };

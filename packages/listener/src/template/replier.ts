@@ -69,7 +69,7 @@ export class Replier implements FailurePolicy {
 
   /** Logs and returns the error of a reply that was not delivered. */
   async #send(
-    { record }: Delivery,
+    { record }: Pick<Delivery, "record">,
     { topic, partition }: ReplyAddress,
     reply: Pick<ProducerRecord, "key" | "value" | "headers">,
   ): Promise<unknown> {

@@ -9,6 +9,7 @@ import { BatchFailures } from "../attempts/batch-failures.ts";
 import { splitByRecord, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import type { PartlyDone } from "../delivery/outcome.ts";
 import { errorWithCode, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
+import { NO_SOURCE } from "../scheduling/partition-source.ts";
 import { PartitionWorker } from "../scheduling/partition-worker.ts";
 import { currentTransaction } from "./handler-transaction.ts";
 import { ListenerTransactions } from "./listener-transactions.ts";
@@ -20,7 +21,10 @@ const fenced = Object.assign(errorWithCode("PRODUCER_FENCED"), { fatal: true });
 
 /** One delivery of the offsets from 0, whose handler sends a record to the topic "out". */
 class Script {
-  readonly worker = new PartitionWorker({ topic: "orders", partition: 1 }, "partition");
+  readonly worker = new PartitionWorker({ topic: "orders", partition: 1 }, "partition", {
+    source: { ...NO_SOURCE, mayHaveMoved: () => this.hasMoved },
+  });
+  hasMoved = false;
   readonly delivery: Delivery;
   readonly transactions: ListenerTransactions;
   /** The failure policy's outcome for each offset that the handler fails. */
@@ -41,7 +45,7 @@ class Script {
     this.worker.add(
       this.worker.offsets.batchDeliveries({ records, origin } as unknown as Delivery["batch"]),
     );
-    this.delivery = this.worker.take()!;
+    this.delivery = this.worker.take() as Delivery;
     this.transactions = new ListenerTransactions({
       kafka,
       logger: kafka.logger,
@@ -170,7 +174,7 @@ test("an abort that the handler did not cause is not counted as an attempt, and 
     assert.deepEqual([await delayAfter(/offset/), await delayAfter(/commit/)], [50, 100]);
     script.outcomes[0] = "done";
     assert.equal(await delayAfter(/send/), 200);
-    assert.deepEqual([script.delivery.attempt, script.thrown], [0, []]);
+    assert.deepEqual([script.delivery.usedAttempts, script.thrown], [0, []]);
     assert.equal(script.worker.offsets.committed, undefined);
     assert.match(scene.logs()[0]!, /^warn .* records will be redelivered\. PRODUCER_FENCED$/);
     script.outcomes = {};
@@ -193,7 +197,7 @@ test("no offset is committed for a record that was abandoned or whose partition 
 test("the handler is not called if the partition may have moved while the transaction began", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
-    script.worker.mayHaveMoved = () => true;
+    script.hasMoved = true;
     assert.deepEqual(await script.process(), [{ retryAtMs: 1_050 }, "abort"]);
   }));
 

@@ -76,7 +76,6 @@ export class TransactionalAttempts {
     try {
       failed = await this.#call(inProgress);
     } catch (error) {
-      delivery.attempt -= 1;
       return this.#backOff(worker, error);
     }
     return this.#settle(inProgress, await Promise.all(failed.map((each) => this.#decide(each))));
@@ -88,7 +87,7 @@ export class TransactionalAttempts {
     const { delivery, worker } = inProgress;
     await using transaction = await transactions.begin();
     // Beginning a transaction can take as long as an outage.
-    if (worker.mayHaveMoved())
+    if (worker.source.mayHaveMoved())
       throw new Error(`${worker.topic}-${worker.partition} may be assigned to another member.`);
 
     delivery.transaction = transaction;
@@ -177,7 +176,7 @@ export class TransactionalAttempts {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
     // The broker identifies the topic of a transactional commit only by its name.
-    if (worker.isTopicDeleted())
+    if (worker.source.isTopicDeleted())
       throw new Error(`the metadata reports that ${topic}-${partition} does not exist.`);
 
     const progress = worker.offsets.progressAfter(delivery, remaining);

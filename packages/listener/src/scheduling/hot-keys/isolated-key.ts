@@ -1,5 +1,5 @@
 import { Fifo } from "@naru/runtime";
-import { isSuspect, type Delivery, type Lane, type RawRecord } from "../../delivery/delivery.ts";
+import type { Delivery, Lane, RawRecord } from "../../delivery/delivery.ts";
 
 /**
  * A key whose waiting records stay in the log, except for the next few.
@@ -24,9 +24,9 @@ export class IsolatedKey {
   /** The memory of its deliveries. */
   bytes = 0;
   /**
-   * The memory that it kept when it was last trimmed, which grows as it processes records. Its quota
-   * changes with the other partitions' input, so a refill up to the quota could be dropped and
-   * fetched again indefinitely.
+   * The memory that it kept when it was last trimmed, which grows as it processes records. Its
+   * quota changes with the other partitions' input, so a refill up to the quota could be dropped
+   * and fetched again indefinitely.
    */
   bytesMax = Infinity;
   readTo = 0;
@@ -92,5 +92,5 @@ export class IsolatedKey {
 }
 
 function isInUse(delivery: Delivery): boolean {
-  return delivery.isInProgress || isSuspect(delivery);
+  return delivery.isInProgress || delivery.history.isSuspect;
 }

@@ -152,7 +152,7 @@ export class IsolatedKeys {
     return this.all.some(
       (key) =>
         key.hasDropped &&
-        key.head?.attempt === 0 &&
+        key.head?.usedAttempts === 0 &&
         !key.head.isInProgress &&
         !this.needsRefill(key),
     );
