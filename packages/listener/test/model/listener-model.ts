@@ -10,6 +10,7 @@ import { violatedGuarantees } from "./guarantees/all.ts";
 import { lostRecords } from "./guarantees/delivery.ts";
 import { without, type Observations } from "./guarantees/history.ts";
 import { HandlerLog } from "./handler-log.ts";
+import { watchInvariants } from "./invariants.ts";
 import { Operator } from "./operator.ts";
 import { hasDeadLetters, isHealthy, listenerOptionsOf, type Plan } from "./plan.ts";
 import { Rejections } from "./rejections.ts";
@@ -76,8 +77,10 @@ interface Application {
   readonly operator: Operator;
 }
 
-export function runModel(options: ModelOptions): Promise<ModelResult> {
-  return new ListenerModel(options).run();
+export async function runModel(options: ModelOptions): Promise<ModelResult> {
+  using invariants = watchInvariants();
+  const result = await new ListenerModel(options).run();
+  return { ...result, violations: [...result.violations, ...invariants.violations] };
 }
 
 class ListenerModel {
