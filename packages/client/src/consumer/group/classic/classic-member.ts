@@ -3,6 +3,7 @@ import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
 import { joinGroupCall, type JoinGroupResponse } from "@naru/protocol/messages/join-group";
 import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import { toError } from "@naru/runtime";
+import { abortable } from "../../../abortable.ts";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { loggerOf, type ConsumerSettings } from "../../consumer-settings.ts";
 import { errorRules } from "../../error-rules.ts";
@@ -45,6 +46,8 @@ export class ClassicMember implements GroupMember {
   readonly #backoff: RejoinBackoff;
   readonly #loop: MemberLoop<ClassicStep>;
   #joinResponse: JoinGroupResponse | undefined;
+  /** Aborts a JoinGroup that is allowed to continue while this member leaves. */
+  #pendingJoin: AbortController | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #pendingSync: AbortController | undefined;
   #leaveCount = 0;
@@ -134,7 +137,8 @@ export class ClassicMember implements GroupMember {
     if (!this.#loop.isRunning) return;
     this.mayRemainInGroup = true;
     this.#state.leave();
-    if (this.#pendingSync === undefined) this.#coordinator.cancelRebalanceRequests();
+    if ((this.#pendingJoin ?? this.#pendingSync) === undefined)
+      this.#coordinator.cancelRebalanceRequests();
     await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
     this.#pendingSync?.abort();
     this.#topicWatch.stop();
@@ -152,7 +156,7 @@ export class ClassicMember implements GroupMember {
     switch (step.kind) {
       case "join":
         // After a backoff, the state machine may require another step first.
-        await (this.#backoff.isDue ? this.#backoff.wait(signal) : this.#join(signal));
+        await (this.#backoff.isDue ? this.#backoff.wait(signal) : this.#joinUnlessLeaving(signal));
         break;
       case "sync":
         await this.#syncUnlessLeaving(this.#joinResponse!, signal);
@@ -177,6 +181,30 @@ export class ClassicMember implements GroupMember {
       case "leave":
         break;
     }
+  }
+
+  /**
+   * A member that owns partitions needs the next generation for its final commit. If it begins to
+   * leave, its JoinGroup therefore continues beside the revocation, until it sends LeaveGroup.
+   */
+  async #joinUnlessLeaving(leaveSignal: AbortSignal): Promise<void> {
+    if (this.#state.owned.length === 0) return this.#join(leaveSignal);
+
+    const { signal } = (this.#pendingJoin = new AbortController());
+    const joined = this.#join(signal);
+    try {
+      await abortable({ signal: leaveSignal }, () => joined);
+    } finally {
+      // If the join or the sync fails, the commit fails too, and reports that.
+      if (leaveSignal.aborted) joined.then(() => this.#syncAsLeader(signal)).catch(() => {});
+      else this.#pendingJoin = undefined;
+    }
+  }
+
+  async #syncAsLeader(signal: AbortSignal): Promise<void> {
+    const { isJoined, memberId } = this.#state;
+    if (isJoined && this.#joinResponse!.leader === memberId)
+      await this.#sync(this.#joinResponse!, signal);
   }
 
   async #join(signal: AbortSignal): Promise<void> {
@@ -339,6 +367,7 @@ export class ClassicMember implements GroupMember {
     const { settings } = this.#options;
     const { memberId } = this.#state;
     this.#leaveCount += 1;
+    this.#cancelPendingJoin();
     this.#backoff.reset();
     this.#heartbeats.stop();
     this.#state.reset();
@@ -347,6 +376,14 @@ export class ClassicMember implements GroupMember {
     if (memberId === "" || staysInGroup || (isStatic && !isPermanent)) return;
     await this.#leaveAs(memberId, reason.slice(0, REASON_LENGTH_MAX));
     this.mayRemainInGroup = this.#staleMemberId !== undefined;
+  }
+
+  #cancelPendingJoin(): void {
+    if (this.#pendingJoin === undefined) return;
+
+    this.#pendingJoin.abort();
+    this.#pendingJoin = undefined;
+    this.#coordinator.cancelRebalanceRequests();
   }
 
   async #leaveAs(memberId: string, reason: string): Promise<void> {

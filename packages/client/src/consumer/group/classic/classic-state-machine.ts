@@ -78,6 +78,11 @@ export class ClassicStateMachine {
     return this.#generationId;
   }
 
+  /** Whether JoinGroup has succeeded, and SyncGroup must follow. */
+  get isJoined(): boolean {
+    return this.#phase === "joined";
+  }
+
   get topics(): readonly string[] {
     return [...this.#topics];
   }
