@@ -179,3 +179,32 @@ test("with key order, a backlog shrinks beside live partitions that fill every s
     assert.equal(count, PARTITIONS * RECORDS);
   }),
 );
+
+test("with key order, a few live partitions do not make the batches of a backlog small", slow, () =>
+  withSimulatedBroker(PARTITIONS + 4, async (sim, kafka) => {
+    const sizes: number[] = [];
+    await using listeners = new KafkaListeners(kafka);
+    const consumer = { ...base.consumer, maxPollRecords: 120 };
+    listeners.listen("t", { ...base, consumer, ordering: "key" }, (values, { partition }) => {
+      if (partition < PARTITIONS) sizes.push(values.length);
+      return sim.clock.after(50);
+    });
+    await fill(kafka);
+    await listeners.start();
+
+    const producer = kafka.producer();
+    const live = Array.from({ length: 4 }, (_, at) => ({
+      topic: "t",
+      partition: PARTITIONS + at,
+      value: "v",
+    }));
+    for (let round = 0; round < 60; round += 1)
+      await Promise.all([producer.send(live), sim.clock.after(150)]);
+
+    assert.equal(
+      sizes.reduce((sum, each) => sum + each),
+      PARTITIONS * RECORDS,
+    );
+    assert.ok(sizes.length <= 65, `${sizes.length} calls`);
+  }),
+);

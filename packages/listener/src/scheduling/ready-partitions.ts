@@ -15,36 +15,40 @@ export interface SlotSource {
   take(worker: PartitionWorker): Work<PartitionWorker>;
 }
 
-/** Serves the partitions that have ready deliveries round-robin. */
+/**
+ * Serves the partitions that have ready deliveries round-robin. The live partitions of a rotating
+ * listener take turns with the others, because they can outnumber the few backlogs in memory.
+ */
 export class ReadyPartitions implements SlotSource {
-  readonly #workers = new Fifo<PartitionWorker>();
+  readonly #live = new Fifo<PartitionWorker>();
+  readonly #others = new Fifo<PartitionWorker>();
+  #isLiveNext = false;
 
   get isEmpty(): boolean {
-    return this.#workers.size === 0;
+    return this.#live.size === 0 && this.#others.size === 0;
   }
 
-  /**
-   * Whether the waiting first attempts of backlogs outnumber both their retries, which may never
-   * end, and the live partitions, which would otherwise take nearly every turn.
-   */
+  /** Whether more backlogs wait for a first attempt than for a retry. Retries may never end. */
   get hasBacklog(): boolean {
-    const backlogs = [...this.#workers].filter((worker) => !worker.source.hasSkippedRotation());
-    const firstAttemptCount = backlogs.filter((worker) => worker.hasFirstAttempt).length;
-    const retryCount = backlogs.length - firstAttemptCount;
-    const liveCount = this.#workers.size - backlogs.length;
-    return firstAttemptCount > Math.max(retryCount, liveCount);
+    const backlogs = [...this.#others, ...this.#live].filter((worker) => !isLive(worker));
+    return backlogs.filter((worker) => worker.hasFirstAttempt).length > backlogs.length / 2;
   }
 
   add(worker: PartitionWorker): void {
     if (worker.isQueued || !worker.hasReady) return;
     worker.isQueued = true;
-    this.#workers.push(worker);
+    (isLive(worker) ? this.#live : this.#others).push(worker);
   }
 
   next(): PartitionWorker | undefined {
-    for (let worker = this.#workers.shift(); worker !== undefined; worker = this.#workers.shift()) {
+    while (!this.isEmpty) {
+      const isLiveTurn = this.#live.size > 0 && (this.#isLiveNext || this.#others.size === 0);
+      const worker = (isLiveTurn ? this.#live : this.#others).shift()!;
       worker.isQueued = false;
-      if (worker.hasReady) return worker;
+      if (!worker.hasReady) continue;
+
+      this.#isLiveNext = !isLiveTurn;
+      return worker;
     }
     return undefined;
   }
@@ -54,4 +58,8 @@ export class ReadyPartitions implements SlotSource {
     this.add(worker);
     return work;
   }
+}
+
+function isLive({ source }: PartitionWorker): boolean {
+  return source.hasSkippedRotation();
 }
