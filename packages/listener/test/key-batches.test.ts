@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Kafka } from "@naru/client";
-import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { clientOn, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, Reject, type BatchHandler, type ListenerOptions } from "@naru/listener";
+import { silentLogger } from "@naru/runtime";
 
 /** Sends messages such as "a1", whose key is the part before the last digits. */
 async function send(kafka: Kafka, messages: readonly string[]): Promise<void> {
@@ -319,4 +320,31 @@ test("a batch's signal reads as aborted once its records are in a later call", (
       batches.map(({ signal }) => signal.aborted),
       [true, false, false],
     );
+  }));
+
+test("a batch whose failure could not be logged is processed after a resume", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    await send(kafka, ["a1", "a2", "a3"]);
+    const warn = (): void => assert.fail("the log is closed");
+    const listeners = new KafkaListeners(clientOn(sim.node("app"), { ...silentLogger, warn }));
+
+    const calls: string[] = [];
+    const consumer = { autoOffsetReset: "earliest" } as const;
+    const options = {
+      groupId: "g",
+      batch: true,
+      ordering: "key",
+      concurrency: 2,
+      consumer,
+    } as const;
+    const listener = listeners.listen("t", options, (messages, batch) => {
+      if (calls.push(messages.join()) === 1) batch.fail(1, new Error("locked"));
+    });
+    await listener.start();
+    await sim.clock.after(1_000);
+    assert.equal(listener.state().stoppedPartitions.length, 1);
+
+    listener.resume();
+    await sim.clock.after(1_000);
+    assert.deepEqual(calls, ["a1,a2,a3", "a1", "a2,a3"]);
   }));

@@ -1,4 +1,3 @@
-import { assert } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
 import { WorkItem } from "./work-item.ts";
 
@@ -25,10 +24,6 @@ export class RunningBatch<Owner = unknown> extends WorkItem {
     this.usedAttempts = usedAttempts;
     this.failure = failure;
     this.beganMs = beganMs;
-    assert(
-      this.members.every((each) => each.usedAttempts === usedAttempts),
-      "the members of a batch share an attempt number",
-    );
   }
 
   /** Orders a batch of retries among the other retries of its partition. */
