@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deferred, type Deferred } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import type { Delivery } from "../delivery/delivery.ts";
 import type { Verdict } from "../delivery/outcome.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import type { Ordering } from "../ordering-key.ts";
 import { deliveriesOf } from "./example-deliveries.fixture.ts";
-import { PartitionWorker } from "./partition-worker.ts";
-import { WorkQueue } from "./work-queue.ts";
+import { PartitionWorker, type WorkerOptions } from "./partition-worker.ts";
+import { WorkQueue, type WorkQueueOptions } from "./work-queue.ts";
 
 /** The offset gap between unordered records, as in a compacted log. */
 const DISTANCE = 1_000;
@@ -20,19 +20,26 @@ class Bench {
   readonly ends = new Map<string, Deferred<Verdict>>();
   readonly queue: WorkQueue;
 
-  constructor(concurrency: number) {
+  constructor(concurrency: number, options: Partial<WorkQueueOptions> = {}) {
     this.queue = new WorkQueue({
       clock: this.sim.clock,
       concurrency,
       process: (delivery) => this.#process(delivery),
       onDone: () => {},
       onInternalError: (_, { message }) => this.errors.push(message),
+      processBatch: (batch) => this.#process(batch),
+      ...options,
     });
   }
 
   /** Adds a partition with `count` records, keyed by the partition number. */
-  partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
-    const worker = new PartitionWorker({ topic: "t", partition }, ordering);
+  partition(
+    partition: number,
+    count: number,
+    ordering: Ordering = "partition",
+    options: WorkerOptions = {},
+  ): PartitionWorker {
+    const worker = new PartitionWorker({ topic: "t", partition }, ordering, options);
     worker.offsets.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: count }, (_, index) => {
       return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };
@@ -47,7 +54,7 @@ class Bench {
     await this.sim.clock.settle();
   }
 
-  #process({ record }: Delivery): Promise<Verdict> {
+  #process({ record }: Work): Promise<Verdict> {
     const name = `${String(record.key)}-${record.offset}`;
     this.begun.push(name);
     const end = deferred<Verdict>();
@@ -121,4 +128,40 @@ test("records blocked by full offset metadata start when the oldest record finis
   assert.equal(worker.inProgress, 1);
   await bench.end("0-0");
   assert.equal(worker.inProgress, 2);
+});
+
+for (const lost of [0, 1]) {
+  test(`a batch that loses its part ${lost} redelivers the other part after its call`, async () => {
+    const bench = new Bench(1, { topicBatches: { maxRecords: 2, maxWaitMs: 1_000 } });
+    const keyBatches = { recordCountMax: 2, concurrency: 1 };
+    const workers = [0, 1].map((each) => bench.partition(each, 1, "partition", { keyBatches }));
+
+    void workers[lost]!.close();
+    bench.queue.abandon(workers[lost]!, "it moved");
+    await bench.sim.clock.advance(2_000);
+    assert.deepEqual(bench.begun, ["0-0"]);
+
+    await bench.end("0-0");
+    assert.deepEqual(bench.begun, ["0-0", `${1 - lost}-0`]);
+  });
+}
+
+test("a retry whose partition is revoked before it starts frees its retry slot", async () => {
+  const bench = new Bench(1, { limitsRetries: true });
+  const revoked = bench.partition(0, 1, "key");
+  bench.partition(1, 1, "key");
+  await bench.end("0-0", { retryAtMs: 100 });
+  await bench.end("1-0", { retryAtMs: 200 });
+  bench.partition(2, 1, "key");
+  bench.partition(3, 1, "key");
+
+  // The first retry is admitted when the slot is free, but another partition is ahead of it.
+  await bench.sim.clock.advance(300);
+  await bench.end("2-0");
+  await bench.sim.clock.advance(10);
+  void revoked.close();
+  await bench.end("3-0");
+  await bench.sim.clock.advance(10);
+
+  assert.deepEqual(bench.begun, ["0-0", "1-0", "2-0", "3-0", "1-0"]);
 });
