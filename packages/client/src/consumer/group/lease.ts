@@ -6,6 +6,13 @@ type Limits = Pick<
   "sessionTimeoutMs" | "heartbeatIntervalMs" | "maxPollIntervalMs"
 >;
 
+interface Renewal {
+  /** Whether no rebalance was in progress. */
+  readonly isStable: boolean;
+  /** The earliest time from which the coordinator may count the session, if that is earlier. */
+  readonly sessionFromMs?: number;
+}
+
 /** The fraction of the rebalance timeout for handlers. The rest is for the commit and rejoin. */
 const HANDLER_SHARE = 0.9;
 /** Grace period before a heartbeat counts as overdue. */
@@ -26,6 +33,7 @@ export class Lease {
   readonly #clock: Clock;
   readonly #watchers: (() => void)[] = [];
   #renewedAtMs: number;
+  #sessionFromMs: number;
   #stableAtMs: number;
   #expectsHeartbeat = false;
   /** Whether records were blocked since the last renewal. */
@@ -35,6 +43,7 @@ export class Lease {
     this.#clock = clock;
     this.limits = limits;
     this.#renewedAtMs = clock.monotonicMs();
+    this.#sessionFromMs = this.#renewedAtMs;
     this.#stableAtMs = this.#renewedAtMs;
   }
 
@@ -43,11 +52,12 @@ export class Lease {
     this.#watchers.push(watcher);
   }
 
-  /** Records that the coordinator knew the member at this time. `isStable` means no rebalance. */
-  renew(atMs: number, { isStable }: { isStable: boolean }): void {
+  /** Records that the coordinator knew the member at this time. */
+  renew(atMs: number, { isStable, sessionFromMs = atMs }: Renewal): void {
     this.isJoining = false;
     this.#expectsHeartbeat = true;
     this.#renewedAtMs = Math.max(this.#renewedAtMs, atMs);
+    this.#sessionFromMs = Math.max(this.#sessionFromMs, sessionFromMs);
     if (isStable) this.#stableAtMs = Math.max(this.#stableAtMs, atMs);
 
     if (!this.#hasBlockedRecords) return;
@@ -96,7 +106,7 @@ export class Lease {
     const { sessionTimeoutMs, maxPollIntervalMs, heartbeatIntervalMs } = this.limits;
     // A rebalance timeout near the heartbeat interval would block a healthy member.
     const rebalanceTimeoutMs = Math.max(maxPollIntervalMs, 2 * heartbeatIntervalMs);
-    return Math.min(this.#renewedAtMs + sessionTimeoutMs, this.#stableAtMs + rebalanceTimeoutMs);
+    return Math.min(this.#sessionFromMs + sessionTimeoutMs, this.#stableAtMs + rebalanceTimeoutMs);
   }
 
   /** How much longer the current rebalance can wait for a handler. */

@@ -160,3 +160,31 @@ test("a commit that waits for a rebalance is not retried after its partition is 
   await brokers.run(refused);
   assert.deepEqual(coordinator.commits, []);
 });
+
+test("a delayed JoinGroup response does not extend the lease beyond the session", async () => {
+  const limits = { heartbeatIntervalMs: 1_000, sessionTimeoutMs: 6_000, maxPollIntervalMs: 60_000 };
+  const { brokers, cluster, owner, member, pass } = await startMember(limits);
+  const { clock } = cluster.runtime;
+  const lease = Object.assign(new Lease(clock, limits), { isEnforced: true });
+  owner.lease = lease;
+
+  const join = brokers.scripts.get(apis.JoinGroup.key)!;
+  const heartbeat = brokers.scripts.get(apis.Heartbeat.key)!;
+  const reachable = deferred<void>();
+  brokers.on(apis.JoinGroup, (...args) => clock.after(4_500).then(() => join(...args)));
+  brokers.on(apis.Heartbeat, (...args) => reachable.promise.then(() => heartbeat(...args)));
+  member.enforceRebalance();
+
+  await pass(4_400);
+  brokers.requests.length = 0;
+  await pass(300);
+  assert.deepEqual(brokers.requests.slice(-2), ["SyncGroup@1", "Heartbeat@1"]);
+  assert.equal(lease.blocksRecords(), false);
+
+  await pass(1_500);
+  assert.equal(lease.blocksRecords(), true);
+
+  reachable.resolve();
+  await pass(100);
+  assert.equal(lease.blocksRecords(), false);
+});

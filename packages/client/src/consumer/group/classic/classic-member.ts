@@ -46,6 +46,7 @@ export class ClassicMember implements GroupMember {
   readonly #backoff: RejoinBackoff;
   readonly #loop: MemberLoop<ClassicStep>;
   #joinResponse: JoinGroupResponse | undefined;
+  #joinSentMs = 0;
   /** Aborts a JoinGroup that is allowed to continue while this member leaves. */
   #pendingJoin: AbortController | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
@@ -216,6 +217,7 @@ export class ClassicMember implements GroupMember {
     if (owned.length === 0) this.#heartbeats.stop();
     if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
     this.#state.onJoinSent();
+    this.#joinSentMs = this.#options.cluster.runtime.clock.monotonicMs();
     this.#options.owner.lease?.joining();
     this.#options.owner.joining?.();
 
@@ -304,7 +306,7 @@ export class ClassicMember implements GroupMember {
     }
 
     this.#backoff.onSynced();
-    this.#renewLease(sentMs, "NONE");
+    this.#renewLeaseAfterSync(sentMs);
 
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
@@ -347,6 +349,19 @@ export class ClassicMember implements GroupMember {
     lease.renew(sentMs, { isStable: error === "NONE" });
     // The request was retried for too long to prove that the membership is current.
     if (error === "NONE" && lease.blocksRecords()) this.#heartbeats.sendNow();
+  }
+
+  /**
+   * Since Kafka 4.0, a SyncGroup that arrives after the leader's does not restart the session. The
+   * session then counts from the end of the join, whose response may have been delayed.
+   */
+  #renewLeaseAfterSync(sentMs: number): void {
+    const { cluster, settings, owner } = this.#options;
+    owner.lease?.renew(sentMs, { isStable: true, sessionFromMs: this.#joinSentMs });
+
+    // After a long join, records must not wait for the next regular heartbeat.
+    const nextRenewalMs = cluster.runtime.clock.monotonicMs() + 2 * settings.heartbeatIntervalMs;
+    if (owner.lease?.blocksRecords(nextRenewalMs)) this.#heartbeats.sendNow();
   }
 
   #onTopicsKnown(): void {
