@@ -63,7 +63,7 @@ export class WorkQueue {
     this.#topicBatches =
       options.topicBatches &&
       new TopicBatches(options.topicBatches, options.clock, () => this.#fillSlots());
-    this.#ready = this.#topicBatches ?? new ReadyPartitions();
+    this.#ready = this.#topicBatches ?? new ReadyPartitions(options.clock);
 
     const retrySlotCount = Math.ceil(options.concurrency * RETRY_SLOT_RATIO);
     if (options.limitsRetries === true)
@@ -196,6 +196,7 @@ export class WorkQueue {
 
   #leaveSlot(work: Work<PartitionWorker>): void {
     work.hasSlot = false;
+    this.#ready.onCallEnded?.(work);
     if (work.members !== undefined) this.#batches.delete(work);
   }
 

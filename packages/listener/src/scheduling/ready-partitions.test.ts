@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Clock } from "@naru/runtime";
+import { splitByRecord } from "../delivery/delivery.ts";
+import { queuedBatchOf } from "./example-deliveries.fixture.ts";
+import { NO_SOURCE } from "./partition-source.ts";
+import { PartitionWorker } from "./partition-worker.ts";
+import { ReadyPartitions } from "./ready-partitions.ts";
+
+/** Runs one slot on a backlog and 20 busy live partitions. Returns "B" or "l" for each call. */
+function turnsOf(callCount: number, durationsMs: Record<"B" | "l", number>): string {
+  let nowMs = 0;
+  const ready = new ReadyPartitions({ monotonicMs: () => nowMs } as Clock);
+  for (let partition = 0; partition <= 20; partition += 1) {
+    const worker = new PartitionWorker({ topic: "t", partition }, "key", {
+      source: { ...NO_SOURCE, hasSkippedRotation: () => partition > 0 },
+      keyBatches: { recordCountMax: 1, concurrency: 1 },
+    });
+    worker.offsets.startAt({ offset: 0, done: [] });
+    worker.enqueue(
+      queuedBatchOf(Array.from({ length: 20 }, (_, offset) => ({ offset, key: "k" }))),
+    );
+    ready.add(worker);
+  }
+
+  return Array.from({ length: callCount }, () => {
+    const worker = ready.next()!;
+    const side = worker.partition === 0 ? "B" : "l";
+    const work = ready.take(worker);
+
+    nowMs += durationsMs[side];
+    ready.onCallEnded(work);
+    for (const each of splitByRecord(work)) worker.finish(each);
+    ready.add(worker);
+    return side;
+  }).join("");
+}
+
+test("a backlog gets every second call if live calls take as long or longer", () => {
+  assert.equal(turnsOf(6, { B: 50, l: 50 }), "BlBlBl");
+  assert.equal(turnsOf(6, { B: 5, l: 500 }), "BlBlBl");
+  assert.equal(turnsOf(6, { B: 0, l: 0 }), "BlBlBl");
+});
+
+test("live partitions get as much time as a backlog's longer calls, up to a second", () => {
+  assert.equal(turnsOf(10, { B: 100, l: 25 }), "BllllBllll");
+  assert.equal(turnsOf(6, { B: 60_000, l: 500 }), "BllBll");
+});
