@@ -57,3 +57,33 @@ for (const role of ["leader", "follower"]) {
       }));
   }
 }
+
+test("a static leader that restarts during its join leaves no partition without an owner", () =>
+  withSimulatedBroker(3, async (sim) => {
+    const { clock } = sim;
+    const start = (groupInstanceId: string, options: ConsumerOptions = {}): Consumer => {
+      const consumer = clientOn(sim.node(groupInstanceId)).consumer({
+        ...base,
+        groupInstanceId,
+        ...options,
+      });
+      void consumer[Symbol.asyncIterator]().next();
+      return consumer;
+    };
+
+    const leader = start("leader", { onPartitionsRevoked: () => clock.after(2 * HEARTBEAT_MS) });
+    await clock.after(10_000);
+    const other = start("other");
+    await clock.after(40_000);
+
+    // The other member joins only after its next heartbeat.
+    const added = start("added");
+    await clock.after(50);
+    leader.enforceRebalance();
+    await clock.after(50);
+    await leader.close();
+
+    const members = [start("leader"), other, added];
+    await clock.after(200_000);
+    assert.equal(members.flatMap((each) => each.assignment()).length, 3);
+  }));

@@ -189,7 +189,9 @@ export class ClassicMember implements GroupMember {
    * leave, its JoinGroup therefore continues beside the revocation, until it sends LeaveGroup.
    */
   async #joinUnlessLeaving(leaveSignal: AbortSignal): Promise<void> {
-    if (this.#state.owned.length === 0) return this.#join(leaveSignal);
+    // A static member sends no LeaveGroup, so no rebalance would assign what this one revokes.
+    const isStatic = this.#options.settings.groupInstanceId !== null;
+    if (isStatic || this.#state.owned.length === 0) return this.#join(leaveSignal);
 
     const { signal } = (this.#pendingJoin = new AbortController());
     const joined = this.#join(signal);
