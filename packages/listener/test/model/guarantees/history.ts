@@ -79,8 +79,11 @@ function finishTimesOf({ plan, log, forwarded, output }: Observations): Map<stri
   for (const record of log.handled) {
     const { order, ms } = record.call.ended ?? NEVER;
     const finished = { order, ms: Math.max(ms, storedMs(record)) };
-    if (finished.ms < Infinity)
-      times.set(nameOf(record), earlierOf(finished, times.get(nameOf(record))));
+    // A former owner's copy can be written after the next owner has processed the record.
+    const first = times.get(nameOf(record)) ?? NEVER;
+    if (finished.ms < first.ms) times.set(nameOf(record), finished);
+    else if (finished.ms === first.ms && finished.ms < Infinity)
+      times.set(nameOf(record), earlierOf(finished, first));
   }
   return times;
 }
