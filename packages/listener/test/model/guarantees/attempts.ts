@@ -39,14 +39,16 @@ export function attemptViolations({ log, plan }: History): string[] {
     const name = `${chain} ${attempt}`;
     const first = hasRetryTopics(plan) ? failures.get(name) : undefined;
     if (outcome === "failed") failures.set(name, earlierOf(call.ended!, first));
-    // A resumed partition does not wait for a backoff. The parts of a polled batch share one.
-    const isPolled = plan.batch === true && plan.ordering === "partition";
-    const leader =
-      isPolled && outcome === "failed" ? call.records.find(({ error }) => error) : record;
-    if (leader?.outcome === "stopped")
-      failures.set(name, { order: call.ended!.order, ms: -Infinity });
+    if (isResumed(record, plan)) failures.set(name, { order: call.ended!.order, ms: -Infinity });
   }
   return violations;
+}
+
+/** A resumed partition waits for no backoff. The failed records of a polled batch share one. */
+function isResumed({ outcome, call }: HandledRecord, { batch, ordering }: Plan): boolean {
+  if (outcome !== "failed" || batch !== true || ordering !== "partition")
+    return outcome === "stopped";
+  return call.records.find(({ error }) => error)!.outcome === "stopped";
 }
 
 /**
