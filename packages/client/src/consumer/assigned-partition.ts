@@ -66,8 +66,8 @@ export class AssignedPartition implements TopicPartition {
   logStartOffset = -1;
   /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
-  /** Whether its last batch skipped a listener's rotation, because it was live. */
-  hasSkippedRotation = false;
+  /** How its last batch was read. "live" has skipped a listener's rotation of backlogs. */
+  rotation: "off" | "live" | "backlog" = "off";
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
   isRecreated = false;
   /** Whether that topic is on another cluster, which may mirror the records and the offsets. */

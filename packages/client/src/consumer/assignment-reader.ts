@@ -191,7 +191,9 @@ export class AssignmentReader implements MetadataFollower {
     });
     if (batch === undefined) return undefined;
 
-    batch.partition.hasSkippedRotation = live?.includes(batch.partition) === true;
+    if (live === undefined) batch.partition.rotation = "off";
+    else batch.partition.rotation = live.includes(batch.partition) ? "live" : "backlog";
+
     RecordView.detach(batch.records);
     return batch;
   }

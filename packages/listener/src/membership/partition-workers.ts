@@ -267,7 +267,7 @@ export class PartitionWorkers {
         mayHaveMoved: () => !this.#assigned.has(worker) || reader.lease.blocksRecords(),
         isTopicDeleted: () => !isCommittable(metadata, assigned),
         isQueueFull: () => assigned.isQueueFull,
-        hasSkippedRotation: () => assigned.hasSkippedRotation,
+        rotation: () => assigned.rotation,
         onDrained: () => this.applyBackpressure(worker),
       },
     });

@@ -6,8 +6,8 @@ export interface PartitionSource {
   isTopicDeleted(): boolean;
   /** Returns whether the consumer delivers no more records until some are processed. */
   isQueueFull(): boolean;
-  /** Returns whether its last records skipped the consumer's rotation of backlogs. */
-  hasSkippedRotation(): boolean;
+  /** Returns its role in the consumer's rotation of backlogs, when its last records were read. */
+  rotation(): "off" | "live" | "backlog";
   /** Called when starting a delivery has drained the queue. */
   onDrained(): void;
 }
@@ -17,6 +17,6 @@ export const NO_SOURCE: PartitionSource = {
   mayHaveMoved: () => false,
   isTopicDeleted: () => false,
   isQueueFull: () => false,
-  hasSkippedRotation: () => false,
+  rotation: () => "off",
   onDrained() {},
 };

@@ -13,7 +13,10 @@ function turnsOf(callCount: number, durationsMs: Record<"B" | "l", number>): str
   const ready = new ReadyPartitions({ monotonicMs: () => nowMs } as Clock);
   for (let partition = 0; partition <= 20; partition += 1) {
     const worker = new PartitionWorker({ topic: "t", partition }, "key", {
-      source: { ...NO_SOURCE, hasSkippedRotation: () => partition > 0 },
+      source: {
+        ...NO_SOURCE,
+        rotation: () => (partition === 0 ? "backlog" : partition % 2 === 0 ? "live" : "off"),
+      },
       keyBatches: { recordCountMax: 1, concurrency: 1 },
     });
     worker.offsets.startAt({ offset: 0, done: [] });

@@ -2,7 +2,7 @@ import { Fifo, type Clock } from "@naru/runtime";
 import type { Work } from "../delivery/running-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
-/** Limits the credit of live partitions, which would otherwise grow while they need little time. */
+/** Limits the credit of the other partitions, which would grow while they need little time. */
 const CREDIT_MS_MAX = 1_000;
 
 /** Chooses the partition that gets the next free slot. */
@@ -20,43 +20,46 @@ export interface SlotSource {
 }
 
 /**
- * Serves the partitions that have ready deliveries round-robin. The live partitions of a rotating
- * listener have their own queue, because they can outnumber the few backlogs in memory. They go
- * first for as much time as the calls of the others have taken, so each side can get half of it.
+ * Serves the partitions that have ready deliveries round-robin. The backlogs of a rotating listener
+ * have their own queue, because few of them are in memory, and the others can outnumber them. The
+ * others go first for as long as the backlogs' calls have taken, so each side gets half the time.
  */
 export class ReadyPartitions implements SlotSource {
-  readonly #live = new Fifo<PartitionWorker>();
+  readonly #backlogs = new Fifo<PartitionWorker>();
   readonly #others = new Fifo<PartitionWorker>();
   readonly #clock: Clock;
-  /** The running calls of a listener that may have live partitions. */
-  readonly #calls = new Map<Work, { readonly isLive: boolean; readonly startMs: number }>();
-  /** The call time for which live partitions go first. */
-  #liveCreditMs = 0;
+  /** The running calls of a listener that can have both kinds of partition. */
+  readonly #calls = new Map<Work, { readonly isBacklog: boolean; readonly startMs: number }>();
+  /** The call time for which the other partitions go first. */
+  #creditMs = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   get isEmpty(): boolean {
-    return this.#live.size === 0 && this.#others.size === 0;
+    return this.#backlogs.size === 0 && this.#others.size === 0;
   }
 
-  /** Whether more backlogs wait for a first attempt than for a retry. Retries may never end. */
+  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
   get hasBacklog(): boolean {
-    const backlogs = [...this.#others, ...this.#live].filter((worker) => !isLive(worker));
-    return backlogs.filter((worker) => worker.hasFirstAttempt).length > backlogs.length / 2;
+    // Live partitions could otherwise keep the backlogs from ever being read.
+    const all = [...this.#backlogs, ...this.#others];
+    const waiting = all.filter(({ source }) => source.rotation() !== "live");
+    return waiting.filter((worker) => worker.hasFirstAttempt).length > waiting.length / 2;
   }
 
   add(worker: PartitionWorker): void {
     if (worker.isQueued || !worker.hasReady) return;
     worker.isQueued = true;
-    (isLive(worker) ? this.#live : this.#others).push(worker);
+    (isBacklog(worker) ? this.#backlogs : this.#others).push(worker);
   }
 
   next(): PartitionWorker | undefined {
     while (!this.isEmpty) {
-      const isLiveTurn = this.#live.size > 0 && (this.#liveCreditMs > 0 || this.#others.size === 0);
-      const worker = (isLiveTurn ? this.#live : this.#others).shift()!;
+      const isOthersTurn =
+        this.#backlogs.size === 0 || (this.#creditMs > 0 && this.#others.size > 0);
+      const worker = (isOthersTurn ? this.#others : this.#backlogs).shift()!;
       worker.isQueued = false;
       if (worker.hasReady) return worker;
     }
@@ -66,7 +69,7 @@ export class ReadyPartitions implements SlotSource {
   take(worker: PartitionWorker): Work<PartitionWorker> {
     const work = worker.take()!;
     if (worker.keyBatches !== undefined)
-      this.#calls.set(work, { isLive: isLive(worker), startMs: this.#clock.monotonicMs() });
+      this.#calls.set(work, { isBacklog: isBacklog(worker), startMs: this.#clock.monotonicMs() });
 
     this.add(worker);
     return work;
@@ -78,11 +81,12 @@ export class ReadyPartitions implements SlotSource {
 
     this.#calls.delete(work);
     const durationMs = Math.max(1, this.#clock.monotonicMs() - call.startMs);
-    const creditMs = this.#liveCreditMs + (call.isLive ? -durationMs : durationMs);
-    this.#liveCreditMs = Math.min(Math.max(creditMs, 0), CREDIT_MS_MAX);
+    const creditMs = this.#creditMs + (call.isBacklog ? durationMs : -durationMs);
+    this.#creditMs = Math.min(Math.max(creditMs, 0), CREDIT_MS_MAX);
   }
 }
 
-function isLive({ source }: PartitionWorker): boolean {
-  return source.hasSkippedRotation();
+/** With partition order, every partition is read in rotation, so one queue is enough. */
+function isBacklog({ source, keyBatches }: PartitionWorker): boolean {
+  return keyBatches !== undefined && source.rotation() === "backlog";
 }
