@@ -13,13 +13,17 @@ for (const level of sample([2, 1])) {
     const how = `transaction.version ${level}, ${batch ? "in batches" : "one by one"}`;
     test(`listeners copy a topic exactly once under faults, with ${how}`, async () => {
       let hadBothFaults = false;
-      for (const seed of seeds) {
+      const copy = async (seed: number): Promise<boolean> => {
         const outcome = await withSeed(seed, () => copyByListeners(seed, { level, batch }));
-        hadBothFaults ||= outcome.powerLosses > 0 && outcome.processCount > 2;
-      }
+        return outcome.powerLosses > 0 && outcome.processCount > 2;
+      };
+      for (const seed of seeds) if (await copy(seed)) hadBothFaults = true;
+      if (seeds.length === 1) return;
 
-      if (seeds.length > 1)
-        assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
+      // Any change of timing changes the faults that a seed meets.
+      for (let seed = 100; !hadBothFaults && seed < 130; seed += 1)
+        hadBothFaults = await copy(seed);
+      assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
     });
   }
 }
