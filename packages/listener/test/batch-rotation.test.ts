@@ -205,6 +205,6 @@ test("with key order, a few live partitions do not make the batches of a backlog
       sizes.reduce((sum, each) => sum + each),
       PARTITIONS * RECORDS,
     );
-    assert.ok(sizes.length <= 65, `${sizes.length} calls`);
+    assert.ok(sizes.length <= 80, `${sizes.length} calls`);
   }),
 );

@@ -43,9 +43,10 @@ export class ReadyPartitions implements SlotSource {
 
   /** Whether more first attempts than retries wait for a slot. Retries may never end. */
   get hasBacklog(): boolean {
-    // Live partitions could otherwise keep the backlogs from ever being read.
     const all = [...this.#backlogs, ...this.#others];
-    const waiting = all.filter(({ source }) => source.rotation() !== "live");
+    // In a rotation, the other partitions could keep the backlogs from ever being read.
+    const isRotating = all.some(({ source }) => source.rotation() !== "off");
+    const waiting = isRotating ? all.filter(({ source }) => source.rotation() === "backlog") : all;
     return waiting.filter((worker) => worker.hasFirstAttempt).length > waiting.length / 2;
   }
 

@@ -1,7 +1,7 @@
 // A failed record is retried with the right attempt number, after its backoff, up to its limit.
 import { groupBy } from "@naru/runtime";
-import { nameOf, type HandlerCall, type Moment } from "../handler-log.ts";
-import { hasRetryTopics, policyOf, retrySlotCountOf, stopsPartitions } from "../plan.ts";
+import { nameOf, type HandledRecord, type HandlerCall, type Moment } from "../handler-log.ts";
+import { hasRetryTopics, policyOf, retrySlotCountOf, stopsPartitions, type Plan } from "../plan.ts";
 import { isColliding } from "../writer.ts";
 import {
   backoffBefore,
