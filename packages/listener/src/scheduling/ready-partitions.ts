@@ -29,7 +29,7 @@ export class ReadyPartitions implements SlotSource {
   readonly #others = new Fifo<PartitionWorker>();
   readonly #clock: Clock;
   /** The running calls of a listener that can have both kinds of partition. */
-  readonly #calls = new Map<Work, { readonly isBacklog: boolean; readonly startMs: number }>();
+  #calls: { readonly work: Work; readonly isBacklog: boolean; readonly startMs: number }[] = [];
   /** The call time for which the other partitions go first. */
   #creditMs = 0;
 
@@ -70,17 +70,19 @@ export class ReadyPartitions implements SlotSource {
   take(worker: PartitionWorker): Work<PartitionWorker> {
     const work = worker.take()!;
     if (worker.keyBatches !== undefined)
-      this.#calls.set(work, { isBacklog: isBacklog(worker), startMs: this.#clock.monotonicMs() });
+      this.#calls.push({ work, isBacklog: isBacklog(worker), startMs: this.#clock.monotonicMs() });
 
     this.add(worker);
     return work;
   }
 
   onCallEnded(work: Work): void {
-    const call = this.#calls.size > 0 ? this.#calls.get(work) : undefined;
+    if (this.#calls.length === 0) return;
+
+    const call = this.#calls.find((each) => each.work === work);
     if (call === undefined) return;
 
-    this.#calls.delete(work);
+    this.#calls = this.#calls.filter((each) => each !== call);
     const durationMs = Math.max(1, this.#clock.monotonicMs() - call.startMs);
     const creditMs = this.#creditMs + (call.isBacklog ? durationMs : -durationMs);
     this.#creditMs = Math.min(Math.max(creditMs, 0), CREDIT_MS_MAX);

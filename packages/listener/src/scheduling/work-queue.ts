@@ -51,8 +51,8 @@ export class WorkQueue {
   readonly #pacer = new PollPacer();
   readonly #dueRetries: DueRetries | undefined;
   readonly #verdicts: Verdicts;
-  /** The batches that have a slot. */
-  readonly #batches = new Set<RunningBatch<PartitionWorker>>();
+  /** The batches that have a slot. The replaced tables of a Set would keep ended ones in memory. */
+  #batches: RunningBatch<PartitionWorker>[] = [];
   #isYielding = false;
   /** The number of concurrency slots in use. */
   #usedSlotCount = 0;
@@ -79,7 +79,7 @@ export class WorkQueue {
   }
 
   get runningBatchCount(): number {
-    return this.#batches.size;
+    return this.#batches.length;
   }
 
   /** Whether so many first attempts wait for a slot that more records would only wait. */
@@ -113,7 +113,7 @@ export class WorkQueue {
    */
   abandon(worker: PartitionWorker, reason: string): void {
     // A batch's members of other partitions stay in progress until the call has ended.
-    const batches = [...this.#batches].filter(({ parts }) => parts.has(worker));
+    const batches = this.#batches.filter(({ parts }) => parts.has(worker));
 
     for (const work of [...worker.abandon(), ...batches]) {
       work.isAbandoned = true;
@@ -190,14 +190,14 @@ export class WorkQueue {
 
   #enterSlot(work: Work<PartitionWorker>): void {
     work.hasSlot = true;
-    if (work.members !== undefined) this.#batches.add(work);
+    if (work.members !== undefined) this.#batches.push(work);
     this.#pacer.deliveryStarted();
   }
 
   #leaveSlot(work: Work<PartitionWorker>): void {
     work.hasSlot = false;
     this.#ready.onCallEnded?.(work);
-    if (work.members !== undefined) this.#batches.delete(work);
+    if (work.members !== undefined) this.#batches = this.#batches.filter((each) => each !== work);
   }
 
   #isIdle(): boolean {
