@@ -1,3 +1,4 @@
+import { COUNT_NAMES } from "../compare.ts";
 import type { Load } from "./load.ts";
 
 /** Maximum ratio of a figure to its baseline. */
@@ -15,11 +16,7 @@ export const FIGURE_NAMES = [
   "duplicates",
   "reordered",
   "staleKeys",
-  "handlerCalls",
-  "requests",
-  "fetchedPerByte",
-  "reconnects",
-  "elapsedMs",
+  ...COUNT_NAMES,
 ] as const;
 
 export type FigureName = (typeof FIGURE_NAMES)[number];
