@@ -42,11 +42,16 @@ const INTERNAL = /\/(tools|parts)$/;
 
 type Target = string | { readonly "@naru/source"?: string; readonly types?: string };
 
-/** Reads the packages below `root`. `dist` is faster than `src`, but needs `tsc -b`. */
-export function readApi(root: string, from: "dist" | "src"): Api {
-  const all = fs
+/** Lists the entry points of the packages below `root`, including the internal ones. */
+export function allEntryPoints(root: string, from: "dist" | "src"): EntryPoint[] {
+  return fs
     .readdirSync(path.join(root, "packages"))
     .flatMap((name) => entryPointsOf(root, `packages/${name}`, from));
+}
+
+/** Reads the packages below `root`. `dist` is faster than `src`, but needs `tsc -b`. */
+export function readApi(root: string, from: "dist" | "src"): Api {
+  const all = allEntryPoints(root, from);
   const entries = all.filter(({ specifier }) => !INTERNAL.test(specifier));
   const program = ts.createProgram(
     entries.map(({ file }) => file),

@@ -49,13 +49,13 @@ export class BatchHistory {
 
   /** Its batch threw a `Hold`, or met a serde outage, and every member failed with it. */
   afterSharedFailure(): BatchHistory {
-    return this.state === "clean" ? this.#to("shared", ANY_SIZE) : this;
+    return this.state === "clean" ? this.to("shared", ANY_SIZE) : this;
   }
 
   /** Its batch of this size threw. */
   afterHalving(batchSize: number): BatchHistory {
     const wasCleared = this.state === "cleared" || this.state === "suspect again";
-    return this.#to(wasCleared ? "suspect again" : "suspect", Math.floor(batchSize / 2));
+    return this.to(wasCleared ? "suspect again" : "suspect", Math.floor(batchSize / 2));
   }
 
   /** Its batch timed out. */
@@ -67,15 +67,16 @@ export class BatchHistory {
 
   /** The probes have shown an outage while it waited. */
   afterOutage(): BatchHistory {
-    return this.state === "suspect" && this.mayProbe ? this.#to("cleared", ANY_SIZE) : this;
+    return this.state === "suspect" && this.mayProbe ? this.to("cleared", ANY_SIZE) : this;
   }
 
   /** It failed alone. It now joins only other retries, and only after one has succeeded. */
   afterFailingAlone(): BatchHistory {
-    return this.state === "suspect" && !this.#hasTimedOut ? this.#to("cleared", ANY_SIZE) : this;
+    return this.state === "suspect" && !this.#hasTimedOut ? this.to("cleared", ANY_SIZE) : this;
   }
 
-  #to(state: BatchState, sizeMax: number): BatchHistory {
+  // Not `#to`: tsc would then compile the static fields to use an alias that is still undefined.
+  private to(state: BatchState, sizeMax: number): BatchHistory {
     return new BatchHistory(state, sizeMax, this.#hasTimedOut);
   }
 }
