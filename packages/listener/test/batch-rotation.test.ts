@@ -208,3 +208,33 @@ test("with key order, a few live partitions do not make the batches of a backlog
     assert.ok(sizes.length <= 80, `${sizes.length} calls`);
   }),
 );
+
+test("with key order, live partitions are served between long backlog calls", slow, () =>
+  withSimulatedBroker(PARTITIONS + 24, async (sim, kafka) => {
+    await fill(kafka);
+    const producer = kafka.producer();
+    const pending = new Set<string>();
+    let waitMaxMs = 0;
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { ...base, concurrency: 4, ordering: "key" }, (values) => {
+      for (const value of values) pending.delete(value);
+      return sim.clock.after(200 + 200 * values.length);
+    });
+    await listeners.start();
+
+    for (let round = 0; round < 15; round += 1) {
+      const nowMs = sim.clock.monotonicMs();
+      for (const each of pending) waitMaxMs = Math.max(waitMaxMs, nowMs - parseInt(each));
+
+      const live = Array.from({ length: 24 }, (_, at) => ({
+        topic: "t",
+        partition: PARTITIONS + at,
+        value: `${Math.floor(nowMs)} ${at} `.padEnd(10_000, "x"),
+      }));
+      for (const { value } of live) pending.add(value);
+      await Promise.all([producer.send(live), sim.clock.after(10_000)]);
+    }
+
+    assert.ok(waitMaxMs < 15_000, `a live record waited for ${waitMaxMs} ms`);
+  }),
+);

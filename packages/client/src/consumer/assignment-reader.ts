@@ -180,8 +180,9 @@ export class AssignmentReader implements MetadataFollower {
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
 
     // Until a batch handler is free, its records stay here and can form a larger batch.
-    const live = this.#memory.isRotating ? this.#memory.livePartitions() : undefined;
-    const from = live !== undefined && flowControl.hasBacklog() ? live : undefined;
+    const { rotation } = this.#memory;
+    const isRotating = rotation.isOn;
+    const from = isRotating && flowControl.hasBacklog() ? rotation.livePartitions() : undefined;
     if (from?.length === 0) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {
@@ -191,10 +192,11 @@ export class AssignmentReader implements MetadataFollower {
     });
     if (batch === undefined) return undefined;
 
-    if (live === undefined) batch.partition.rotation = "off";
-    else batch.partition.rotation = live.includes(batch.partition) ? "live" : "backlog";
+    const { partition, records } = batch;
+    if (!isRotating) partition.rotation = "off";
+    else partition.rotation = rotation.wasLive(partition, records.length) ? "live" : "backlog";
 
-    RecordView.detach(batch.records);
+    RecordView.detach(records);
     return batch;
   }
 

@@ -8,10 +8,14 @@ import { PartitionWorker } from "./partition-worker.ts";
 import { ReadyPartitions } from "./ready-partitions.ts";
 
 /** Runs one slot on a backlog and 20 busy live partitions. Returns "B" or "l" for each call. */
-function turnsOf(callCount: number, durationsMs: Record<"B" | "l", number>): string {
+function turnsOf(
+  callCount: number,
+  durationsMs: Record<"B" | "l", number>,
+  { liveFromCall = 0 } = {},
+): string {
   let nowMs = 0;
   const ready = new ReadyPartitions({ monotonicMs: () => nowMs } as Clock);
-  for (let partition = 0; partition <= 20; partition += 1) {
+  const [backlog, ...live] = Array.from({ length: 21 }, (_, partition) => {
     const worker = new PartitionWorker({ topic: "t", partition }, "key", {
       source: {
         ...NO_SOURCE,
@@ -21,12 +25,15 @@ function turnsOf(callCount: number, durationsMs: Record<"B" | "l", number>): str
     });
     worker.offsets.startAt({ offset: 0, done: [] });
     worker.enqueue(
-      queuedBatchOf(Array.from({ length: 20 }, (_, offset) => ({ offset, key: "k" }))),
+      queuedBatchOf(Array.from({ length: 20 }, (__, offset) => ({ offset, key: "k" }))),
     );
-    ready.add(worker);
-  }
+    return worker;
+  });
+  ready.add(backlog!);
 
-  return Array.from({ length: callCount }, () => {
+  return Array.from({ length: callCount }, (_, call) => {
+    if (call === liveFromCall) for (const each of live) ready.add(each);
+
     const worker = ready.next()!;
     const side = worker.partition === 0 ? "B" : "l";
     const work = ready.take(worker);
@@ -45,7 +52,11 @@ test("a backlog gets every second call if live calls take as long or longer", ()
   assert.equal(turnsOf(6, { B: 0, l: 0 }), "BlBlBl");
 });
 
-test("live partitions get as much time as a backlog's longer calls, up to a second", () => {
+test("live partitions get as much time as a backlog's longer calls", () => {
   assert.equal(turnsOf(10, { B: 100, l: 25 }), "BllllBllll");
-  assert.equal(turnsOf(6, { B: 60_000, l: 500 }), "BllBll");
+  assert.equal(turnsOf(10, { B: 60_000, l: 15_000 }), "BllllBllll");
+});
+
+test("live partitions keep at most a second of the time that they did not need", () => {
+  assert.equal(turnsOf(10, { B: 1_000, l: 500 }, { liveFromCall: 4 }), "BBBBllllBl");
 });

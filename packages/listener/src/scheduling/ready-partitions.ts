@@ -2,8 +2,8 @@ import { Fifo, type Clock } from "@naru/runtime";
 import type { Work } from "../delivery/running-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
-/** Limits the credit of the other partitions, which would grow while they need little time. */
-const CREDIT_MS_MAX = 1_000;
+/** The credit that the other partitions keep once none of them waits. It would grow otherwise. */
+const UNUSED_CREDIT_MS_MAX = 1_000;
 
 /** Chooses the partition that gets the next free slot. */
 export interface SlotSource {
@@ -29,7 +29,7 @@ export class ReadyPartitions implements SlotSource {
   readonly #others = new Fifo<PartitionWorker>();
   readonly #clock: Clock;
   /** The running calls of a listener that can have both kinds of partition. */
-  #calls: { readonly work: Work; readonly isBacklog: boolean; readonly startMs: number }[] = [];
+  readonly #calls: { work: Work; isBacklog: boolean; startMs: number }[] = [];
   /** The call time for which the other partitions go first. */
   #creditMs = 0;
 
@@ -58,6 +58,8 @@ export class ReadyPartitions implements SlotSource {
 
   next(): PartitionWorker | undefined {
     while (!this.isEmpty) {
+      if (this.#others.size === 0) this.#creditMs = Math.min(this.#creditMs, UNUSED_CREDIT_MS_MAX);
+
       const isOthersTurn =
         this.#backlogs.size === 0 || (this.#creditMs > 0 && this.#others.size > 0);
       const worker = (isOthersTurn ? this.#others : this.#backlogs).shift()!;
@@ -79,13 +81,12 @@ export class ReadyPartitions implements SlotSource {
   onCallEnded(work: Work): void {
     if (this.#calls.length === 0) return;
 
-    const call = this.#calls.find((each) => each.work === work);
-    if (call === undefined) return;
+    const index = this.#calls.findIndex((each) => each.work === work);
+    if (index === -1) return;
 
-    this.#calls = this.#calls.filter((each) => each !== call);
+    const call = this.#calls.splice(index, 1)[0]!;
     const durationMs = Math.max(1, this.#clock.monotonicMs() - call.startMs);
-    const creditMs = this.#creditMs + (call.isBacklog ? durationMs : -durationMs);
-    this.#creditMs = Math.min(Math.max(creditMs, 0), CREDIT_MS_MAX);
+    this.#creditMs = Math.max(0, this.#creditMs + (call.isBacklog ? durationMs : -durationMs));
   }
 }
 

@@ -52,7 +52,7 @@ export class WorkQueue {
   readonly #dueRetries: DueRetries | undefined;
   readonly #verdicts: Verdicts;
   /** The batches that have a slot. The replaced tables of a Set would keep ended ones in memory. */
-  #batches: RunningBatch<PartitionWorker>[] = [];
+  readonly #batches: RunningBatch<PartitionWorker>[] = [];
   #isYielding = false;
   /** The number of concurrency slots in use. */
   #usedSlotCount = 0;
@@ -197,7 +197,9 @@ export class WorkQueue {
   #leaveSlot(work: Work<PartitionWorker>): void {
     work.hasSlot = false;
     this.#ready.onCallEnded?.(work);
-    if (work.members !== undefined) this.#batches = this.#batches.filter((each) => each !== work);
+
+    const index = work.members === undefined ? -1 : this.#batches.indexOf(work);
+    if (index !== -1) this.#batches.splice(index, 1);
   }
 
   #isIdle(): boolean {

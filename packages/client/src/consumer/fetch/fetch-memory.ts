@@ -13,6 +13,7 @@ import type { PartitionSubset } from "../partition-subset.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import type { FetchedChunk } from "./fetched-chunk.ts";
 import { ListenerQueues } from "./listener-queues.ts";
+import { Rotation } from "./rotation.ts";
 
 /** How long a partition waits for memory while all of a listener's handlers are busy. */
 const STARVED_AFTER_MS = 60_000;
@@ -25,10 +26,8 @@ const RECENT_MS = 5_000;
 const DISCARDED_RATIO_MAX = 0.25;
 /** A partition needs memory for two fetched batches, and for as much in its queue. */
 const BATCHES_PER_PARTITION = 4;
-/** A queue gets about half of its share, so a smaller share cannot fill a handler's batch. */
-const FULL_BATCHES_PER_PARTITION = 2;
-/** A partition skips the rotation if its lag is at most this fraction of a batch. */
-const LIVE_BATCH_FRACTION = 0.1;
+/** The part of the budget that must be free before a rotation fetches more backlogs. */
+const ROTATION_FREE_RATIO = 0.25;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** The unread bytes that keep a record listener busy for a round trip. */
 const RESERVE_BYTES = 4 * 2 ** 20;
@@ -45,6 +44,7 @@ export class FetchMemory {
   /** Whether partitions wait for memory, so that `admit` must be repeated. */
   hasWaitingPartitions = false;
   readonly queues: ListenerQueues;
+  readonly rotation: Rotation;
   readonly #settings: ConsumerSettings;
   readonly #budgetBytes: number;
   readonly #buffered: PartitionSubset;
@@ -71,36 +71,13 @@ export class FetchMemory {
       ({ position, highWatermark, isQueueFull }) =>
         highWatermark === -1 || position < highWatermark || isQueueFull,
     );
-  }
-
-  /** Whether a batch listener reads only as many partitions at a time as it has handlers. */
-  get isRotating(): boolean {
-    const { flowControl } = this.#settings;
-    if (flowControl?.batchConcurrency === undefined) return false;
-    if (flowControl.fullBatchBytes === undefined) return true;
-
-    const backlogCount = this.#backlogged.size;
-    const neededBytes = backlogCount * FULL_BATCHES_PER_PARTITION * flowControl.fullBatchBytes();
-    return backlogCount > flowControl.batchConcurrency && neededBytes > this.#budgetBytes;
-  }
-
-  /**
-   * Returns the partitions that skip the rotation, because they have only a few records, or were
-   * once caught up and have at most a batch. A listener of polled batches has none, since it could
-   * not join their next records to the same batch.
-   */
-  livePartitions(): AssignedPartition[] {
-    const { flowControl, maxPollRecords } = this.#settings;
-    if (flowControl?.fullBatchBytes === undefined) return [];
-
-    // The partial batches of many busy partitions would take every handler from the backlogs.
-    const busy = [...this.#backlogged].filter((each) => this.#caughtUpMs.has(each));
-    const preferred = busy.length <= flowControl.batchConcurrency! ? busy : [];
-
-    return [...this.#buffered].filter(
-      (each) =>
-        lagOf(each) <= maxPollRecords * (preferred.includes(each) ? 1 : LIVE_BATCH_FRACTION),
-    );
+    this.rotation = new Rotation({
+      flowControl: settings.flowControl,
+      maxPollRecords: settings.maxPollRecords,
+      buffered: this.#buffered,
+      backlogged: this.#backlogged,
+      wasCaughtUp: (partition) => this.#caughtUpMs.has(partition),
+    });
   }
 
   /** Returns which partitions may be fetched now, after discarding records if necessary. */
@@ -109,9 +86,7 @@ export class FetchMemory {
     this.#readableBytes = readableBytes;
     this.#freeBytes = this.#budgetBytes - this.queues.totalBytes - bufferedBytes;
 
-    // A backlog is fetched if each broker's two requests fit, and the copy of a response.
-    const fetchCount = 2 * plan.sources.size + 1;
-    const neededBytes = Math.min(fetchCount * this.#fetchBytes, this.#shareOf(1));
+    const neededBytes = this.#backlogFreeBytesMin(plan.sources.size);
     this.hasWaitingPartitions = false;
     if (bufferedBytes === 0 || this.#freeBytes >= neededBytes) return "all";
 
@@ -134,7 +109,7 @@ export class FetchMemory {
     if (flowControl === undefined) return Math.max(0, this.#freeBytes);
 
     // With records in reserve, small requests of equal size keep up, and can reuse their buffers.
-    const hasReserve = !this.isRotating && this.#readableBytes >= RESERVE_BYTES;
+    const hasReserve = !this.rotation.isOn && this.#readableBytes >= RESERVE_BYTES;
     const fetchBytes = Math.max(1, this.#fetchBytes);
     const smallBytes = Math.ceil(SMALL_REQUEST_BYTES / fetchBytes) * fetchBytes;
 
@@ -167,9 +142,21 @@ export class FetchMemory {
     this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
+  /** Returns the free memory without which no backlog is fetched. */
+  #backlogFreeBytesMin(brokerCount: number): number {
+    // Each broker's two requests must fit, and the copy of a response.
+    const bytes = Math.min((2 * brokerCount + 1) * this.#fetchBytes, this.#shareOf(1));
+    if (!this.rotation.mayBeSkipped) return bytes;
+
+    // Queues grow as the backlogs are read, and a full budget would stop the live partitions too.
+    return Math.max(bytes, this.#budgetBytes * ROTATION_FREE_RATIO);
+  }
+
   /** Returns the share of a partition that has queued `ownBytes`. */
   #shareBytes(ownBytes = 0): number {
-    const readCountMax = this.isRotating ? this.#settings.flowControl!.batchConcurrency! : Infinity;
+    const readCountMax = this.rotation.isOn
+      ? this.#settings.flowControl!.batchConcurrency!
+      : Infinity;
     const readCount = Math.min(this.#backlogged.size, readCountMax);
     return this.#shareOf(Math.max(1, readCount, this.queues.count), ownBytes);
   }

@@ -16,7 +16,10 @@ import type { Assignment } from "../assignment.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { FetchSource } from "./fetch-source.ts";
 
-type PlanSettings = Pick<ConsumerSettings, "isolationLevel" | "fetchesAhead">;
+interface PlanSettings extends Pick<ConsumerSettings, "isolationLevel" | "fetchesAhead"> {
+  /** Whether a partition counts as caught up although it has some lag. */
+  readonly isNearlyCaughtUp?: (partition: AssignedPartition) => boolean;
+}
 
 /** Groups the fetchable partitions by broker. */
 export class FetchPlan {
@@ -108,7 +111,8 @@ export class FetchPlan {
     const source = this.sources.get(nodeId) ?? new FetchSource(nodeId);
     this.sources.set(nodeId, source);
     this.#lastSources.set(partition, source);
-    source.add(partition, { hasLag: this.#hasLag(partition) });
+    const hasLag = this.#hasLag(partition) && this.#settings.isNearlyCaughtUp?.(partition) !== true;
+    source.add(partition, { hasLag });
   }
 
   #isFetchable({ isFetchable, firstChunk }: AssignedPartition): boolean {

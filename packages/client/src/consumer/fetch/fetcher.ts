@@ -70,10 +70,13 @@ export class Fetcher {
   #timer: Timer | undefined;
 
   constructor(options: FetcherOptions) {
-    const { assignment, cluster, settings } = options;
+    const { assignment, cluster, settings, memory } = options;
     this.#options = options;
-    this.#plan = new FetchPlan(assignment, cluster.metadata, settings);
-    this.#memory = options.memory;
+    this.#plan = new FetchPlan(assignment, cluster.metadata, {
+      ...settings,
+      isNearlyCaughtUp: (partition) => memory.rotation.isNearlyCaughtUp(partition),
+    });
+    this.#memory = memory;
     this.#errors = new PartitionErrors(options);
     this.#validator = new PositionValidator(cluster.metadata, this.#errors);
   }
