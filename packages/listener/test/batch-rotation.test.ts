@@ -238,3 +238,26 @@ test("with key order, live partitions are served between long backlog calls", sl
     assert.ok(waitMaxMs < 15_000, `a live record waited for ${waitMaxMs} ms`);
   }),
 );
+
+test("with key order, a few large live records are fetched at once beside backlogs", slow, () =>
+  withSimulatedBroker(PARTITIONS + 2, async (sim, kafka) => {
+    await fill(kafka);
+    let count = 0;
+    await using listeners = new KafkaListeners(kafka);
+    const consumer = { ...base.consumer, maxPollRecords: 500 };
+    const options = { ...base, consumer, ordering: "key", maxBufferedBytes: 2_000_000 } as const;
+    const listener = listeners.listen("t", options, (values, { partition }) => {
+      if (partition < PARTITIONS) listener.pause({ topic: "t", partition });
+      else count += values.length;
+      return sim.clock.after(10);
+    });
+    await listeners.start();
+    await sim.clock.after(20_000);
+
+    const record = { topic: "t", partition: PARTITIONS, value: "x".repeat(100_000) };
+    await kafka.producer().send(Array.from({ length: 40 }, () => record));
+    await sim.clock.after(3_000);
+
+    assert.equal(count, 40);
+  }),
+);

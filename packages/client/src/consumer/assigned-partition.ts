@@ -66,6 +66,8 @@ export class AssignedPartition implements TopicPartition {
   logStartOffset = -1;
   /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
+  /** Whether its part of the last fetch response had no records. */
+  wasResponseEmpty = false;
   /** How its last batch was read. "live" has skipped a listener's rotation of backlogs. */
   rotation: "off" | "live" | "backlog" = "off";
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */

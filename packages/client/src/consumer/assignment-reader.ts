@@ -182,7 +182,8 @@ export class AssignmentReader implements MetadataFollower {
     // Until a batch handler is free, its records stay here and can form a larger batch.
     const { rotation } = this.#memory;
     const isRotating = rotation.isOn;
-    const from = isRotating && flowControl.hasBacklog() ? rotation.livePartitions() : undefined;
+    const isLiveOnly = isRotating && flowControl.hasBacklog(isRotating);
+    const from = isLiveOnly ? rotation.livePartitions() : undefined;
     if (from?.length === 0) return undefined;
 
     const batch = this.assignment.nextBatch(maxPollRecords, {

@@ -20,8 +20,11 @@ export interface FlowControl {
   readonly fullBatchBytes?: (() => number) | undefined;
   /** The part of the budget that a stream's sink may need before it completes any record. */
   readonly openRecordBytes?: number | undefined;
-  /** Returns whether queued records wait for a handler, so that more records would only wait. */
-  hasBacklog(): boolean;
+  /**
+   * Returns whether queued records wait for a handler, so that more records would only wait. In a
+   * rotation, only the backlogs count, since the others could keep them from ever being read.
+   */
+  hasBacklog(isRotating: boolean): boolean;
   /** Called while many records are fetched twice, with a budget that would hold them. */
   onRefetching(suggestedBudgetBytes: number): void;
 }

@@ -187,7 +187,7 @@ export class ListenerConsumer {
       batchConcurrency: this.#mayRotate ? concurrency : undefined,
       fullBatchBytes: this.#deliversPolledBatches ? undefined : () => this.#fullBatchBytes,
       openRecordBytes: hasOpenRecords ? configuredBytes : undefined,
-      hasBacklog: () => this.#queue.hasBacklog,
+      hasBacklog: (isRotating) => this.#queue.hasBacklog(isRotating),
       onRefetching: (requiredBytes) => this.#warnOfRefetching(requiredBytes),
     };
   }

@@ -4,13 +4,15 @@ import type { PartitionWorker } from "./partition-worker.ts";
 
 /** The credit that the other partitions keep once none of them waits. It would grow otherwise. */
 const UNUSED_CREDIT_MS_MAX = 1_000;
+/** The credit for one call. After a call that hung, the backlogs would otherwise stop as long. */
+const CALL_CREDIT_MS_MAX = 30_000;
 
 /** Chooses the partition that gets the next free slot. */
 export interface SlotSource {
   /** Whether `next` would return nothing at any time. */
   readonly isEmpty: boolean;
   /** Whether enough first attempts wait for a slot that more records would only wait. */
-  readonly hasBacklog: boolean;
+  hasBacklog(isRotating: boolean): boolean;
   /** Adds a partition that may have ready deliveries. */
   add(worker: PartitionWorker): void;
   /** Returns the next partition that has work for a slot. `take` must follow. */
@@ -42,10 +44,8 @@ export class ReadyPartitions implements SlotSource {
   }
 
   /** Whether more first attempts than retries wait for a slot. Retries may never end. */
-  get hasBacklog(): boolean {
+  hasBacklog(isRotating: boolean): boolean {
     const all = [...this.#backlogs, ...this.#others];
-    // In a rotation, the other partitions could keep the backlogs from ever being read.
-    const isRotating = all.some(({ source }) => source.rotation() !== "off");
     const waiting = isRotating ? all.filter(({ source }) => source.rotation() === "backlog") : all;
     return waiting.filter((worker) => worker.hasFirstAttempt).length > waiting.length / 2;
   }
@@ -86,7 +86,8 @@ export class ReadyPartitions implements SlotSource {
 
     const call = this.#calls.splice(index, 1)[0]!;
     const durationMs = Math.max(1, this.#clock.monotonicMs() - call.startMs);
-    this.#creditMs = Math.max(0, this.#creditMs + (call.isBacklog ? durationMs : -durationMs));
+    const earnedMs = call.isBacklog ? Math.min(durationMs, CALL_CREDIT_MS_MAX) : -durationMs;
+    this.#creditMs = Math.max(0, this.#creditMs + earnedMs);
   }
 }
 

@@ -43,7 +43,7 @@ export class TopicBatches implements SlotSource {
     return this.#topics.size === 0;
   }
 
-  get hasBacklog(): boolean {
+  hasBacklog(): boolean {
     return [...this.#topics.values()].some(({ workers }) => this.#fillsBatch([...workers]));
   }
 

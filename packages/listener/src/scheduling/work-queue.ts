@@ -83,8 +83,8 @@ export class WorkQueue {
   }
 
   /** Whether so many first attempts wait for a slot that more records would only wait. */
-  get hasBacklog(): boolean {
-    return this.#ready.hasBacklog;
+  hasBacklog(isRotating: boolean): boolean {
+    return this.#ready.hasBacklog(isRotating);
   }
 
   get hasIdleSlot(): boolean {

@@ -197,7 +197,7 @@ export class FetchMemory {
       if (!this.#waitingSinceMs.has(partition)) this.#waitingSinceMs.set(partition, nowMs);
 
     // A partition that looks ahead would queue few records of the fetch that replaces another.
-    const isIdle = this.#settings.flowControl?.hasBacklog() !== true;
+    const isIdle = this.#settings.flowControl?.hasBacklog(this.rotation.isOn) !== true;
     if (isIdle && waiting.some((each) => !this.queues.isLookingAhead(each))) return true;
     if (waiting.length === 0) return false;
 

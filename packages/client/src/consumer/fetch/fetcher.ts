@@ -319,6 +319,7 @@ export class Fetcher {
     }
 
     const sizeBytes = data.records?.length ?? 0;
+    partition.wasResponseEmpty = sizeBytes === 0;
     if (sizeBytes === 0) return;
 
     this.counts.recordBytes(sizeBytes);

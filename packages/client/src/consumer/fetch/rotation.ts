@@ -59,11 +59,11 @@ export class Rotation {
   }
 
   /**
-   * Returns whether a partition is fetched like a caught-up one although it has some lag. After one
-   * full response, a quiet partition would otherwise wait for memory together with the backlogs.
+   * Returns whether a quiet partition lags only because its records did not fit in a response. It
+   * is then fetched like a caught-up one, instead of waiting for memory with the backlogs.
    */
   isNearlyCaughtUp(partition: AssignedPartition): boolean {
-    if (!this.mayBeSkipped || partition.highWatermark === -1) return false;
+    if (!partition.wasResponseEmpty || !this.mayBeSkipped) return false;
     return this.#options.wasCaughtUp(partition) && this.#loadOf(partition) === "quiet";
   }
 
