@@ -29,7 +29,7 @@ test("a batch listener's requests stay large", () => {
 });
 
 test("a key-ordered rotation fetches no backlog into the last quarter of its memory", () => {
-  const admissionWith = (unreadMiB: number) => {
+  const admissionWith = (unreadMiB: number, isReadable = true) => {
     const settings = {
       maxPartitionFetchBytes: MIB,
       flowControl: {
@@ -39,7 +39,11 @@ test("a key-ordered rotation fetches no backlog into the last quarter of its mem
         hasBacklog: () => true,
       },
     };
-    const backlog = () => ({ isReadable: true, bufferedBytes: (unreadMiB / 2) * MIB });
+    const backlog = () => ({
+      isReadable,
+      bufferedBytes: (unreadMiB / 2) * MIB,
+      detachBuffered() {},
+    });
     const partitions = new Set([backlog(), backlog()]);
     const assignment = { buffered: partitions, subset: () => partitions };
     const plan = { sources: new Map(), waiting: () => ({ lagging: [], hasCaughtUp: true }) };
@@ -48,4 +52,5 @@ test("a key-ordered rotation fetches no backlog into the last quarter of its mem
 
   assert.equal(admissionWith(48), "all");
   assert.equal(admissionWith(49), "caught up");
+  assert.equal(admissionWith(49, false), "all", "unless every fetched backlog is blocked");
 });

@@ -86,7 +86,10 @@ export class FetchMemory {
     this.#readableBytes = readableBytes;
     this.#freeBytes = this.#budgetBytes - this.queues.totalBytes - bufferedBytes;
 
-    const neededBytes = this.#backlogFreeBytesMin(plan.sources.size);
+    // A backlog is fetched if each broker's two requests fit, and the copy of a response.
+    const fetchCount = 2 * plan.sources.size + 1;
+    const fetchesBytes = Math.min(fetchCount * this.#fetchBytes, this.#shareOf(1));
+    const neededBytes = Math.max(fetchesBytes, this.#rotationFreeBytes);
     this.hasWaitingPartitions = false;
     if (bufferedBytes === 0 || this.#freeBytes >= neededBytes) return "all";
 
@@ -142,14 +145,10 @@ export class FetchMemory {
     this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
-  /** Returns the free memory without which no backlog is fetched. */
-  #backlogFreeBytesMin(brokerCount: number): number {
-    // Each broker's two requests must fit, and the copy of a response.
-    const bytes = Math.min((2 * brokerCount + 1) * this.#fetchBytes, this.#shareOf(1));
-    if (!this.rotation.mayBeSkipped) return bytes;
-
-    // Queues grow as the backlogs are read, and a full budget would stop the live partitions too.
-    return Math.max(bytes, this.#budgetBytes * ROTATION_FREE_RATIO);
+  /** Queues grow as backlogs are read, and a full budget would stop the live partitions too. */
+  get #rotationFreeBytes(): number {
+    const isReading = this.#readableBytes > 0 && this.rotation.mayBeSkipped;
+    return isReading ? this.#budgetBytes * ROTATION_FREE_RATIO : 0;
   }
 
   /** Returns the share of a partition that has queued `ownBytes`. */
