@@ -2,9 +2,9 @@ import { Fifo, type Clock } from "@naru/runtime";
 import type { Work } from "../delivery/running-batch.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
-/** The credit that the other partitions keep once none of them waits. It would grow otherwise. */
+/** The most credit that the partitions without a backlog keep while none of them waits. */
 const UNUSED_CREDIT_MS_MAX = 1_000;
-/** The credit for one call. After a call that hung, the backlogs would otherwise stop as long. */
+/** The most credit for one backlog call, so that a hung call does not stop the backlogs later. */
 const CALL_CREDIT_MS_MAX = 30_000;
 
 /** Chooses the partition that gets the next free slot. */

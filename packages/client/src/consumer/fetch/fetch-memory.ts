@@ -145,7 +145,7 @@ export class FetchMemory {
     this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
-  /** Queues grow as backlogs are read, and a full budget would stop the live partitions too. */
+  /** The memory that a rotation leaves free for its growing queues and its live partitions. */
   get #rotationFreeBytes(): number {
     const isReading = this.#readableBytes > 0 && this.rotation.mayBeSkipped;
     return isReading ? this.#budgetBytes * ROTATION_FREE_RATIO : 0;

@@ -34,7 +34,10 @@ export class Rotation {
     return backlogged.size > flowControl.batchConcurrency && neededBytes > flowControl.budgetBytes;
   }
 
-  /** A listener of polled batches could not join a live partition's next records to its batch. */
+  /**
+   * Whether the rotation is on, and live partitions may skip it. They may not with polled batches,
+   * because their next records could not join the same batch.
+   */
   get mayBeSkipped(): boolean {
     return this.#options.flowControl?.fullBatchBytes !== undefined && this.isOn;
   }
