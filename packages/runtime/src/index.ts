@@ -34,13 +34,16 @@ export { isFileInUse, renameWhenFree } from "./file-in-use.ts";
 export { Histogram, type HistogramData } from "./histogram.ts";
 export { groupBy } from "./group-by.ts";
 export {
+  causesOf,
   describeThrown,
   isError,
   isErrorNamed,
   isMarkedRetriable,
   messageOf,
+  reasonOf,
   toError,
 } from "./is-error.ts";
+export { StackTraces } from "./stack-traces.ts";
 export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { componentLogger, escapeControls, silentLogger } from "./logger.ts";
 export type { Logger, LogLevel } from "./logger.ts";

@@ -1,10 +1,13 @@
 // JavaScript can throw any value, including one whose getters or conversions throw. The functions
 // in this file run on failure paths, so none of them throws.
+import { shorten, shortenMessages } from "./shorten.ts";
 
 /** Limits for text that goes into logs and record headers. */
 const NAME_LENGTH_MAX = 256;
 const MESSAGE_LENGTH_MAX = 8_192;
 const STACK_LENGTH_MAX = 16_384;
+/** Limits each message of a reason. */
+const REASON_LENGTH_MAX = 1_000;
 /** Limits the cause chain, which can be cyclic. */
 const CAUSE_COUNT_MAX = 10;
 
@@ -49,6 +52,35 @@ export function describeThrown(thrown: unknown): { name: string; message: string
   };
 }
 
+/**
+ * Returns the reason for a failure as a log shows it: the message, followed by the causes that it
+ * does not quote. `fetch` and many ORMs have the actual reason only in `cause`.
+ */
+export function reasonOf(thrown: unknown, message = fullMessageOf(thrown)): string {
+  const reason = shorten(message, REASON_LENGTH_MAX);
+  const causes = causesOf(thrown, reason);
+  return causes === "" ? reason : `${reason} (cause: ${causes})`;
+}
+
+/** Lists the causes of an error and the parts of an AggregateError, except those in `known`. */
+export function causesOf(thrown: unknown, known = ""): string {
+  const messages: string[] = [];
+  const errors = innerErrorsOf(thrown);
+
+  for (let index = 0; index < Math.min(errors.length, CAUSE_COUNT_MAX); index += 1) {
+    const message = shorten(fullMessageOf(errors[index]), REASON_LENGTH_MAX);
+    if (![known, ...messages].some((each) => each.includes(message))) messages.push(message);
+    errors.push(...innerErrorsOf(errors[index]));
+  }
+  return messages.join("; ");
+}
+
+/** Returns whether a caught value has a stack trace with at least one frame. */
+export function hasStack(thrown: unknown): boolean {
+  const stack = propertyOf(thrown, "stack");
+  return typeof stack === "string" && stack.includes("\n    at ");
+}
+
 /** Whether a caught value has `retriable: true`, as Naru's own temporary errors do. */
 export function isMarkedRetriable(thrown: unknown): boolean {
   return propertyOf(thrown, "retriable") === true;
@@ -69,9 +101,26 @@ function detailsOf(thrown: unknown): string {
   return messageOf(detail);
 }
 
+function fullMessageOf(thrown: unknown): string {
+  return messageOf(thrown) || detailsOf(thrown);
+}
+
+/** Omits a cause without a message, such as a request with its credentials. */
+function innerErrorsOf(thrown: unknown): unknown[] {
+  const parts = tryOrUndefined(() =>
+    Array.from<unknown>((thrown as AggregateError).errors.slice(0, CAUSE_COUNT_MAX)),
+  );
+  return [propertyOf(thrown, "cause"), ...(parts ?? [])].filter(
+    (each) => typeof each === "string" || typeof propertyOf(each, "message") === "string",
+  );
+}
+
+/** A long message must not displace the frames and the causes. */
 function stackOf(thrown: unknown): string | undefined {
   const stack = propertyOf(thrown, "stack");
-  return typeof stack === "string" ? truncate(stack, STACK_LENGTH_MAX) : undefined;
+  if (typeof stack !== "string") return undefined;
+  if (stack.length <= MESSAGE_LENGTH_MAX) return stack;
+  return truncate(shortenMessages(stack, REASON_LENGTH_MAX), STACK_LENGTH_MAX);
 }
 
 function textOf(value: unknown): string {

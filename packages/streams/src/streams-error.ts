@@ -1,5 +1,5 @@
 import { NaruError } from "@naru/protocol";
-import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
+import { isErrorNamed, isMarkedRetriable, reasonOf } from "@naru/runtime";
 
 /** The `code` of a StreamsError. Later releases may add members. */
 export type StreamsErrorCode =
@@ -51,7 +51,7 @@ export function isStreamsError(error: unknown): error is StreamsError {
 /** Converts a retriable serde error to SERDE_UNAVAILABLE, which exception handlers cannot skip. */
 export function serdeFailure(topic: string, thrown: unknown): unknown {
   if (!isMarkedRetriable(thrown) || isStreamsError(thrown)) return thrown;
-  const message = `A serde of topic ${topic} failed temporarily: ${messageOf(thrown)}`;
+  const message = `A serde of topic ${topic} failed temporarily: ${reasonOf(thrown)}`;
   return new StreamsError("SERDE_UNAVAILABLE", message, { cause: thrown });
 }
 

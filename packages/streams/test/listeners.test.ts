@@ -58,7 +58,10 @@ test("the state listener receives a failure, and its own errors are only logged"
     await Promise.all([assert.rejects(streams.ended), fixture.send([["a", "1"]])]);
 
     assert.equal(
-      fixture.warnings.join().replaceAll("streams: the state listener failed: ", ""),
+      fixture.warnings
+        .map((text) => text.split("\n")[0])
+        .join()
+        .replaceAll("streams: the state listener failed: ", ""),
       "REBALANCING,RUNNING,PENDING_ERROR,ERROR",
     );
   }));

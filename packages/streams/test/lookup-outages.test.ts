@@ -8,7 +8,9 @@ import { exactlyOnce, input, output, StreamsFixture } from "./test-cluster.ts";
 type Source = (builder: StreamsBuilder) => KStream<string | null, string>;
 
 const skipping = { ...exactlyOnce, processingExceptionHandler: "continue" } as const;
-const refused = Object.assign(new Error("connection refused"), { retriable: true });
+const refused = Object.assign(new Error("fetch failed", { cause: new Error("refused") }), {
+  retriable: true,
+});
 
 const stateless: Source = (builder) => builder.stream(input).mapValues(String);
 const counted: Source = (builder) =>
@@ -65,7 +67,8 @@ for (const [kind, source] of Object.entries({ stateless, counted })) {
       database.failsAfter = Infinity;
       await fixture.sim.clock.after(3_000);
       await assertEachOnce(fixture, 60);
-      assert.match(fixture.warnings.join("\n"), /^.*node lookup failed.*connection refused$/);
+      assert.equal(fixture.warnings.length, 1);
+      assert.match(fixture.warnings[0]!, /node lookup failed.*\(cause: refused\)\nStack trace/);
     }));
 
   test(`${kind}: the handler receives the error after taskTimeoutMs`, () =>

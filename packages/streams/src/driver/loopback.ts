@@ -1,5 +1,5 @@
 import type { RecordHeaders, Topic } from "@naru/client";
-import { silentLogger, toError } from "@naru/runtime";
+import { silentLogger, StackTraces, toError } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import type { OfflineOptions } from "../bytes/offline-serde.ts";
 import type { WaitingSteps } from "../state/steps.ts";
@@ -57,6 +57,7 @@ export class Loopback {
       send,
       hasMockClock: true,
       logger: silentLogger,
+      stackTraces: new StackTraces(),
       metrics: zeroMetrics(),
       globalStores: new Map(),
       callSlots: new CallSlots(nodeRuntime().clock),

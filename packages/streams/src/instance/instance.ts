@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
-import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
+import { deferred, StackTraces, toError, type Deferred, type Timer } from "@naru/runtime";
 import { withJsonLossWarning } from "../bytes/internal-serdes.ts";
 import { KeyChecks } from "../key-checks/key-checks.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
@@ -73,6 +73,7 @@ export class Instance implements QueriedInstance {
       plan,
       settings,
       logger,
+      stackTraces: new StackTraces(),
       send,
       metrics: zeroMetrics(),
       globalStores: new Map(),

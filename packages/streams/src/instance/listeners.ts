@@ -1,5 +1,5 @@
 import type { TopicPartition } from "@naru/client";
-import { messageOf, type Logger } from "@naru/runtime";
+import { reasonOf, StackTraces, type Logger } from "@naru/runtime";
 
 /** The same states as in Java. REBALANCING means that tasks are being assigned or restored. */
 export type StreamsState =
@@ -45,6 +45,7 @@ export class Listeners {
   state: StateListener | undefined;
   restore: StateRestoreListener | undefined;
   readonly #logger: Logger;
+  readonly #stackTraces = new StackTraces();
   readonly #currentState: () => StreamsState;
   #reportedState: StreamsState = "CREATED";
 
@@ -73,7 +74,8 @@ export class Listeners {
     Promise.resolve()
       .then(call)
       .catch((error: unknown) => {
-        this.#logger.warn(`streams: the ${kind} listener failed: ${messageOf(error)}`);
+        const reason = reasonOf(error) + this.#stackTraces.once(error);
+        this.#logger.warn(`streams: the ${kind} listener failed: ${reason}`);
       });
   }
 }

@@ -1,5 +1,5 @@
 import { serdes, topic, type Consumer, type TopicPartition } from "@naru/client";
-import { silentLogger, type Clock } from "@naru/runtime";
+import { silentLogger, StackTraces, type Clock } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { StreamsBuilder, topologyOf } from "../dsl/streams-builder.ts";
 import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
@@ -61,6 +61,7 @@ export class ScriptedTasks {
       plan: topologyOf(builder, options ?? {}).plan,
       settings: streamsSettings({ applicationId: "app", ...options }),
       logger: { ...silentLogger, warn: (line) => void this.events.push(line) },
+      stackTraces: new StackTraces(),
       metrics: zeroMetrics(),
       globalStores: new Map(),
       callSlots: new CallSlots(clock),

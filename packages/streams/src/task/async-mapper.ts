@@ -135,7 +135,8 @@ export class AsyncMapper {
     }
 
     const { taskTimeoutMs } = host.settings;
-    const failure = { node: this.node, error, taskTimeoutMs, logger: host.logger };
+    const { logger, stackTraces } = host;
+    const failure = { node: this.node, error, taskTimeoutMs, logger, stackTraces };
     const backoffMs = isRetriable ? retries.failed(call, failure) : undefined;
     if (backoffMs === undefined) return this.#complete(call, { error });
 

@@ -1,4 +1,10 @@
-import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
+import {
+  exponentialBackoffMs,
+  reasonOf,
+  type Clock,
+  type Logger,
+  type StackTraces,
+} from "@naru/runtime";
 
 const BACKOFF = { initialMs: 50, maxMs: 1_000 };
 /** Minimum interval between a node's warnings about retries. */
@@ -9,6 +15,7 @@ interface Failure {
   readonly error: unknown;
   readonly taskTimeoutMs: number;
   readonly logger: Logger;
+  readonly stackTraces: StackTraces;
 }
 
 interface FailingCall {
@@ -36,7 +43,8 @@ export class CallRetries {
   }
 
   /** Records a failed attempt. Returns the backoff, or undefined after `taskTimeoutMs`. */
-  failed(call: object, { node, error, taskTimeoutMs, logger }: Failure): number | undefined {
+  failed(call: object, failure: Failure): number | undefined {
+    const { node, error, taskTimeoutMs, logger, stackTraces } = failure;
     const nowMs = this.#clock.monotonicMs();
     const failing = this.#failing.get(call) ?? { node, sinceMs: nowMs, retryCount: 0 };
     const remainingMs = failing.sinceMs + taskTimeoutMs - nowMs;
@@ -46,7 +54,7 @@ export class CallRetries {
       this.#lastWarningMs.set(node, nowMs);
       logger.warn(
         `streams: a mapValuesAsync call of node ${node} failed, and is retried for up to ` +
-          `${taskTimeoutMs} ms (taskTimeoutMs): ${messageOf(error)}`,
+          `${taskTimeoutMs} ms (taskTimeoutMs): ${reasonOf(error)}${stackTraces.once(error)}`,
       );
     }
 

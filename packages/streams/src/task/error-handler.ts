@@ -1,4 +1,4 @@
-import { describeThrown, toError } from "@naru/runtime";
+import { describeThrown, reasonOf, toError } from "@naru/runtime";
 import { bufferOf, headersOf } from "../bytes/bytes.ts";
 import type { ErrorHandlerContext, FailureKind } from "../options/streams-options.ts";
 import {
@@ -34,12 +34,8 @@ export class TaskErrorHandler {
   }
 
   drop(node: string, record: StreamRecord, reason?: string): void {
-    const { metrics, logger, nowMs } = this.#host;
-    metrics["dropped-records-total"] += 1;
-    if (reason === undefined) return;
-    if (nowMs() < (this.#lastWarningMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) return;
-    this.#lastWarningMs.set(node, nowMs());
-    logger.warn(`streams: node ${node} dropped ${describeRecord(record)}: ${reason}`);
+    this.#host.metrics["dropped-records-total"] += 1;
+    if (reason !== undefined) this.#warnOfDrop(node, record, () => reason);
   }
 
   /** Calls the exception handler. Throws a StreamsError unless the handler returns "continue". */
@@ -58,17 +54,28 @@ export class TaskErrorHandler {
 
     if (response === "continue") {
       this.#sendDeadLetter(record, thrown, this.#sendSkipped);
-      return this.drop(node, record, `${kind} failed: ${describeThrown(thrown).message}`);
+      this.drop(node, record);
+      const { stackTraces } = this.#host;
+      const reason = (): string => `${kind} failed: ${reasonOf(thrown)}${stackTraces.once(thrown)}`;
+      return this.#warnOfDrop(node, record, reason);
     }
     this.#sendDeadLetter(record, thrown, this.#host.send);
     throw new StreamsError(
       codes[kind],
       `node ${node}: ${kind} of ${describeRecord(record)} failed: ` +
-        `${describeThrown(error).message}\nThe record is not committed and will be ` +
+        `${reasonOf(error)}\nThe record is not committed and will be ` +
         `reprocessed at the next start. Fix the cause, or set ${kind}ExceptionHandler to ` +
         '"continue" and errorsDeadLetterQueueTopicName to keep skipped records.',
       { cause: error },
     );
+  }
+
+  #warnOfDrop(node: string, record: StreamRecord, reason: () => string): void {
+    const { logger, nowMs } = this.#host;
+    if (nowMs() < (this.#lastWarningMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) return;
+
+    this.#lastWarningMs.set(node, nowMs());
+    logger.warn(`streams: node ${node} dropped ${describeRecord(record)}: ${reason()}`);
   }
 
   #contextOf(processorNodeId: string, { origin, ...record }: StreamRecord): ErrorHandlerContext {

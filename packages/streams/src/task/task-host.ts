@@ -1,4 +1,4 @@
-import type { Logger } from "@naru/runtime";
+import type { Logger, StackTraces } from "@naru/runtime";
 import type { AnySerde } from "../bytes/codec.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { SegmentedStore } from "../state/segmented-store.ts";
@@ -33,6 +33,7 @@ export interface TaskHost {
   readonly plan: Plan;
   readonly settings: StreamsSettings;
   readonly logger: Logger;
+  readonly stackTraces: StackTraces;
   readonly metrics: StreamsMetrics;
   readonly globalStores: Map<string, Store>;
   readonly callSlots: CallSlots;

@@ -1,4 +1,4 @@
-import { messageOf } from "@naru/runtime";
+import { reasonOf } from "@naru/runtime";
 import type { Process } from "../processors/node-context.ts";
 import type { Store } from "../state/store.ts";
 import type { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
@@ -92,7 +92,8 @@ export class Task {
         close();
       } catch (error) {
         this.#host.logger.warn(
-          `streams: a processor of task ${this.id} failed to close: ${messageOf(error)}`,
+          `streams: a processor of task ${this.id} failed to close: ${reasonOf(error)}` +
+            this.#host.stackTraces.once(error),
         );
       }
     }
