@@ -145,7 +145,9 @@ const listenerLayers: Layers = {
 export const baseFiles: readonly string[] = [
   "backoff",
   "dead-letter-topic-options",
+  "delay",
   "events",
+  "failure-text",
   "hold-and-reject",
   "listener-batch",
   "listener-logger",
@@ -155,6 +157,7 @@ export const baseFiles: readonly string[] = [
   "listener-state",
   "ordering-key",
   "retryable-topic-options",
+  "timed-pause",
 ].map((name) => `packages/listener/src/${name}.ts`);
 
 /** The layers within each package that has them, by the name of its directory. */

@@ -61,12 +61,20 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A handler has been running for longer than `sessionTimeout` without calling `heartbeat()`.",
     "Set timeouts on the calls that it awaits. If long jobs are normal, disable the warning.",
   ],
+  NARU_HOLD_OR_REJECT_RETURNED: [
+    "A handler returned a `Hold` or a `Reject`, so its records counted as processed.",
+    "Throw the error instead.",
+  ],
   NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],
   NARU_INSECURE_LISTENER: [
     "Other machines or containers can reach a listener that has no authentication or encryption.",
     "Secure the listener, or use it only on a trusted network.",
   ],
   NARU_JSON_INTEGER_ROUNDED: ["`serdes.json` read an integer beyond 2^53.", "Set `largeIntegers`."],
+  NARU_KEYS_BLOCK_PARTITION: [
+    "A few keys have [stalled a partition](listeners.md#stalled-partitions) for a minute, while slots are idle.",
+    "Set [`isolateHotKeys`](../guides/parallel-processing.md#isolating-hot-keys), or apply the remedy that the message names.",
+  ],
   NARU_KEYS_IGNORED: [
     "A record has a key, but the configured partitioner ignores keys.",
     "Use the default partitioner, or set `partitioner.ignore.keys=true`.",
@@ -144,6 +152,11 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_RECORDS_REFETCHED: [
     "A listener's memory cannot hold a batch of every partition, so it keeps discarding fetched records.",
     "Set `maxBufferedBytes` to the size in the message, or produce smaller batches.",
+  ],
+  NARU_RECORD_KEEPS_FAILING: [
+    "With `deadLetterTopic` and no `retry.attempts`, a record has failed " +
+      "at least 5 times in a minute or more, while other records succeeded.",
+    "If a retry cannot fix that error, throw a `Reject` for it. Otherwise, fix the cause, and the next retry succeeds.",
   ],
   NARU_RECORD_NOT_ACKNOWLEDGED: [
     "A record of a `RecordStream` stayed open for `stuckAfterMs` or `drainTimeoutMs`.",

@@ -1,11 +1,14 @@
 import type { TopicPartition } from "@naru/client";
 import { ConsumedRecord } from "@naru/client/parts";
-import { toError, type Logger } from "@naru/runtime";
+import { reasonOf, StackTraces, type Logger } from "@naru/runtime";
 import type { Failure, RawRecord } from "./delivery/delivery.ts";
 
 /** The events that a listener emits. */
 export interface ListenerEvents {
-  /** Partitions were assigned to this process. The list is empty if other members have them all. */
+  /**
+   * Partitions were assigned to this process. The list is empty if other members have them all.
+   * The listener does not wait for a callback's promise before it processes their records.
+   */
   readonly assigned: { readonly partitions: readonly TopicPartition[] };
   readonly revoked: { readonly partitions: readonly TopicPartition[] };
   /** An attempt failed, whether or not the record will be retried. */
@@ -49,6 +52,7 @@ export interface ListenerEvents {
 /** Calls event callbacks, and logs the errors that they throw. */
 export class Emitter<Events extends object> {
   readonly #logger: Logger;
+  readonly #stackTraces = new StackTraces();
   /** Runs a callback in the async context of the listener. */
   readonly #runInContext: (callback: () => void) => void;
   readonly #callbacks = new Map<keyof Events, Set<(event: never) => void>>();
@@ -75,9 +79,9 @@ export class Emitter<Events extends object> {
           (callback as (event: Events[Name]) => void)(withEagerRecord(event)),
         );
       } catch (error) {
-        const { message } = toError(error);
+        const reason = reasonOf(error) + this.#stackTraces.once(error);
         this.#logger.error(
-          `listener: a callback for the '${String(name)}' event threw an error: ${message}`,
+          `listener: a callback for the '${String(name)}' event threw an error: ${reason}`,
         );
       }
     }

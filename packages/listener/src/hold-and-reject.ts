@@ -1,9 +1,19 @@
 import { isError } from "@naru/runtime";
+import { checkDelay } from "./delay.ts";
 
 // Global symbols identify these errors even if a process loads two copies of this package.
 const HOLD = Symbol.for("naru.listener.Hold");
+const HOLD_DELAY = Symbol.for("naru.listener.Hold.delayMs");
 const REJECT = Symbol.for("naru.listener.Reject");
 const SERDE_UNAVAILABLE = Symbol.for("naru.listener.SerdeUnavailable");
+
+/** The options of a `Hold`. */
+export interface HoldOptions {
+  /** Delay in ms before the next attempt, which replaces the backoff. */
+  readonly delayMs?: number | undefined;
+  /** The error that caused the delay. */
+  readonly cause?: unknown;
+}
 
 /**
  * Throw from a handler when a record cannot be processed yet. It counts as a failed attempt but is
@@ -12,6 +22,16 @@ const SERDE_UNAVAILABLE = Symbol.for("naru.listener.SerdeUnavailable");
 export class Hold extends Error {
   readonly [HOLD] = true;
   override readonly name = "Hold";
+
+  /** Throws a RangeError if `delayMs` is negative or not a finite number. */
+  constructor(message?: string, options?: HoldOptions) {
+    super(message, options);
+    if (options?.delayMs === undefined) return;
+
+    checkDelay(options.delayMs, "The delayMs of a Hold");
+    // A symbol, because a subclass may have a `delayMs` with a meaning of its own.
+    Object.defineProperty(this, HOLD_DELAY, { value: options.delayMs });
+  }
 }
 
 /**
@@ -35,6 +55,12 @@ export function isSerdeUnavailable(error: unknown): boolean {
 
 export function isHold(error: unknown): boolean {
   return hasBrand(error, HOLD);
+}
+
+/** Returns the delay that a `Hold` has requested, from a handler or from a serde. */
+export function holdDelayOf(error: unknown): number | undefined {
+  const hold = isSerdeUnavailable(error) ? (error as Error).cause : error;
+  return isHold(hold) ? (hold as { [HOLD_DELAY]?: number })[HOLD_DELAY] : undefined;
 }
 
 export function isReject(error: unknown): boolean {

@@ -21,12 +21,13 @@ export type { KafkaListenerOptions } from "./decorators/kafka-listener-options.t
 export type { ListenerDecorator } from "./decorators/method-decorator.ts";
 export type { Failure } from "./delivery/delivery.ts";
 export type { ListenerEvents } from "./events.ts";
-export { Hold, Reject } from "./hold-and-reject.ts";
+export { Hold, Reject, type HoldOptions } from "./hold-and-reject.ts";
 export { KafkaListeners } from "./kafka-listeners.ts";
 export type { Listener } from "./listener.ts";
 export type {
   LimitedPartition,
   ListenerState,
+  PartitionLag,
   StoppedPartition,
   StuckPartition,
 } from "./listener-state.ts";

@@ -6,6 +6,7 @@ import type { BatchOptions } from "./listener-batch.ts";
 import type { AcceptedHandler, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
+import { checkKafka } from "./settings/check-kafka.ts";
 import { adviseOnDefaultConcurrency } from "./settings/concurrency-advice.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
@@ -34,6 +35,7 @@ export class KafkaListeners implements AsyncDisposable {
   #startupScopes: HandlerScope[] | undefined = [];
 
   constructor(kafka: Kafka) {
+    checkKafka(kafka, "KafkaListeners");
     this.#kafka = kafka;
     this.#springOptions = springListenerOptions(kafka);
   }

@@ -24,6 +24,7 @@ export class ListenerScene {
       info: at("info"),
       debug: at("debug"),
       summarized: (level, _, line) => at(level)(`listener: ${line}`),
+      failed: (level, line) => at(level)(`listener: ${line}`),
       flush: () => {},
     };
     this.events = new Emitter(this.logger);

@@ -25,6 +25,15 @@ export interface LimitedPartition extends TopicPartition {
   readonly bound: "memory" | "offsetMetadata";
 }
 
+/** The lag of an assigned partition. */
+export interface PartitionLag extends TopicPartition {
+  /**
+   * The last known end offset minus the first unfinished offset. undefined until the partition has
+   * been fetched, and always in a share group.
+   */
+  readonly lag: number | undefined;
+}
+
 /** The work that a listener has in progress. */
 export interface ListenerLoad {
   /** The number of handler calls in progress. A batch counts once. */

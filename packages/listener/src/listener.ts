@@ -4,13 +4,15 @@ import { messageOf } from "@naru/runtime";
 import type { Call, FailurePolicy } from "./attempts/attempts.ts";
 import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
+import { RejectHint } from "./attempts/reject-hint.ts";
 import { RetryInPlace } from "./attempts/retry-in-place.ts";
 import { BatchCall } from "./batches/batch-call.ts";
+import { checkDelay } from "./delay.ts";
 import type { Delivery } from "./delivery/delivery.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
 import type { HandlerScope } from "./handler-scope.ts";
 import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
-import type { ListenerLoad, ListenerState } from "./listener-state.ts";
+import type { ListenerLoad, ListenerState, PartitionLag } from "./listener-state.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
 import { ListenerContainer, type Container } from "./membership/listener-container.ts";
 import { nameOf } from "./membership/partition-workers.ts";
@@ -18,6 +20,7 @@ import { withOrderingKeyErrors } from "./ordering-key.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
+import { Completions } from "./delivery/completions.ts";
 import {
   chainOptionsOf,
   isolatedKeysMaxOf,
@@ -30,6 +33,7 @@ import { LoadMetrics } from "./telemetry/load-metrics.ts";
 import { withTracing } from "./telemetry/traced-call.ts";
 import type { PayloadOptions } from "./template/payload.ts";
 import { Replier } from "./template/replier.ts";
+import { TimedPause } from "./timed-pause.ts";
 import { ModuleHandler } from "./workers/module-handler.ts";
 
 /** The result of one `listen` call: a handler and the consumers that feed it. */
@@ -48,6 +52,8 @@ export class Listener {
   readonly #retries: RetryContainers | undefined;
   readonly #typedTopics: Map<string, Topic>;
   readonly #scope: HandlerScope;
+  readonly #timedPause: TimedPause;
+  #startCount = 0;
   #stopCount = 0;
   #status: ListenerState["status"] = "stopped";
   #startError: string | undefined;
@@ -68,18 +74,14 @@ export class Listener {
     this.#events = events;
     this.#logger = logger;
     this.#scope = scope;
-    this.#metrics = new LoadMetrics(settings, () => this.#load());
-    this.#processing = new RecordProcessing(kafka, settings, logger);
-    this.#monitor = new ListenerMonitor({
-      clock,
-      logger,
-      events,
-      idleAfterMs: settings.idleAfterMs,
-      stuckAfterMs: settings.stuckAfterMs,
-      unprocessed: () => this.#unprocessed(),
-      blockageOf: (delivery) =>
-        this.#source instanceof ShareContainer ? this.#source.blockageOf(delivery) : undefined,
+    this.#timedPause = new TimedPause(clock, () => this.#onTimedPauseEnded());
+    this.#metrics = new LoadMetrics(settings, {
+      load: () => this.#load(),
+      lag: () => this.lag(),
+      groupOf: this.#groupOf,
     });
+    this.#processing = new RecordProcessing(kafka, settings, logger);
+    this.#monitor = this.#createMonitor();
 
     const container = {
       ...limitsOf(settings),
@@ -90,17 +92,14 @@ export class Listener {
       isBatch,
       orderingKey,
       transactions: this.#processing.transactions,
+      completions: new Completions(),
+      timedPause: this.#timedPause,
       events,
     };
 
     this.#typedTopics = typedTopics(settings);
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
-    const instrument = (call: Call): Call =>
-      this.#monitor.trackCalls(
-        scope.wrap(
-          withTracing(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
-        ),
-      );
+    const instrument = (call: Call): Call => this.#instrument(call);
     const call = instrument(this.#createCall(this.#module?.handle ?? (handler as AnyHandler)));
 
     this.#retries =
@@ -113,8 +112,8 @@ export class Listener {
             instrument,
             processing: this.#processing,
           });
-    const policy = failurePolicyOf(container, settings, this.#retries?.policy);
 
+    const policy = failurePolicyOf(container, settings, this.#retries?.policy);
     const handlerSpec = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
@@ -163,6 +162,14 @@ export class Listener {
     };
   }
 
+  /**
+   * Returns the lag of each assigned partition, including those of retry topics. It sends no
+   * request, so the lag is only a lower bound while a partition is paused or its buffer is full.
+   */
+  lag(): PartitionLag[] {
+    return this.#status === "stopped" ? [] : this.#containers.flatMap((each) => each.lag());
+  }
+
   /** Subscribes to an event: `listener.on("dead", ({ record, error }) => ...)`. */
   on<Name extends keyof ListenerEvents>(
     name: Name,
@@ -186,6 +193,7 @@ export class Listener {
    */
   async start(): Promise<void> {
     this.#scope.freeze();
+    this.#startCount += 1;
 
     const stopCount = this.#stopCount;
     if (this.state().status !== "running") this.#status = "starting";
@@ -230,10 +238,15 @@ export class Listener {
 
   /** Stops consuming and closes the listener's consumers. `start` restarts it. */
   async stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    const startCount = this.#startCount;
     this.#stopCount += 1;
     this.#status = "stopped";
+    this.#timedPause.cancel();
 
     await Promise.all(this.#containers.map((each) => each.close(options)));
+    // A `start` that was called meanwhile needs the other parts. The next `stop` closes them.
+    if (this.#startCount !== startCount) return;
+
     this.#monitor.stop();
     this.#metrics.stop();
     this.#logger.flush();
@@ -255,6 +268,48 @@ export class Listener {
     for (const container of this.#containers) container.resume(selected);
   }
 
+  /**
+   * Starts no handler call for `durationMs`, to protect a dependency that every record needs. It
+   * is independent of `pause` and `resume`, and restarts no stopped partition. A second call can
+   * only extend the pause, and `stop` ends it.
+   */
+  pauseFor(durationMs: number): void {
+    checkDelay(durationMs, "The duration of pauseFor");
+    if (this.#status !== "stopped") this.#timedPause.extend(durationMs);
+  }
+
+  #onTimedPauseEnded(): void {
+    for (const container of this.#containers) container.onTimedPauseEnded();
+  }
+
+  /** Returns the group that consumes a topic. */
+  readonly #groupOf = (topic: string): string | undefined =>
+    this.#retries?.groupOf(topic) ?? this.settings.groupId;
+
+  /** Wraps a handler call with the listener's timeout, tracing, async context and monitoring. */
+  #instrument(call: Call): Call {
+    const { handlerTimeoutMs, observationEnabled } = this.settings;
+    const { clock } = this.#kafka.runtime;
+
+    const limited = withHandlerTimeout(call, clock, handlerTimeoutMs);
+    const traced = withTracing(limited, { observationEnabled, groupOf: this.#groupOf }, clock);
+    return this.#monitor.trackCalls(this.#scope.wrap(traced));
+  }
+
+  #createMonitor(): ListenerMonitor {
+    const { idleAfterMs, stuckAfterMs } = this.settings;
+    return new ListenerMonitor({
+      clock: this.#kafka.runtime.clock,
+      logger: this.#logger,
+      events: this.#events,
+      idleAfterMs,
+      stuckAfterMs,
+      unprocessed: () => this.#unprocessed(),
+      blockageOf: (delivery) =>
+        this.#source instanceof ShareContainer ? this.#source.blockageOf(delivery) : undefined,
+    });
+  }
+
   #loadModule(url: URL): ModuleHandler {
     const { concurrency, reply } = this.settings;
     const { workers } = this.#kafka.runtime;
@@ -263,7 +318,8 @@ export class Listener {
 
   #createCall(handler: AnyHandler): Call {
     const { batch, topicBatches, orderingKey } = this.settings;
-    const options = { handler, topics: this.#typedTopics };
+    const { checkResult } = this.#processing;
+    const options = { handler, topics: this.#typedTopics, checkResult };
     const target = batch
       ? new BatchCall({ ...options, hasPartition: topicBatches === undefined }, this.#logger)
       : new HandlerCall(options);
@@ -341,7 +397,7 @@ function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition 
 
 /** `forwarding` gets every failure with retry topics, and only the last with `deadLetterTopic`. */
 function failurePolicyOf(
-  { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
+  { kafka, logger, events, completions }: Omit<ContainerOptions, "process">,
   { retry, retryableTopic, groupType }: ListenerSettings,
   forwarding: FailurePolicy | undefined,
 ): FailurePolicy {
@@ -350,6 +406,7 @@ function failurePolicyOf(
   const { clock, random } = kafka.runtime;
   // A share group cannot stop a partition at a rejected record. Any limit makes it skip one.
   const attempts = groupType === "share" ? (retry?.attempts ?? Infinity) : retry?.attempts;
+  const needsReject = forwarding !== undefined && attempts === undefined;
   return new RetryInPlace({
     attempts,
     backoff: retry?.backoff,
@@ -358,6 +415,7 @@ function failurePolicyOf(
     logger,
     events,
     deadLetters: forwarding,
+    rejectHint: needsReject ? new RejectHint(logger, clock, completions!) : undefined,
   });
 }
 

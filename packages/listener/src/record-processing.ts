@@ -8,6 +8,7 @@ import {
 import { BatchFailures } from "./attempts/batch-failures.ts";
 import type { RecordsCall } from "./attempts/failed-records.ts";
 import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
+import { returnedErrorCheck, type ResultCheck } from "./attempts/returned-errors.ts";
 import { withSerdeOutages } from "./attempts/serde-outages.ts";
 import { createBatchProcessor, createRunningBatchProcessor } from "./batches/batch-attempts.ts";
 import type { PlainProcess, ProcessBatch } from "./delivery/outcome.ts";
@@ -29,6 +30,7 @@ export interface HandlerSpec {
 export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
+  readonly checkResult: ResultCheck;
   readonly #kafka: Kafka;
   readonly #logger: ListenerLogger;
   readonly #forwarder: ForwardingWriter;
@@ -39,6 +41,7 @@ export class RecordProcessing {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
     this.#logger = logger;
+    this.checkResult = returnedErrorCheck(logger);
     this.#isShareGroup = settings.groupType === "share";
     this.transactions =
       transactional === true
@@ -57,7 +60,7 @@ export class RecordProcessing {
     if (transactions === undefined) return this.createNonTransactional(spec);
 
     const { call: handle, policy } = this.#withAttempts(spec);
-    const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
+    const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle, this.checkResult);
     const { process } = new TransactionalAttempts({
       kafka: this.#kafka,
       logger: this.#logger,
@@ -74,12 +77,15 @@ export class RecordProcessing {
     processBatch?: ProcessBatch;
   } {
     const { call, policy } = this.#withAttempts(spec);
-    if (!spec.isBatch) return { process: createRecordProcessor(call, policy, this.#forwarder) };
+    const { checkResult } = this;
+    const forwarder = this.#forwarder;
+    if (!spec.isBatch)
+      return { process: createRecordProcessor(call, policy, { forwarder, checkResult }) };
 
     const handling = {
       call: call as RecordsCall,
       failures: this.#batchFailures(policy),
-      forwarder: this.#forwarder,
+      forwarder,
     };
     return {
       process: createBatchProcessor(handling),
@@ -106,9 +112,9 @@ export class RecordProcessing {
   }
 }
 
-function asRecordsCall(call: Call): RecordsCall {
+function asRecordsCall(call: Call, checkResult: ResultCheck): RecordsCall {
   return async (work) => {
-    await call(work);
+    checkResult(await call(work));
     return [];
   };
 }

@@ -46,6 +46,8 @@ export class RetryContainers {
   readonly #call: Call;
   /** The containers that drain retry topics of an earlier backoff, by topic name. */
   readonly #obsoleteContainers = new Map<string, ListenerContainer>();
+  /** The group of each topic that a container consumes. */
+  readonly #groups = new Map<string, string>();
   /** Groups whose starting offsets `prepare` could not commit, because they have members. */
   #uncommittedGroups: readonly GroupTopics[] = [];
 
@@ -72,6 +74,11 @@ export class RetryContainers {
 
   get all(): readonly ListenerContainer[] {
     return [...this.retries, ...this.#obsoleteContainers.values(), ...this.deadLetters];
+  }
+
+  /** Returns the group that consumes a retry or dead-letter topic. */
+  groupOf(topic: string): string | undefined {
+    return this.#sources.includes(topic) ? undefined : this.#groups.get(topic);
   }
 
   /** Creates missing topics, and commits the starting offsets of the chain's groups. */
@@ -209,6 +216,7 @@ export class RetryContainers {
     const container = this.#container;
     const { retries, deadLetters } = this.#topics.chain;
     const count = Math.max(1, retries.length + deadLetters.length);
+    for (const source of sources) this.#groups.set(source + suffix, this.#groupId + suffix);
 
     return new ListenerContainer({
       ...container,
@@ -225,6 +233,7 @@ export class RetryContainers {
       topicBatches: undefined,
       // Records wait here for their delay, so a full queue does not mean that other keys could run.
       isolatedKeysMax: 0,
+      completions: undefined,
       maxBufferedBytes: container.maxBufferedBytes / count,
       memoryShare: container.memoryShare / count,
       ordering,

@@ -49,7 +49,7 @@ test("an outage logs 20 failures a minute and a summary, and emits every event",
   assert.equal(lines.length, 2 * 21);
   assert.equal(countOf(lines, "will be retried"), failureCount);
   assert.equal(
-    lines[0],
+    lines[0]!.split("\n")[0],
     "listener: t-0 at offset 0 failed and will be retried in 100 ms: the database is down (listener g)",
   );
   assert.match(lines[20]!, /^listener: 1980 similar messages were omitted in the last minute. The/);

@@ -71,6 +71,26 @@ test(
   },
 );
 
+test("a stack trace, a cause, a delay and a returned Reject reach the listener", async () => {
+  const lines: string[] = [];
+  const logger = { ...silentLogger, warn: (line: string) => void lines.push(line) };
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, logger });
+  const values = ["returned", "wrapped", "delayed"];
+  await kafka.producer().send(values.map((value) => ({ topic: "details", value })));
+
+  await using listeners = new KafkaListeners(kafka);
+  const options = { ordering: "none", concurrency: 1, groupId: "details" } as const;
+  const consumer = { autoOffsetReset: "earliest" } as const;
+  const listener = listeners.listen("details", { ...options, consumer }, handler);
+  const delayMs = deferred<number>();
+  listener.on("retried", (event) => event.record.offset === 2 && delayMs.resolve(event.delayMs));
+  await listeners.start();
+
+  assert.equal(await delayMs.promise, 60_000);
+  assert.match(lines.join(), /NARU_HOLD_OR_REJECT_RETURNED/);
+  assert.match(lines.join(), /failed \(cause: no such image\).*\nStack trace.*\n.*resize\.ts/);
+});
+
 test("a module's result is sent as the reply", async () => {
   const { bootstrapServers } = broker;
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });

@@ -37,7 +37,7 @@ for (const [limit, skippedCountMin] of [
         assert.equal(new Set([...first, ...second]).size, 600);
         assert.ok(second.length <= 595 - skippedCountMin, `${second.length}`);
         const warnings = warn.mock.calls.map((call) => call.arguments[0]);
-        assert.equal(warnings.filter((text) => /metadata/i.test(text)).length, 1);
+        assert.equal(warnings.filter((text) => /offset metadata/.test(text)).length, 1);
       },
       { config: { "offsets.topic.num.partitions": 1, "offset.metadata.max.bytes": limit } },
     ));

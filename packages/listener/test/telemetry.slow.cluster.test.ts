@@ -157,6 +157,28 @@ test("a batch's span counts only the records that the handler receives", async (
   assert.deepEqual(counts, sizes);
 });
 
+test("spans name the right group if one topic's name is a prefix of another's", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const topics = ["sales-r", "sales"];
+    const options = { groupId: "prefixes", retryableTopic: { attempts: 2 } };
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen(topics, options, (_, { attempt }) => assert.equal(attempt, 2));
+    await listeners.start();
+    await kafka.producer().send(topics.map((topic) => ({ topic, value: "" })));
+    await sim.clock.after(5_000);
+
+    const groups = spans
+      .getFinishedSpans()
+      .filter(({ name }) => name.startsWith("process sales"))
+      .map(({ name, attributes }) => [name, attributes["messaging.consumer.group.name"]]);
+    assert.deepEqual(Object.fromEntries(groups), {
+      "process sales": "prefixes",
+      "process sales-r": "prefixes",
+      "process sales-retry": "prefixes-retry",
+      "process sales-r-retry": "prefixes-retry",
+    });
+  }));
+
 test("gauges report a listener's load without keys, and zero after it has stopped", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
     const gauges = async (): Promise<string[]> => {
@@ -186,16 +208,17 @@ test("gauges report a listener's load without keys, and zero after it has stoppe
       .producer()
       .send(Array.from({ length: 100 }, () => ({ topic: "hot", key: "k", value: "" })));
     await sim.clock.after(1_000);
-    const expected = (running: number, waiting: unknown, limited: number) => [
+    const expected = (running: number, waiting: unknown, limited: number, lag: number) => [
       `naru.listener.running.handlers kafka busy busy ${running}`,
       `naru.listener.waiting.records kafka busy busy ${String(waiting)}`,
       `naru.listener.limited.partitions kafka busy busy memory ${limited}`,
       "naru.listener.limited.partitions kafka busy busy offsetMetadata 0",
+      `naru.listener.lag kafka busy busy hot 0 ${lag}`,
     ];
-    assert.deepEqual(await gauges(), expected(1, listener.state().waitingRecords, 1));
+    assert.deepEqual(await gauges(), expected(1, listener.state().waitingRecords, 1, 100));
 
     await listener.stop();
-    assert.deepEqual(await gauges(), expected(0, 0, 0));
+    assert.deepEqual(await gauges(), expected(0, 0, 0, 0));
   }));
 
 test("metrics report the isolated keys and the bytes that were read again, without keys", () =>

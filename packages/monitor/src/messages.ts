@@ -151,7 +151,9 @@ export const english: LagWords & {
     standsStill:
       "Inspect the record at that offset and the member's log. The handler may be hanging or " +
       "failing on it repeatedly (a poison pill).",
-    hotPartition: "Check for a key shared by most records. Adding members will not help.",
+    hotPartition:
+      "Check for a key shared by most records. Adding members will not help. In a Naru listener, " +
+      'ordering: "key" with isolateHotKeys lets the other keys continue.',
     slowMember:
       "Check that member's host, or restart the member. If the lag stays with its partitions, " +
       "their records take longer to process.",

@@ -2,6 +2,7 @@ import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.
 import { RunningAttempt, type PlainProcess, type Verdict } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import type { ForwardingWriter } from "./forwarding-writer.ts";
+import type { ResultCheck } from "./returned-errors.ts";
 
 /** Calls the handler once. An exception or a rejection is a failed attempt. */
 export type Call = (work: Work) => unknown;
@@ -34,8 +35,13 @@ export function usingAttempts(policy: FailurePolicy): FailurePolicy {
 export function createRecordProcessor(
   call: Call,
   policy: FailurePolicy,
-  forwarder: ForwardingWriter,
+  { forwarder, checkResult }: { forwarder: ForwardingWriter; checkResult: ResultCheck },
 ): PlainProcess {
+  const handleResult = (result: unknown): "done" => {
+    if (result !== undefined) checkResult(result);
+    return "done";
+  };
+
   const handleFailure = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     // Mark: a handler fails after its partition was lost
@@ -50,8 +56,8 @@ export function createRecordProcessor(
     delivery.beginAttempt();
     try {
       const result = call(delivery);
-      if (!isPromise(result)) return "done";
-      return new RunningAttempt(result, (error) => handleFailure(delivery, error));
+      if (!isPromise(result)) return handleResult(result);
+      return new RunningAttempt(result, handleResult, (error) => handleFailure(delivery, error));
     } catch (error) {
       return handleFailure(delivery, error);
     }

@@ -2,11 +2,11 @@ import type { Clock } from "@naru/runtime";
 import { recordsOf, splitAt, splitByRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Work } from "../delivery/running-batch.ts";
-import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
+import { holdDelayOf, isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import type { FailedRecord, RecordsCall } from "./failed-records.ts";
-import { timeoutNotice } from "./handler-timeout.ts";
+import { failureText } from "../failure-text.ts";
 
 export interface BatchFailuresOptions {
   readonly clock: Clock;
@@ -46,6 +46,9 @@ export class BatchFailures {
     if (recordsOf(work).length === 1 || (isDeferral(thrown) && !hasFailedMember(work)))
       return failTogether(work, thrown);
 
+    const heldMs = holdDelayOf(thrown);
+    if (heldMs !== undefined) return this.#retrySingly(work, thrown, heldMs);
+
     // Each half that contains a hanging record would wait for the timeout again.
     if (failureOf(thrown).name === "TimeoutError") {
       for (const member of work.members ?? []) member.history = member.history.afterTimeout();
@@ -84,11 +87,11 @@ export class BatchFailures {
   #log(batch: Work, thrown: unknown, how: string): void {
     if (batch.isAbandoned || isDeferral(thrown)) return;
 
-    const { name, message } = failureOf(thrown);
+    const failure = failureOf(thrown);
     const text =
       `a batch of ${recordsOf(batch).length} records of ${batch.record.topic} failed, and will ` +
-      `be retried ${how}: ${message}${timeoutNotice(thrown)}`;
-    this.#options.logger.summarized("warn", `batch retry after ${name}`, text);
+      `be retried ${how}: ${failureText(failure, thrown)}`;
+    this.#options.logger.summarized("warn", `batch retry after ${failure.name}`, text, thrown);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Delivery } from "../delivery/delivery.ts";
-import type { Outcome, Verdict } from "../delivery/outcome.ts";
+import type { Outcome, Retry, Verdict } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
 
 /** A record whose attempt failed, as a single-record delivery, or a part of a divided batch. */
@@ -28,5 +28,16 @@ export function combinedOutcome(
   const [first] = remaining;
   if (first === undefined) return "done";
   if (first.single === delivery) return first.verdict;
-  return { remaining: remaining.map(({ single }) => single), verdict: first.verdict };
+
+  // The remaining records share one verdict, which must not shorten the delay of a `Hold`.
+  const verdict = remaining.map((each) => each.verdict).reduce(withRequestedDelay);
+  return { remaining: remaining.map(({ single }) => single), verdict };
+}
+
+function withRequestedDelay<Kind extends Verdict>(
+  verdict: Kind | Retry,
+  other: Kind | Retry,
+): Kind | Retry {
+  if (typeof verdict !== "object" || typeof other !== "object") return verdict;
+  return other.isRequested === true && other.retryAtMs > verdict.retryAtMs ? other : verdict;
 }

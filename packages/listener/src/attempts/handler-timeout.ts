@@ -1,8 +1,6 @@
-import { TimeoutError } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
+import { handlerTimeoutError } from "../failure-text.ts";
 import type { Call } from "./attempts.ts";
-
-const timeouts = new WeakSet<object>();
 
 /**
  * Wraps a handler call so that it fails after `timeoutMs`. The handler's signal aborts, and its
@@ -13,10 +11,7 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
   return (work) =>
     new Promise((resolve, reject) => {
       const timer = clock.schedule(timeoutMs, () => {
-        const error = new TimeoutError(
-          `the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`,
-        );
-        timeouts.add(error);
+        const error = handlerTimeoutError(timeoutMs);
         work.abortAttempt(error);
         reject(error);
       });
@@ -25,10 +20,4 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
         .then(resolve, reject)
         .finally(() => timer.cancel());
     });
-}
-
-/** Returns the sentence that the log adds to a timeout's message, or "" for any other failure. */
-export function timeoutNotice(thrown: unknown): string {
-  if (!timeouts.has(thrown as object)) return "";
-  return " If the handler ignores its signal, it can still overwrite the result of a newer record.";
 }

@@ -4,11 +4,12 @@ import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
-import { isHold, isReject } from "../hold-and-reject.ts";
+import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
-import { timeoutNotice } from "./handler-timeout.ts";
+import { failureText } from "../failure-text.ts";
+import type { RejectHint } from "./reject-hint.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
 
@@ -19,6 +20,8 @@ export interface RetryInPlaceOptions extends RetryOptions {
   readonly events: Emitter<ListenerEvents>;
   /** Takes over the records that would be skipped, or would stop their partition. */
   readonly deadLetters?: FailurePolicy | undefined;
+  /** Set if only a `Reject` moves a record to the dead-letter topic. */
+  readonly rejectHint?: RejectHint | undefined;
 }
 
 /**
@@ -46,17 +49,21 @@ export class RetryInPlace implements FailurePolicy {
   };
 
   #verdictOn(delivery: Delivery, thrown: unknown): Verdict {
-    const { attempts, clock, logger, events } = this.#options;
+    const { attempts, clock, logger, events, rejectHint } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
-    const message = error.message + timeoutNotice(thrown);
+    const message = failureText(error, thrown);
 
     delivery.failure = error;
     events.emit("failed", { record, attempt, error });
 
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
-      logger.error(`listener: ${location} is skipped after ${attempt} attempts: ${message}`);
+      logger.failed(
+        "error",
+        `${location} is skipped after ${attempt} attempts: ${message}`,
+        thrown,
+      );
       events.emit("dead", { record, error, topic: undefined });
       return "done";
     }
@@ -66,12 +73,17 @@ export class RetryInPlace implements FailurePolicy {
       return "stop";
     }
 
-    const delayMs = this.backoffAfter(attempt);
+    const heldMs = holdDelayOf(thrown);
+    const delayMs = heldMs ?? this.backoffAfter(attempt);
     if (!isHold(thrown)) {
       const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
-      logger.summarized("warn", `retry after ${error.name}`, text);
+      logger.summarized("warn", `retry after ${error.name}`, text, thrown);
+      rejectHint?.onFailure(delivery);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
-    return { retryAtMs: clock.monotonicMs() + delayMs };
+    return {
+      retryAtMs: clock.monotonicMs() + delayMs,
+      ...(heldMs !== undefined && { isRequested: true }),
+    };
   }
 }

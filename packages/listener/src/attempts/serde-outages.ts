@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { isMarkedRetriable, messageOf, type Logger } from "@naru/runtime";
+import { isMarkedRetriable, reasonOf, type Logger } from "@naru/runtime";
 import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
@@ -36,7 +36,7 @@ export function withSerdeOutages(
     if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(OUTAGE_SUBJECT);
     outages.failed(
       OUTAGE_SUBJECT,
-      `listener: retrying until the serde is available. ${messageOf(thrown)}`,
+      `listener: retrying until the serde is available. ${reasonOf(thrown)}`,
     );
 
     lastFailed = delivery.record;

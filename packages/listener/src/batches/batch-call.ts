@@ -3,6 +3,7 @@ import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import type { FailedRecord } from "../attempts/failed-records.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
+import type { ResultCheck } from "../attempts/returned-errors.ts";
 import {
   recordsOf,
   splitByRecord,
@@ -20,6 +21,7 @@ type AnyBatchHandler = (messages: readonly unknown[], batch: TopicBatch) => unkn
 export interface BatchCallOptions extends HandlerCallOptions {
   /** Whether every batch is of one partition, and names it. */
   readonly hasPartition: boolean;
+  readonly checkResult: ResultCheck;
 }
 
 type RecordFailure = readonly [record: RawRecord, thrown: unknown];
@@ -40,8 +42,10 @@ export class BatchCall {
   readonly #handler: AnyBatchHandler;
   readonly #warnings: WarningOwner;
   readonly #hasPartition: boolean;
+  readonly #checkResult: ResultCheck;
 
-  constructor({ handler, topics, hasPartition }: BatchCallOptions, logger: Logger) {
+  constructor({ handler, topics, hasPartition, checkResult }: BatchCallOptions, logger: Logger) {
+    this.#checkResult = checkResult;
     this.#hasPartition = hasPartition;
     this.#warnings = { logger };
     this.#topics = topics;
@@ -63,7 +67,7 @@ export class BatchCall {
     const batch = new HandledBatch(work, { records, messages, members }, this.#hasPartition);
     for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
-    if (messages.length > 0) await this.#handler(messages, batch);
+    if (messages.length > 0) this.#checkResult(await this.#handler(messages, batch));
     batch.end();
     if (batch.hasAmbiguousFailures) this.#failAll(batch);
 

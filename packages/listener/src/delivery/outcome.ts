@@ -10,8 +10,15 @@ export type Verdict =
   | "stop"
   /** Another record may have failed the call. This one has no backoff, and may join a new batch. */
   | "redeliver"
-  /** Calls `process` again at this time, in monotonic milliseconds. */
-  | { readonly retryAtMs: number };
+  | Retry;
+
+/** Calls `process` again later. */
+export interface Retry {
+  /** In monotonic milliseconds. */
+  readonly retryAtMs: number;
+  /** Whether a `Hold` has requested the time. Otherwise it is a backoff. */
+  readonly isRequested?: boolean;
+}
 
 /** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
 export interface PartlyDone {
@@ -31,10 +38,16 @@ export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
 export class RunningAttempt {
   /** The delivery is done when this resolves. */
   readonly result: PromiseLike<unknown>;
+  readonly onResolved: (value: unknown) => "done";
   readonly onRejected: (error: unknown) => Promise<Verdict>;
 
-  constructor(result: PromiseLike<unknown>, onRejected: RunningAttempt["onRejected"]) {
+  constructor(
+    result: PromiseLike<unknown>,
+    onResolved: RunningAttempt["onResolved"],
+    onRejected: RunningAttempt["onRejected"],
+  ) {
     this.result = result;
+    this.onResolved = onResolved;
     this.onRejected = onRejected;
   }
 }
@@ -43,7 +56,7 @@ export type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
 
 export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
   if (!(attempt instanceof RunningAttempt)) return attempt;
-  return Promise.resolve(attempt.result).then(() => "done", attempt.onRejected);
+  return Promise.resolve(attempt.result).then(attempt.onResolved, attempt.onRejected);
 }
 
 /** Processes a delivery without transactions, which needs no partition. */

@@ -49,6 +49,7 @@ export function workerOptionsOf(
   maxPollRecords: number,
 ): (topic: string) => WorkerOptions {
   const { hasOpenRecords, orderingKey, isBatch, ordering, concurrency, topicBatches } = options;
+  const { completions } = options;
   const recordCountMax = topicBatches?.maxRecords ?? maxPollRecords;
   const hasMembers = topicBatches !== undefined || (isBatch && ordering === "key");
   const keyBatches = hasMembers ? { recordCountMax, concurrency } : undefined;
@@ -56,6 +57,6 @@ export function workerOptionsOf(
 
   return (topic) => {
     if (topicBatches !== undefined && !probes.has(topic)) probes.set(topic, new OutageProbes());
-    return { hasOpenRecords, orderingKey, keyBatches, probes: probes.get(topic) };
+    return { hasOpenRecords, orderingKey, keyBatches, probes: probes.get(topic), completions };
   };
 }

@@ -3,7 +3,9 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { OrderingKey, Ordering } from "../ordering-key.ts";
+import type { Completions } from "../delivery/completions.ts";
 import type { Processors } from "../scheduling/work-queue.ts";
+import type { TimedPause } from "../timed-pause.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
 
 /** Options of a container: its subscription, its concurrency and its processing function. */
@@ -30,6 +32,10 @@ export interface ContainerOptions extends Processors {
   readonly maxBufferedBytes: number;
   /** The fraction of the listener's `maxBufferedBytes` that the container has. */
   readonly memoryShare: number;
+  /** Set for the source topics of a listener. */
+  readonly completions?: Completions | undefined;
+  /** Shared by all containers of a listener. */
+  readonly timedPause?: TimedPause | undefined;
   /** Called when closed workers begin to wait for their deliveries in progress. */
   readonly onDraining?: (() => void) | undefined;
   /** Called when an error that a retry cannot fix closes the consumer. */

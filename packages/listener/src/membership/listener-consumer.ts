@@ -20,6 +20,7 @@ import {
   isErrorNamed,
   toError,
   type Clock,
+  type Deferred,
   type Logger,
 } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
@@ -31,6 +32,7 @@ import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 import { consumerOptionsOf, revokeTimeoutMs, workerOptionsOf } from "./consumer-options.ts";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
+import { StallWarnings } from "./stall-warnings.ts";
 
 /** One partition's open records may fill `maxBufferedBytes`, so the others need more memory. */
 const STREAM_BUDGET_RATIO = 3 / 2;
@@ -67,6 +69,7 @@ export class ListenerConsumer {
   readonly #clock: Clock;
   readonly #consumer: Consumer;
   readonly #queue: WorkQueue;
+  readonly #stallWarnings: StallWarnings | undefined;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
   readonly #backoffAbort = new AbortController();
@@ -76,7 +79,9 @@ export class ListenerConsumer {
   /** The memory of `maxPollRecords` records like the recent ones. */
   #fullBatchBytes = 0;
   #failureCount = 0;
-  #closing: Promise<void> | undefined;
+  /** Set by the first `close`. */
+  #closing: Deferred<void> | undefined;
+  #closeDeadlineMs = Infinity;
 
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
     const { kafka, logger, events, ordering } = options;
@@ -133,6 +138,7 @@ export class ListenerConsumer {
     });
 
     if (this.#hasGroup) this.workers.commits = this.#createCommits();
+    this.#stallWarnings = this.#createStallWarnings();
 
     // Prevents an unhandled rejection if no caller awaits `started`.
     this.#started.promise.catch(() => {});
@@ -153,6 +159,7 @@ export class ListenerConsumer {
       process,
       processBatch,
       isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
+      timedPause: this.#options.timedPause,
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
       onSlotFree: this.#mayRotate ? () => readerBehind(this.#consumer).changed() : undefined,
@@ -176,6 +183,14 @@ export class ListenerConsumer {
       positionOf: (worker) => this.workers.positionOf(worker),
       workers: () => this.workers.all,
     });
+  }
+
+  #createStallWarnings(): StallWarnings | undefined {
+    const { ordering, completions } = this.#options;
+    if (ordering !== "key" || completions === undefined) return undefined;
+
+    const parts = { completions, workers: this.workers, queue: this.#queue };
+    return new StallWarnings({ ...this.#options, ...parts });
   }
 
   #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
@@ -227,7 +242,7 @@ export class ListenerConsumer {
 
   /** Resolves when the consumer has closed. undefined until `close` is called. */
   get closed(): Promise<void> | undefined {
-    return this.#closing;
+    return this.#closing?.promise;
   }
 
   /** Schedules a partition that may have ready deliveries again. */
@@ -235,20 +250,35 @@ export class ListenerConsumer {
     this.#queue.wake(worker);
   }
 
-  /** Resolves within `timeoutMs`, even if handlers or brokers hang. */
+  /** Starts the deliveries that a timed pause held back. */
+  onTimedPauseEnded(): void {
+    this.#queue.resume();
+  }
+
+  /** Resolves within `timeoutMs`, even if handlers or brokers hang. The earliest end applies. */
   close(timeoutMs: number): Promise<void> {
-    return (this.#closing ??= this.#close(timeoutMs));
+    const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
+    const isSooner = this.#closing === undefined || deadlineMs < this.#closeDeadlineMs;
+    const { promise, resolve, reject } = (this.#closing ??= deferred());
+
+    if (isSooner) {
+      this.#closeDeadlineMs = deadlineMs;
+      this.#close(timeoutMs).then(resolve, reject);
+    }
+    return promise;
   }
 
   async #close(timeoutMs: number): Promise<void> {
     this.#started.reject(new Error(`${this.#name}: closed before it had started.`));
     this.#backoffAbort.abort();
+    this.#stallWarnings?.close();
 
-    const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
     await this.workers.close(timeoutMs - leavingMs);
     this.#queue.close();
-    await this.#consumer.close({ timeoutMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) });
+
+    const remainingMs = Math.max(0, this.#closeDeadlineMs - this.#clock.monotonicMs());
+    await this.#consumer.close({ timeoutMs: remainingMs });
     this.workers.commits?.stop();
   }
 
@@ -289,7 +319,7 @@ export class ListenerConsumer {
     void this.close(LEAVING_MS_MAX);
   }
 
-  /** Runs the poll loop until closed. First waits for the previous consumer to close. */
+  /** Runs the poll loop until closed. First waits for the previous consumers to close. */
   async run(previousClosed: Promise<void> | undefined): Promise<void> {
     await previousClosed;
 
@@ -341,6 +371,7 @@ export class ListenerConsumer {
 
     this.workers.applyBackpressure(worker);
     this.#queue.wake(worker);
+    this.#stallWarnings?.watch();
     // Records that the previous member already processed advance the offset without a handler call.
     this.workers.commits?.commitSoon();
   }

@@ -1,7 +1,7 @@
 import type { TopicPartition } from "@naru/client";
 import type { Lease } from "@naru/client/parts";
 import { recordsOf, type Delivery } from "../delivery/delivery.ts";
-import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
+import type { ListenerLoad, PartitionLag, StoppedPartition } from "../listener-state.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { ListenerConsumer } from "./listener-consumer.ts";
@@ -19,7 +19,15 @@ export type PartitionState = Pick<
 /** The source of a listener's records: a consumer group or a share group. */
 export interface Container extends Pick<
   ListenerContainer,
-  "start" | "pause" | "resume" | "unprocessed" | "load" | "close" | "failure"
+  | "start"
+  | "pause"
+  | "resume"
+  | "unprocessed"
+  | "load"
+  | "lag"
+  | "close"
+  | "failure"
+  | "onTimedPauseEnded"
 > {
   readonly workers: Iterable<PartitionState>;
   readonly hasLostSession?: boolean;
@@ -34,6 +42,8 @@ export interface Container extends Pick<
 export class ListenerContainer {
   readonly #options: ContainerOptions;
   #consumer: ListenerConsumer | undefined;
+  /** The earlier consumers that were still closing at a restart. */
+  readonly #closing = new Set<ListenerConsumer>();
   /** The pause state of partitions without an entry in `#pauses`. */
   #isPaused = false;
   /**
@@ -58,8 +68,14 @@ export class ListenerContainer {
     );
     this.#earlierRereadBytes += previous?.workers.hotKeys?.rereadBytes ?? 0;
     this.#consumer = consumer;
-    void consumer.run(previous?.closed);
+    void consumer.run(previous && this.#awaitClosed(previous));
     return consumer.started;
+  }
+
+  async #awaitClosed(previous: ListenerConsumer): Promise<void> {
+    this.#closing.add(previous);
+    await Promise.all(Array.from(this.#closing, ({ closed }) => closed!));
+    this.#closing.delete(previous);
   }
 
   /** Pauses processing of the given partitions, or of all partitions, without a rebalance. */
@@ -71,6 +87,10 @@ export class ListenerContainer {
   /** Resumes the partitions. A record that stopped its partition is retried. */
   resume(partitions?: readonly TopicPartition[]): void {
     this.#setPaused(partitions, false);
+  }
+
+  onTimedPauseEnded(): void {
+    this.#consumer?.onTimedPauseEnded();
   }
 
   /** Copies the pause state of another container of the same listener. Call it before `start`. */
@@ -99,6 +119,10 @@ export class ListenerContainer {
     return { runningHandlers, waitingRecords, limitedPartitions, ...this.#isolationLoad() };
   }
 
+  lag(): PartitionLag[] {
+    return this.#consumer?.workers.lag() ?? [];
+  }
+
   #isolationLoad(): Pick<ListenerLoad, "isolatedKeys" | "rereadBytes"> {
     const hotKeys = this.#consumer?.workers.hotKeys;
     const rereadBytes = this.#earlierRereadBytes + (hotKeys?.rereadBytes ?? 0);
@@ -115,7 +139,8 @@ export class ListenerContainer {
    * redelivered.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {
-    await this.#consumer?.close(timeoutMs);
+    const consumers = this.#consumer === undefined ? [] : [...this.#closing, this.#consumer];
+    await Promise.all(consumers.map((each) => each.close(timeoutMs)));
   }
 
   /** The error that closed the consumer, until the container is restarted. */

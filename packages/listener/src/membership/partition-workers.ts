@@ -12,7 +12,7 @@ import {
 } from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
-import type { LimitedPartition } from "../listener-state.ts";
+import type { LimitedPartition, PartitionLag } from "../listener-state.ts";
 import type { Ordering } from "../ordering-key.ts";
 import { PartitionWorker, type WorkerOptions } from "../scheduling/partition-worker.ts";
 import type { StartPosition } from "../scheduling/progress.ts";
@@ -146,6 +146,19 @@ export class PartitionWorkers {
 
     const needsRecords = worker.isDrained && !worker.hasReady;
     return needsRecords && worker.source.isQueueFull() ? "memory" : undefined;
+  }
+
+  /** Returns the lag of each open partition, from the end offset of its last fetch. */
+  lag(): PartitionLag[] {
+    const isCommittedOnly = this.#options.reader.settings.isolationLevel === "read_committed";
+    const open = [...this.#assigned].filter(([worker]) => !worker.isClosed);
+
+    return open.map(([{ topic, partition, offsets }, assigned]) => {
+      const endOffset = isCommittedOnly ? assigned.lastStableOffset : assigned.highWatermark;
+      const isKnown = endOffset >= 0 && offsets.hasPosition && assigned.hasPosition;
+      const lag = Math.max(0, endOffset - offsets.firstUnprocessed(assigned.position));
+      return { topic, partition, lag: isKnown ? lag : undefined };
+    });
   }
 
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */

@@ -1,11 +1,12 @@
 import type { Clock } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
+import { failureText } from "../failure-text.ts";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
-import { isReject } from "../hold-and-reject.ts";
+import { holdDelayOf, isReject } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
@@ -33,18 +34,17 @@ export class DeadLetterRetries implements FailurePolicy {
   failed({ record, attempt }: Delivery, thrown: unknown): Verdict {
     const { clock, logger, events, dltStrategy } = this.#options;
     const error = failureOf(thrown);
-    const { message } = error;
+    const message = failureText(error, thrown);
     events.emit("failed", { record, attempt, error });
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (dltStrategy === "FAIL_ON_ERROR" || isReject(thrown)) {
-      logger.error(
-        `listener: dltHandler failed for ${location} and will not be retried. ${message}`,
-      );
+      const text = `dltHandler failed for ${location} and will not be retried. ${message}`;
+      logger.failed("error", text, thrown);
       return "done";
     }
-    const delayMs = delayBefore(attempt + 1, BACKOFF);
+    const delayMs = holdDelayOf(thrown) ?? delayBefore(attempt + 1, BACKOFF);
     const text = `dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`;
-    logger.summarized("error", `dltHandler retry after ${error.name}`, text);
+    logger.summarized("error", `dltHandler retry after ${error.name}`, text, thrown);
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
 }

@@ -1,6 +1,8 @@
 import { smallerCopyForms } from "@naru/client/parts";
 import type { FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import type { CopyForm, ForwardedCopy, Delivery } from "../delivery/delivery.ts";
+import type { Retry } from "../delivery/outcome.ts";
+import { holdDelayOf } from "../hold-and-reject.ts";
 import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
 import type { RetryTopics } from "./retry-topics.ts";
 import type { RetryTopic } from "./topic-chain.ts";
@@ -24,6 +26,12 @@ export class ForwardRecord implements FailurePolicy {
     const decision = this.#topics.decide(record, { from: this.#from, attempt, thrown });
     this.#topics.options.events.emit("failed", { record, attempt, error: decision.failure });
 
+    const heldMs = holdDelayOf(thrown);
+    if (heldMs !== undefined && !decision.isDead) {
+      delivery.failure = decision.failure;
+      return this.#holdInPlace(delivery, heldMs);
+    }
+
     const written = (): void => this.#topics.report(decision, thrown);
     if (decision.copy !== undefined) {
       return { record: decision.copy, smaller: smallerForms(decision.copy), written };
@@ -31,6 +39,13 @@ export class ForwardRecord implements FailurePolicy {
 
     written();
     return "done";
+  }
+
+  /** A retry topic has one delay for all its records, so a record with its own waits in place. */
+  #holdInPlace({ record, attempt }: Delivery, delayMs: number): Retry {
+    const { kafka, events } = this.#topics.options;
+    events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
+    return { retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs, isRequested: true };
   }
 }
 

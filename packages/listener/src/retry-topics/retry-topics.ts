@@ -1,5 +1,5 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
-import { timeoutNotice } from "../attempts/handler-timeout.ts";
+import { failureText } from "../failure-text.ts";
 import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -92,10 +92,10 @@ export class RetryTopics {
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    const reason = failure.message + timeoutNotice(thrown);
+    const reason = failureText(failure, thrown);
     const text = `${location} failed on attempt ${attempt} and ${action}. ${reason}`;
-    if (isDead) logger[level](`listener: ${text}`);
-    else logger.summarized(level, `retry after ${failure.name}`, text);
+    if (isDead) logger.failed(level, text, thrown);
+    else logger.summarized(level, `retry after ${failure.name}`, text, thrown);
 
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });

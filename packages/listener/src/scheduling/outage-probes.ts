@@ -46,10 +46,12 @@ export class OutageProbes {
     } else if (work.members !== undefined) {
       this.#needsProbe = true;
     } else if (work.usedAttempts === 1 && work.history.mayProbe) {
-      const isRetried = typeof outcome === "object" && "retryAtMs" in outcome;
+      // The delay of a `Hold` applies only to its own record.
+      const hasBackoff =
+        typeof outcome === "object" && "retryAtMs" in outcome && !outcome.isRequested;
       this.#failedCount += 1;
       if (!this.isOutage) this.#needsProbe = true;
-      this.backoffMs = isRetried ? outcome.retryAtMs - nowMs : 0;
+      this.backoffMs = hasBackoff ? outcome.retryAtMs - nowMs : 0;
     }
   }
 }

@@ -73,6 +73,12 @@ export class PartitionOffsets {
     return this.#size;
   }
 
+  /** Returns the lowest offset that is not processed, given the consumer's position. */
+  firstUnprocessed(position: number): number {
+    const keyOffsets = this.keyPositions().map(({ offset }) => offset);
+    return Math.min(this.#first?.record.offset ?? position, ...keyOffsets);
+  }
+
   /** The last unprocessed delivery. */
   get last(): Delivery | undefined {
     return this.#last;

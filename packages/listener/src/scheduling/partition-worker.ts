@@ -3,7 +3,9 @@ import { assert, Fifo } from "@naru/runtime";
 import type { BatchMemory, Delivery } from "../delivery/delivery.ts";
 import { workOf, type Work } from "../delivery/running-batch.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
+import type { Completions } from "../delivery/completions.ts";
 import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
+import type { KeyProgress } from "./hot-keys/key-stall.ts";
 import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
@@ -28,6 +30,7 @@ export interface WorkerOptions {
   readonly keyBatches?: KeyBatchLimits | undefined;
   /** Set if batches span partitions, which then share their probes. */
   readonly probes?: OutageProbes | undefined;
+  readonly completions?: Completions | undefined;
 }
 
 /**
@@ -53,6 +56,8 @@ export class PartitionWorker implements TopicPartition {
   readonly probes: OutageProbes | undefined;
   /** Set by `openIsolatedKeys`. */
   isolatedKeys: IsolatedKeys | undefined;
+  /** Set while the partition is checked for a stall. */
+  keyProgress: KeyProgress | undefined;
   /** While true, no delivery is started. */
   isPaused = false;
   /** The record that stopped the partition, until the partition is resumed. */
@@ -68,6 +73,7 @@ export class PartitionWorker implements TopicPartition {
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
   readonly #readyRetries = new ReadyDeliveries<Work<PartitionWorker>>();
   readonly #lanes: Lanes;
+  readonly #completions: Completions | undefined;
   #inProgress = 0;
   #lastQueuedMs = 0;
   #isClosed = false;
@@ -83,6 +89,7 @@ export class PartitionWorker implements TopicPartition {
       orderingKey,
       keyBatches,
       probes,
+      completions,
     }: WorkerOptions = {},
   ) {
     this.topic = topic;
@@ -90,6 +97,7 @@ export class PartitionWorker implements TopicPartition {
     this.source = source;
     this.#ordering = ordering;
     this.keyBatches = keyBatches;
+    this.#completions = completions;
     this.probes = keyBatches && (probes ?? new OutageProbes());
     this.offsets = new PartitionOffsets({
       limitsMetadata: ordering !== "partition" && !hasOpenRecords,
@@ -291,6 +299,7 @@ export class PartitionWorker implements TopicPartition {
   finish(delivery: Delivery): void {
     // The batch may retain this record, whose copies would survive each garbage collection.
     dropCopiesOf(delivery.record);
+    this.#completions?.add(delivery);
 
     if (this.isolatedKeys?.has(delivery)) this.isolatedKeys.finish(delivery);
     else this.#remove(delivery);
@@ -393,6 +402,7 @@ export class PartitionWorker implements TopicPartition {
   #remove(delivery: Delivery): void {
     const { previous, next, memory, lane } = delivery;
     this.#memory.release(delivery);
+    this.keyProgress?.add(delivery);
 
     const follower = lane && this.#lanes.advance(lane);
     // A member of the same batch is finished or parked next.

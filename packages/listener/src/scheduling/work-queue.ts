@@ -35,6 +35,8 @@ export interface WorkQueueOptions extends Processors {
   readonly topicBatches?: BatchOptions | undefined;
   /** Returns whether no delivery may start now. Call `resume` when that may have changed. */
   readonly isBlocked?: (nowMs: number) => boolean;
+  /** Set if the application can pause every partition for a time. Call `resume` when it ends. */
+  readonly timedPause?: { readonly isActive: boolean } | undefined;
   readonly onDone: (worker: PartitionWorker) => void;
   /** Called when a concurrency slot becomes free, before it takes its next delivery. */
   readonly onSlotFree?: (() => void) | undefined;
@@ -88,7 +90,13 @@ export class WorkQueue {
   }
 
   get hasIdleSlot(): boolean {
-    return this.#usedSlotCount < this.#options.concurrency && !this.#isYielding;
+    return this.idleSlotCount > 0 && !this.#isYielding;
+  }
+
+  /** The slots that have no delivery to run. A timed pause leaves none of those. */
+  get idleSlotCount(): number {
+    const { concurrency, timedPause } = this.#options;
+    return timedPause?.isActive === true ? 0 : concurrency - this.#usedSlotCount;
   }
 
   /** Schedules a partition that may have ready deliveries. */
@@ -102,7 +110,7 @@ export class WorkQueue {
     return this.#isIdle() ? undefined : this.#pacer.waitAfterBatch(recordCount);
   }
 
-  /** Starts the deliveries that `isBlocked` held back. */
+  /** Starts the deliveries that `isBlocked` or a timed pause held back. */
   resume(): void {
     this.#fillSlots();
     this.#options.onSlotFree?.();
@@ -155,8 +163,7 @@ export class WorkQueue {
         const attempt = this.#process(work, worker);
         if (attempt instanceof RunningAttempt) {
           try {
-            await attempt.result;
-            outcome = "done";
+            outcome = attempt.onResolved(await attempt.result);
           } catch (error) {
             outcome = await attempt.onRejected(error);
           }
@@ -227,6 +234,7 @@ export class WorkQueue {
   #dequeue(): PartitionWorker | undefined {
     this.#dueRetries?.admit();
     if (this.#isYielding || this.#ready.isEmpty) return undefined;
+    if (this.#options.timedPause?.isActive === true) return undefined;
 
     const nowMs = this.#options.clock.monotonicMs();
     // Mark: records wait because the session may have expired

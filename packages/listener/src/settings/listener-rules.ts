@@ -3,7 +3,7 @@ import type { DeadLetterTopicOptions } from "../dead-letter-topic-options.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, RetryOptions } from "../listener-options.ts";
 import type { DeadLetterRoute, RetryableTopicOptions } from "../retryable-topic-options.ts";
-import { ISOLATED_KEYS } from "./listener-settings.ts";
+import { ISOLATED_KEYS } from "../ordering-key.ts";
 import {
   anyOptions,
   callback,

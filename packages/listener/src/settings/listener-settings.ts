@@ -1,5 +1,6 @@
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions } from "../listener-options.ts";
+import { ISOLATED_KEYS } from "../ordering-key.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { Subscription } from "./subscription.ts";
 
@@ -38,9 +39,6 @@ export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
 
 /** After a crash, an open transaction blocks read_committed consumers until it times out. */
 export const transactionalSettings = { ...defaultSettings, handlerTimeoutMs: 10_000 };
-
-/** The positions of `max` keys take less than half of the offset metadata. */
-export const ISOLATED_KEYS = { default: 8, max: 128 };
 
 /** Returns how many keys each partition may isolate. */
 export function isolatedKeysMaxOf({ isolateHotKeys }: ListenerSettings): number {

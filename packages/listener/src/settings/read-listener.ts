@@ -1,6 +1,6 @@
 import type { Kafka, Topic } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
-import { isErrorNamed } from "@naru/runtime";
+import { advise, isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
@@ -15,6 +15,8 @@ import {
 import { listenerOptionHint } from "./option-hints.ts";
 import { validateOptions } from "./option-rules.ts";
 import { subscriptionText, subscriptionOf } from "./subscription.ts";
+
+const REBALANCE_CALLBACKS = ["onPartitionsAssigned", "onPartitionsRevoked", "onPartitionsLost"];
 
 export interface ListenCall {
   readonly kafka: Kafka;
@@ -50,9 +52,25 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
     ...findShareConflicts(settings, userOptions),
     ...validateConsumer(kafka, settings),
   ];
-  if (problems.length === 0) return settings;
+  if (problems.length > 0)
+    throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
 
-  throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
+  adviseOnRebalanceCallbacks(kafka, settings);
+  return settings;
+}
+
+/** A listener has its own rebalance callbacks. Earlier releases accepted the application's. */
+function adviseOnRebalanceCallbacks(kafka: Kafka, { id, consumer = {} }: ListenerSettings): void {
+  const ignored = REBALANCE_CALLBACKS.filter((name) => Reflect.get(consumer, name) !== undefined);
+  if (ignored.length === 0) return;
+
+  advise(
+    kafka,
+    "NARU_CONFIGURATION",
+    `listener '${id}': the listener never calls ${ignored.join(" or ")} of its consumer option. ` +
+      'To observe rebalances, use its "assigned" and "revoked" events, which are not awaited. ' +
+      "If records must wait for a callback, use kafka.consumer().",
+  );
 }
 
 /** Returns a listener's defaults, without the shared options that it cannot support. */

@@ -11,6 +11,7 @@
  */
 import type { AcquisitionLock, ShareReader } from "@naru/client/parts";
 import { waitAtMost, type Clock } from "@naru/runtime";
+import type { TimedPause } from "../timed-pause.ts";
 import type { Job } from "./job.ts";
 
 /**
@@ -23,6 +24,7 @@ interface HandlerQueueOptions {
   readonly clock: Clock;
   readonly concurrency: number;
   readonly reader: ShareReader;
+  readonly timedPause?: TimedPause | undefined;
   /** Starts an attempt. `remove` must follow. */
   readonly start: (job: Job) => void;
 }
@@ -44,7 +46,7 @@ export class HandlerQueue {
 
   /** The number of jobs to acquire. */
   get demand(): number {
-    if (this.isPaused || this.#blockCount > 0) return 0;
+    if (this.#isBlocked) return 0;
     const freeCount = this.#options.concurrency - this.#running.size - this.#waiting.size;
     if (freeCount > 0 && this.#crashSuspects.size === 0) return freeCount;
     // Retries that occupy every slot must not starve the records behind them.
@@ -74,8 +76,7 @@ export class HandlerQueue {
   /** Starts the next job, if it may start now. */
   startNext(): void {
     const { clock, start } = this.#options;
-    const job =
-      this.isPaused || this.#isYielding || this.#blockCount > 0 ? undefined : this.#next();
+    const job = this.#isBlocked || this.#isYielding ? undefined : this.#next();
     if (job === undefined) return;
     this.#waiting.delete(job);
     this.#running.add(job);
@@ -85,6 +86,10 @@ export class HandlerQueue {
     if (clock.atEndOfNextTurn === undefined) clock.schedule(0, resume);
     else clock.atEndOfNextTurn(resume);
     start(job);
+  }
+
+  get #isBlocked(): boolean {
+    return this.isPaused || this.#blockCount > 0 || this.#options.timedPause?.isActive === true;
   }
 
   #next(): Job | undefined {

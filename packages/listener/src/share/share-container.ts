@@ -1,7 +1,7 @@
 import type { TopicPartition } from "@naru/client";
 import { advise } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { ListenerLoad, StoppedPartition } from "../listener-state.ts";
+import type { ListenerLoad, PartitionLag, StoppedPartition } from "../listener-state.ts";
 import {
   CLOSE_TIMEOUT_MS,
   type Container,
@@ -84,6 +84,10 @@ export class ShareContainer implements Container {
     this.#consumer?.setPaused(this);
   }
 
+  onTimedPauseEnded(): void {
+    this.#consumer?.deliveries.advance();
+  }
+
   *unprocessed(): Iterable<Delivery> {
     for (const { delivery } of this.#consumer?.deliveries.jobs ?? []) yield delivery;
   }
@@ -96,6 +100,11 @@ export class ShareContainer implements Container {
       waitingRecords: waiting.reduce((sum, { records }) => sum + records.length, 0),
       limitedPartitions: [],
     };
+  }
+
+  /** The members share each partition, so none of them knows its first unfinished offset. */
+  lag(): PartitionLag[] {
+    return this.workers.map(({ topic, partition }) => ({ topic, partition, lag: undefined }));
   }
 
   async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Kafka, Topic } from "@naru/client";
 import { ConfigError } from "@naru/config";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
+import { checkKafka } from "../settings/check-kafka.ts";
 import { listenerRules } from "../settings/listener-rules.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import { streamOptionHint } from "../settings/option-hints.ts";
@@ -43,6 +44,8 @@ export function streamSettings(
   topics: ListenerTopics<string | Topic>,
   options: RecordStreamOptions,
 ): StreamSettings {
+  checkKafka(kafka, "RecordStream", ", topics, options");
+
   const problems = validateOptions(options, streamRules, { hintFor: streamOptionHint });
   if (options.groupId === undefined)
     problems.push({ key: "groupId", problem: "groupId is required to commit offsets." });

@@ -1,20 +1,30 @@
-import type { BatchObservableCallback } from "@opentelemetry/api";
-import type { ListenerLoad } from "../listener-state.ts";
+import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
+import type { ListenerLoad, PartitionLag } from "../listener-state.ts";
+import { nameOf } from "../membership/partition-workers.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import { openTelemetry } from "./open-telemetry.ts";
 
 const BOUNDS = ["memory", "offsetMetadata"] as const;
 
+/** The listener that is measured. */
+export interface LoadSource {
+  load(): ListenerLoad;
+  lag(): readonly PartitionLag[];
+  groupOf(topic: string): string | undefined;
+}
+
 /** Reports a listener's load to OpenTelemetry. The values are read when the SDK collects them. */
 export class LoadMetrics {
   readonly #settings: ListenerSettings;
-  readonly #readLoad: () => ListenerLoad;
+  readonly #source: LoadSource;
+  /** Each partition whose lag has been reported, with the lag 0. */
+  readonly #reported = new Map<string, PartitionLag>();
   #isRegistered = false;
   #isStopped = true;
 
-  constructor(settings: ListenerSettings, readLoad: () => ListenerLoad) {
+  constructor(settings: ListenerSettings, source: LoadSource) {
     this.#settings = settings;
-    this.#readLoad = readLoad;
+    this.#source = source;
   }
 
   start(): void {
@@ -51,7 +61,11 @@ export class LoadMetrics {
       unit: "By",
       description: "Bytes that were fetched again for isolated keys.",
     });
-    const instruments = [running, waiting, limited, isolated, reread];
+    const lag = meter.createObservableGauge("naru.listener.lag", {
+      unit: "{record}",
+      description: "The last known end offset of a partition minus its first unfinished offset.",
+    });
+    const instruments = [running, waiting, limited, isolated, reread, lag];
 
     const { id, groupId } = this.#settings;
     const attributes = {
@@ -62,7 +76,7 @@ export class LoadMetrics {
 
     const collect: BatchObservableCallback = (result) => {
       const { runningHandlers, waitingRecords, limitedPartitions, isolatedKeys, rereadBytes } =
-        this.#readLoad();
+        this.#source.load();
       result.observe(running, runningHandlers, attributes);
       result.observe(waiting, waitingRecords, attributes);
       for (const bound of BOUNDS) {
@@ -71,6 +85,8 @@ export class LoadMetrics {
       }
       if (isolatedKeys !== undefined) result.observe(isolated, isolatedKeys, attributes);
       if (rereadBytes !== undefined) result.observe(reread, rereadBytes, attributes);
+      for (const each of this.#lagsToReport())
+        result.observe(lag, each.lag!, { ...attributes, ...this.#attributesOf(each) });
 
       if (!this.#isStopped) return;
       this.#isRegistered = false;
@@ -80,5 +96,23 @@ export class LoadMetrics {
 
     meter.addBatchObservableCallback(collect, instruments);
     this.#isRegistered = true;
+  }
+
+  /** A revoked partition has the lag 0, because an SDK would keep exporting its last value. */
+  #lagsToReport(): PartitionLag[] {
+    const known = this.#source.lag().filter(({ lag }) => lag !== undefined);
+    for (const each of known) this.#reported.set(nameOf(each), { ...each, lag: 0 });
+
+    const current = new Map(known.map((each) => [nameOf(each), each]));
+    return Array.from(this.#reported, ([name, revoked]) => current.get(name) ?? revoked);
+  }
+
+  #attributesOf({ topic, partition }: PartitionLag): Attributes {
+    const groupId = this.#source.groupOf(topic);
+    return {
+      "messaging.destination.name": topic,
+      "messaging.destination.partition.id": String(partition),
+      ...(groupId === undefined ? {} : { "messaging.consumer.group.name": groupId }),
+    };
   }
 }

@@ -4,7 +4,6 @@ import type { Call } from "../attempts/attempts.ts";
 import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import { isHold } from "../hold-and-reject.ts";
-import type { ListenerSettings } from "../settings/listener-settings.ts";
 import {
   durationOptions,
   messagingAttributes,
@@ -12,7 +11,11 @@ import {
   type OpenTelemetry,
 } from "./open-telemetry.ts";
 
-type Settings = Pick<ListenerSettings, "observationEnabled" | "groupId" | "topics">;
+interface Settings {
+  readonly observationEnabled: boolean;
+  /** Returns the group that consumes a topic. Each retry topic has its own. */
+  readonly groupOf: (topic: string) => string | undefined;
+}
 
 /** Wraps a handler call in a span, if OpenTelemetry is set up when the first record arrives. */
 export function withTracing(call: Call, settings: Settings, clock: Clock): Call {
@@ -47,7 +50,7 @@ function withSpans(
   return (work) => {
     const records = recordsOf(work);
     const { topic, partition } = work.record;
-    const groupId = groupOf(topic, settings);
+    const groupId = settings.groupOf(topic);
     const attributes: Attributes = {
       ...messagingAttributes("process", topic),
       ...(groupId === undefined ? {} : { "messaging.consumer.group.name": groupId }),
@@ -98,12 +101,6 @@ function countOnce(work: Work, records: readonly RawRecord[]): number {
   for (const each of uncounted) each.isCounted = true;
 
   return work.members === undefined ? uncounted.length * records.length : uncounted.length;
-}
-
-/** Returns the group that consumes a topic. A retry topic's group has the topic's suffix. */
-function groupOf(topic: string, { groupId, topics }: Settings): string | undefined {
-  const source = topics.names.findLast((name) => topic.startsWith(name)) ?? topic;
-  return groupId === undefined ? undefined : groupId + topic.slice(source.length);
 }
 
 function recordAttributes({ attempt }: Work, records: readonly RawRecord[]): Attributes {

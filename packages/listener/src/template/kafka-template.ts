@@ -1,5 +1,6 @@
 import type { Kafka, Producer, RecordMetadata, SendOptions, Serde, Topic } from "@naru/client";
 import type { Attempt } from "../listener-record.ts";
+import { checkKafka } from "../settings/check-kafka.ts";
 import { traceSends } from "../telemetry/traced-sends.ts";
 import { transactionOf, type HandlerTransaction } from "../transactions/handler-transaction.ts";
 import { errorOf } from "./reply-headers.ts";
@@ -41,6 +42,7 @@ export class KafkaTemplate {
   readonly #options: KafkaTemplateOptions;
 
   constructor(kafka: Kafka, options: KafkaTemplateOptions = {}) {
+    checkKafka(kafka, "KafkaTemplate");
     this.#kafka = kafka;
     this.#options = templateOptions(kafka, options);
     this.#transactions = new TemplateTransactions(kafka, this.#options);

@@ -46,13 +46,14 @@ export class Replier implements FailurePolicy {
     return async (delivery) => {
       const result = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);
-      if (address === undefined) return;
+      if (address === undefined) return result;
       // An undefined result is also sent, because the requester is waiting for completion.
       const value = result === undefined ? null : payloadOf(address.topic, result, options);
       const reply = { key: delivery.record.key, value, headers: replyHeaders(address) };
       const error = await this.#send(delivery, address, reply);
       // The error is small enough to reach the caller in place of the reply.
       if (isTooLarge(error)) throw error;
+      return result;
     };
   }
 

@@ -1,5 +1,5 @@
-import { jobUrl, describeThrown, type Job } from "@naru/runtime";
-import { isHold, isReject } from "../hold-and-reject.ts";
+import { causesOf, describeThrown, jobUrl, type Job } from "@naru/runtime";
+import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
 import type { Attempt, ListenerRecord } from "../listener-record.ts";
 
 type Bytes = Uint8Array<ArrayBuffer> | null;
@@ -27,7 +27,11 @@ export interface HandlerInput {
 }
 
 /** The handler's result or error. */
-export type HandlerOutcome = { readonly answer: unknown } | { readonly thrown: SerializedError };
+export type HandlerOutcome =
+  | { readonly answer: unknown }
+  | { readonly thrown: SerializedError }
+  /** A `Hold` or a `Reject` that was not thrown. */
+  | { readonly returned: SerializedError };
 
 /** The handler's error, with the fields that structured clone would lose. */
 export interface SerializedError {
@@ -35,6 +39,9 @@ export interface SerializedError {
   readonly name: string;
   readonly message: string;
   readonly stack: string | undefined;
+  /** The messages of its causes, or "". */
+  readonly causes: string;
+  readonly delayMs: number | undefined;
 }
 
 type AnyFunction = (message: unknown, record: unknown) => unknown;
@@ -55,12 +62,24 @@ export async function callHandler(
 
   try {
     const result = await handler(asBuffer(message), handled);
+    if (isHold(result) || isReject(result)) return { returned: serializeError(result) };
     return { answer: isAnswer ? result : undefined };
   } catch (error) {
-    const { name, message: text, stack } = describeThrown(error);
-    const kind = isHold(error) ? "hold" : isReject(error) ? "reject" : "error";
-    return { thrown: { kind, name, message: text, stack } };
+    return { thrown: serializeError(error) };
   }
+}
+
+function serializeError(error: unknown): SerializedError {
+  const { name, message, stack } = describeThrown(error);
+  const kind = isHold(error) ? "hold" : isReject(error) ? "reject" : "error";
+  return {
+    kind,
+    name,
+    message,
+    stack,
+    causes: causesOf(error, message),
+    delayMs: holdDelayOf(error),
+  };
 }
 
 export const callHandlerJob: Job<HandlerInput, Promise<HandlerOutcome>> = {

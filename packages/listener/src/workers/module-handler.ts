@@ -50,7 +50,7 @@ export class ModuleHandler {
     const input = this.#inputOf(message, record, transfer);
     const outcome = await this.#threads.run(callHandlerJob, input, transfer, record.signal);
     if ("thrown" in outcome) throw deserializeError(outcome.thrown);
-    return outcome.answer;
+    return "returned" in outcome ? deserializeError(outcome.returned) : outcome.answer;
   };
 
   /** Stops the threads. The next record restarts them. */
@@ -95,8 +95,9 @@ export class ModuleHandler {
   }
 }
 
-function deserializeError({ kind, name, message, stack }: SerializedError): Error {
-  if (kind === "hold") return new Hold(message);
-  if (kind === "reject") return new Reject(message);
-  return Object.assign(new Error(message), { name, stack });
+function deserializeError({ kind, name, message, stack, causes, delayMs }: SerializedError): Error {
+  const options = causes === "" ? {} : { cause: causes };
+  if (kind === "hold") return new Hold(message, { ...options, delayMs });
+  if (kind === "reject") return new Reject(message, options);
+  return Object.assign(new Error(message, options), { name, stack });
 }

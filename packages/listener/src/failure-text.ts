@@ -1,0 +1,31 @@
+// How the log describes a value that a handler has thrown.
+import { TimeoutError } from "@naru/protocol";
+import { reasonOf } from "@naru/runtime";
+import type { Failure } from "./delivery/delivery.ts";
+import { isHold, isReject } from "./hold-and-reject.ts";
+
+const TIMEOUT_NOTICE =
+  " If the handler ignores its signal, it can still overwrite the result of a newer record.";
+
+const handlerTimeouts = new WeakSet<object>();
+
+/** Creates the error of `handlerTimeoutMs`, which the log distinguishes from a handler's own. */
+export function handlerTimeoutError(timeoutMs: number): Error {
+  const error = new TimeoutError(`the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`);
+  handlerTimeouts.add(error);
+  return error;
+}
+
+/** Returns the failure's message with its causes. */
+export function failureText({ message }: Failure, thrown: unknown): string {
+  return reasonOf(thrown, message) + (isHandlerTimeout(thrown) ? TIMEOUT_NOTICE : "");
+}
+
+/** Returns whether an error may be a bug in the application, which a stack trace would locate. */
+export function isUnexpected(thrown: unknown): boolean {
+  return !isHold(thrown) && !isReject(thrown) && !isHandlerTimeout(thrown);
+}
+
+function isHandlerTimeout(thrown: unknown): boolean {
+  return handlerTimeouts.has(thrown as object);
+}

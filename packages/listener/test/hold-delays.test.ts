@@ -1,0 +1,135 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Hold } from "@naru/listener";
+import { keysOf, LISTENER_KINDS, LoggedService } from "./logged-service.fixture.ts";
+
+const DELAY_MS = 45_000;
+
+function assertDelay(fromMs: number, toMs: number, delayMs = DELAY_MS): void {
+  const waitedMs = toMs - fromMs;
+  assert.ok(waitedMs >= delayMs && waitedMs < delayMs + 1_000, `waited for ${waitedMs} ms`);
+}
+
+for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
+  test(`with ${kind}, no record is retried before the delay of its Hold, twice in a row`, () =>
+    LoggedService.run(async (service) => {
+      const heldMs = new Map<string, number>();
+      const done: string[] = [];
+      const startMs = service.nowMs;
+      const listener = await service.listen(options, (input) => {
+        const keys: string[] = [input].flat();
+        for (const key of keys)
+          assert.ok(service.nowMs >= (heldMs.get(key) ?? -DELAY_MS) + DELAY_MS);
+        if (service.nowMs > startMs + 2 * DELAY_MS) return void done.push(...keys);
+
+        for (const key of keys) heldMs.set(key, service.nowMs);
+        throw new Hold("rate limit", { delayMs: DELAY_MS });
+      });
+      const delays = new Set<number>();
+      listener.on("retried", ({ delayMs }) => delays.add(delayMs));
+
+      await service.send(keysOf(3));
+      await service.sleep(2 * DELAY_MS + 20_000);
+
+      assert.deepEqual(done.sort(), keysOf(3));
+      assert.deepEqual([...delays], [DELAY_MS]);
+      assert.deepEqual(service.linesWith("t-0"), []);
+    }));
+}
+
+test("a held record frees its slot, keeps its key's order, and does not delay a rebalance", () =>
+  LoggedService.run(async (service) => {
+    const calls: string[] = [];
+    const options = { ordering: "key", concurrency: 1, consumer: { heartbeatIntervalMs: 100 } };
+    await service.send(["a", "a", "b"]);
+    await service.listen(options, (key, { offset }) => {
+      calls.push(`${key}${offset}`);
+      if (key === "a") throw new Hold("rate limit", { delayMs: DELAY_MS });
+    });
+    await service.sleep(5_000);
+    assert.deepEqual(calls, ["a0", "b2"]);
+
+    const joinMs = service.nowMs;
+    await service.listen(options, () => {});
+    assert.ok(service.nowMs - joinMs < 2_000);
+  }));
+
+test("a delay replaces one backoff, and uses an attempt", () =>
+  LoggedService.run(async (service) => {
+    const callsMs: number[] = [];
+    const retry = { attempts: 3, backoff: { delay: 5_000 } };
+    await service.listen({ retry, deadLetterTopic: true }, (_, { attempt }) => {
+      callsMs.push(service.nowMs);
+      throw new Hold("later", { delayMs: attempt === 2 ? undefined : 10 });
+    });
+    await service.send(["a"]);
+    await service.sleep(20_000);
+
+    assert.equal(callsMs.length, 3);
+    assertDelay(callsMs[0]!, callsMs[1]!, 10);
+    assertDelay(callsMs[1]!, callsMs[2]!, 5_000);
+  }));
+
+for (const options of [{}, { groupType: "share" }]) {
+  test(`the failed records of a batch wait for the longest delay, with ${JSON.stringify(options)}`, () =>
+    LoggedService.run(async (service) => {
+      const callsMs: number[] = [];
+      await service.listen({ ...options, batch: true }, (keys, batch) => {
+        callsMs.push(service.nowMs);
+        if (keys.length < 3) return;
+        batch.fail(0, new Error("locked"));
+        batch.fail(2, new Hold("rate limit", { delayMs: DELAY_MS }));
+      });
+      await service.send(keysOf(3));
+      await service.sleep(2 * DELAY_MS);
+
+      assert.equal(callsMs.length, 3);
+      assertDelay(callsMs[0]!, callsMs[2]!);
+    }));
+}
+
+test("a batch that is held while it is being halved waits for the delay", () =>
+  LoggedService.run(async (service) => {
+    const held = new Map<string, number>();
+    let callCount = 0;
+    await service.send(keysOf(20));
+    await service.listen({ batch: true, ordering: "key" }, (keys: string[]) => {
+      if (++callCount === 1) throw new Error("deadlock");
+      for (const key of keys) if (held.has(key)) assertDelay(held.get(key)!, service.nowMs);
+      if (held.size > 0 || keys.length === 1) return;
+
+      for (const key of keys) held.set(key, service.nowMs);
+      throw new Hold("rate limit", { delayMs: DELAY_MS });
+    });
+    await service.sleep(2 * DELAY_MS);
+
+    assert.ok(held.size > 1);
+    assert.equal(service.lines.length, 1);
+  }));
+
+test("a dltHandler can set a delay", () =>
+  LoggedService.run(async (service) => {
+    const callsMs: number[] = [];
+    const dltHandler = (): void => {
+      if (callsMs.push(service.nowMs) === 1) throw new Hold("later", { delayMs: DELAY_MS });
+    };
+    await service.listen({ retryableTopic: { attempts: 1 }, dltHandler }, () => assert.fail());
+    await service.send(["a"]);
+    await service.sleep(2 * DELAY_MS);
+
+    assertDelay(callsMs[0]!, callsMs[1]!);
+  }));
+
+test("an invalid delay is rejected, and a subclass's own delayMs has no effect", () =>
+  LoggedService.run(async (service) => {
+    for (const delayMs of [Number.NaN, -1, Infinity, "5" as never])
+      assert.throws(() => new Hold("later", { delayMs }), /delayMs of a Hold must be a finite/);
+
+    const callsMs: number[] = [];
+    await service.listen({}, () => {
+      if (callsMs.push(service.nowMs) === 1) throw Object.assign(new Hold(), { delayMs: DELAY_MS });
+    });
+    await service.send(["a"]);
+    await service.sleep(5_000);
+    assertDelay(callsMs[0]!, callsMs[1]!, 100);
+  }));

@@ -1,0 +1,133 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { keysOf, LoggedService } from "./logged-service.fixture.ts";
+
+const CODE = "[NARU_KEYS_BLOCK_PARTITION]";
+const OPTIONS = {
+  ordering: "key",
+  concurrency: 20,
+  maxBufferedBytes: 100_000,
+  consumer: { maxPollRecords: 10 },
+};
+
+interface Load {
+  readonly options?: object;
+  readonly keyAt: (index: number) => string;
+  readonly count?: number;
+  readonly handlerMs?: number;
+  readonly fails?: (key: string, elapsedMs: number) => boolean;
+}
+
+/** Runs a backlog for four minutes, and returns the warnings about stalls. */
+async function warningsOf({ options, keyAt, count = 2_000, handlerMs = 500, fails }: Load) {
+  let warnings: string[] = [];
+  await LoggedService.run(async (service) => {
+    await service.send(keysOf(count, keyAt));
+    const startMs = service.nowMs;
+    const listener = await service.listen({ ...OPTIONS, ...options }, async (keys) => {
+      await service.sleep(handlerMs);
+      for (const key of [keys].flat()) assert.ok(!fails?.(key, service.nowMs - startMs));
+    });
+
+    await service.sleep(55_000);
+    assert.deepEqual(service.linesWith(CODE), []);
+    assert.ok(listener.state().waitingRecords! > 5, "records are waiting");
+
+    await service.sleep(185_000);
+    warnings = service.linesWith(CODE);
+  });
+  return warnings;
+}
+
+const mixed = (index: number): string => (index % 2 === 0 ? "hot" : `${index}`);
+const fourKeys = (index: number): string => `${index % 4}`;
+
+test("a key's long backlog gets one warning with the facts and the remedy", async () => {
+  const warnings = await warningsOf({ keyAt: () => "import" });
+
+  assert.equal(warnings.length, 1);
+  assert.match(
+    warnings[0]!,
+    /later records of t-0 .* maxBufferedBytes, while 19 of 20 slots are idle/,
+  );
+  assert.match(warnings[0]!, /largest key has 100% of the \d+ waiting .* Set isolateHotKeys: true/);
+});
+
+for (const [name, load, pattern] of [
+  ["a hot key among others", { keyAt: mixed }, /Set isolateHotKeys/],
+  ["a key with a slow handler", { keyAt: () => "a", handlerMs: 12_000 }, /100%/],
+  ["a failing key", { keyAt: mixed, fails: (key) => key === "hot" }, /offset 0, and has failed/],
+  [
+    "two failing keys",
+    { keyAt: (index) => `${index % 3 === 2 ? index : index % 3}`, fails: (key) => Number(key) < 2 },
+    /(49|50|51)%/,
+  ],
+  [
+    "a failing key in batches",
+    { options: { batch: true }, keyAt: mixed, fails: (key) => key === "hot" },
+    /has failed/,
+  ],
+  [
+    "a custom ordering key",
+    { options: { orderingKey: () => "one" }, keyAt: String },
+    /offset \d+\. Make that key's records succeed sooner/,
+  ],
+  [
+    "more hot keys than may be isolated",
+    { options: { isolateHotKeys: 1 }, keyAt: (index) => (index < 1_000 ? "a" : "b") },
+    /limit of 1 keys\. Raise it/,
+  ],
+] satisfies [string, Load, RegExp][]) {
+  test(`${name} gets one warning`, async () => {
+    const warnings = await warningsOf(load);
+
+    assert.equal(warnings.length, 1);
+    assert.match(warnings[0]!, pattern);
+  });
+}
+
+for (const [name, load] of Object.entries<Load>({
+  "a backlog that uses its slots": { options: { concurrency: 1 }, keyAt: mixed },
+  "a few equally busy keys": { keyAt: fourKeys, count: 3_000 },
+  "a few keys with very slow calls": { keyAt: fourKeys, handlerMs: 100_000 },
+  "an outage with one key": { keyAt: () => "a", fails: () => true },
+  "an outage with a few keys": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 },
+  "an outage that ends": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 && ms < 130_000 },
+  "an outage with many keys": { keyAt: String, fails: (_, ms) => ms > 2_000 },
+  "a hanging dependency": { keyAt: () => "a", handlerMs: 1e9 },
+  "an isolated key": { options: { isolateHotKeys: true }, keyAt: mixed },
+  "partition order": { options: { ordering: "partition" }, keyAt: mixed },
+  "records that wait in a retry topic": {
+    options: { retryableTopic: { backoff: { delay: 600_000 } } },
+    keyAt: mixed,
+    handlerMs: 1,
+    fails: (key) => key === "hot",
+  },
+})) {
+  test(`${name} gets no warning`, async () => assert.deepEqual(await warningsOf(load), []));
+}
+
+for (const method of ["pause", "pauseFor"] as const) {
+  test(`${method} gets no warning`, () =>
+    LoggedService.run(async (service) => {
+      await service.send(keysOf(2_000, mixed));
+      const listener = await service.listen(OPTIONS, () => service.sleep(500));
+      await service.sleep(20_000);
+
+      if (method === "pause") listener.pause();
+      else listener.pauseFor(300_000);
+      await service.sleep(240_000);
+      assert.deepEqual(service.lines, []);
+    }));
+}
+
+test("a second stall gets a second warning", () =>
+  LoggedService.run(async (service) => {
+    await service.listen(OPTIONS, () => service.sleep(200));
+
+    for (const expectedCount of [1, 2]) {
+      await service.send(keysOf(800, () => "import"));
+      await service.sleep(300_000);
+      assert.equal(service.linesWith(CODE).length, expectedCount);
+    }
+  }));
