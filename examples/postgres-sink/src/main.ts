@@ -30,7 +30,9 @@ const sentCount = await kafka.producer().sendAll([
 ]);
 
 await using listeners = new KafkaListeners(kafka);
-listeners.listen(products, sinkOptions, writeTo(database));
+// Every record needs the database, so nothing is gained by trying other keys while it is down.
+const pause = (): void => sink.pauseFor(1_000);
+const sink = listeners.listen(products, sinkOptions, writeTo(database, pause));
 await listeners.start();
 
 // The topic is new, so the committed offsets add up to the number of processed records.

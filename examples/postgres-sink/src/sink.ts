@@ -16,6 +16,11 @@ export const sinkOptions = {
   consumer: { autoOffsetReset: "earliest" },
 } as const satisfies TopicBatchListenerOptions;
 
+/** Socket errors such as ECONNREFUSED, and a server that is disconnecting, stopping or full. */
+const CONNECTION_CODES = /^(E[A-Z_]+$|08|57P0|53300)/;
+/** The connection errors of `pg` itself have no code. */
+const CONNECTION_MESSAGES = /^(Connection terminated|timeout exceeded when trying to connect)/;
+
 /** A pool of `pg`, or PGlite. */
 export interface Database {
   query(sql: string, parameters?: unknown[]): Promise<{ rows: unknown[] }>;
@@ -37,8 +42,11 @@ export function connect(connectionString: string): Pool {
   return pool.on("error", (error) => console.warn(`Lost a database connection: ${error.message}`));
 }
 
-/** Returns a handler that applies each batch in one transaction. */
-export function writeTo(database: Database): TopicBatchHandler<typeof products> {
+/** Returns a handler that applies each batch in one transaction. `onOutage` should pause it. */
+export function writeTo(
+  database: Database,
+  onOutage: () => void,
+): TopicBatchHandler<typeof products> {
   return async (_messages, { records }) => {
     // ON CONFLICT cannot change a row twice, so each key's last record supersedes the others. If
     // that record is bad, the listener splits the batch and delivers the earlier records again.
@@ -53,9 +61,11 @@ export function writeTo(database: Database): TopicBatchHandler<typeof products> 
     try {
       await database.query("CALL apply_product_changes($1)", [JSON.stringify(changes)]);
     } catch (cause) {
+      const { code = "", message } = cause as Error & { code?: string };
+      if (CONNECTION_CODES.test(code) || CONNECTION_MESSAGES.test(message)) onOutage();
+
       // SQLSTATE class 22 is invalid data, and 23 a constraint violation. A value that is nested
       // too deeply exceeds a stack: here, or in PostgreSQL (54001). Other errors are retried.
-      const { code = "", message } = cause as Error & { code?: string };
       const isBadRecord = /^(22|23|54001)/.test(code) || cause instanceof RangeError;
       throw isBadRecord ? new Reject(message, { cause }) : cause;
     }

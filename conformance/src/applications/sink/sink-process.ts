@@ -20,7 +20,8 @@ const consumer = {
   // A static member replaces its killed predecessor without waiting for the session timeout.
   groupInstanceId: /^(static-\w+)-/.exec(name)?.[1],
 };
-listeners.listen(products, { ...sinkOptions, consumer }, writeTo(pool));
+const pause = (): void => sink.pauseFor(1_000);
+const sink = listeners.listen(products, { ...sinkOptions, consumer }, writeTo(pool, pause));
 
 process.once("SIGTERM", () => {
   void listeners.close().then(() => Promise.all([kafka.close(), pool.end()]));
