@@ -11,9 +11,12 @@ for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
       const done = new Set<string>();
       let isDown = true;
       let failedCount = 0;
-      // The records would otherwise use their attempts.
-      const chain = "retryableTopic" in options && { retryableTopic: { attempts: 50 } };
-      const listener = await service.listen({ ...options, ...chain }, async (input) => {
+      const backoff = { delay: 10 };
+      const retry =
+        "retryableTopic" in options
+          ? { retryableTopic: { attempts: 50, backoff } }
+          : { retry: { backoff } };
+      const listener = await service.listen({ ...options, ...retry }, async (input) => {
         await service.sleep(2);
         if (!isDown) return [input].flat().forEach((key) => done.add(key));
 
