@@ -114,10 +114,11 @@ export class ShareMember {
   async #sendHeartbeat(): Promise<void> {
     const { signal } = this.#stopController;
     try {
-      const response = await this.#coordinator.request(shareGroupHeartbeatCall, this.#heartbeat(), {
-        timeoutMs: HEARTBEAT_TIMEOUT_MS,
-        signal,
-      });
+      const response = await this.#coordinator.requestUnlessLeaving(
+        shareGroupHeartbeatCall,
+        this.#heartbeat(),
+        { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal },
+      );
       if (!signal.aborted) this.#handle(response);
     } catch (error) {
       if (signal.aborted) return;

@@ -107,6 +107,19 @@ export class GroupCoordinator {
     });
   }
 
+  /**
+   * Sends a request that may add the member to the group, unless `signal` aborts before there is a
+   * connection. The request could otherwise follow the leave request, and add the member again.
+   */
+  requestUnlessLeaving<Draft, Response extends { readonly errorCode: number }>(
+    call: ApiCall<Draft, Response>,
+    request: Draft,
+    options: Omit<CoordinatorRequestOptions, "check"> & { readonly signal: AbortSignal },
+  ): Promise<Response> {
+    const check = async (): Promise<void> => options.signal.throwIfAborted();
+    return this.request(call, request, { ...options, check });
+  }
+
   /** Sends the request that leaves the group, and retries it for a limited time. */
   requestLeave<Draft, Response extends { readonly errorCode: number }>(
     call: ApiCall<Draft, Response>,

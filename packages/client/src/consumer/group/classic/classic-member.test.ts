@@ -16,7 +16,7 @@ test("a member rejoins with its assigned member id, and sends LeaveGroup when it
   assert.deepEqual(coordinator.left, ["m-1: a test"]);
 });
 
-test("a JoinGroup response that arrives after the member has left does not start heartbeats", async () => {
+test("a member that finds its coordinator after it has left sends no JoinGroup or heartbeat", async () => {
   const { brokers, coordinator, member, pass } = await startMember();
   const found = deferred<void>();
   const find = brokers.scripts.get(apis.FindCoordinator.key)!;
@@ -28,7 +28,7 @@ test("a JoinGroup response that arrives after the member has left does not start
   brokers.requests.length = 0;
   found.resolve();
   await pass(10_000);
-  assert.ok(brokers.requests.includes("JoinGroup@1"));
+  assert.ok(!brokers.requests.includes("JoinGroup@1"));
   assert.ok(!brokers.requests.includes("Heartbeat@1"));
 });
 

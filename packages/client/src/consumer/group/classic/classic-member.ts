@@ -235,7 +235,7 @@ export class ClassicMember implements GroupMember {
       return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
     });
 
-    const response = await this.#coordinator.request(
+    const response = await this.#coordinator.requestUnlessLeaving(
       joinGroupCall,
       {
         groupId,

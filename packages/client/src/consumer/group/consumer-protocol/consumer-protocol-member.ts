@@ -49,6 +49,8 @@ export class ConsumerProtocolMember implements GroupMember {
   readonly #sessionTimeout: SessionTimeout | undefined;
   /** Whether the instance id may belong to the interrupted member that this one continues. */
   #mayHoldInstanceId: boolean;
+  /** Aborts when the member leaves, because a later heartbeat could add it to the group again. */
+  #heartbeatAbort = new AbortController();
   #pattern: string | null = null;
   #slowJoinTimer: Timer | undefined;
 
@@ -191,11 +193,14 @@ export class ConsumerProtocolMember implements GroupMember {
 
     const { request, snapshot } = this.#state.heartbeat();
     const { cluster, owner } = this.#options;
+    const { signal } = this.#heartbeatAbort;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
-      const response = await this.#coordinator.request(consumerGroupHeartbeatCall, request, {
-        timeoutMs: HEARTBEAT_TIMEOUT_MS,
-      });
+      const response = await this.#coordinator.requestUnlessLeaving(
+        consumerGroupHeartbeatCall,
+        request,
+        { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal },
+      );
       // The member left while the request was in flight.
       if (!this.#state.needsHeartbeats) return;
 
@@ -216,12 +221,17 @@ export class ConsumerProtocolMember implements GroupMember {
         else this.#errorReporter.recovered("topic names");
       } else await this.#onRejected(error, request.memberEpoch);
     } catch (error) {
-      if (isRetriable(error) || !this.#state.needsHeartbeats) this.#state.onNoResponse();
-      else this.#state.onFatalError(toError(error));
-      owner.heartbeatFailed?.(toError(error));
+      if (signal.aborted) return;
+      this.#onHeartbeatFailed(toError(error));
     }
 
     this.#onChanged();
+  }
+
+  #onHeartbeatFailed(error: Error): void {
+    if (isRetriable(error) || !this.#state.needsHeartbeats) this.#state.onNoResponse();
+    else this.#state.onFatalError(error);
+    this.#options.owner.heartbeatFailed?.(error);
   }
 
   #renewLease(sentMs: number, heartbeatIntervalMs: number): void {
@@ -285,7 +295,10 @@ export class ConsumerProtocolMember implements GroupMember {
     const { memberEpoch: epoch, needsHeartbeats } = this.#state;
     // The coordinator may have added the member already, with the response still in flight.
     const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isInFlight);
+
     this.#heartbeats.stop();
+    this.#heartbeatAbort.abort();
+    this.#heartbeatAbort = new AbortController();
     this.#slowJoinTimer?.cancel();
     this.#state.reset();
     if (!isMember || staysInGroup) return;
