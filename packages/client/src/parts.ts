@@ -28,7 +28,8 @@ export { consumerSettings } from "./consumer/consumer-settings.ts";
 export type { ConsumerSettings } from "./consumer/consumer-settings.ts";
 export type { FetchedChunk } from "./consumer/fetch/fetched-chunk.ts";
 export type { Reread } from "./consumer/fetch/rereader.ts";
-export type { FetchWatch } from "./consumer/fetch/fetcher.ts";
+export { fetchNodeOf } from "./consumer/fetch/fetch-plan.ts";
+export type { FetchOutcome, FetchWatch } from "./consumer/fetch/fetcher.ts";
 export { assignorNamed } from "./consumer/group/assignors/assignors.ts";
 export type {
   OpaqueAssignor,

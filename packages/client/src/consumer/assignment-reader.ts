@@ -33,6 +33,7 @@ export interface AssignmentReaderOptions {
   /** Called when the application waits for records, and has received all errors. */
   readonly onRetry?: () => void;
   readonly onStartByTime?: PositionsOptions["onStartByTime"];
+  readonly onSkippedStart?: PositionsOptions["onSkippedStart"];
   readonly watch?: FetchWatch;
   readonly serdesOf: (topic: string) => Topic | undefined;
 }

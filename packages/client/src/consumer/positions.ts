@@ -15,6 +15,7 @@ import {
   type OffsetAndTimestamp,
   type OffsetQuery,
 } from "./list-offsets.ts";
+import { SkippedStart } from "./skipped-start.ts";
 import { indexByPartition } from "./topic-partition.ts";
 
 export interface PositionsOptions {
@@ -28,6 +29,8 @@ export interface PositionsOptions {
   readonly onChange: () => void;
   /** Called when a partition starts at an offset that depends on the time of the lookup. */
   readonly onStartByTime?: ((partition: AssignedPartition) => void) | undefined;
+  /** Called at most once, with a message about the offsets that a new group skips. */
+  readonly onSkippedStart?: ((message: string) => void) | undefined;
   readonly onError: (error: Error) => void;
 }
 
@@ -38,15 +41,20 @@ export interface PositionsOptions {
 export class Positions {
   readonly #options: PositionsOptions;
   readonly #errorReporter: ErrorReporter;
+  readonly #skippedStart: SkippedStart | undefined;
   /** Partitions that are being looked up. */
   readonly #pending = new Set<AssignedPartition>();
   #isClosed = false;
 
   constructor(options: PositionsOptions) {
-    const { runtime } = options.cluster;
+    const { cluster, settings, onSkippedStart: report } = options;
     const logger = loggerOf(options);
     this.#options = options;
-    this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
+    this.#errorReporter = new ErrorReporter(logger, "consumer", cluster.runtime.clock);
+
+    const { groupId } = settings;
+    if (groupId !== null && report !== undefined)
+      this.#skippedStart = new SkippedStart({ cluster, groupId, report });
   }
 
   /** Looks up the partitions that have no position. A concurrent seek takes precedence. */
@@ -106,6 +114,7 @@ export class Positions {
   /** Stops retrying failed lookups. */
   close(): void {
     this.#isClosed = true;
+    this.#skippedStart?.close();
   }
 
   /** A stale leader rejects the offsets that its successor has written. */
@@ -255,7 +264,7 @@ export class Positions {
         if (found.offset >= 0) {
           if (queried !== EARLIEST && position < 0) this.#options.onStartByTime?.(assigned);
           assigned.reset(found.offset, found.leaderEpoch);
-          if (queried === LATEST && position < 0) this.#warnIfAdded(assigned);
+          if (queried === LATEST && position < 0) this.#reportLatestStart(assigned);
           this.#onResolved(assigned);
         } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);
       }
@@ -267,11 +276,17 @@ export class Positions {
     await Promise.all(endLookups);
   }
 
+  #reportLatestStart(partition: AssignedPartition): void {
+    if (this.#options.settings.autoOffsetReset !== "latest") return;
+
+    if (partition.isAddedToTopic) this.#warnIfAdded(partition);
+    else this.#skippedStart?.add(partition);
+  }
+
   /** Warns if a partition that was added to a consumed topic starts after its first records. */
-  #warnIfAdded({ name, position, isAddedToTopic, isGone }: AssignedPartition): void {
+  #warnIfAdded({ name, position, isGone }: AssignedPartition): void {
     const { settings } = this.#options;
-    if (!isAddedToTopic || isGone || position === 0 || settings.autoOffsetReset !== "latest")
-      return;
+    if (isGone || position === 0) return;
 
     const remedy =
       settings.earliestTopics === undefined

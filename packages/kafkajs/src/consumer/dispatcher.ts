@@ -9,6 +9,7 @@ export interface DispatcherOptions extends RunContext {
   readonly reader: AssignmentReader;
   readonly held: ReadonlyMap<string, HeldPartition>;
   readonly isCommittedOnly: boolean;
+  readonly onBatchStarting: (held: HeldPartition) => void;
   readonly onCrash: (error: Error) => void;
 }
 
@@ -141,6 +142,8 @@ export class Dispatcher {
     const { commits, reader } = this.#options;
     const call = new BatchCall(this.#options, held);
     this.#calls.set(held.name, call);
+    this.#options.onBatchStarting(held);
+
     try {
       await call.run();
       held.resetFailures();

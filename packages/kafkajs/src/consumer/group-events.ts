@@ -1,11 +1,10 @@
-import type { FetchWatch, GroupMetadata } from "@naru/client/parts";
-import type { Timer } from "@naru/runtime";
+import type { GroupMetadata } from "@naru/client/parts";
 import type { Logger, TopicPartition } from "../../types/index.js";
 import { byTopic } from "../assigners/partition-assigners.ts";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 
-/** Reports a member's joins, heartbeats and fetches as KafkaJS events and log entries. */
-export class GroupEvents implements FetchWatch {
+/** Reports a member's joins and heartbeats as KafkaJS events and log entries. */
+export class GroupEvents {
   /** The result of the last JoinGroup. The consumer protocol has no leader. */
   generation: { readonly leader: string; readonly protocolName: string | null } = {
     leader: "",
@@ -15,9 +14,6 @@ export class GroupEvents implements FetchWatch {
   readonly #logger: Logger;
   /** The start time of the current rebalance. Undefined while the group is stable. */
   #joiningSinceMs: number | undefined;
-  #fetchCount = 0;
-  #hasFetched = false;
-  #idleTimer: Timer | undefined;
 
   constructor(link: ClusterLink) {
     this.#link = link;
@@ -80,44 +76,5 @@ export class GroupEvents implements FetchWatch {
   emitHeartbeat({ groupId, memberId, generationId: groupGenerationId }: GroupMetadata): void {
     if (memberId !== "")
       this.#link.events.emit("HEARTBEAT", { groupId, memberId, groupGenerationId });
-  }
-
-  started(nodeId: number): void {
-    this.#fetchCount += 1;
-    this.#hasFetched = true;
-    this.#link.events.emit("FETCH_START", { nodeId: String(nodeId) as never });
-  }
-
-  ended(nodeId: number, durationMs: number): void {
-    this.#fetchCount -= 1;
-    if (this.#idleTimer === undefined) return;
-    this.#link.events.emit("FETCH", {
-      numberOfBatches: 0,
-      duration: Math.round(durationMs),
-      nodeId: String(nodeId) as never,
-    });
-  }
-
-  /**
-   * KafkaJS emits FETCH every `maxWaitTimeInMs` even if all partitions are paused or none is
-   * assigned. Health checks rely on that as a liveness signal.
-   */
-  emitWhileIdle(intervalMs: number, isIdle: () => boolean): void {
-    this.#hasFetched = false;
-    this.#idleTimer = this.#link.clock.schedule(intervalMs, () => {
-      const isQuiet =
-        !this.#hasFetched && this.#fetchCount === 0 && this.#joiningSinceMs === undefined;
-      for (const nodeId of (isQuiet && isIdle() && this.#link.cluster?.metadata.brokers.keys()) ||
-        []) {
-        this.started(nodeId);
-        this.ended(nodeId, intervalMs);
-      }
-      this.emitWhileIdle(intervalMs, isIdle);
-    });
-  }
-
-  stop(): void {
-    this.#idleTimer?.cancel();
-    this.#idleTimer = undefined;
   }
 }

@@ -31,6 +31,7 @@ import type { RunContext } from "./batch-call.ts";
 import { Commits } from "./commits.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { nonRetriable, type Failure } from "./failures.ts";
+import { FetchEvents } from "./fetch-events.ts";
 import { GroupEvents } from "./group-events.ts";
 import { HeldPartition } from "./assigned-partition.ts";
 import { nameOf } from "./offset-lists.ts";
@@ -53,7 +54,6 @@ const POSITIONS_WAIT_MS = 5_000;
 const LEAVE_TIMEOUT_MS = 8_000;
 /** The part of that timeout for LeaveGroup, if the coordinator is unreachable. */
 const LEAVE_REQUEST_MS = 500;
-const IDLE_FETCH_MS_MIN = 10;
 
 export class GroupRun implements PartitionOwner {
   readonly commits: Commits;
@@ -64,6 +64,7 @@ export class GroupRun implements PartitionOwner {
   readonly #member: GroupMember;
   readonly #reader: AssignmentReader;
   readonly #events: GroupEvents;
+  readonly #fetchEvents: FetchEvents;
   readonly #started = deferred<void>();
 
   #hasJoined = false;
@@ -71,13 +72,25 @@ export class GroupRun implements PartitionOwner {
   #isCoordinatorUnreachable = false;
 
   constructor(options: GroupRunOptions) {
-    const { link, cluster, settings, config } = options;
+    const { link, cluster, settings, config, flowControl, skipped } = options;
+    const isCommittedOnly = settings.isolationLevel === "read_committed";
     this.#options = options;
     this.#events = new GroupEvents(link);
+    this.#fetchEvents = new FetchEvents({
+      link,
+      cluster,
+      flowControl,
+      isCommittedOnly,
+      held: this.#held,
+      buffered: () => this.#reader.assignment.buffered,
+      maxWaitMs: settings.fetchMaxWaitMs,
+    });
+
     this.#reader = new AssignmentReader({
       cluster,
       settings,
-      watch: this.#events,
+      watch: this.#fetchEvents,
+      onSkippedStart: (message) => skipped.reportStart(message),
       onRecreated: () => this.#replaceRecreated(),
       serdesOf: () => undefined,
       committed: (partitions) => this.#fetchCommitted(partitions),
@@ -96,8 +109,9 @@ export class GroupRun implements PartitionOwner {
       reader: this.#reader,
       slice: this.#reader.slice,
       held: this.#held,
-      isCommittedOnly: settings.isolationLevel === "read_committed",
+      isCommittedOnly,
       isRunning: () => this.#isRunning,
+      onBatchStarting: ({ assigned }) => this.#fetchEvents.batchStarting(assigned),
       onCrash: (error) => this.#crash(error),
     });
   }
@@ -112,12 +126,9 @@ export class GroupRun implements PartitionOwner {
 
   /** Resolves after the first join, or when the run ends before it. */
   start(): Promise<void> {
-    const { link, flowControl, topics, settings } = this.#options;
-    const isIdle = (): boolean =>
-      this.assignment.every((partition) => flowControl.isPaused(partition));
+    const { link, flowControl, topics } = this.#options;
     flowControl.onChange = (names) => this.dispatcher.revisit(names ?? this.#held.keys());
     link.context.offsetListeners.add(this.commits.onTransactionCommit);
-    this.#events.emitWhileIdle(Math.max(IDLE_FETCH_MS_MIN, settings.fetchMaxWaitMs), isIdle);
     this.#member.subscribe({ kind: "topics", topics });
     this.#member.start();
     this.#dispatchLoop().catch((error: unknown) => this.membershipFailed(error));
@@ -133,9 +144,9 @@ export class GroupRun implements PartitionOwner {
     const keepAlive = clock.keepAlive();
     this.#isRunning = false;
 
+    this.#fetchEvents.suspend();
     this.#reader.close();
     await this.#options.link.drain(Infinity, this.dispatcher.waitForHandlers());
-    this.#events.stop();
     const interrupted = await this.#leave();
 
     this.commits.cancelRetries();
@@ -200,6 +211,8 @@ export class GroupRun implements PartitionOwner {
 
   #reportAssignment(): void {
     const { skipped, flowControl } = this.#options;
+    this.#fetchEvents.resume();
+
     // A GROUP_JOIN listener may seek, so the event comes first.
     this.#events.emitGroupJoin(this.#member.metadata, this.assignment);
     skipped.report(this.#held, flowControl.seeks);
@@ -281,6 +294,7 @@ export class GroupRun implements PartitionOwner {
   }
 
   joining(): void {
+    this.#fetchEvents.suspend();
     if (this.#isRunning) this.#events.emitRebalancing(this.#member.metadata);
   }
 

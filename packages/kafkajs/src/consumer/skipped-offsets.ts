@@ -14,10 +14,19 @@ export class SkippedOffsets {
   readonly #logger: Logger;
   readonly #groupId: string;
   readonly #released = new Map<string, ReleasedPartition>();
+  #hasReportedStart = false;
 
   constructor(logger: Logger, groupId: string) {
     this.#logger = logger;
     this.#groupId = groupId;
+  }
+
+  /** Logs where a new group starts. A restart without a commit does not log it again. */
+  reportStart(message: string): void {
+    if (this.#hasReportedStart) return;
+
+    this.#hasReportedStart = true;
+    this.#logger.info(message, { groupId: this.#groupId });
   }
 
   /** Records where a partition without `fromBeginning` stopped. */

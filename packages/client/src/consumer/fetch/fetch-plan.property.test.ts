@@ -12,7 +12,7 @@ import type { AssignedPartition } from "../assigned-partition.ts";
 import { Assignment } from "../assignment.ts";
 import { inReadOrder } from "../partition-subset.ts";
 import { batch } from "../scripted-log.fixture.ts";
-import { FetchPlan } from "./fetch-plan.ts";
+import { fetchNodeOf, FetchPlan } from "./fetch-plan.ts";
 import type { FetchSource, PlannedFetch } from "./fetch-source.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 
@@ -153,7 +153,8 @@ class Model {
 
   #ready(nodeId: number): AssignedPartition[] {
     return this.#fetchable().filter(
-      (each) => each.retryAtMs <= this.nowMs && this.#plan.nodeOf(each, this.nowMs) === nodeId,
+      (each) =>
+        each.retryAtMs <= this.nowMs && fetchNodeOf(each, this.metadata, this.nowMs) === nodeId,
     );
   }
 }

@@ -76,16 +76,6 @@ export class FetchPlan {
     };
   }
 
-  /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
-  nodeOf(
-    { topic, partition, preferredReplica: replica }: AssignedPartition,
-    nowMs: number,
-  ): number {
-    const isValid = replica !== undefined && replica.untilMs > nowMs;
-    if (isValid && this.#metadata.brokers.has(replica.nodeId)) return replica.nodeId;
-    return this.#metadata.leaderOf(topic, partition) ?? -1;
-  }
-
   #planPartition(partition: AssignedPartition, nowMs: number): void {
     this.#lastSources.get(partition)?.delete(partition);
     this.#backedOff.delete(partition);
@@ -99,7 +89,7 @@ export class FetchPlan {
       return;
     }
 
-    const nodeId = this.nodeOf(partition, nowMs);
+    const nodeId = fetchNodeOf(partition, this.#metadata, nowMs);
     if (nodeId === -1) {
       this.leaderless.add(partition);
       return;
@@ -125,4 +115,15 @@ export class FetchPlan {
     const end = isCommittedOnly ? lastStableOffset : highWatermark;
     return end === -1 || fetchOffset < end;
   }
+}
+
+/** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
+export function fetchNodeOf(
+  { topic, partition, preferredReplica: replica }: AssignedPartition,
+  metadata: Metadata,
+  nowMs: number,
+): number {
+  const isValid = replica !== undefined && replica.untilMs > nowMs;
+  if (isValid && metadata.brokers.has(replica.nodeId)) return replica.nodeId;
+  return metadata.leaderOf(topic, partition) ?? -1;
 }

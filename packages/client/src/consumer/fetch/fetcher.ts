@@ -15,18 +15,21 @@ import type { FetchedFrom } from "@naru/connection";
 import { topicIdOf } from "../topic-id.ts";
 import { fetchByNameCall, fetchCall } from "./fetch-call.ts";
 import type { FetchMemory } from "./fetch-memory.ts";
-import { FetchPlan } from "./fetch-plan.ts";
+import { fetchNodeOf, FetchPlan } from "./fetch-plan.ts";
 import type { FetchSource, PlannedFetch, Selection } from "./fetch-source.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 import { PositionValidator } from "./position-validator.ts";
 import { ResponseBuffers } from "./response-buffers.ts";
 
+/** How a fetch request ended. Of those without records, a long poll has "expired". */
+export type FetchOutcome = "records" | "expired" | "empty" | "failed";
+
 /** Observes the start and end of each fetch request. */
 export interface FetchWatch {
   started(nodeId: number): void;
-  /** Called when the request has succeeded or failed. */
-  ended(nodeId: number, durationMs: number): void;
+  /** Called when the request has failed, or after its response has been applied. */
+  ended(nodeId: number, durationMs: number, outcome: FetchOutcome): void;
 }
 
 export interface FetcherOptions {
@@ -153,7 +156,7 @@ export class Fetcher {
     if (source.longPoll.isInFlight) return false;
     if (this.#options.settings.fetchesAhead !== false) return true;
     const isBeingRead = (each: AssignedPartition): boolean =>
-      each.isReadable && this.#plan.nodeOf(each, nowMs) === source.nodeId;
+      each.isReadable && fetchNodeOf(each, this.#options.cluster.metadata, nowMs) === source.nodeId;
     return (
       !source.isFetchingImmediately && ![...this.#options.assignment.buffered].some(isBeingRead)
     );
@@ -247,16 +250,19 @@ export class Fetcher {
     } catch (error) {
       if (!this.#isClosed) this.#errors.onRequestFailed([...requested], toError(error));
     }
-    watch?.ended(nodeId, this.#clock.monotonicMs() - sentMs);
+    const durationMs = this.#clock.monotonicMs() - sentMs;
 
-    if (response === undefined || this.#isClosed) return undefined;
-    this.#handleResponse(response, {
-      requested,
-      added,
-      fields,
-      sentMs,
-      unvalidated: new Set(unvalidated),
-    });
+    if (this.#isClosed) response = undefined;
+    if (response !== undefined) {
+      const sent = { requested, added, fields, sentMs, unvalidated: new Set(unvalidated) };
+      this.#handleResponse(response, sent);
+    }
+
+    watch?.ended(
+      nodeId,
+      durationMs,
+      outcomeOf(response, { isLongPoll: lane === this.#options.lane }),
+    );
     return response;
   }
 
@@ -373,6 +379,19 @@ export class Fetcher {
 const POLL_INTERVAL_MS = 500;
 /** Without `fetchesAhead`, there is no long poll while a slow reader has buffered records. */
 const SHORT_POLL_INTERVAL_MS = 100;
+
+function outcomeOf(
+  response: FetchResponse | undefined,
+  { isLongPoll }: { readonly isLongPoll: boolean },
+): FetchOutcome {
+  if (response === undefined || errorByCode(response.errorCode) !== "NONE") return "failed";
+
+  const hasRecords = response.responses.some(({ partitions }) =>
+    partitions.some(({ records }) => (records?.length ?? 0) > 0),
+  );
+  if (hasRecords) return "records";
+  return isLongPoll ? "expired" : "empty";
+}
 
 /** Returns whether the broker evicted the request's session. A full fetch follows immediately. */
 function isSessionLost({ sessionEpoch = -1 }: PlannedFetch["fields"], error: ErrorName): boolean {
