@@ -63,3 +63,25 @@ test("a rebalance without commits warns of skipped records in kept and in moved 
 
     assert.deepEqual(skips.toSorted(), ["orders-0 0 to 1", "orders-1 0 to 1", "orders-2 0 to 1"]);
   }));
+
+test("a new group logs once that it skips existing records, even if it restarts", () =>
+  withTestCluster(async (world) => {
+    await world.send("ab");
+    const lines: string[] = [];
+    const kafka = world.newKafka({
+      logLevel: logLevel.INFO,
+      logCreator: () => (entry) => void lines.push(`${entry.label} ${entry.log.message}`),
+    });
+    const consumer = kafka.consumer({ groupId });
+    await consumer.subscribe({ topic });
+
+    for (let runCount = 0; runCount < 2; runCount += 1) {
+      await consumer.run({ ...collectInto([]), autoCommit: false });
+      await world.clock.after(2_000);
+      await consumer.stop();
+    }
+
+    const hints = lines.filter((line) => line.includes("reset-offsets"));
+    assert.equal(hints.length, 1);
+    assert.match(hints[0]!, /^INFO Group billing .* orders-0, so .* --topic orders --to earliest/);
+  }));

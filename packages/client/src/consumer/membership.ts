@@ -83,6 +83,7 @@ export class Membership implements PartitionOwner {
         if (this.#hasPolled) this.startingOffsets.commit();
       },
       onStartByTime: (partition) => this.startingOffsets.add(partition),
+      onSkippedStart: (message) => loggerOf(options).info(message),
       committed: (partitions) => this.committed(partitions),
     });
     this.lease = this.reader.lease;
