@@ -13,6 +13,7 @@ import { build } from "esbuild";
 import { compile, writeDeclarations } from "./bundling/declarations.mjs";
 import { jobEntries, sourceFiles } from "./bundling/job-entries.mjs";
 import { bundleLibrary, entryPointsOf } from "./bundling/library.mjs";
+import { writeRootEntry } from "./bundling/root-entry.mjs";
 import { pageSources, writePage } from "./console-page.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
@@ -25,7 +26,8 @@ const stampFile = path.join(outDir, ".stamp");
 const OUTDATED_FILE_RETENTION_MS = 24 * 60 * 60 * 1000;
 
 const manifest = JSON.parse(fs.readFileSync(path.join(root, "package.json"), "utf8"));
-const entryPoints = entryPointsOf(manifest, (subpath) =>
+const { ".": _rootEntry, ...subpaths } = manifest.exports;
+const entryPoints = entryPointsOf({ exports: subpaths }, (subpath) =>
   path.join(cliDir, "exports", `${subpath}.ts`),
 );
 
@@ -99,6 +101,7 @@ async function bundle(sources) {
       otherSources,
       outDir,
     })),
+    ...writeRootEntry({ entryPoints, outDir }),
   ];
 }
 

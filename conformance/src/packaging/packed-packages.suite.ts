@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import naru from "../../../package.json" with { type: "json" };
@@ -36,6 +37,12 @@ const consumerTexts = {
   naru: consumerText.replaceAll("@naru/", "naru/") + everySubpath.join(""),
 };
 
+const rootImports = [
+  ["commonjs", 'require("naru");'],
+  ["module", 'import naru from "naru";'],
+  ["module", 'import { Kafka, KafkaListeners, KafkaModule, startBroker } from "naru";'],
+] as const;
+
 /** Only Naru's own ES modules import these entry points, so they need no CommonJS build. */
 const internalEntries = ["./tools", "./parts", "./node"];
 
@@ -68,6 +75,15 @@ export const packedPackages: Suite = {
         });
       });
     }
+    await check('importing "naru" fails with an error that names the subpaths', async () => {
+      for (const [type, program] of rootImports) {
+        const args = [`--input-type=${type}`, "--eval", program];
+        await assert.rejects(
+          output(process.execPath, args, { cwd: directory }),
+          /Error: "naru" has no main entry point\. Import a subpath/,
+        );
+      }
+    });
     await check("the ESM and CommonJS types compile without skipLibCheck", async () => {
       const consumers = Object.entries(consumerTexts).flatMap(([stem, text]) =>
         [".mts", ".cts"].map((extension) => {

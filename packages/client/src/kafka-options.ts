@@ -44,6 +44,8 @@ export function clusterOf(
   options: KafkaOptions,
   endpoints: ClusterOptions["endpoints"] = "brokers",
 ): Cluster {
+  rejectAddresses(options);
+
   const { ssl, sasl, logger, runtime, createSocket, ...rest } = options;
   const { producer: _p, consumer: _c, spring: _s, schemaRegistry: _r, ...keys } = rest;
   const { values, notes } = readOptions(clientConfigs, keys, {
@@ -68,6 +70,17 @@ export function clusterOf(
 
   for (const note of notes) advise(cluster, "NARU_CONFIGURATION", note);
   return cluster;
+}
+
+/** Rejects broker addresses in place of the options, without quoting a URL's password. */
+function rejectAddresses(options: unknown): void {
+  const isString = typeof options === "string";
+  if (!(isString || Array.isArray(options)) || options.length === 0) return;
+
+  const problem =
+    `found ${isString ? "a string" : "an array"}, expected an object. ` +
+    'Use new Kafka({ bootstrapServers: "host:9092" }).';
+  throw new ConfigError([{ key: "bootstrapServers", source: "Kafka options", problem }]);
 }
 
 function runtimeOf(runtime: Runtime, createSocket: CreateSocket | undefined): Runtime {

@@ -17,3 +17,12 @@ test("groupId: null overrides the default group of the Kafka object", () => {
     kafka.consumer({ topics: ["t"], groupId }).groupMetadata().groupId;
   assert.deepEqual([undefined, "own", null].map(groupOf), ["g", "own", ""]);
 });
+
+test("broker addresses in place of the options are rejected with the correct call", () => {
+  for (const addresses of ["host:9092", ["host:9092"]]) {
+    assert.throws(() => new Kafka(addresses as never), {
+      code: "INVALID_CONFIG",
+      message: /expected an object\. Use new Kafka\(\{ bootstrapServers: "host:9092" \}\)\.$/,
+    });
+  }
+});

@@ -19,6 +19,12 @@ export async function clusterOptions(
   const { brokers, ssl, sasl } = config;
   const clientId = config.clientId ?? "kafkajs";
 
+  // The constructor copies its argument, which gives a string or an array numeric keys.
+  check(
+    Boolean(brokers) || !("0" in config),
+    'Failed to connect: the Kafka constructor expects an object. Use new Kafka({ brokers: ["host:9092"] })',
+  );
+
   return {
     runtime,
     clientId,
