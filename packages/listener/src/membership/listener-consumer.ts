@@ -445,8 +445,7 @@ export class ListenerConsumer {
     const subject = `${this.#name}: ${nameOf(worker)}`;
     if (this.#outages.isNew(subject, error)) {
       this.#logger.error(
-        `${subject} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. Other ` +
-          `partitions are not affected. ${error.message}`,
+        `${subject} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. ${error.message}`,
       );
     }
     this.workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
