@@ -26,11 +26,12 @@ export class Hold extends Error {
   /** Throws a RangeError if `delayMs` is negative or not a finite number. */
   constructor(message?: string, options?: HoldOptions) {
     super(message, options);
-    if (options?.delayMs === undefined) return;
+    const delayMs = options?.delayMs ?? undefined;
+    if (delayMs === undefined) return;
 
-    checkDelay(options.delayMs, "The delayMs of a Hold");
+    checkDelay(delayMs, "The delayMs of a Hold");
     // A symbol, because a subclass may have a `delayMs` with a meaning of its own.
-    Object.defineProperty(this, HOLD_DELAY, { value: options.delayMs });
+    Object.defineProperty(this, HOLD_DELAY, { value: delayMs });
   }
 }
 

@@ -108,6 +108,26 @@ test("an outage, a Hold, a limit of attempts and a listener without dead letters
   assert.deepEqual(await rejectHints({ deadLetterTopic: false }, failTwo), []);
 });
 
+test("a call that fails just after the end of an outage gets no hint", () =>
+  LoggedService.run(async (service) => {
+    const endMs = service.nowMs + 100_000;
+    const retry = { backoff: { delay: 100 } };
+    await service.listen(
+      { ordering: "key", concurrency: 4, deadLetterTopic: true, retry },
+      async () => {
+        if (service.nowMs > endMs) return;
+        await service.sleep(15_000);
+        throw new Error("connect timeout");
+      },
+    );
+    await service.send(["a"]);
+    await service.sleep(101_000);
+    await service.send(["b"]);
+    await service.sleep(60_000);
+
+    assert.deepEqual(service.linesWith("KEEPS_FAILING"), []);
+  }));
+
 test("rebalance callbacks in the consumer option get a warning, and are not called", () =>
   LoggedService.run(async (service) => {
     const consumer = { onPartitionsAssigned: assert.fail, onPartitionsRevoked: assert.fail };

@@ -70,21 +70,26 @@ test("a delay replaces one backoff, and uses an attempt", () =>
     assertDelay(callsMs[1]!, callsMs[2]!, 5_000);
   }));
 
-for (const options of [{}, { groupType: "share" }]) {
+for (const options of [
+  {},
+  { groupType: "share" },
+  { ordering: "key" },
+  { batch: { maxRecords: 3, maxWaitMs: 100 } },
+]) {
   test(`the failed records of a batch wait for the longest delay, with ${JSON.stringify(options)}`, () =>
     LoggedService.run(async (service) => {
       const callsMs: number[] = [];
-      await service.listen({ ...options, batch: true }, (keys, batch) => {
+      const listener = await service.listen({ batch: true, ...options }, (keys, batch) => {
         callsMs.push(service.nowMs);
-        if (keys.length < 3) return;
+        if (keys.length < 3 || callsMs.length > 1) return;
         batch.fail(0, new Error("locked"));
         batch.fail(2, new Hold("rate limit", { delayMs: DELAY_MS }));
       });
-      await service.send(keysOf(3));
+      await service.send(["a", "a", "a"]);
       await service.sleep(2 * DELAY_MS);
 
-      assert.equal(callsMs.length, 3);
-      assertDelay(callsMs[0]!, callsMs[2]!);
+      assert.equal(listener.state().waitingRecords, 0);
+      assertDelay(callsMs[0]!, callsMs[1]!);
     }));
 }
 

@@ -50,7 +50,10 @@ test("a key's long backlog gets one warning with the facts and the remedy", asyn
     warnings[0]!,
     /later records of t-0 .* maxBufferedBytes, while 19 of 20 slots are idle/,
   );
-  assert.match(warnings[0]!, /largest key has 100% of the \d+ waiting .* Set isolateHotKeys: true/);
+  assert.match(
+    warnings[0]!,
+    /largest key has 100% of the first \d+ waiting .* Set isolateHotKeys: true/,
+  );
 });
 
 for (const [name, load, pattern] of [
@@ -89,6 +92,7 @@ for (const [name, load, pattern] of [
 for (const [name, load] of Object.entries<Load>({
   "a backlog that uses its slots": { options: { concurrency: 1 }, keyAt: mixed },
   "a few equally busy keys": { keyAt: fourKeys, count: 3_000 },
+  "a few keys in slow batches": { options: { batch: true }, keyAt: fourKeys, handlerMs: 45_000 },
   "a few keys with very slow calls": { keyAt: fourKeys, handlerMs: 100_000 },
   "an outage with one key": { keyAt: () => "a", fails: () => true },
   "an outage with a few keys": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 },
@@ -120,6 +124,45 @@ for (const method of ["pause", "pauseFor"] as const) {
       assert.deepEqual(service.lines, []);
     }));
 }
+
+for (const [name, concurrency] of [
+  ["idle", 20],
+  ["busy", 2],
+] as const) {
+  test(`an outage gets no warning if a slower key had filled the buffer beside ${name} slots`, () =>
+    LoggedService.run(async (service) => {
+      let isDown = false;
+      await service.send(keysOf(3_000, (index) => `${index % 2}`));
+      await service.listen({ ...OPTIONS, concurrency }, async (key) => {
+        await service.sleep(key === "0" ? 500 : 250);
+        assert.ok(!isDown);
+      });
+
+      await service.sleep(concurrency === 2 ? 40_000 : 150_000);
+      isDown = true;
+      await service.sleep(200_000);
+      assert.deepEqual(service.linesWith(CODE), []);
+    }));
+}
+
+test("equally busy keys in separate partitions get no warning, unless one fails", () =>
+  LoggedService.run(async (service) => {
+    for (const partition of [0, 1, 2])
+      await service.send(
+        keysOf(1_000, () => `${partition}`),
+        partition,
+      );
+    await service.listen(OPTIONS, async (key) => {
+      await service.sleep(500);
+      assert.notEqual(key, "2");
+    });
+    await service.sleep(240_000);
+
+    assert.deepEqual(
+      service.linesWith(CODE).map((line) => /t-\d/.exec(line)![0]),
+      ["t-2"],
+    );
+  }, 3));
 
 test("a second stall gets a second warning", () =>
   LoggedService.run(async (service) => {

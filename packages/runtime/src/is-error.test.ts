@@ -58,6 +58,11 @@ test("a reason names each cause and each part of an AggregateError once", () => 
   assert.equal(reasonOf(new Error("save: locked", { cause: new Error("locked") })), "save: locked");
   assert.equal(reasonOf(cyclic), "a (cause: b)");
   assert.equal(reasonOf(new Error("a", { cause: { password: "secret" } })), "a");
+  assert.equal(
+    reasonOf(new Error("a", { cause: new Error("", { cause: { key: "secret" } }) })),
+    "a",
+  );
+  assert.equal(reasonOf(Object.assign(new Error("a"), { errors: "Not Found" })), "a");
   assert.equal(reasonOf("text"), "text");
 });
 

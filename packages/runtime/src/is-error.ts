@@ -40,11 +40,7 @@ export function toError(thrown: unknown): Error {
 /** Describes a caught value in text of bounded length. The stack includes those of its causes. */
 export function describeThrown(thrown: unknown): { name: string; message: string; stack: string } {
   const error = toError(thrown);
-  const stacks = [stackOf(thrown) ?? stackOf(error) ?? ""];
-  let cause = propertyOf(thrown, "cause");
-  for (; stacks.length <= CAUSE_COUNT_MAX && isError(cause); cause = propertyOf(cause, "cause")) {
-    stacks.push(stackOf(cause) ?? truncate(messageOf(cause), MESSAGE_LENGTH_MAX));
-  }
+  const stacks = [stackOf(thrown) ?? stackOf(error) ?? "", ...causeStacksOf(thrown)];
   return {
     name: truncate(textOf(propertyOf(error, "name")), NAME_LENGTH_MAX),
     message: truncate(messageOf(error) || detailsOf(thrown), MESSAGE_LENGTH_MAX),
@@ -56,7 +52,10 @@ export function describeThrown(thrown: unknown): { name: string; message: string
  * Returns the reason for a failure as a log shows it: the message, followed by the causes that it
  * does not quote. `fetch` and many ORMs have the actual reason only in `cause`.
  */
-export function reasonOf(thrown: unknown, message = fullMessageOf(thrown)): string {
+export function reasonOf(
+  thrown: unknown,
+  message = messageOf(thrown) || detailsOf(thrown),
+): string {
   const reason = shorten(message, REASON_LENGTH_MAX);
   const causes = causesOf(thrown, reason);
   return causes === "" ? reason : `${reason} (cause: ${causes})`;
@@ -68,17 +67,24 @@ export function causesOf(thrown: unknown, known = ""): string {
   const errors = innerErrorsOf(thrown);
 
   for (let index = 0; index < Math.min(errors.length, CAUSE_COUNT_MAX); index += 1) {
-    const message = shorten(fullMessageOf(errors[index]), REASON_LENGTH_MAX);
+    const error = errors[index];
+    const parts = innerErrorsOf(error);
+    const code = parts.length > 0 ? "" : textOf(propertyOf(error, "code") ?? "");
+    const text = messageOf(error) || code;
+    const message = shorten(text, REASON_LENGTH_MAX);
+
     if (![known, ...messages].some((each) => each.includes(message))) messages.push(message);
-    errors.push(...innerErrorsOf(errors[index]));
+    errors.push(...parts);
   }
   return messages.join("; ");
 }
 
-/** Returns whether a caught value has a stack trace with at least one frame. */
-export function hasStack(thrown: unknown): boolean {
-  const stack = propertyOf(thrown, "stack");
-  return typeof stack === "string" && stack.includes("\n    at ");
+/** Returns the stack traces of an error and its causes, from their first frames on. */
+export function framesOf(thrown: unknown): string[] {
+  return [stackOf(thrown) ?? "", ...causeStacksOf(thrown)].flatMap((stack) => {
+    const start = stack.indexOf("\n    at ");
+    return start === -1 ? [] : stack.slice(start);
+  });
 }
 
 /** Whether a caught value has `retriable: true`, as Naru's own temporary errors do. */
@@ -101,18 +107,23 @@ function detailsOf(thrown: unknown): string {
   return messageOf(detail);
 }
 
-function fullMessageOf(thrown: unknown): string {
-  return messageOf(thrown) || detailsOf(thrown);
-}
-
 /** Omits a cause without a message, such as a request with its credentials. */
 function innerErrorsOf(thrown: unknown): unknown[] {
-  const parts = tryOrUndefined(() =>
-    Array.from<unknown>((thrown as AggregateError).errors.slice(0, CAUSE_COUNT_MAX)),
+  const errors = propertyOf(thrown, "errors");
+  const parts = tryOrUndefined((): unknown[] =>
+    Array.isArray(errors) ? errors.slice(0, CAUSE_COUNT_MAX) : [],
   );
   return [propertyOf(thrown, "cause"), ...(parts ?? [])].filter(
     (each) => typeof each === "string" || typeof propertyOf(each, "message") === "string",
   );
+}
+
+function causeStacksOf(thrown: unknown): string[] {
+  const stacks: string[] = [];
+  let cause = propertyOf(thrown, "cause");
+  for (; stacks.length < CAUSE_COUNT_MAX && isError(cause); cause = propertyOf(cause, "cause"))
+    stacks.push(stackOf(cause) ?? truncate(messageOf(cause), MESSAGE_LENGTH_MAX));
+  return stacks;
 }
 
 /** A long message must not displace the frames and the causes. */

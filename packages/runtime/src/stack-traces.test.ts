@@ -9,9 +9,9 @@ function errorAt(message: string, frames: readonly string[], cause?: unknown): E
 
 const LIBRARY = Array.from({ length: 6 }, (_, line) => `q (/app/node_modules/orm/x.js:${line}:1)`);
 
-test("a trace is returned once, whatever its message and the frames of Node.js", () => {
+test("a trace is returned once, whatever its message and the frames without its files", () => {
   const traces = new StackTraces();
-  const timers = ["listOnTimeout (node:internal/timers:1:1)", "node:internal/process:2:2"];
+  const timers = ["listOnTimeout (node:internal/timers:1:1)", "async Promise.all (index 7)"];
 
   assert.equal(
     traces.once(errorAt("order 1", ["save (/app/a.js:1:1)"])),

@@ -62,6 +62,17 @@ export class BatchFailures {
     return redelivery ?? this.#policy.failed(delivery, thrown);
   }
 
+  /**
+   * Returns the failure that decides for a lane, which is its first. If a later record is held for
+   * longer, the first one waits for that delay instead, and uses no attempt.
+   */
+  ofLane([first, ...later]: readonly FailedRecord[]): FailedRecord {
+    const delayMs = later.reduce((max, { thrown }) => Math.max(max, holdDelayOf(thrown) ?? 0), 0);
+    if (delayMs <= (holdDelayOf(first!.thrown) ?? 0)) return first!;
+
+    return { ...first!, redelivery: { retryAtMs: this.#options.clock.monotonicMs() + delayMs } };
+  }
+
   #halve(batch: Work, thrown: unknown): readonly FailedRecord[] {
     this.#log(batch, thrown, "in smaller batches");
 

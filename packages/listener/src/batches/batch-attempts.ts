@@ -1,3 +1,4 @@
+import { groupBy } from "@naru/runtime";
 import type { BatchFailures } from "../attempts/batch-failures.ts";
 import {
   combinedOutcome,
@@ -62,7 +63,9 @@ async function verdictsOnMembers(
   failed: readonly FailedRecord[],
   { failures, forwarder }: BatchHandling,
 ): Promise<KeyBatchOutcome> {
-  const failedMembers = new Map(failed.map((each) => [each.delivery, each]));
+  const byLane = groupBy(failed, ({ delivery }) => delivery.lane ?? delivery);
+  const deciding = Array.from(byLane.values(), (each) => failures.ofLane(each));
+  const failedMembers = new Map(deciding.map((each) => [each.delivery, each]));
   const failedLanes = new Set<Lane>();
   const verdicts: KeyBatchOutcome = new Map();
 

@@ -33,7 +33,10 @@ interface Stall {
   sinceMs: number;
   /** When the partition was last seen at the bound. */
   limitedMs: number;
-  isReported: boolean;
+  /** "harmless" means that a whole minute gave no reason for a warning. */
+  state: "new" | "harmless" | "reported";
+  /** Whether it has completed a record while it was observed. */
+  hasAdvanced: boolean;
 }
 
 /**
@@ -76,20 +79,43 @@ export class StallWarnings {
     const bound = this.#boundBesideIdleSlots(worker);
     if (bound === undefined) return this.#endStall(worker, nowMs);
 
-    const stall = this.#stalls.get(worker) ?? { sinceMs: nowMs, limitedMs: 0, isReported: false };
+    const stall = this.#stalls.get(worker) ?? {
+      sinceMs: nowMs,
+      limitedMs: 0,
+      state: "new",
+      hasAdvanced: false,
+    };
     this.#stalls.set(worker, stall);
     stall.limitedMs = nowMs;
-    if (stall.isReported) return;
+    if (stall.state === "reported") return;
 
     const progress = (worker.keyProgress ??= new KeyProgress());
-    const isOutage = !hasSuccess && mayBeOutage(worker.offsets, progress);
+    stall.hasAdvanced ||= progress.total > 0;
+    // If a harmless backlog stops, its buffer was already full, and shows nothing about the cause.
+    const isOutage =
+      !hasSuccess && (stall.state === "harmless" || mayBeOutage(worker.offsets, progress));
     if (!isOutage && nowMs - stall.sinceMs < STALL_MS) return;
 
-    const key = isOutage ? undefined : blockingKeyOf(worker.offsets, progress, nowMs);
     stall.sinceMs = nowMs;
-    stall.isReported = key !== undefined;
-    worker.keyProgress = stall.isReported ? undefined : new KeyProgress();
-    if (key !== undefined) this.#warn(worker, bound, key);
+    worker.keyProgress = new KeyProgress();
+    if (isOutage) return;
+
+    const key = blockingKeyOf(worker.offsets, progress, {
+      nowMs,
+      hasBusyPeer: this.#hasBusyPeer(worker),
+    });
+    stall.state = key === undefined ? "harmless" : "reported";
+    if (key === undefined) return;
+
+    worker.keyProgress = undefined;
+    this.#warn(worker, bound, key);
+  }
+
+  #hasBusyPeer(worker: PartitionWorker): boolean {
+    return [...this.#options.workers.all].some((other) => {
+      const stall = other === worker ? undefined : this.#stalls.get(other);
+      return stall?.hasAdvanced === true && stall.state !== "reported";
+    });
   }
 
   /** Returns the bound, if later records wait for it while at least half of the slots are idle. */
@@ -106,7 +132,7 @@ export class StallWarnings {
   #endStall(worker: PartitionWorker, nowMs: number): void {
     const stall = this.#stalls.get(worker);
     if (stall === undefined) return;
-    if (nowMs - stall.limitedMs < (stall.isReported ? STALL_MS : 2 * CHECK_MS)) return;
+    if (nowMs - stall.limitedMs < (stall.state === "reported" ? STALL_MS : 2 * CHECK_MS)) return;
 
     this.#stalls.delete(worker);
     worker.keyProgress = undefined;
@@ -123,7 +149,7 @@ export class StallWarnings {
       "NARU_KEYS_BLOCK_PARTITION",
       `later records of ${nameOf(worker)} have been waiting for a minute or more, because ` +
         `${BOUND_TEXTS[bound]}, while ${queue.idleSlotCount} of ${concurrency} slots are idle. ` +
-        `The largest key has ${percent}% of the ${totalCount} waiting records. Its oldest record ` +
+        `The largest key has ${percent}% of the first ${totalCount} waiting records. Its oldest record ` +
         `is at offset ${head.record.offset}${failures}. ${this.#remedy(worker)}`,
     );
   }

@@ -46,8 +46,12 @@ export class KeyProgress {
 /** Returns whether a partition whose calls do not succeed now may be in an outage. */
 export function mayBeOutage(offsets: PartitionOffsets, progress: KeyProgress): boolean {
   const deliveries = [...offsets.unprocessed()];
-  const newest = deliveries.slice(Math.floor(deliveries.length * (1 - NEWEST_RATIO)));
-  // A gap is a record that succeeded while the buffer filled.
+  const lastHead = keyQueuesOf(offsets).at(-1)?.head;
+  const newestFrom = Math.floor(deliveries.length * (1 - NEWEST_RATIO));
+
+  // A gap is a record that succeeded while the buffer filled. A gap before a key's oldest record
+  // may be an earlier record of that key, which now fails too.
+  const newest = deliveries.slice(Math.max(newestFrom, deliveries.indexOf(lastHead!) + 1));
   if (newest.some(({ previous, previousEnd }) => previous && previous.nextOffset < previousEnd))
     return false;
 
@@ -55,11 +59,14 @@ export function mayBeOutage(offsets: PartitionOffsets, progress: KeyProgress): b
   return progress.total === 0 || deliveries.some(({ usedAttempts }) => usedAttempts > 0);
 }
 
-/** Returns the largest key, if a few keys have most waiting records and do not advance evenly. */
+/**
+ * Returns the largest key, if a few keys have most waiting records and do not advance evenly.
+ * `hasBusyPeer` is whether another partition advances at its bound, and so has a busy key too.
+ */
 export function blockingKeyOf(
   offsets: PartitionOffsets,
   progress: KeyProgress,
-  nowMs: number,
+  { nowMs, hasBusyPeer }: { readonly nowMs: number; readonly hasBusyPeer: boolean },
 ): BlockingKey | undefined {
   const totalCount = offsets.size;
   const queues = keyQueuesOf(offsets);
@@ -68,12 +75,16 @@ export function blockingKeyOf(
 
   const isFailing = ({ head }: KeyQueue): boolean =>
     head.usedAttempts > 0 && nowMs - head.beganMs >= STALL_MS;
-  if (!long.some(isFailing) && advanceEvenly(long, progress)) return undefined;
+  const peerCount = Number(hasBusyPeer && progress.total > 0);
+  // A call in progress counts, because it may take longer than the whole period.
+  for (const each of offsets.unprocessed()) if (each.isInProgress) progress.add(each);
+  if (!long.some(isFailing) && advanceEvenly(long, progress, peerCount)) return undefined;
 
   const { head, size } = long.reduce((one, other) => (other.size > one.size ? other : one));
   return { head, waitingCount: size, totalCount };
 }
 
+/** Returns the queues in the order of their oldest records. */
 function keyQueuesOf(offsets: PartitionOffsets): KeyQueue[] {
   const queues = new Map<Lane, KeyQueue>();
   for (const head of offsets.unprocessed()) {
@@ -85,20 +96,17 @@ function keyQueuesOf(offsets: PartitionOffsets): KeyQueue[] {
 }
 
 /** Whether the records belong to a few equally busy keys, which isolation would not speed up. */
-function advanceEvenly(long: readonly KeyQueue[], { counts, total }: KeyProgress): boolean {
-  const countOf = (name: string): number => counts.get(name) ?? 0;
+function advanceEvenly(
+  long: readonly KeyQueue[],
+  { counts, total }: KeyProgress,
+  peerCount: number,
+): boolean {
   const countMax = Math.max(0, ...counts.values());
-  // The call in progress counts, because it may take longer than the whole period.
-  const isBusy = (name: string): boolean => (countOf(name) + 1) * EVEN.factor >= countMax;
+  const busy = new Set(long.map(({ lane }) => lane.name));
+  for (const [name, count] of counts) if (count * EVEN.factor >= countMax) busy.add(name);
 
-  const longNames = long.map(({ lane }) => lane.name);
-  const busy = [...new Set([...longNames, ...counts.keys()])].filter(isBusy);
-  return (
-    longNames.every(isBusy) &&
-    busy.length > 1 &&
-    busy.length <= FEW_KEYS_MAX &&
-    sum(busy.map(countOf)) >= total * EVEN.ratio
-  );
+  const busyCount = sum(Array.from(busy, (name) => counts.get(name) ?? 0));
+  return busy.size + peerCount > 1 && busy.size <= FEW_KEYS_MAX && busyCount >= total * EVEN.ratio;
 }
 
 function sum(values: readonly number[]): number {
