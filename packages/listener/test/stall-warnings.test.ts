@@ -71,6 +71,17 @@ for (const [name, load, pattern] of [
     /has failed/,
   ],
   [
+    "a failing key that fills the offset metadata",
+    {
+      options: { concurrency: 100, maxBufferedBytes: 16_000_000, consumer: {} },
+      keyAt: (index) => (index % 10 === 0 ? "hot" : `${index}`),
+      count: 30_000,
+      handlerMs: 1,
+      fails: (key) => key === "hot",
+    },
+    /could not list more completed records/,
+  ],
+  [
     "a custom ordering key",
     { options: { orderingKey: () => "one" }, keyAt: String },
     /offset \d+\. Make that key's records succeed sooner/,

@@ -46,7 +46,10 @@ export class KeyProgress {
 /** Returns whether a partition whose calls do not succeed now may be in an outage. */
 export function mayBeOutage(offsets: PartitionOffsets, progress: KeyProgress): boolean {
   const deliveries = [...offsets.unprocessed()];
-  const lastHead = keyQueuesOf(offsets).at(-1)?.head;
+  // A record that waits for space in the offset metadata has not failed.
+  const lastHead = keyQueuesOf(offsets).findLast(({ head }) =>
+    offsets.hasMetadataSpace(head),
+  )?.head;
   const newestFrom = Math.floor(deliveries.length * (1 - NEWEST_RATIO));
 
   // A gap is a record that succeeded while the buffer filled. A gap before a key's oldest record
