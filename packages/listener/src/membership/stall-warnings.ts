@@ -87,28 +87,34 @@ export class StallWarnings {
     };
     this.#stalls.set(worker, stall);
     stall.limitedMs = nowMs;
-    if (stall.state === "reported") return;
 
+    const key = stall.state === "reported" ? undefined : this.#observe(worker, stall, hasSuccess);
+    if (key === undefined) return;
+
+    stall.state = "reported";
+    worker.keyProgress = undefined;
+    this.#warn(worker, bound, key);
+  }
+
+  /** Returns the blocking key at the end of a minute without an outage, if there is one. */
+  #observe(worker: PartitionWorker, stall: Stall, hasSuccess: boolean): BlockingKey | undefined {
+    const nowMs = stall.limitedMs;
     const progress = (worker.keyProgress ??= new KeyProgress());
     stall.hasAdvanced ||= progress.total > 0;
+
     // If a harmless backlog stops, its buffer was already full, and shows nothing about the cause.
     const isOutage =
       !hasSuccess && (stall.state === "harmless" || mayBeOutage(worker.offsets, progress));
-    if (!isOutage && nowMs - stall.sinceMs < STALL_MS) return;
+    if (!isOutage && nowMs - stall.sinceMs < STALL_MS) return undefined;
 
     stall.sinceMs = nowMs;
     worker.keyProgress = new KeyProgress();
-    if (isOutage) return;
+    if (isOutage) return undefined;
 
-    const key = blockingKeyOf(worker.offsets, progress, {
-      nowMs,
-      hasBusyPeer: this.#hasBusyPeer(worker),
-    });
-    stall.state = key === undefined ? "harmless" : "reported";
-    if (key === undefined) return;
-
-    worker.keyProgress = undefined;
-    this.#warn(worker, bound, key);
+    const hasBusyPeer = this.#hasBusyPeer(worker);
+    const key = blockingKeyOf(worker.offsets, progress, { nowMs, hasBusyPeer });
+    if (key === undefined) stall.state = "harmless";
+    return key;
   }
 
   #hasBusyPeer(worker: PartitionWorker): boolean {
