@@ -1,5 +1,6 @@
 // Writes the files behind `import "naru"`. The package has no main entry point, so they only throw
-// an error that names the subpaths.
+// an error that names the subpaths. The "module" condition in package.json hides them from
+// bundlers, so that a wrong import fails the build, and not the deployed program.
 import * as fs from "node:fs";
 import * as path from "node:path";
 

@@ -65,6 +65,9 @@ const silentScenarios: Record<string, Scenario> = {
     prepare: (kafka) =>
       kafka.admin().deleteRecords(both(2).map((each) => ({ ...each, beforeOffset: 2 }))),
   },
+  "seeks to its stored offsets at the end": {
+    onAssigned: async (consumer) => both(2).map((each) => consumer.seek(each)),
+  },
   "seeks back": { onAssigned: async (consumer) => both(0).map((each) => consumer.seek(each)) },
 };
 

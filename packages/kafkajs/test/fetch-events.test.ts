@@ -94,12 +94,36 @@ test("a failed fetch emits FETCH_START but no FETCH", () =>
     await world.until(() => events.includes("F"));
   }));
 
-test("a busy handler holds back only its own broker's FETCH", () =>
+test("a consumer without a handler keeps emitting FETCH", () =>
+  withTestCluster(async (world) => {
+    await world.send("a");
+    const { nodeIds } = await observe(world, {});
+    await world.clock.after(10 * MAX_WAIT_MS);
+
+    assert.ok(nodeIds.length >= 8);
+  }));
+
+test("while all handlers are busy, brokers with empty partitions emit no FETCH", () =>
+  withTestCluster(
+    async (world) => {
+      await world.send("a");
+      const { nodeIds } = await observe(world, { eachMessage: () => world.clock.after(60_000) });
+      await world.clock.after(5_000);
+
+      nodeIds.length = 0;
+      await world.clock.after(10 * MAX_WAIT_MS);
+      assert.deepEqual(nodeIds, []);
+    },
+    { brokers: 3 },
+  ));
+
+test("beside a free handler, a busy one holds back only its own broker's FETCH", () =>
   withTestCluster(
     async (world) => {
       await world.send("a");
       const busyId = String((await world.cluster.leader(topic, 0)).id);
       const { consumer, nodeIds } = await observe(world, {
+        partitionsConsumedConcurrently: 2,
         eachMessage: () => world.clock.after(60_000),
       });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Hold } from "@naru/listener";
+import { Hold, Reject } from "@naru/listener";
 import { keysOf, LISTENER_KINDS, LoggedService } from "./logged-service.fixture.ts";
 
 const DELAY_MS = 45_000;
@@ -70,12 +70,7 @@ test("a delay replaces one backoff, and uses an attempt", () =>
     assertDelay(callsMs[1]!, callsMs[2]!, 5_000);
   }));
 
-for (const options of [
-  {},
-  { groupType: "share" },
-  { ordering: "key" },
-  { batch: { maxRecords: 3, maxWaitMs: 100 } },
-]) {
+for (const options of [{}, { groupType: "share" }]) {
   test(`the failed records of a batch wait for the longest delay, with ${JSON.stringify(options)}`, () =>
     LoggedService.run(async (service) => {
       const callsMs: number[] = [];
@@ -91,6 +86,39 @@ for (const options of [
       assert.equal(listener.state().waitingRecords, 0);
       assertDelay(callsMs[0]!, callsMs[1]!);
     }));
+}
+
+for (const options of [
+  { batch: true, ordering: "key" },
+  { batch: { maxRecords: 4, maxWaitMs: 100 } },
+]) {
+  for (const error of [new Error("locked"), new Reject("invalid")]) {
+    test(`a record behind ${error.name} keeps its delay, with ${JSON.stringify(options)}`, () =>
+      LoggedService.run(async (service) => {
+        const calls: { offset: number; atMs: number }[] = [];
+        let firstMs: number | undefined;
+        const retry = { backoff: { delay: 5_000 } };
+        await service.listen({ ...options, retry, deadLetterTopic: true }, (_, batch) => {
+          const atMs = service.nowMs;
+          if (firstMs !== undefined)
+            return void calls.push(...batch.records.map(({ offset }) => ({ offset, atMs })));
+
+          firstMs = atMs;
+          batch.fail(0, error);
+          batch.fail(2, new Hold("rate limit", { delayMs: DELAY_MS }));
+        });
+        await service.send(["a", "a", "a", "a"]);
+        await service.sleep(2 * DELAY_MS);
+
+        const isRejected = error instanceof Reject;
+        assert.deepEqual(
+          calls.map(({ offset }) => offset),
+          isRejected ? [1, 2, 3] : [0, 1, 2, 3],
+        );
+        assertDelay(firstMs!, calls[0]!.atMs, isRejected ? 0 : 5_000);
+        assertDelay(firstMs!, calls.at(-2)!.atMs);
+      }));
+  }
 }
 
 test("a batch that is held while it is being halved waits for the delay", () =>

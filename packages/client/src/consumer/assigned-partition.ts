@@ -82,7 +82,7 @@ export class AssignedPartition implements TopicPartition {
   isAddedToTopic = false;
   /** Whether `autoOffsetReset` chose the start, and no manual commit has been attempted since. */
   isStartUncommitted = false;
-  /** The offset at which "latest" started the partition. -1 after a seek to an earlier offset. */
+  /** The offset at which "latest" started the partition. -1 after a seek. */
   skippedUpTo = -1;
   /** Whether records wait for the automatic commit of the starting offset. */
   awaitsStartCommit = false;
@@ -245,7 +245,7 @@ export class AssignedPartition implements TopicPartition {
   /** Sets the position and discards buffered records. */
   seek(offset: number, leaderEpoch = -1): void {
     if (this.commitFloor < 0 || offset < this.commitFloor) this.commitFloor = offset;
-    if (offset < this.skippedUpTo) this.skippedUpTo = -1;
+    this.skippedUpTo = -1;
     this.position = offset;
     this.done = offset;
     this.fetchOffset = offset;

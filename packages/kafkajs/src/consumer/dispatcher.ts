@@ -33,6 +33,16 @@ export class Dispatcher {
       eachMessage || eachBatch ? Math.max(1, numberOf(partitionsConsumedConcurrently, 1)) : 0;
   }
 
+  /** Whether `run` was given a handler. */
+  get hasHandler(): boolean {
+    return this.#concurrency > 0;
+  }
+
+  /** Whether another call may start. */
+  get hasFreeSlot(): boolean {
+    return this.#calls.size < this.#concurrency;
+  }
+
   /** Whether no handler is running and no commit of its batch is in progress. */
   get isIdle(): boolean {
     return this.#calls.size === 0;
@@ -58,8 +68,7 @@ export class Dispatcher {
       const held = this.#findIdlePartition(assigned.name);
       if (held === undefined) continue;
       this.#applyFlowControl(held);
-      if (isBlocked || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
-        continue;
+      if (isBlocked || assigned.firstChunk === undefined || !this.hasFreeSlot) continue;
       reader.assignment.served(assigned);
       this.#runHandler(held).catch(this.#crash);
     }

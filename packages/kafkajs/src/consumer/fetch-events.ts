@@ -19,12 +19,14 @@ import {
 import type { Timer } from "@naru/runtime";
 import type { HeldPartition } from "./assigned-partition.ts";
 import type { RunContext } from "./batch-call.ts";
+import type { Dispatcher } from "./dispatcher.ts";
 
 export interface FetchEventsOptions extends Pick<RunContext, "link" | "flowControl"> {
   readonly cluster: Cluster;
   readonly held: ReadonlyMap<string, HeldPartition>;
   /** Returns the partitions that have a fetched batch. */
   readonly buffered: () => Iterable<AssignedPartition>;
+  readonly dispatcher: () => Pick<Dispatcher, "hasHandler" | "hasFreeSlot">;
   readonly maxWaitMs: number;
   readonly isCommittedOnly: boolean;
 }
@@ -84,7 +86,7 @@ export class FetchEvents implements FetchWatch {
 
   /** Emits one FETCH for all of a broker's fetched batches, once the previous ones are done. */
   batchStarting(partition: AssignedPartition): void {
-    if (!this.#isObserved) return;
+    if (!this.#isObserved || this.#announced.has(partition.firstChunk!)) return;
 
     const nodeId = this.#nodeOf(partition);
     const batches = this.#batchesOf(nodeId);
@@ -111,6 +113,9 @@ export class FetchEvents implements FetchWatch {
 
   /** A long poll may omit partitions, so an empty response does not cover the whole broker. */
   #isCaughtUp(nodeId: number): boolean {
+    // In KafkaJS, even an empty batch waits for a free handler.
+    if (!this.#options.dispatcher().hasFreeSlot) return false;
+
     const partitions = this.#activePartitions().filter(
       ({ assigned }) => this.#nodeOf(assigned) === nodeId,
     );
@@ -129,7 +134,9 @@ export class FetchEvents implements FetchWatch {
 
   /** Returns the partitions that are not paused, or whose handler is still running. */
   #activePartitions(): HeldPartition[] {
-    const { held, flowControl } = this.#options;
+    const { held, flowControl, dispatcher } = this.#options;
+    if (!dispatcher().hasHandler) return [];
+
     return [...held.values()].filter(
       ({ assigned, hasBatch }) => hasBatch || !flowControl.isPaused(assigned),
     );

@@ -83,6 +83,7 @@ export class GroupRun implements PartitionOwner {
       isCommittedOnly,
       held: this.#held,
       buffered: () => this.#reader.assignment.buffered,
+      dispatcher: () => this.dispatcher,
       maxWaitMs: settings.fetchMaxWaitMs,
     });
 

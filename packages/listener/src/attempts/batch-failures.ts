@@ -1,6 +1,8 @@
 import type { Clock } from "@naru/runtime";
-import { recordsOf, splitAt, splitByRecord } from "../delivery/delivery.ts";
+import { BatchHistory } from "../delivery/batch-history.ts";
+import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
+import type { Retry } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import { holdDelayOf, isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
@@ -24,6 +26,7 @@ export interface BatchFailuresOptions {
 export class BatchFailures {
   readonly #policy: FailurePolicy;
   readonly #options: BatchFailuresOptions;
+  readonly #heldUntilMs = new WeakMap<Delivery, number>();
 
   constructor(policy: FailurePolicy, options: BatchFailuresOptions) {
     this.#policy = policy;
@@ -63,14 +66,25 @@ export class BatchFailures {
   }
 
   /**
-   * Returns the failure that decides for a lane, which is its first. If a later record is held for
-   * longer, the first one waits for that delay instead, and uses no attempt.
+   * Only the first failure of a lane reaches the policy. A later record that is held for longer
+   * leaves the batches, so that it can wait for its own delay when it is redelivered.
    */
-  ofLane([first, ...later]: readonly FailedRecord[]): FailedRecord {
-    const delayMs = later.reduce((max, { thrown }) => Math.max(max, holdDelayOf(thrown) ?? 0), 0);
-    if (delayMs <= (holdDelayOf(first!.thrown) ?? 0)) return first!;
+  holdLaterRecords([first, ...later]: readonly FailedRecord[]): void {
+    const firstMs = holdDelayOf(first!.thrown) ?? 0;
+    for (const { delivery, thrown } of later) {
+      const delayMs = holdDelayOf(thrown) ?? 0;
+      if (delayMs <= firstMs) continue;
 
-    return { ...first!, redelivery: { retryAtMs: this.#options.clock.monotonicMs() + delayMs } };
+      delivery.history = BatchHistory.ALONE;
+      this.#heldUntilMs.set(delivery, this.#options.clock.monotonicMs() + delayMs);
+    }
+  }
+
+  /** Returns the verdict on a record whose delay from `holdLaterRecords` has not passed. */
+  remainingHold(delivery: Delivery): Retry | undefined {
+    const retryAtMs = this.#heldUntilMs.get(delivery);
+    const isHeld = retryAtMs !== undefined && retryAtMs > this.#options.clock.monotonicMs();
+    return isHeld ? { retryAtMs, isRequested: true } : undefined;
   }
 
   #halve(batch: Work, thrown: unknown): readonly FailedRecord[] {

@@ -22,6 +22,9 @@ export function createBatchProcessor(handling: BatchHandling): PlainProcess {
     const { failureOutcome } = delivery;
     if (isCopy(failureOutcome)) return handling.forwarder.write(delivery, failureOutcome);
 
+    const hold = handling.failures.remainingHold(delivery);
+    if (hold !== undefined) return hold;
+
     delivery.beginAttempt();
     return attemptBatch(delivery, handling);
   };
@@ -64,8 +67,9 @@ async function verdictsOnMembers(
   { failures, forwarder }: BatchHandling,
 ): Promise<KeyBatchOutcome> {
   const byLane = groupBy(failed, ({ delivery }) => delivery.lane ?? delivery);
-  const deciding = Array.from(byLane.values(), (each) => failures.ofLane(each));
-  const failedMembers = new Map(deciding.map((each) => [each.delivery, each]));
+  for (const each of byLane.values()) failures.holdLaterRecords(each);
+
+  const failedMembers = new Map(failed.map((each) => [each.delivery, each]));
   const failedLanes = new Set<Lane>();
   const verdicts: KeyBatchOutcome = new Map();
 

@@ -18,7 +18,7 @@ export type BatchState =
   | "cleared"
   /** Halved after it was cleared. It is not cleared twice, which could undo the halving forever. */
   | "suspect again"
-  /** It never joins a batch: it has timed out in two, or its `orderingKey` failed. */
+  /** It never joins a batch: it has timed out in two, is held, or its `orderingKey` failed. */
   | "alone";
 
 /** An immutable state. Each `after` method is a transition, and returns the next state. */
