@@ -26,7 +26,7 @@ const stampFile = path.join(outDir, ".stamp");
 const OUTDATED_FILE_RETENTION_MS = 24 * 60 * 60 * 1000;
 
 const manifest = JSON.parse(fs.readFileSync(path.join(root, "package.json"), "utf8"));
-const { ".": _rootEntry, ...subpaths } = manifest.exports;
+const { ".": _rootEntry, ...subpaths } = manifest.exports ?? {};
 const entryPoints = entryPointsOf({ exports: subpaths }, (subpath) =>
   path.join(cliDir, "exports", `${subpath}.ts`),
 );
