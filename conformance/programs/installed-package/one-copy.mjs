@@ -14,7 +14,8 @@ const isBrokerLoaded = () =>
 assert.equal(require("naru/client").Kafka, Kafka);
 assert.equal(isBrokerLoaded(), false);
 
-const subpaths = Object.keys(require("naru/package.json").exports);
+// The root entry only throws an error that names the subpaths.
+const subpaths = Object.keys(require("naru/package.json").exports).filter((each) => each !== ".");
 for (const subpath of subpaths.filter((each) => !/nestjs|types|package\.json/.test(each))) {
   const name = `naru${subpath.slice(1)}`;
   assert.deepEqual({ ...(await import(name)) }, { ...require(name) }, name);
