@@ -1,7 +1,7 @@
 /** The severity of a log message. */
 export type LogLevel = "error" | "warn" | "info" | "debug";
 
-/** Writes one-line messages for an operator. */
+/** Writes messages for an operator. Each is one line, unless a stack trace follows it. */
 export interface Logger {
   /** Logs a failure that needs an operator's attention. */
   error(message: string): void;

@@ -32,7 +32,7 @@ export const warningCodes = {
   NARU_INCOMPLETE_LOGGER: {},
   NARU_INSECURE_LISTENER: {},
   NARU_JSON_INTEGER_ROUNDED: { oncePer: "process" },
-  NARU_KEYS_BLOCK_PARTITION: {},
+  NARU_KEYS_BLOCK_PARTITION: { oncePer: "stall" },
   NARU_KEYS_IGNORED: { oncePer: "producer" },
   NARU_KEY_STORE_SUBJECT_CHANGED: {},
   NARU_LAZY_RECORD_COPIED: { oncePer: "process" },
