@@ -90,6 +90,15 @@ for (const type of ["lz4", "snappy"] as const) {
   });
 }
 
+test("lz4: a block ends with five literals, as the format requires", () => {
+  for (let size = 20; size < 28; size += 1) {
+    for (let changedAt = size - 5; changedAt <= size; changedAt += 1) {
+      const bytes = Buffer.alloc(size, "a").fill("b", changedAt);
+      assertSame(compressLz4Block(bytes).subarray(-6), Uint8Array.of(0x50, ...bytes.subarray(-5)));
+    }
+  }
+});
+
 test("lz4: batches from Kafka's client decompress without the native module", () => {
   for (const name of ["lz4", "lz4-large"] as const) {
     const { recordsBytes } = RecordBatch.at(goldenBatch(name));

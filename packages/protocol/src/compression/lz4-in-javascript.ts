@@ -12,6 +12,7 @@
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
 import { findMatches, MATCH_BYTES_MIN } from "./matches.ts";
 import { failBlock, OutputBuffer } from "./output-buffer.ts";
+import { viewOf } from "./words.ts";
 
 const LONG_LENGTH = 15;
 const DISTANCE_BYTES = 2;
@@ -30,7 +31,7 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
     at += literals;
   };
 
-  const literalsAt = findMatches(bytes, (from, matchAt, distance, matchBytes) => {
+  const literalsAt = findMatches(viewOf(bytes), (from, matchAt, distance, matchBytes) => {
     const matchLength = matchBytes - MATCH_BYTES_MIN;
     writeSequence(from, matchAt, matchLength);
     block[at] = distance & 0xff;
@@ -46,20 +47,23 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
  * verified, because the record batch has its own CRC.
  */
 export function decompressLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block[]): Uint8Array {
-  const output = new OutputBuffer(lz4ContentBytes(frame, blocks));
-  for (const { at, end, isStored } of blocks) {
-    if (isStored) output.addLiterals(frame, at, end - at);
-    else decompressBlock(frame.subarray(at, end), output);
+  const target = new Uint8Array(lz4ContentBytes(frame, blocks));
+  const output = new OutputBuffer({ input: frame, output: target });
+
+  for (const block of blocks) {
+    if (block.isStored) output.addLiterals(block.at, block.end - block.at, block.end);
+    else decompressBlock(frame, block, output);
   }
   return output.complete();
 }
 
-function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
-  let at = 0;
+function decompressBlock(frame: Uint8Array, block: Lz4Block, output: OutputBuffer): void {
+  let { at } = block;
 
   const readByte = (): number => {
+    if (at >= block.end) failBlock("it is cut off");
     at += 1;
-    return block[at - 1] ?? failBlock("it is cut off");
+    return frame[at - 1]!;
   };
   const readLength = (tokenLength: number): number => {
     let sum = tokenLength;
@@ -71,9 +75,9 @@ function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
   for (;;) {
     const token = readByte();
     const literals = readLength(token >> 4);
-    output.addLiterals(block, at, literals);
+    output.addLiterals(at, literals, block.end);
     at += literals;
-    if (at === block.length) return;
+    if (at === block.end) return;
 
     const distance = readByte() | (readByte() << 8);
     output.addMatch(distance, readLength(token & 0x0f) + MATCH_BYTES_MIN);
