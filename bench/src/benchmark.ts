@@ -21,3 +21,12 @@ export interface BenchmarkOptions {
   /** The parts that `--only` names. Empty without that option. */
   readonly only: readonly string[];
 }
+
+/** Returns the names of one kind that `--only` selects, or all of them if it selects none. */
+export function selectedParts<Name extends string>(
+  all: readonly Name[],
+  only: readonly string[],
+): readonly Name[] {
+  const named = all.filter((name) => only.includes(name));
+  return named.length > 0 ? named : all;
+}

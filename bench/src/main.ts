@@ -15,7 +15,8 @@ const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the
        npm run bench -- --save                                the results page (over two hours)
        npm run bench -- --save BENCHMARK                      only its sections of that page
 
-  --quick          fewer rounds and sizes, for the table (ten minutes at most), keyed and service
+  --quick          fewer rounds and sizes, for the table (ten minutes at most), keyed, service
+                   and streams-throughput
   --only PARTS     a comma-separated list of: ${partNames.join(", ")}
 ${benchmarks.flatMap(({ name, parts }) => (parts ? `${" ".repeat(19)}For ${name}: ${parts.join(", ")}` : [])).join("\n")}
   --without-kafka  omits Apache Kafka from the table

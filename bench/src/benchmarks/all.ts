@@ -19,6 +19,7 @@ import { loginTimeBenchmark } from "./login-time.ts";
 import { serviceBenchmark } from "./service.ts";
 import { testClusterBenchmark } from "./test-cluster.ts";
 import { streamsRestoreBenchmark } from "./streams-state.ts";
+import { streamsThroughputBenchmark } from "./streams-throughput.ts";
 import { streamsRestartBenchmark } from "./streams.ts";
 
 export const benchmarks: readonly Benchmark[] = [
@@ -35,6 +36,7 @@ export const benchmarks: readonly Benchmark[] = [
   batchesBenchmark,
   topicBatchesBenchmark,
   monitorBenchmark,
+  streamsThroughputBenchmark,
   streamsRestartBenchmark,
   streamsRestoreBenchmark,
   loginTimeBenchmark,

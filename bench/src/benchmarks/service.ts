@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { describeFailure, output, run } from "@naru/harness/processes";
-import type { Benchmark } from "../benchmark.ts";
+import { type Benchmark, selectedParts } from "../benchmark.ts";
 import { naruInPageCache, availableBrokers, startAll } from "../brokers/available-brokers.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { hasConfluent } from "../load/clients/confluent.ts";
@@ -59,17 +59,13 @@ function selectCases(
   report: Report,
   { only, isQuick }: { only: readonly string[]; isQuick: boolean },
 ): Case[] {
-  const selected = <Name extends string>(all: readonly Name[]): readonly Name[] => {
-    const named = all.filter((name) => only.includes(name));
-    return named.length > 0 ? named : all;
-  };
-  const available = selected(clientNames).filter(
+  const available = selectedParts(clientNames, only).filter(
     (name) => !name.startsWith("confluent") || hasConfluent(report),
   );
 
-  return selected(tasks)
+  return selectedParts(tasks, only)
     .flatMap((task) =>
-      selected(codecs).map((codec) => ({
+      selectedParts(codecs, only).map((codec) => ({
         task,
         codec,
         recordCount: recordCounts[task] / (isQuick ? QUICK_DIVISOR : 1),

@@ -23,6 +23,11 @@ export function writtenBytesOf(pid: number): number {
   return Number(/wchar: (\d+)/.exec(fs.readFileSync(`/proc/${pid}/io`, "utf8"))?.[1]);
 }
 
+/** Returns the bytes of file pages that a process has modified, and so queued for the disk. */
+export function diskBytesOf(pid: number): number {
+  return Number(/^write_bytes: (\d+)/m.exec(fs.readFileSync(`/proc/${pid}/io`, "utf8"))?.[1]);
+}
+
 /** Returns the current and peak RSS of a process, in MB. */
 export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
   const status = fs.readFileSync(`/proc/${pid}/status`, "utf8");
@@ -39,10 +44,17 @@ export function countCpu(pid: number): () => number {
     [...threadSeconds(pid)].reduce((sum, [id, now]) => sum + now - (before.get(id) ?? 0), 0);
 }
 
-function threadSeconds(pid: number): Map<string, number> {
+/** Returns the CPU seconds of a JVM's JIT compiler threads, or 0 for another process. */
+export function jvmCompilerSecondsOf(pid: number): number {
+  const seconds = threadSeconds(pid, /^C[12] CompilerThre/);
+  return [...seconds.values()].reduce((sum, each) => sum + each, 0);
+}
+
+function threadSeconds(pid: number, name?: RegExp): Map<string, number> {
   const seconds = new Map<string, number>();
   for (const id of fs.readdirSync(`/proc/${pid}/task`)) {
     try {
+      if (name?.test(fs.readFileSync(`/proc/${pid}/task/${id}/comm`, "utf8")) === false) continue;
       const figures = fs.readFileSync(`/proc/${pid}/task/${id}/schedstat`, "utf8");
       seconds.set(id, Number.parseInt(figures, 10) / 1e9);
     } catch {

@@ -20,6 +20,7 @@ import {
 } from "../load/service/service-load.ts";
 import { failover } from "./failover-section.ts";
 import type { Column, Row, Section } from "./section.ts";
+import { streamsThroughput } from "./streams-section.ts";
 
 const higherIsBetter = (label: string, measurement: string): Row => ({
   label,
@@ -422,4 +423,5 @@ export const sections: readonly Section[] = [
   network,
   failover,
   dropIn,
+  streamsThroughput,
 ];
