@@ -32,6 +32,20 @@ function isReady() {
   return stamp === systemNodeStamp || (stamp === lockHash && fs.existsSync(nodeCommand));
 }
 
+/** Returns whether npm has skipped RocksDB's binary, as it does on a Node.js before 22.18. */
+function lacksRocksDbBinary() {
+  const scope = path.join(modules, "@harperfast");
+  if (!fs.existsSync(scope) || !fs.existsSync(nodeCommand)) return false;
+  return !fs.readdirSync(scope).some((name) => name.startsWith("rocksdb-js-"));
+}
+
+/** Installs the missing binary, by running npm on the pinned Node.js. */
+async function installRocksDbBinary() {
+  process.env.PATH = [path.dirname(nodeCommand), process.env.PATH].join(path.delimiter);
+  await npm("install", "--no-save", "--ignore-scripts");
+  await relinkNode();
+}
+
 /** Runs npm, and exits if it fails. Forwards signals, so that npm does not outlive the setup. */
 async function npm(...toolArgs) {
   const line = ["npm", "--loglevel=error", ...toolArgs];
@@ -117,8 +131,9 @@ function writeStamp() {
 
 if (process.argv[2] === "after-install") {
   // npm has just installed the dependencies, so only the `node` link and the stamp remain.
+  // Without the stamp, the next command completes the installation.
   await relinkNode();
-  writeStamp();
+  if (!lacksRocksDbBinary()) writeStamp();
 } else if (!isReady()) {
   // Windows cannot delete a running program.
   if (isWindows && process.execPath.startsWith(modules)) {
@@ -130,6 +145,7 @@ if (process.argv[2] === "after-install") {
     console.error("setup: installing the dependencies that package-lock.json names ...");
     await npm("ci", "--ignore-scripts");
     await relinkNode();
+    if (lacksRocksDbBinary()) await installRocksDbBinary();
     writeStamp();
   });
 }

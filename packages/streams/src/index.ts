@@ -32,6 +32,7 @@ export type {
   ValueAndTimestamp,
   WindowStore,
 } from "./state/state-stores.ts";
+export type { StorageEngine } from "./state/storage.ts";
 export { StreamsError } from "./streams-error.ts";
 export type { StreamsErrorCode } from "./streams-error.ts";
 export type { StreamsMetrics } from "./task/task-host.ts";

@@ -1,13 +1,14 @@
-// Restores and migrations that take several commits, with real SQLite files and a simulated broker.
+// Restores and migrations that take several commits, with real files and a simulated broker.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { after, test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
+import { nodeRuntime } from "@naru/runtime/node";
 import { StreamsBuilder, StreamsError } from "@naru/streams";
-import { sqliteOpener } from "../src/node/sqlite-storage.ts";
-import type { Storage } from "../src/state/storage.ts";
+import { engines } from "../src/node/engines.fixture.ts";
+import type { Storage, StorageEngine } from "../src/state/storage.ts";
 import { input, listOf, output, StreamsFixture, text } from "./test-cluster.ts";
 
 after(removeAllDirectories);
@@ -18,22 +19,29 @@ const padding: Serde<string> = {
   deserialize: (bytes) => Buffer.from(bytes.subarray(0, 3)).toString(),
 };
 const padded = topic(input.name, { ...text, value: padding });
+const settings = { isRestorable: false, clock: nodeRuntime().clock };
 const keys = Array.from({ length: 20 }, (_, index) => `k${(index * 7) % 20}`);
 
 /** The file of an application's only store. */
 class StoreFile {
   readonly directory = newDirectory("store");
+  readonly #engine: StorageEngine;
   writtenKeys: string[] = [];
+
+  constructor(engine: StorageEngine = engines.sqlite) {
+    this.#engine = engine;
+  }
 
   /** Returns the options of an instance whose disk is full after `commitCount` commits. */
   options({ commitCount = Infinity, capacityBytes = Infinity } = {}) {
     this.writtenKeys = [];
     const openStorage = (): Storage => {
-      const file = sqliteOpener()(`${this.directory}/rows.sqlite`);
+      const file = this.#engine.open(`${this.directory}/rows.${this.#engine.name}`, settings);
       const [write, commit] = [file.write.bind(file), file.commit.bind(file)];
-      const openSpillFile = file.openSpillFile!.bind(file);
+      const openSpillFile = file.openSpillFile?.bind(file);
 
-      file.openSpillFile = () => ({ ...openSpillFile(), capacityBytes });
+      if (openSpillFile !== undefined)
+        Object.assign(file, { openSpillFile: () => ({ ...openSpillFile(), capacityBytes }) });
       file.write = (row) => {
         this.writtenKeys.push(row.key);
         write(row);
@@ -64,9 +72,9 @@ test(
         .stream(output)
         .merge(table.toStream())
         .foreach(() => {});
-      const settings = { topologyOptimization: "all", maxTaskIdleMs: 3_600_000 } as const;
+      const optimized = { topologyOptimization: "all", maxTaskIdleMs: 3_600_000 } as const;
       const restore = async (options: ReturnType<StoreFile["options"]>): Promise<string[]> => {
-        await using streams = await fixture.start(builder, { ...settings, ...options });
+        await using streams = await fixture.start(builder, { ...optimized, ...options });
         const rows = await listOf(streams.store(table).all());
         return rows.map(([key, value]) => `${key}=${value}`);
       };
@@ -95,32 +103,34 @@ test(
     }),
 );
 
-test(
-  "a store without a changelog keeps its windows when the disk fills during a migration",
-  slow,
-  () =>
-    StreamsFixture.run(1, async (fixture) => {
-      const file = new StoreFile();
-      const timestamp = fixture.sim.clock.nowMs();
-      const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
-        const builder = new StreamsBuilder();
-        const table = builder
-          .stream(padded)
-          .groupByKey()
-          .windowedBy({ sizeMs: 60_000, graceMs })
-          .reduce((_, value) => value, { store: { name: "rows", logging: false } });
-        await using streams = await fixture.start(builder, file.options({ commitCount }));
-        await fixture.send(sent.map((key) => [key, "row", timestamp]));
+for (const engine of Object.values(engines)) {
+  test(
+    `a ${engine.name} store without a changelog keeps its windows when the disk fills during a migration`,
+    slow,
+    () =>
+      StreamsFixture.run(1, async (fixture) => {
+        const file = new StoreFile(engine);
+        const timestamp = fixture.sim.clock.nowMs();
+        const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
+          const builder = new StreamsBuilder();
+          const table = builder
+            .stream(padded)
+            .groupByKey()
+            .windowedBy({ sizeMs: 60_000, graceMs })
+            .reduce((_, value) => value, { store: { name: "rows", logging: false } });
+          await using streams = await fixture.start(builder, file.options({ commitCount }));
+          await fixture.send(sent.map((key) => [key, "row", timestamp]));
 
-        const store = streams.store(table);
-        const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));
-        return (await Promise.all(found)).flat().length;
-      };
-      await deploy(1_000, Infinity, keys);
-      assert.equal(await deploy(1_000, 0), keys.length, "unchanged settings need no commit");
+          const store = streams.store(table);
+          const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));
+          return (await Promise.all(found)).flat().length;
+        };
+        await deploy(1_000, Infinity, keys);
+        assert.equal(await deploy(1_000, 0), keys.length, "unchanged settings need no commit");
 
-      await assert.rejects(deploy(9_000, 1), { code: "STORE_FAILED" });
-      assert.equal(await deploy(1_000), keys.length);
-      assert.equal(await deploy(0), keys.length);
-    }),
-);
+        await assert.rejects(deploy(9_000, 1), { code: "STORE_FAILED" });
+        assert.equal(await deploy(1_000), keys.length);
+        assert.equal(await deploy(0), keys.length);
+      }),
+  );
+}

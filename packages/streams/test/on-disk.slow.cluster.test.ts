@@ -6,7 +6,8 @@ import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { KafkaStreams, StreamsBuilder } from "@naru/streams";
+import { KafkaStreams, StreamsBuilder, type StorageEngine } from "@naru/streams";
+import { rocksDbStorage } from "@naru/streams/rocksdb";
 import { RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
 import { builder, counts, lines, wordCounts } from "./usage/word-count.ts";
@@ -39,10 +40,12 @@ const results = kafka.consumer({
 async function life(
   line?: string,
   directory = stateDir,
+  storage?: StorageEngine,
 ): Promise<[count: number | null, restored: number]> {
   await using streams = new KafkaStreams(kafka, builder, {
     applicationId: "word-count",
     stateDir: directory,
+    storage,
   });
   await streams.start();
   const count = await streams.store(counts).get("kafka");
@@ -69,6 +72,17 @@ test("an on-disk store across restarts", slow, async (context) => {
       fs.writeFileSync(file, fs.readFileSync(file).fill(0xab, at, at + 4_096));
       assert.deepEqual(await life(), [2, 4]);
     }
+  });
+
+  await context.test("RocksDB restores its store once, and again after damage", async () => {
+    const onRocksDb = () => life(undefined, stateDir, rocksDbStorage());
+    assert.deepEqual(await onRocksDb(), [2, 4]);
+    assert.deepEqual(await onRocksDb(), [2, 0]);
+
+    const [file] = fs.globSync(`${stateDir}/word-count/1/1_0/counts.rocksdb/*.sst`);
+    fs.truncateSync(file!, 10);
+    assert.deepEqual(await onRocksDb(), [2, 4]);
+    assert.deepEqual(await life(), [2, 4]);
   });
 
   await context.test(
@@ -109,13 +123,16 @@ test("an on-disk store across restarts", slow, async (context) => {
 
 // Regression test for a bug fixed in Apache Kafka.
 test("a global table that switches to another topic keeps no rows from the old one", async () => {
-  for (const name of ["old", "new"]) {
-    await kafka.producer().send({ topic: name, key: name, value: "1" });
-    const reading = new StreamsBuilder();
-    const table = reading.globalTable({ ...lines, name }, { store: "rows" });
-    await using streams = new KafkaStreams(kafka, reading, { applicationId: "global", stateDir });
-    await streams.start();
-    assert.deepEqual(await listOf(streams.store(table).all()), [[name, "1"]]);
+  for (const storage of [undefined, rocksDbStorage()]) {
+    for (const name of ["old", "new"]) {
+      await kafka.producer().send({ topic: name, key: name, value: "1" });
+      const reading = new StreamsBuilder();
+      const table = reading.globalTable({ ...lines, name }, { store: "rows" });
+      const options = { applicationId: "global", stateDir, storage };
+      await using streams = new KafkaStreams(kafka, reading, options);
+      await streams.start();
+      assert.deepEqual(await listOf(streams.store(table).all()), [[name, "1"]]);
+    }
   }
 });
 

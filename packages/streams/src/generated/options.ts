@@ -32,8 +32,8 @@ export interface StreamsKeyOptions {
    */
   readonly stateDir?: string | undefined;
   /**
-   * Default type of state stores. Java's rocksDB selects the on-disk type, sqlite, which
-   * requires Node 22.13.
+   * Default type of state stores. Both sqlite and Java's rocksDB select SQLite, which requires
+   * Node 22.13. Only the storage option selects RocksDB.
    *
    * Kafka: `default.dsl.store`. Default: `sqlite`.
    */

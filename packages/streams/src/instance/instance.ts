@@ -125,6 +125,7 @@ export class Instance implements QueriedInstance {
         kafka.runtime,
         host.settings,
         layout.subTopologies.flatMap(({ stores }) => stores),
+        host.plan.restoredFrom,
       );
       const { signal } = this.#stopController;
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>

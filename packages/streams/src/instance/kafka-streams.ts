@@ -64,8 +64,8 @@ export class KafkaStreams implements AsyncDisposable {
 
   /**
    * Resolves when the instance's tasks are assigned and their state is restored. Can reject with
-   * MISSING_SOURCE_TOPIC, WRONG_PARTITION_COUNT, NAMES_SHIFTED or NO_SQLITE before writing
-   * anything.
+   * MISSING_SOURCE_TOPIC, WRONG_PARTITION_COUNT, NAMES_SHIFTED, NO_SQLITE or STORE_ENGINE_CHANGED
+   * before writing anything.
    */
   async start(): Promise<void> {
     const instance = this.#instance;

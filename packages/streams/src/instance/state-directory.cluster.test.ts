@@ -3,34 +3,123 @@ import * as fs from "node:fs";
 import { after, test } from "node:test";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { nodeRuntime } from "@naru/runtime/node";
-import { streamsSettings } from "../options/streams-options.ts";
+import { engines } from "../node/engines.fixture.ts";
+import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import { storeOptions } from "../state/store-options.fixture.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
 import { StateDirectory } from "./state-directory.ts";
 
 after(removeAllDirectories);
 
-test("a store without a changelog follows its renumbered task, also after a crash", async () => {
-  const { spec } = storeOptions(new MemoryStorage(), { kind: "keyValue" });
-  const store = { ...spec, type: "disk", logging: false } as const;
-  const values = [];
+const { spec } = storeOptions(new MemoryStorage(), { kind: "keyValue" });
+const logged = { ...spec, type: "disk" } as const;
+const unlogged = { ...logged, logging: false } as const;
+const storages = { sqlite: undefined, rocksdb: engines.rocksdb };
 
-  let stateDir = newDirectory("state");
-  for (const taskId of ["0_1", "1_1", "1_2", "0_1"]) {
-    const settings = streamsSettings({ applicationId: "app", stateDir });
-    const directory = new StateDirectory(nodeRuntime(), settings, [store]);
-    const storage = await directory.open(taskId, store);
-    values.push(storage.get("k")?.value);
-    storage.write({ key: "k", value: taskId, timestamp: 0 });
-    storage.commit({ topicId: "", offsets: {} });
+/** The state directory of an application with one store. */
+class Deployments {
+  stateDir = newDirectory("state");
+  readonly #store: StoreSpec;
+  readonly #restoredFrom: ReadonlyMap<string, unknown>;
+
+  constructor(store: StoreSpec, restoredFrom = new Map<string, unknown>()) {
+    this.#store = store;
+    this.#restoredFrom = restoredFrom;
+  }
+
+  /** Overwrites the store's row with the task's id, and returns its previous value. */
+  async run(storage: StreamsOptions["storage"], taskId: string, { isKilled = false } = {}) {
+    const settings = streamsSettings({ applicationId: "app", stateDir: this.stateDir, storage });
+    const stores = [this.#store];
+    const directory = new StateDirectory(nodeRuntime(), settings, stores, this.#restoredFrom);
+    const rows = await directory.open(taskId, this.#store);
+    const previous = rows.get("k")?.value;
+    rows.write({ key: "k", value: taskId, timestamp: 0 });
+    rows.commit({ topicId: "", offsets: {} });
     directory.release();
 
     // A copy of the open store has its last commit in the write-ahead log.
-    const copy = newDirectory("state");
-    fs.cpSync(stateDir, copy, { recursive: true });
-    storage.close();
-    stateDir = copy;
+    if (isKilled) {
+      const copy = newDirectory("state");
+      fs.cpSync(this.stateDir, copy, { recursive: true });
+      this.stateDir = copy;
+    }
+    rows.close();
+    return previous;
   }
 
-  assert.deepEqual(values, [undefined, "0_1", undefined, "1_1"]);
+  filesOf(taskId: string): string[] {
+    return fs.readdirSync(`${this.stateDir}/app/1/${taskId}`);
+  }
+}
+
+for (const [name, storage] of Object.entries(storages)) {
+  const other = storage === undefined ? storages.rocksdb : undefined;
+
+  test(`a ${name} store without a changelog follows its renumbered task, also after a crash`, async () => {
+    const deployments = new Deployments(unlogged);
+    const values = [];
+    for (const taskId of ["0_1", "1_1", "1_2", "0_1"])
+      values.push(await deployments.run(storage, taskId, { isKilled: true }));
+
+    assert.deepEqual(values, [undefined, "0_1", undefined, "1_1"]);
+  });
+
+  test(`a change from ${name} and back uses no outdated files`, async () => {
+    const sourceTable = new Deployments(unlogged, new Map([[spec.name, "topic"]]));
+    for (const deployments of [new Deployments(logged), sourceTable]) {
+      await deployments.run(storage, "0_1");
+      assert.equal(await deployments.run(other, "0_1", { isKilled: true }), undefined);
+
+      assert.equal(await deployments.run(storage, "0_1"), undefined);
+      assert.deepEqual(deployments.filesOf("0_1"), [`s.${name}`]);
+      assert.equal(await deployments.run(storage, "0_1"), "0_1");
+    }
+  });
+
+  test(`a change from ${name} is rejected for a store without a changelog, in any task`, async () => {
+    const deployments = new Deployments(unlogged);
+    await deployments.run(storage, "0_1");
+
+    const message = new RegExp(`Its rows are in \\S+0_1/s\\.${name}\\. To keep them, `);
+    await assert.rejects(deployments.run(other, "1_1"), { code: "STORE_ENGINE_CHANGED", message });
+    assert.equal(await deployments.run(storage, "1_1"), "0_1");
+  });
+}
+
+test("RocksDB files are not used after a release that knows only SQLite has run", async () => {
+  const deployments = new Deployments(logged);
+  await deployments.run(storages.rocksdb, "0_1");
+  engines.sqlite.open(`${deployments.stateDir}/app/1/0_1/s.sqlite`).close();
+
+  assert.equal(await deployments.run(storages.rocksdb, "0_1"), undefined);
+  assert.deepEqual(deployments.filesOf("0_1"), ["s.rocksdb"]);
+});
+
+test("a store without a changelog is rejected while it has files of both engines", async () => {
+  const deployments = new Deployments(unlogged);
+  await deployments.run(storages.rocksdb, "0_1");
+  const sqliteFile = `${deployments.stateDir}/app/1/0_1/s.sqlite`;
+  engines.sqlite.open(sqliteFile).close();
+
+  for (const storage of Object.values(storages))
+    await assert.rejects(deployments.run(storage, "0_1"), /It has rows in both /);
+
+  fs.renameSync(sqliteFile, `${deployments.stateDir}/s.sqlite`);
+  assert.equal(await deployments.run(storages.rocksdb, "0_1"), "0_1");
+});
+
+test("an invalid or contradictory storage option is rejected", () => {
+  const storage = storages.rocksdb;
+  const cases = [
+    [{ storage: "rocksdb" }, /storage must be the result of rocksDbStorage\(\)/],
+    [{ storage: () => storage }, /storage must be the result of rocksDbStorage\(\)/],
+    [{ storage, defaultDslStore: "sqlite" }, /storage replaces SQLite/],
+    [{ storage, openStorage: () => new MemoryStorage() }, /are both set/],
+  ] as const;
+
+  for (const [options, message] of cases)
+    assert.throws(() => streamsSettings({ applicationId: "app", ...(options as object) }), message);
+  streamsSettings({ applicationId: "app", storage, defaultDslStore: "rocksDB" });
 });

@@ -3,19 +3,27 @@
  *
  *   <stateDir>/<applicationId>/<number>/.lock
  *                                       process-id   in group.instance.id and transactional.id
- *                                       <task>/<store>.sqlite
- *                                       global/<store>.sqlite
+ *                                       <task>/<store>.sqlite or <store>.rocksdb/
+ *                                       global/<store>.sqlite or <store>.rocksdb/
  */
-import { isDiskError, renameWhenFree, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
+import { isDiskError, renameWhenFree } from "@naru/runtime";
+import type { Clock, Disk, DiskLock, Runtime } from "@naru/runtime";
 import { defaultStateDir } from "../node/machine.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
-import { MemoryStorage, type Storage } from "../state/storage.ts";
+import { MemoryStorage, type Storage, type StorageEngine } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
+import { StreamsError } from "../streams-error.ts";
 import { isInMemory } from "../task/task-host.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 
 const PROCESS_COUNT_MAX = 1_024;
 const ID_BYTES = 16;
+
+const ENGINES = {
+  sqlite: { title: "SQLite", selection: "remove the storage option", other: "rocksdb" },
+  rocksdb: { title: "RocksDB", selection: "set storage: rocksDbStorage()", other: "sqlite" },
+} as const;
 
 export class StateDirectory {
   readonly processId: string;
@@ -25,16 +33,25 @@ export class StateDirectory {
   readonly #settings: StreamsSettings;
   readonly #path: string;
   readonly #lock: DiskLock;
-  readonly #openFile: ((path: string) => Storage) | undefined;
+  readonly #isRestorable: (store: StoreSpec) => boolean;
+  readonly #clock: Clock;
+  readonly #timeSlicer: TimeSlicer;
+  readonly #openFile: StorageEngine["open"] | undefined;
   /** Directories that are being deleted, by task. */
   readonly #removals = new Map<string, Promise<void>>();
 
-  constructor({ disk, random }: Runtime, settings: StreamsSettings, stores: readonly StoreSpec[]) {
-    // SQLite cannot write to a simulated disk, so stores stay in memory there.
-    const needsSqlite =
-      disk.outlivesProcess === true && stores.some((store) => !isInMemory(store, settings));
-    this.#openFile = settings.openStorage ?? (needsSqlite ? sqliteOpener() : undefined);
-
+  /** `restoredFrom` has the names of the stores that a source topic restores. */
+  constructor(
+    runtime: Runtime,
+    settings: StreamsSettings,
+    stores: readonly StoreSpec[],
+    restoredFrom: ReadonlyMap<string, unknown> = new Map(),
+  ) {
+    const { disk, random, clock } = runtime;
+    this.#openFile = openerOf(disk, settings, stores);
+    this.#isRestorable = ({ name, logging }) => logging !== false || restoredFrom.has(name);
+    this.#clock = clock;
+    this.#timeSlicer = new TimeSlicer(clock);
     this.#disk = disk;
     this.#settings = settings;
     [this.#path, this.#lock] = lockUnusedDirectory(
@@ -44,6 +61,7 @@ export class StateDirectory {
 
     const path = `${this.#path}/process-id`;
     try {
+      for (const store of stores) this.#checkEngine(store);
       this.isInherited = disk.stat(path)?.bytes === 2 * ID_BYTES;
       if (!this.isInherited)
         writeText(disk, path, Buffer.from(random.bytes(new Uint8Array(ID_BYTES))).toString("hex"));
@@ -73,8 +91,14 @@ export class StateDirectory {
     previous?.close();
     await this.#removals.get(taskId);
     this.#disk.makeFolder(`${this.#path}/${taskId}`);
+
+    const isRestorable = this.#isRestorable(store);
+    if (isRestorable) await this.#removeIfEngineChanged(taskId, store);
     if (store.logging === false) await this.#moveIfRenumbered(taskId, store);
-    return this.#openFile(this.#fileOf(taskId, store));
+
+    // Opening a store blocks for milliseconds, and all tasks start together.
+    while (this.#timeSlicer.isSpent()) await this.#timeSlicer.pause();
+    return this.#openFile(this.#pathOf(taskId, store), { isRestorable, clock: this.#clock });
   }
 
   async remove(taskId: string): Promise<void> {
@@ -87,26 +111,89 @@ export class StateDirectory {
     this.#lock.release();
   }
 
+  /** Throws if starting would replace the only copy of a store with an empty one. */
+  #checkEngine(store: StoreSpec): void {
+    if (this.#isRestorable(store) || isInMemory(store, this.#settings)) return;
+    const other = ENGINES[this.#engineName].other;
+    const [ownPath, otherPath] = [this.#engineName, other].map((engine) =>
+      this.storedTasks()
+        .map((id) => this.#pathOf(id, store, engine))
+        .find((path) => this.#exists(path)),
+    );
+    if (otherPath === undefined) return;
+
+    const advice =
+      ownPath === undefined
+        ? `Its rows are in ${otherPath}. To keep them, ${ENGINES[other].selection}. To start ` +
+          `with an empty store, move the ${store.name}.${other} files of all tasks`
+        : `It has rows in both ${ownPath} and ${otherPath}. Select the engine whose rows you ` +
+          "want, and move the store's other files in all tasks";
+    throw new StreamsError(
+      "STORE_ENGINE_CHANGED",
+      `Store ${store.name} has logging: false, so it cannot be restored into ` +
+        `${ENGINES[this.#engineName].title}. ${advice} out of ${this.#path}.`,
+    );
+  }
+
+  /** Deletes the files of the other engine, which become outdated as soon as this one writes. */
+  async #removeIfEngineChanged(taskId: string, store: StoreSpec): Promise<void> {
+    const other = ENGINES[this.#engineName].other;
+    if (!this.#exists(this.#pathOf(taskId, store, other))) return;
+
+    // Both exist after a rollback to a release that knows only SQLite, and either may be outdated.
+    for (const engine of [this.#engineName, other]) {
+      for (const suffix of ["", "-wal", "-shm"]) {
+        const path = this.#pathOf(taskId, store, engine) + suffix;
+        const kind = this.#disk.stat(path)?.kind;
+        if (kind !== undefined)
+          await (kind === "file" ? this.#disk.unlink(path) : this.#disk.removeFolder(path));
+      }
+    }
+  }
+
   /** Moves a store that cannot be restored, if a deployment has renumbered its sub-topology. */
   async #moveIfRenumbered(taskId: string, store: StoreSpec): Promise<void> {
-    const exists = (path: string): boolean => this.#disk.stat(path) !== undefined;
-    const target = this.#fileOf(taskId, store);
-    if (exists(target)) return;
+    const target = this.#pathOf(taskId, store);
+    if (this.#exists(target)) return;
 
     const source = this.storedTasks()
       .filter((id) => id.split("_")[1] === taskId.split("_")[1] && !this.#removals.has(id))
-      .map((id) => this.#fileOf(id, store))
-      .find(exists);
+      .map((id) => this.#pathOf(id, store))
+      .find((path) => this.#exists(path));
     if (source === undefined) return;
 
     // The database moves last, so that the next start completes an interrupted move.
-    if (exists(`${source}-wal`)) await renameWhenFree(this.#disk, `${source}-wal`, `${target}-wal`);
+    if (this.#exists(`${source}-wal`))
+      await renameWhenFree(this.#disk, `${source}-wal`, `${target}-wal`);
     await renameWhenFree(this.#disk, source, target);
   }
 
-  #fileOf(taskId: string, { name }: StoreSpec): string {
-    return `${this.#path}/${taskId}/${name}.sqlite`;
+  get #engineName(): StorageEngine["name"] {
+    return this.#settings.storage?.name ?? "sqlite";
   }
+
+  #pathOf(taskId: string, { name }: StoreSpec, engine = this.#engineName): string {
+    return `${this.#path}/${taskId}/${name}.${engine}`;
+  }
+
+  #exists(path: string): boolean {
+    return this.#disk.stat(path) !== undefined;
+  }
+}
+
+/** Returns undefined if all stores are in memory. */
+function openerOf(
+  disk: Disk,
+  settings: StreamsSettings,
+  stores: readonly StoreSpec[],
+): StorageEngine["open"] | undefined {
+  const { openStorage, storage } = settings;
+  if (openStorage !== undefined) return (path) => openStorage(path);
+
+  // A database cannot write to a simulated disk, so stores stay in memory there.
+  if (disk.outlivesProcess !== true || stores.every((store) => isInMemory(store, settings)))
+    return undefined;
+  return storage === undefined ? sqliteOpener() : storage.open.bind(storage);
 }
 
 function lockUnusedDirectory(disk: Disk, parent: string): [path: string, lock: DiskLock] {

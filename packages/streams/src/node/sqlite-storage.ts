@@ -10,14 +10,15 @@
  */
 import * as fs from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import { messageOf, type Workers } from "@naru/runtime";
+import type { Workers } from "@naru/runtime";
 import { bufferOf, bytesOf, type Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "../state/sorted-map.ts";
-import type { Checkpoint, Row, SpillFile, Storage, Write } from "../state/storage.ts";
+import type { Checkpoint, OpenSettings, Row, SpillFile, Storage, Write } from "../state/storage.ts";
 import { readInPages } from "../state/write-layer.ts";
 import { StreamsError } from "../streams-error.ts";
 import { mergeWal, mergeWalJob } from "./merge-wal.job.ts";
 import { openSpillFile } from "./spill-file.ts";
+import { discardDamagedStore, storeFailedError } from "./store-failure.ts";
 
 const SCHEMA = `
   PRAGMA busy_timeout = 5000;
@@ -43,6 +44,8 @@ const queries = {
   put: "INSERT OR REPLACE INTO entries VALUES (?, ?, ?)",
   putBatch: `INSERT OR REPLACE INTO entries VALUES (?, ?, ?)${", (?, ?, ?)".repeat(BATCH_ROW_COUNT - 1)}`,
   delete: "DELETE FROM entries WHERE key = ?",
+  keyAt: "SELECT key FROM entries WHERE key >= ? AND key < ? ORDER BY key LIMIT 1 OFFSET ? + 0",
+  deleteRange: "DELETE FROM entries WHERE key >= ? AND key < ?",
   checkpoint: "INSERT OR REPLACE INTO checkpoint VALUES (0, ?)",
 };
 
@@ -54,11 +57,17 @@ const EMPTY = Buffer.allocUnsafeSlow(128).subarray(0, 0);
 type Columns = { key: Uint8Array; value: Uint8Array; timestamp: number };
 
 /** Returns a function that opens a store's file. Throws NO_SQLITE if Node lacks `node:sqlite`. */
-export function sqliteOpener(): (path: string) => Storage {
+export function sqliteOpener(): (
+  path: string,
+  settings?: Pick<OpenSettings, "isRestorable">,
+) => Storage {
   const sqlite = process.getBuiltinModule("node:sqlite") as
     | { DatabaseSync: typeof DatabaseSync }
     | undefined;
-  if (sqlite !== undefined) return (path) => new SqliteStorage(sqlite.DatabaseSync, path);
+  if (sqlite !== undefined) {
+    return (path, settings) =>
+      new SqliteStorage(sqlite.DatabaseSync, path, settings?.isRestorable ?? true);
+  }
   throw new StreamsError(
     "NO_SQLITE",
     `Stores on disk need node:sqlite, which Node ${process.versions.node} does not have. ` +
@@ -69,6 +78,7 @@ export function sqliteOpener(): (path: string) => Storage {
 class SqliteStorage implements Storage {
   checkpoint: Checkpoint | undefined;
   readonly #path: string;
+  readonly #isRestorable: boolean;
   readonly #statements: Record<keyof typeof queries, StatementSync>;
   /** The columns of the rows that wait to be inserted, which precedes any other operation. */
   #batch: (Buffer | number)[] = [];
@@ -76,8 +86,9 @@ class SqliteStorage implements Storage {
   /** The first failure. Nothing is read or written after it. */
   #error: StreamsError | undefined;
 
-  constructor(Database: typeof DatabaseSync, path: string) {
+  constructor(Database: typeof DatabaseSync, path: string, isRestorable: boolean) {
     this.#path = path;
+    this.#isRestorable = isRestorable;
     this.#statements = this.#runGuarded(() => {
       const database = (this.#database = new Database(path));
       database.exec(SCHEMA);
@@ -123,6 +134,15 @@ class SqliteStorage implements Storage {
     this.#runGuarded(() => {
       if (value === null) this.#statements.delete.run(blob(key));
       else this.#statements.put.run(blob(key), blob(value), timestamp);
+    });
+  }
+
+  deleteRange(from: Bytes, to: Bytes, countMax: number): Bytes | undefined {
+    const { keyAt, deleteRange } = this.#statements;
+    return this.#runGuarded(() => {
+      const kept = keyAt.get(blob(from), blob(to), countMax) as Columns | undefined;
+      deleteRange.run(blob(from), kept?.key ?? blob(to));
+      return kept && bytesOf(kept.key);
     });
   }
 
@@ -185,20 +205,12 @@ class SqliteStorage implements Storage {
   }
 
   #handleFailure(cause: unknown): StreamsError {
-    const errorText = `${this.#path}: ${messageOf(cause)}.`;
-    if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255)) {
-      const advice =
-        "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
-      return new StreamsError("STORE_FAILED", `${errorText} ${advice}`, { cause });
-    }
-    // On Windows, a virus scanner may hold the file briefly. Retries require `recursive`.
-    const options = { force: true, recursive: true, maxRetries: 5 };
-    for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, options);
-    return new StreamsError(
-      "STORE_DAMAGED",
-      `${errorText} The file will be deleted and restored from its changelog.`,
-      { cause },
-    );
+    const path = this.#path;
+    if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255))
+      return storeFailedError(path, cause);
+
+    const files = { path, suffixes: ["-wal", "-shm", ""], isRestorable: this.#isRestorable };
+    return discardDamagedStore(files, cause);
   }
 }
 

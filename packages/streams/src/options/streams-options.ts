@@ -2,7 +2,7 @@ import type { ConsumerKeyOptions, ProducerOptions, RecordHeaders } from "@naru/c
 import { connectionHint } from "@naru/client/parts";
 import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import type { StreamsKeyOptions } from "../generated/options.ts";
-import type { Storage } from "../state/storage.ts";
+import type { Storage, StorageEngine } from "../state/storage.ts";
 import type { RecordMetadata } from "../stream-record.ts";
 import { isValidName } from "../topology/graph.ts";
 import { parseOptimizations, invalidOptimizationText } from "../topology/optimizations.ts";
@@ -51,6 +51,11 @@ export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>,
   /** Configuration of all internal topics, such as `{ "min.insync.replicas": "2" }`. */
   readonly topic?: Readonly<Record<string, string>>;
   /**
+   * Keeps persistent stores in RocksDB instead of SQLite. Pass `rocksDbStorage()`, from
+   * `naru/streams/rocksdb`.
+   */
+  readonly storage?: StorageEngine | undefined;
+  /**
    * Opens a store's file instead of SQLite, for simulations. Unstable: may change in any version.
    */
   readonly openStorage?: (path: string) => Storage;
@@ -69,6 +74,7 @@ export interface StreamsSettings
   /** Whether a task commits soon after it has run out of input and flushed its cache. */
   readonly commitsEarly: boolean;
   readonly transactionTimeoutMs: number;
+  readonly storage: StreamsOptions["storage"];
   readonly openStorage: StreamsOptions["openStorage"];
 }
 
@@ -89,7 +95,7 @@ export const StreamsConfig = {
 
 /** Validates options and applies defaults. Throws a ConfigError that lists every invalid option. */
 export function streamsSettings(options: StreamsOptions): StreamsSettings {
-  const { consumer = {}, producer = {}, topic = {}, openStorage, ...rest } = options;
+  const { consumer = {}, producer = {}, topic = {}, storage, openStorage, ...rest } = options;
   const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
   const configured = Object.entries({
     ...rest,
@@ -116,7 +122,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     {
       place: "streams options",
       hintFor: streamsOptionHint,
-      checks: [...checks, commitIntervalCheck, ...reservedChecks(options)],
+      checks: [...checks, commitIntervalCheck, storageCheck(options), ...reservedChecks(options)],
     },
   );
   const { applicationId } = options;
@@ -128,6 +134,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     consumer,
     producer,
     topic,
+    storage,
     openStorage,
     isExactlyOnce,
     commitsEarly: !isExactlyOnce && (options.commitIntervalMs ?? null) === null,
@@ -170,6 +177,18 @@ function reservedChecks(options: StreamsOptions): ConfigCheck<Values>[] {
       () => `${key} is set by Streams and cannot be overridden. Remove it.`,
     ),
   );
+}
+
+function storageCheck(options: StreamsOptions): ConfigCheck<Values> {
+  const { storage, openStorage, defaultDslStore } = options;
+  return check("storage" as keyof Values, () => {
+    if (storage === undefined) return false;
+    if (typeof storage?.open !== "function")
+      return 'storage must be the result of rocksDbStorage(), from "naru/streams/rocksdb".';
+    if (defaultDslStore === "sqlite")
+      return 'storage replaces SQLite, but defaultDslStore is "sqlite". Remove one of them.';
+    return openStorage !== undefined && "storage and openStorage are both set. Remove one of them.";
+  });
 }
 
 function check<Key extends keyof Values>(

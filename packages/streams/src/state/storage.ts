@@ -1,4 +1,4 @@
-import type { Workers } from "@naru/runtime";
+import type { Clock, Workers } from "@naru/runtime";
 import type { Bytes } from "../bytes/bytes.ts";
 import { SortedMap, type KeyRange } from "./sorted-map.ts";
 
@@ -53,16 +53,37 @@ export interface Storage {
   /** Iterates in key order. The storage must not be written during iteration. */
   range(range: KeyRange): Iterable<Row>;
   write(write: Write): void;
+  /**
+   * Deletes up to `countMax` of the first rows of a range, without reading them. Returns the key
+   * from which rows may remain, or undefined if none does.
+   */
+  readonly deleteRange?:
+    | ((from: Bytes, to: Bytes, countMax: number) => Bytes | undefined)
+    | undefined;
   commit(checkpoint: Checkpoint): void;
   /**
    * Runs slow file maintenance off the event loop. Reads are allowed meanwhile, but writes are not.
    */
-  afterCommit?(workers: Workers): Promise<void>;
+  readonly afterCommit?: ((workers: Workers) => Promise<void>) | undefined;
   /** Defined if writing in key order is so much faster that a large restore should sort first. */
-  openSpillFile?(): SpillFile;
+  readonly openSpillFile?: (() => SpillFile) | undefined;
   /** Deletes all rows and the checkpoint. */
   clear(): void;
   close(): void;
+}
+
+/** The database of persistent stores. Its members are internal, and may change in any version. */
+export interface StorageEngine {
+  /** The extension of a store's file or directory. */
+  readonly name: "sqlite" | "rocksdb";
+  /** Opens or creates the store at a path. */
+  open(path: string, settings: OpenSettings): Storage;
+}
+
+export interface OpenSettings {
+  /** Whether a topic has the store's rows. Otherwise its files are the only copy. */
+  readonly isRestorable: boolean;
+  readonly clock: Clock;
 }
 
 /** In-memory storage, which lasts while its task stays assigned to this process. */

@@ -6,7 +6,7 @@
  *        │ flush: the write is sent to the changelog and forwarded downstream
  *   pending        in memory, discarded on abort
  *        │ checkpoint: after a commit, together with the changelog offset
- *   storage        SQLite, or memory
+ *   storage        SQLite, RocksDB or memory
  */
 import { bytesOf, payloadOf, successor, type Bytes } from "../bytes/bytes.ts";
 import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";

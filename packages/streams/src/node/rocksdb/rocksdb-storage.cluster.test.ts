@@ -1,0 +1,207 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { after, test } from "node:test";
+import type { RocksDatabase as Database } from "@harperfast/rocksdb-js";
+import { slow } from "@naru/harness/test-size";
+import { nodeRuntime } from "@naru/runtime/node";
+import type { Clock } from "@naru/runtime";
+import type { Storage } from "../../state/storage.ts";
+import { codeOf } from "../../streams-error.ts";
+import { engines, removeStores, StoreOnDisk } from "../engines.fixture.ts";
+import { commitNext, verifiedCommit } from "../numbered-commits.fixture.ts";
+import { loadLibrary } from "./library.ts";
+import { rocksDbStorage } from "./rocksdb-engine.ts";
+import type { RocksDbStorage } from "./rocksdb-storage.ts";
+
+after(removeStores);
+
+const MIB = 1024 * 1024;
+const { RocksDatabase } = loadLibrary();
+const { workers } = nodeRuntime();
+rocksDbStorage({ memoryMaxBytes: 8 * MIB });
+
+const flush = (storage: Storage): Promise<void> => (storage as RocksDbStorage).flush();
+
+/** Runs `work` with a second handle of an open store. */
+function withDatabase<Result>(files: StoreOnDisk, work: (database: Database) => Result) {
+  const database = RocksDatabase.open(files.path);
+  try {
+    return work(database);
+  } finally {
+    database.close();
+  }
+}
+
+test("a store with a changelog writes a commit to its files within a minute", async (context) => {
+  const timers: [delayMs: number, callback: () => void][] = [];
+  const schedule: Clock["schedule"] = (...timer) => ({ cancel: () => {}, _: timers.push(timer) });
+  const files = new StoreOnDisk(engines.rocksdb, { clock: { schedule } as Clock });
+  const storage = files.open();
+  const flushes = context.mock.method(storage as RocksDbStorage, "flush");
+
+  commitNext(storage);
+  commitNext(storage);
+  assert.equal(verifiedCommit(files.copy().open()), 0);
+  assert.deepEqual([timers.length, timers[0]![0]], [1, 60_000]);
+
+  timers[0]![1]();
+  await flushes.mock.calls[0]!.result;
+  assert.equal(verifiedCommit(files.copy().open()), 2);
+  assert.equal(timers.length, 1, "an idle store is not flushed again");
+});
+
+test("a flush during a transaction writes only the earlier commits", async () => {
+  const files = new StoreOnDisk(engines.rocksdb);
+  const storage = files.open();
+  commitNext(storage);
+
+  storage.write({ key: "shared 0", value: "uncommitted", timestamp: 2 });
+  await flush(storage);
+
+  assert.equal(verifiedCommit(files.copy().open()), 1);
+  commitNext(storage);
+  assert.equal(verifiedCommit(storage), 2);
+});
+
+test("the write buffers of all stores stay within one limit, also when stores go idle", async () => {
+  const stores = Array.from({ length: 8 }, () => new StoreOnDisk(engines.rocksdb));
+  for (const files of stores) {
+    const storage = files.open();
+    commitNext(storage, 1.5 * MIB);
+    await storage.afterCommit!(workers);
+  }
+
+  const sizes = stores.map((files) =>
+    withDatabase(files, (each) => each.getDBIntProperty("rocksdb.size-all-mem-tables")!),
+  );
+  const totalBytes = sizes.reduce((sum, size) => sum + size);
+  assert.ok(totalBytes > MIB && totalBytes <= 4 * MIB, sizes.join());
+});
+
+test("a range that was read to its end does not retain the store's old files", async () => {
+  const files = new StoreOnDisk(engines.rocksdb);
+  const storage = files.open();
+  for (let count = 0; count < 3; count += 1) {
+    commitNext(storage);
+    assert.notEqual([...storage.range({ from: "" })].length, 0);
+    await flush(storage);
+  }
+
+  const property = "rocksdb.num-live-versions";
+  assert.equal(
+    withDatabase(files, (each) => each.getDBIntProperty(property)),
+    1,
+  );
+});
+
+const onLinux = { skip: slow.skip || process.platform !== "linux" };
+test("200 stores share their threads, and release their files", onLinux, async () => {
+  removeStores();
+  const count = (name: string): number => fs.readdirSync(`/proc/self/${name}`).length;
+  const [threadCount, fileCount] = [count("task"), count("fd")];
+
+  const storages = Array.from({ length: 200 }, () => new StoreOnDisk(engines.rocksdb).open());
+  for (const storage of storages) {
+    commitNext(storage, 100_000);
+    await storage.afterCommit!(workers);
+  }
+  assert.ok(count("task") <= threadCount + 3, `${count("task")} threads`);
+  assert.ok(count("fd") <= fileCount + 200 * 8, `${count("fd")} files`);
+
+  for (const storage of storages) storage.close();
+  assert.ok(count("fd") <= fileCount);
+});
+
+const damages: Record<string, (bytes: Buffer) => Buffer | undefined> = {
+  missing: () => undefined,
+  halved: (bytes) => bytes.subarray(0, bytes.length >> 1),
+  changed: (bytes) => bytes.map((byte, at) => (at % 500 === 9 ? ~byte : byte)) as Buffer,
+};
+
+for (const isRestorable of [true, false]) {
+  const title = `a store ${isRestorable ? "with" : "without"} a changelog`;
+
+  test(`with any file damaged, ${title} has one commit or restarts empty`, slow, async () => {
+    const original = new StoreOnDisk(engines.rocksdb, { isRestorable });
+    const storage = original.open();
+    for (let number = 1; number <= 6; number += 1)
+      if (commitNext(storage) % 2 === 0 && number < 6) await flush(storage);
+
+    const detected = [];
+    for (const name of fs.readdirSync(original.path)) {
+      for (const [damage, apply] of Object.entries(damages)) {
+        const files = original.copy();
+        const bytes = apply(fs.readFileSync(`${files.path}/${name}`));
+        if (bytes === undefined) fs.rmSync(`${files.path}/${name}`);
+        else fs.writeFileSync(`${files.path}/${name}`, bytes);
+
+        try {
+          verifiedCommit(files.open());
+        } catch (error) {
+          assert.equal(codeOf(error), "STORE_DAMAGED", `${name} ${damage}: ${String(error)}`);
+          assert.equal(verifiedCommit(files.open()), 0);
+          detected.push(`${name.replace(/\d+\.|-\d+/, "")} ${damage}`);
+        }
+      }
+    }
+
+    for (const each of ["sst changed", "blob missing", "OPTIONS changed", "CURRENT missing"])
+      assert.ok(detected.includes(each), `${each} is not in ${detected.join()}`);
+  });
+
+  test(`${title} can be reopened after a compaction has found damage`, async () => {
+    const files = new StoreOnDisk(engines.rocksdb, { isRestorable });
+    const storage = files.open();
+    commitNext(storage);
+    await flush(storage);
+    const [table] = fs.globSync(`${files.path}/*.sst`);
+    fs.writeFileSync(table!, fs.readFileSync(table!).fill(0, 5_000, 5_010));
+
+    commitNext(storage);
+    withDatabase(files, (each) => assert.throws(() => each.compactSync(), /Corruption/));
+
+    await assert.rejects(storage.afterCommit!(workers), { code: "STORE_DAMAGED" });
+    assert.deepEqual(fs.readdirSync(files.directory), isRestorable ? [] : ["rows.damaged-1"]);
+    assert.equal(verifiedCommit(files.open()), 0);
+  });
+}
+
+test("a MANIFEST that has lost a flush is detected, although the log has later commits", async () => {
+  for (const keptFlushCount of [0, 1]) {
+    const original = new StoreOnDisk(engines.rocksdb, { isRestorable: false });
+    const storage = original.open();
+    const [manifest] = fs.globSync("MANIFEST-*", { cwd: original.path });
+    const sizes = [];
+    for (let count = 0; count < 2; count += 1) {
+      sizes.push(fs.statSync(`${original.path}/${manifest}`).size);
+      for (let index = 0; index < 3; index += 1) commitNext(storage);
+      await flush(storage);
+    }
+    commitNext(storage);
+
+    const files = original.copy();
+    fs.truncateSync(`${files.path}/${manifest}`, sizes[keptFlushCount]);
+    assert.throws(() => files.open(), { code: "STORE_DAMAGED", message: /commits .* missing/ });
+  }
+});
+
+test("a store whose last flush has failed keeps its commits, and reopens", (context) => {
+  const files = new StoreOnDisk(engines.rocksdb);
+  const storage = files.open();
+  commitNext(storage);
+
+  const failing = context.mock.method(RocksDatabase.prototype, "flushSync", () => {
+    throw new Error("IO error: No space left on device");
+  });
+  storage.close();
+  assert.throws(() => files.open(), { code: "STORE_FAILED", message: /No space left/ });
+
+  failing.mock.restore();
+  assert.equal(verifiedCommit(files.open()), 1);
+});
+
+test("invalid options are rejected", () => {
+  for (const memoryMaxBytes of [8 * MIB - 1, Infinity, "64MB" as never])
+    assert.throws(() => rocksDbStorage({ memoryMaxBytes }), /expected an integer of at least/);
+  assert.throws(() => rocksDbStorage({ memory: 1 } as never), /no option memory,/);
+});
