@@ -1,4 +1,4 @@
-import type { Bytes } from "../bytes/bytes.ts";
+import { successor, type Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import { sortByKey } from "./sort-by-key.ts";
 import type { Steps } from "./steps.ts";
@@ -10,7 +10,12 @@ import {
   type Storage,
   type Write,
 } from "./storage.ts";
-import { firstRows, readInPages, WriteLayer } from "./write-layer.ts";
+import { firstRows, WriteLayer } from "./write-layer.ts";
+
+/** The number of expired rows that one step deletes. */
+const EXPIRY_STEP_ROWS = 512;
+/** Expiry commits after this many steps, because RocksDB keeps a transaction in memory. */
+const EXPIRY_COMMIT_STEPS = 128;
 
 /**
  * The rows of a store that have been sent to its changelog. Writes stay in memory until
@@ -25,6 +30,8 @@ export class LoggedRows {
   #pending = new WriteLayer<Write>();
   /** The clean entries of the record cache: copies of stored rows, oldest first. */
   readonly #cleanCache: WriteLayer<Row> | undefined;
+  /** The storage has no rows before this key. */
+  #expiredTo: Bytes = "";
 
   constructor(storage: Storage, { cachesReads }: { readonly cachesReads: boolean }) {
     this.storage = storage;
@@ -33,6 +40,10 @@ export class LoggedRows {
 
   get pendingBytes(): number {
     return this.#pending.sizeBytes;
+  }
+
+  get pendingCount(): number {
+    return this.#pending.size;
   }
 
   get cleanBytes(): number {
@@ -82,12 +93,7 @@ export class LoggedRows {
       else this.#cleanCache?.delete(write.key);
       yield;
     }
-    const read = (range: KeyRange, count: number): Row[] => firstRows(storage.range(range), count);
-    for (const row of liveFrom === "" ? [] : readInPages(read, { from: "", to: liveFrom })) {
-      storage.write({ ...row, value: null });
-      this.#cleanCache?.delete(row.key);
-      yield;
-    }
+    if (liveFrom > this.#expiredTo) yield* this.#expire(liveFrom, checkpoint);
     this.commit(checkpoint);
     this.#pending = new WriteLayer();
   }
@@ -109,8 +115,35 @@ export class LoggedRows {
     });
   }
 
-  #sortPending(liveFrom: Bytes): Steps<Write[]> {
-    const writes = [...this.#pending.values()];
-    return sortByKey(liveFrom === "" ? writes : writes.filter(({ key }) => key >= liveFrom));
+  /** The pending writes must be in the storage, because `checkpoint` may be committed. */
+  *#expire(liveFrom: Bytes, checkpoint: Checkpoint): Steps {
+    let from: Bytes | undefined = this.#expiredTo;
+    for (let stepCount = 1; from !== undefined; stepCount += 1) {
+      from = deleteFirstRows(this.storage, from, liveFrom);
+      if (stepCount % EXPIRY_COMMIT_STEPS === 0) this.commit(checkpoint);
+      yield;
+    }
+
+    for (const { key } of this.#cleanCache?.values() ?? []) {
+      if (key < liveFrom) this.#cleanCache?.delete(key);
+      yield;
+    }
+    this.#expiredTo = liveFrom;
   }
+
+  *#sortPending(liveFrom: Bytes): Steps<Write[]> {
+    if (this.#pending.isSorted) return [...this.#pending.range({ from: liveFrom })];
+
+    const writes = [...this.#pending.values()];
+    return yield* sortByKey(liveFrom === "" ? writes : writes.filter(({ key }) => key >= liveFrom));
+  }
+}
+
+/** Returns the key from which rows may remain in the range, or undefined if none does. */
+function deleteFirstRows(storage: Storage, from: Bytes, to: Bytes): Bytes | undefined {
+  if (storage.deleteRange !== undefined) return storage.deleteRange(from, to, EXPIRY_STEP_ROWS);
+
+  const rows = firstRows(storage.range({ from, to }), EXPIRY_STEP_ROWS);
+  for (const { key, timestamp } of rows) storage.write({ key, value: null, timestamp });
+  return rows.length < EXPIRY_STEP_ROWS ? undefined : successor(rows.at(-1)!.key);
 }

@@ -12,6 +12,7 @@ import { assert } from "@naru/runtime";
 import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
+import { FilteredStorage } from "./filtered-storage.ts";
 import { segmentMsOf, TAIL_BYTES } from "./key-layout.ts";
 import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
@@ -27,12 +28,16 @@ export class SegmentedStore extends Store {
   readonly #tailBytes: number;
   /** The highest time written so far. Retention is measured from it. */
   readonly #maxTimestamp: OffsetMetadataValue;
+  readonly #filtered: FilteredStorage | undefined;
   #sequence: OffsetMetadataValue | undefined;
   /** The sorted segments that contain rows. Loaded on first use. */
   #knownSegments: number[] | undefined;
 
   constructor(options: StoreOptions) {
-    super(options);
+    const filtered = options.isInMemory ? undefined : new FilteredStorage(options.storage);
+    super({ ...options, storage: filtered ?? options.storage });
+    this.#filtered = filtered;
+
     const { shape, name } = options.spec;
     assert("retentionMs" in shape, "a segmented store has a retention");
     this.shape = shape;
@@ -95,6 +100,7 @@ export class SegmentedStore extends Store {
   override checkpoint(checkpoint: Checkpoint): Steps {
     const firstLiveSegment = int64At(this.liveFrom, 0);
     this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= firstLiveSegment);
+    this.#filtered?.forgetBefore(firstLiveSegment);
     return super.checkpoint(checkpoint);
   }
 

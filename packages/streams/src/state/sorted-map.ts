@@ -24,6 +24,11 @@ export class SortedMap<Value> {
     return this.#values.size;
   }
 
+  /** Whether `range` needs no sort. */
+  get isSorted(): boolean {
+    return this.#runs !== undefined;
+  }
+
   get(key: Bytes): Value | undefined {
     return this.#values.get(key);
   }

@@ -1,7 +1,8 @@
 // Goal: a store behaves like a sorted map across its cache, pending writes and storage.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import fc from "fast-check";
+import { engines, removeStores, StoreOnDisk } from "../node/engines.fixture.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
 import { NO_HEADERS } from "../stream-record.ts";
 import { SegmentedStore } from "./segmented-store.ts";
@@ -10,12 +11,15 @@ import { MemoryStorage } from "./storage.ts";
 import { storeOptions } from "./store-options.fixture.ts";
 import { Store } from "./store.ts";
 
+after(removeStores);
+
 const cause = { timestamp: 0, headers: NO_HEADERS, origin: undefined };
 const checkpoint = { topicId: "", offsets: {} };
 
 for (const [name, open] of Object.entries({
   memory: () => new MemoryStorage(),
   SQLite: () => sqliteOpener()(":memory:"),
+  RocksDB: () => new StoreOnDisk(engines.rocksdb).open(),
 })) {
   test(`a store in ${name} reads its own writes, and an abort rolls back to the last checkpoint`, () => {
     const text = fc.string({ unit: fc.constantFrom("\0", "a", "b", "é"), maxLength: 2 });
