@@ -96,6 +96,45 @@ test("committed rows are checkpointed once per interval, even without further in
     }
   }));
 
+const keysUpTo = (length: number): string[] => Array.from({ length }, (_, index) => `${index}`);
+
+test("each row of a checkpoint delays the next one by 10 ms, up to 30 s, unless it is in memory", async () => {
+  const cases = [
+    [{}, 500, 5_000],
+    [{}, 4_000, 30_000],
+    [{ defaultDslStore: "in_memory" }, 4_000, CHECKPOINT_INTERVAL_MS],
+  ] as const;
+
+  for (const [options, rowCount, expectedMs] of cases) {
+    await run(options, async (committer, script) => {
+      await script.process("a", keysUpTo(rowCount));
+      await committer.commit(LAST);
+      await script.process("a", ["1"]);
+      await committer.commit(REGULAR);
+      assert.equal(committer.dueInMs(script.tasks), expectedMs);
+    });
+  }
+});
+
+test("a store without a changelog is written at each commit, even if checkpoints are delayed", () => {
+  const topology = (builder: StreamsBuilder): void => {
+    builder.table(a, { store: "x" });
+    builder.table(b, { store: { name: "unlogged", logging: false } });
+  };
+  const program: Parameters<typeof run>[1] = async (committer, script) => {
+    for (const commit of [LAST, REGULAR]) {
+      script.takeEvents();
+      for (const name of ["a", "b"]) await script.process(name, keysUpTo(4_000));
+      await script.clock.after(CHECKPOINT_INTERVAL_MS);
+      await committer.commit(commit);
+    }
+
+    const checkpoints = script.takeEvents().filter((event) => event.startsWith("checkpoint"));
+    assert.deepEqual(checkpoints, ["checkpoint unlogged at @0"]);
+  };
+  return run({}, program, { topology });
+});
+
 test("after a slow checkpoint, the next one is delayed by ten times its duration", () =>
   run({}, async (committer, script) => {
     script.checkpointMs = 700;

@@ -1,7 +1,12 @@
 import { interleave, type WaitingSteps } from "../state/steps.ts";
 import type { CallWait } from "./call-wait.ts";
 import { updateEpochs } from "./checkpoint-epochs.ts";
-import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import {
+  CHECKPOINT_INTERVAL_MS,
+  checkpointSpacingMs,
+  PENDING_BYTES_MAX,
+  type InstanceParts,
+} from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
 import { cachedBytesOf, type RunningTask } from "./running-task.ts";
@@ -162,6 +167,7 @@ export class Committer {
     for (const task of tasks) await task.checkpoint({ isDue: false });
     if (!isDue) return;
 
+    const spacingMs = checkpointSpacingMs(tasks.flatMap(({ task }) => task.stores));
     await updateEpochs(
       this.#parts,
       tasks.flatMap(({ dueCheckpoints }) => dueCheckpoints),
@@ -172,7 +178,7 @@ export class Committer {
       CHECKPOINT_INTERVAL_MS,
       (this.#nowMs - startMs) / CHECKPOINT_SHARE_MAX,
     );
-    this.#checkpointDueMs = this.#nowMs + intervalMs;
+    this.#checkpointDueMs = Math.max(this.#nowMs + intervalMs, startMs + spacingMs);
   }
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */

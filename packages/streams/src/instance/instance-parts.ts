@@ -1,4 +1,5 @@
 import type { Consumer, ConsumerOptions, Kafka } from "@naru/client";
+import type { Store } from "../state/store.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
 import type { Listeners } from "./listeners.ts";
@@ -31,6 +32,18 @@ export interface Restoration {
 export const PENDING_BYTES_MAX = 8 * 1024 * 1024;
 /** Checkpoints are rarer than commits, so a frequently updated row is written once per interval. */
 export const CHECKPOINT_INTERVAL_MS = 2_000;
+/** SQLite writes a 4 KiB page twice for most rows of a checkpoint, so each row delays the next. */
+const CHECKPOINT_DELAY_PER_ROW_MS = 10;
+/** The default commit interval, which already bounds the restore after a crash. */
+const CHECKPOINT_DELAY_MS_MAX = 30_000;
+
+/** Returns the minimum time from a checkpoint of the pending rows to the next checkpoint. */
+export function checkpointSpacingMs(stores: readonly Store[]): number {
+  const rowCount = stores
+    .filter(({ options }) => !options.isInMemory)
+    .reduce((sum, { logged }) => sum + logged.pendingCount, 0);
+  return Math.min(rowCount * CHECKPOINT_DELAY_PER_ROW_MS, CHECKPOINT_DELAY_MS_MAX);
+}
 
 /** Creates a consumer with the application's `consumer` options, by default without a group. */
 export function consumerOf(

@@ -8,7 +8,7 @@ import { SourceReader } from "../task/source-reader.ts";
 import { zeroMetrics } from "../task/task-host.ts";
 import { BulkLoad } from "./bulk-load.ts";
 import { findTruncation } from "./checkpoint-epochs.ts";
-import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import { checkpointSpacingMs, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import { migrateStore } from "./migrate-store.ts";
 import { unlessAborted } from "./retries.ts";
 
@@ -160,7 +160,7 @@ export class StoreRestore {
     const { clock } = this.#parts.kafka.runtime;
     const { topic } = this.#store.options;
 
-    for (let followedCount = 0; ;) {
+    for (let followedCount = 0, checkpointDueMs = -Infinity; ;) {
       const { partitions } = this.#parts.layout.topic(topic)!;
       if (partitions.length > followedCount) {
         const offsets = this.#offsets;
@@ -174,9 +174,13 @@ export class StoreRestore {
         await this.#assign(consumer);
       }
 
-      // Checkpoint even without changes, because it throws if a join or query found the file
-      // corrupt.
-      await this.#checkpoint();
+      // Any read throws if a join or query has found the store corrupt.
+      this.#store.logged.storage.get("");
+      if (clock.monotonicMs() >= checkpointDueMs || this.#isBatchFull) {
+        checkpointDueMs = clock.monotonicMs() + checkpointSpacingMs([this.#store]);
+        await this.#checkpoint();
+      }
+
       const dueMs = clock.monotonicMs() + checkpointIntervalMs;
       while (clock.monotonicMs() < dueMs && !this.#isBatchFull)
         await this.#poll(consumer, checkpointIntervalMs);
