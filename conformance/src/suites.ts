@@ -78,6 +78,7 @@ import { perfToolParity } from "./kafka-tools/perf-tool-parity.suite.ts";
 import { sameOutput } from "./kafka-tools/same-output.suite.ts";
 import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.suite.ts";
 import { container } from "./packaging/container.suite.ts";
+import { rocksDbKills } from "./packaging/rocksdb-kills.suite.ts";
 import { install } from "./packaging/install.suite.ts";
 import { runtimes } from "./platforms/runtimes.suite.ts";
 import { kafkajsLayouts } from "./packaging/kafkajs-layouts.suite.ts";
@@ -135,6 +136,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
   packaging: [
     install,
     packedPackages,
+    rocksDbKills,
     packedClient,
     types,
     packedKafkajs,

@@ -136,7 +136,7 @@ async function checkNpmInstall(
   await check(`${title}: installs without an install script`, async () => {
     await project.run([...npm, "install", "--engine-strict", "--no-audit", "--no-fund", ...args]);
     const lock = fs.readFileSync(path.join(project.directory, "package-lock.json"), "utf8");
-    assert.doesNotMatch(lock, /hasInstallScript|node_modules\/(node-|@naru|@nestjs)/);
+    assert.doesNotMatch(lock, /hasInstallScript|node_modules\/(node-|@naru|@nestjs|@harperfast)/);
     const monitoring = path.join(project.directory, "node_modules/naru/docs/operating/monitoring");
     for (const file of ["broker-rules.yml", "broker-dashboard.json"])
       assert.ok(fs.existsSync(path.join(monitoring, file)), file);

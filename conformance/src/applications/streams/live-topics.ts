@@ -2,8 +2,8 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import type { ConsumerRecord } from "@naru/client";
 import type { SeededRandom } from "@naru/harness/seeded-random";
-import type { StreamsOptions } from "@naru/streams";
-import { sqliteOpener } from "../../../../packages/streams/src/node/sqlite-storage.ts";
+import { nodeRuntime } from "@naru/runtime/node";
+import type { StorageEngine, StreamsOptions } from "@naru/streams";
 import type { Storage } from "../../../../packages/streams/src/state/storage.ts";
 import { StreamsFixture } from "../../../../packages/streams/test/test-cluster.ts";
 import { buildSteps } from "../../../../packages/streams/test/random-topologies/build-steps.ts";
@@ -26,16 +26,16 @@ const BROKER_CONFIG = {
 };
 
 /**
- * Runs a trial in an instance with SQLite files in `directory`, against a broker in virtual time.
+ * Runs a trial in an instance with store files in `directory`, against a broker in virtual time.
  * Between records, the instance is sometimes closed or killed, and sometimes loses its files.
  */
 export async function runTrialOnBroker(
   trial: Trial,
   random: SeededRandom,
-  directory: string,
+  { engine, directory }: { readonly engine: StorageEngine; readonly directory: string },
 ): Promise<Outcome["topics"]> {
   const topics: Record<string, string[]> = {};
-  const files = new StoreFiles(directory);
+  const files = new StoreFiles(engine, directory);
   const options: StreamsOptions = {
     ...optionsOf(trial),
     processingGuarantee: random.pick(["at_least_once", "exactly_once_v2"] as const),
@@ -87,18 +87,21 @@ function withDriverTime({
   return { key, value, headers, timestamp: timestamp < START_MS ? timestamp : 0 };
 }
 
-/** Real SQLite files for the stores of a simulated machine. */
+/** Real files for the stores of a simulated machine. */
 class StoreFiles {
+  readonly #engine: StorageEngine;
   readonly #directory: string;
   readonly #opened: Storage[] = [];
 
-  constructor(directory: string) {
+  constructor(engine: StorageEngine, directory: string) {
+    this.#engine = engine;
     this.#directory = directory;
   }
 
   readonly open = (simulatedPath: string): Storage => {
     fs.mkdirSync(this.#directory, { recursive: true });
-    const storage = sqliteOpener()(path.join(this.#directory, path.basename(simulatedPath)));
+    const file = path.join(this.#directory, path.basename(simulatedPath));
+    const storage = this.#engine.open(file, { isRestorable: true, clock: nodeRuntime().clock });
     this.#opened.push(storage);
     return storage;
   };

@@ -9,6 +9,9 @@ import {
 import { output } from "@naru/harness/processes";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
+import type { StorageEngine } from "@naru/streams";
+import { rocksDbStorage } from "@naru/streams/rocksdb";
+import { sqliteOpener } from "../../../../packages/streams/src/node/sqlite-storage.ts";
 import type { Suite } from "../../runner/suite.ts";
 import { runTrialOnBroker } from "./live-topics.ts";
 import {
@@ -138,18 +141,18 @@ function instanceComparisons(
   const asInJava = withCachedLookups(() => outcomeWithoutResubscribing(trial));
   if (!isDeepStrictEqual(runOnNaru(trial), asInJava)) return [];
 
-  const verdict: Comparison["verdict"] = async (java) => {
-    if ("error" in java) return `different: ${java.error.slice(0, 200)}`;
+  const engines: StorageEngine[] = [{ name: "sqlite", open: sqliteOpener() }, rocksDbStorage()];
+  return engines.map((engine) => {
+    const verdict: Comparison["verdict"] = async (java) => {
+      if ("error" in java) return `different: ${java.error.slice(0, 200)}`;
 
-    const topics = await runTrialOnBroker(
-      trial,
-      new SeededRandom(seed),
-      path.join(directory, "sqlite"),
-    );
-    const isEqual = isDeepStrictEqual(withoutOffsets(topics), withoutOffsets(java.topics));
-    return `${isEqual ? "equal" : "different"} in a running instance`;
-  };
-  return [{ seed, trial, verdict }];
+      const files = { engine, directory: path.join(directory, engine.name) };
+      const topics = await runTrialOnBroker(trial, new SeededRandom(seed), files);
+      const isEqual = isDeepStrictEqual(withoutOffsets(topics), withoutOffsets(java.topics));
+      return `${isEqual ? "equal" : "different"} in a running instance on ${engine.name}`;
+    };
+    return { seed, trial, verdict };
+  });
 }
 
 /** Removes the source offsets that `suppress` logs, which transaction markers shift. */
