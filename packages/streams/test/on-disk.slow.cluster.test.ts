@@ -136,6 +136,21 @@ test("a global table that switches to another topic keeps no rows from the old o
   }
 });
 
+test("a global table with logging: false can change its engine", async () => {
+  await kafka.producer().send({ topic: "cities", key: "Busan", value: "1" });
+  const reading = new StreamsBuilder();
+  const store = { name: "rows", logging: false } as const;
+  const table = reading.globalTable({ ...lines, name: "cities" }, { store });
+
+  for (const storage of [undefined, rocksDbStorage(), undefined]) {
+    const options = { applicationId: "cities", stateDir, storage };
+    await using streams = new KafkaStreams(kafka, reading, options);
+    await streams.start();
+    assert.deepEqual(await listOf(streams.store(table).all()), [["Busan", "1"]]);
+  }
+  assert.deepEqual(fs.readdirSync(`${stateDir}/cities/1/global`), ["rows.sqlite"]);
+});
+
 test("without node:sqlite, start fails and suggests in-memory stores", async (context) => {
   context.mock.method(process, "getBuiltinModule", () => undefined);
   await assert.rejects(life(), { code: "NO_SQLITE", message: /defaultDslStore: "in_memory"/ });

@@ -89,6 +89,26 @@ test("the lookup of an absent key needs no query, unless its segment is from an 
   assert.deepEqual([second.fetch("a", 0, 9).length, second.fetch("b", 0, 9).length], [1, 1]);
 });
 
+test("a range of several keys is read, although its first key is absent", () => {
+  const store = storeOn(new MemoryStorage());
+  actions["bulkLoad"]!(store, "b", 5);
+
+  const [from, to] = ["a", "c"].map((key) => store.rowKey(windowOf(key, 0))) as [string, string];
+  for (const range of [{ from }, { from, to }]) assert.equal([...store.scan(range)].length, 1);
+});
+
+test("expired rows leave the record cache", () => {
+  const options = { ...storeOptions(new MemoryStorage(), shape), cacheMaxBytes: 1 };
+  const store = new SegmentedStore(options);
+
+  const sizes = [100_000, 900_000].map((start) => {
+    actions["put"]!(store, "a", start);
+    actions["checkpoint"]!(store, "", 0);
+    return store.logged.cleanBytes;
+  });
+  assert.ok(sizes[0]! > 0 && sizes[1] === sizes[0], sizes.join());
+});
+
 for (const engine of Object.values(engines)) {
   test(`${engine.name} deletes an expired segment in several commits, and only once`, (context) => {
     const storage = new StoreOnDisk(engine).open();
