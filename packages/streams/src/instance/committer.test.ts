@@ -99,9 +99,11 @@ test("committed rows are checkpointed once per interval, even without further in
 const keysUpTo = (length: number): string[] => Array.from({ length }, (_, index) => `${index}`);
 
 test("each row of a checkpoint delays the next one by 10 ms, up to 30 s, unless it is in memory", async () => {
+  // A checkpoint waits for a commit, so it is due one commit interval earlier.
   const cases = [
-    [{}, 500, 5_000],
-    [{}, 4_000, 30_000],
+    [{}, 500, 4_500],
+    [{}, 4_000, 29_500],
+    [{ commitIntervalMs: 20_000 }, 4_000, 10_000],
     [{ defaultDslStore: "in_memory" }, 4_000, CHECKPOINT_INTERVAL_MS],
   ] as const;
 
@@ -115,6 +117,20 @@ test("each row of a checkpoint delays the next one by 10 ms, up to 30 s, unless 
     });
   }
 });
+
+test("scans that skip many pending deletes end the delay of a checkpoint", () =>
+  run({}, async (committer, script) => {
+    await script.process("a", keysUpTo(4_000));
+    await committer.commit(LAST);
+    const { logged } = script.tasks[0]!.task.stores[0]!;
+    for (const key of keysUpTo(100)) logged.write({ key, value: null, timestamp: 0 });
+
+    const dueTimes = Array.from({ length: 5 }, () => {
+      assert.equal([...logged.range({ from: "" })].length, 3_900);
+      return committer.dueInMs(script.tasks);
+    });
+    assert.deepEqual(dueTimes, [29_500, 29_500, 29_500, 29_500, CHECKPOINT_INTERVAL_MS]);
+  }));
 
 test("a store without a changelog is written at each commit, even if checkpoints are delayed", () => {
   const topology = (builder: StreamsBuilder): void => {

@@ -54,6 +54,8 @@ export class Committer {
   /** Early commits leave the schedule of full commits, and so of checkpoints, unchanged. */
   #hasCommittedEarly = false;
   #checkpointDueMs: number;
+  /** A checkpoint of many rows delays the next one beyond `#checkpointDueMs`, until this time. */
+  #spacingEndMs = -Infinity;
 
   constructor(
     parts: InstanceParts,
@@ -92,7 +94,12 @@ export class Committer {
       if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
       return this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
     }
-    return pendingBytes > 0 ? this.#checkpointDueMs - this.#nowMs : Infinity;
+    return pendingBytes > 0 ? this.#checkpointDueInMs(tasks) : Infinity;
+  }
+
+  #checkpointDueInMs(tasks: readonly RunningTask[]): number {
+    const isSpaced = !tasks.some(({ task }) => task.stores.some((s) => s.logged.hasSlowScans));
+    return Math.max(this.#checkpointDueMs, isSpaced ? this.#spacingEndMs : -Infinity) - this.#nowMs;
   }
 
   /** Returns whether `startBuffering` must be called before these tasks process records. */
@@ -159,9 +166,7 @@ export class Committer {
     this.#hasCommittedEarly = false;
 
     const isDue =
-      isClosing ||
-      pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
-      this.#nowMs >= this.#checkpointDueMs;
+      isClosing || pendingBytesOf(tasks) > PENDING_BYTES_MAX || this.#checkpointDueInMs(tasks) <= 0;
     const startMs = this.#nowMs;
     // Stores without a changelog come first, because a crash during the lookup would lose rows.
     for (const task of tasks) await task.checkpoint({ isDue: false });
@@ -178,7 +183,9 @@ export class Committer {
       CHECKPOINT_INTERVAL_MS,
       (this.#nowMs - startMs) / CHECKPOINT_SHARE_MAX,
     );
-    this.#checkpointDueMs = Math.max(this.#nowMs + intervalMs, startMs + spacingMs);
+    this.#checkpointDueMs = this.#nowMs + intervalMs;
+    // A checkpoint also waits for the next commit.
+    this.#spacingEndMs = startMs + spacingMs - this.#parts.host.settings.commitIntervalMs;
   }
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */

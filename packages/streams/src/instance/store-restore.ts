@@ -175,8 +175,9 @@ export class StoreRestore {
       }
 
       // Any read throws if a join or query has found the store corrupt.
-      this.#store.logged.storage.get("");
-      if (clock.monotonicMs() >= checkpointDueMs || this.#isBatchFull) {
+      const { logged } = this.#store;
+      logged.storage.get("");
+      if (clock.monotonicMs() >= checkpointDueMs || this.#isBatchFull || logged.hasSlowScans) {
         checkpointDueMs = clock.monotonicMs() + checkpointSpacingMs([this.#store]);
         await this.#checkpoint();
       }

@@ -16,6 +16,8 @@ import { firstRows, WriteLayer } from "./write-layer.ts";
 const EXPIRY_STEP_ROWS = 512;
 /** Expiry commits after this many steps, because RocksDB keeps a transaction in memory. */
 const EXPIRY_COMMIT_STEPS = 128;
+/** Skipping this many deletes in a scan costs about as much as writing one row. */
+const SKIPS_PER_WRITE = 4;
 
 /**
  * The rows of a store that have been sent to its changelog. Writes stay in memory until
@@ -44,6 +46,11 @@ export class LoggedRows {
 
   get pendingCount(): number {
     return this.#pending.size;
+  }
+
+  /** Whether scans have spent more time on pending deletes than a checkpoint would take. */
+  get hasSlowScans(): boolean {
+    return this.#pending.skippedDeleteCount > this.#pending.size * SKIPS_PER_WRITE;
   }
 
   get cleanBytes(): number {

@@ -9,6 +9,8 @@ const PAGE_ROWS_MAX = 512;
 /** In-memory writes that shadow the rows of a lower layer. */
 export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
   sizeBytes = 0;
+  /** How often `overlay` has passed over a delete. */
+  skippedDeleteCount = 0;
 
   put(entry: Entry): void {
     this.sizeBytes += sizeOf(entry) - sizeOf(this.get(entry.key));
@@ -24,7 +26,25 @@ export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
 
   /** The rows of `lowerRows` in a range, with these writes applied. */
   overlay(lowerRows: Iterable<Row>, range: KeyRange): Iterable<Row> {
-    return this.size === 0 ? lowerRows : mergeRows(this.range(range), lowerRows);
+    return this.size === 0 ? lowerRows : this.#merge(this.range(range), lowerRows);
+  }
+
+  *#merge(writes: Iterator<Write, void>, lowerRows: Iterable<Row>): Generator<Row, void> {
+    let next = writes.next();
+    for (const row of lowerRows) {
+      let isHidden = false;
+      for (; next.done !== true && next.value.key <= row.key; next = writes.next()) {
+        isHidden = next.value.key === row.key;
+        if (isRow(next.value)) yield next.value;
+        else this.skippedDeleteCount += 1;
+      }
+      if (!isHidden) yield row;
+    }
+
+    for (; next.done !== true; next = writes.next()) {
+      if (isRow(next.value)) yield next.value;
+      else this.skippedDeleteCount += 1;
+    }
   }
 }
 
@@ -46,19 +66,6 @@ export function* readInPages(
     if (page.length < count) return;
     from = successor(page.at(-1)!.key);
   }
-}
-
-function* mergeRows(writes: Iterator<Write, void>, lowerRows: Iterable<Row>): Generator<Row, void> {
-  let next = writes.next();
-  for (const row of lowerRows) {
-    let isHidden = false;
-    for (; next.done !== true && next.value.key <= row.key; next = writes.next()) {
-      isHidden = next.value.key === row.key;
-      if (isRow(next.value)) yield next.value;
-    }
-    if (!isHidden) yield row;
-  }
-  for (; next.done !== true; next = writes.next()) if (isRow(next.value)) yield next.value;
 }
 
 /** Returns the approximate size of a write in memory. */
