@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { build } from "esbuild";
 import { Kafka, serdes, topic } from "@naru/client";
 import { repository } from "@naru/harness/brokers/naru";
 import { seedsOfTest } from "@naru/harness/seed";
@@ -11,7 +12,8 @@ import streams from "../../../packages/streams/package.json" with { type: "json"
 import type { Suite } from "../runner/suite.ts";
 import { nodeVersions, npmProgram } from "./node-versions.ts";
 import { npmInstallFlags } from "./npm-project.ts";
-import { packedTarball } from "./project.ts";
+import { packedTarball, testRunners } from "./project.ts";
+import { jestCommonJs } from "./test-runner.ts";
 import { UserProject } from "./user-project.ts";
 
 const LIBRARY = "@harperfast/rocksdb-js";
@@ -29,7 +31,7 @@ export const rocksDbKills: Suite = {
   about: "an exactly-once aggregate on RocksDB stays exact under kill -9, in the installed package",
   targets: ["naru"],
   buildsPackages: true,
-  needs: [nodeVersions],
+  needs: [nodeVersions, testRunners],
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, target, directory, isLong }) {
@@ -44,9 +46,25 @@ export const rocksDbKills: Suite = {
       assert.ok(stderr.includes(`Run: npm install ${LIBRARY}`), stderr);
     });
 
+    await check("with it, RocksDB loads in two Jest files and in an ESM bundle", async () => {
+      await project.run([...install, `${LIBRARY}@${streams.devDependencies[LIBRARY]}`]);
+      const test = 'test("loads", () => void require("naru/streams/rocksdb").rocksDbStorage());';
+      for (const name of ["a.test.js", "b.test.js"]) project.write(name, test);
+      await project.run(["node", ...jestCommonJs.args("a.test.js"), "b.test.js", "--runInBand"]);
+
+      const contents = 'import { rocksDbStorage } from "naru/streams/rocksdb"; rocksDbStorage();';
+      await build({
+        stdin: { contents, resolveDir: project.directory },
+        outfile: path.join(project.directory, "bundle.mjs"),
+        bundle: true,
+        platform: "node",
+        format: "esm",
+      });
+      await project.run(["node", "bundle.mjs"]);
+    });
+
     const killCount = isLong ? 50 : 3;
     await check(`every sum is exact after ${killCount} kills`, async () => {
-      await project.run([...install, `${LIBRARY}@${streams.devDependencies[LIBRARY]}`]);
       const settings = { "group.initial.rebalance.delay.ms": "0" };
       await using broker = await target.start({ settings });
       await using kafka = new Kafka({ bootstrapServers: broker.bootstrap });

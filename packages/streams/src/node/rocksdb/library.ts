@@ -1,3 +1,5 @@
+import * as path from "node:path";
+import { runInThisContext } from "node:vm";
 import { messageOf } from "@naru/runtime";
 import { codeOf, StreamsError } from "../../streams-error.ts";
 
@@ -29,9 +31,16 @@ export function loadLibrary(
   return library;
 }
 
-/** Uses Node's own module cache. Jest would evaluate the library again for each test file. */
+/**
+ * Uses Node's own module cache, because the library can be evaluated only once. Jest gives each
+ * test file its own `process` and `node:module`, so both are taken from the main context.
+ */
 function requireOnce(name: string): unknown {
-  return process.getBuiltinModule("node:module").createRequire(import.meta.url)(name);
+  const mainProcess = runInThisContext("process") as typeof process;
+  // In a bundle, the module may have no URL.
+  const from =
+    (import.meta.url as string | undefined) ?? path.resolve(process.argv[1] ?? "main.js");
+  return mainProcess.getBuiltinModule("node:module").createRequire(from)(name);
 }
 
 function loadFailureText(cause: unknown): string {
