@@ -14,14 +14,17 @@ const opened: Storage[] = [];
 
 /** The files of one store, in a new directory. */
 export class StoreOnDisk {
-  readonly directory = newDirectory("store");
+  readonly directory = `${newDirectory("store")}/0_1`;
   readonly path = `${this.directory}/rows`;
+  /** Followed by a number, this is the path of a damaged store without a changelog. */
+  readonly damagedPrefix = `${this.directory}-rows.damaged-`;
   readonly #engine: StorageEngine;
   readonly #settings: OpenSettings;
 
   constructor(engine: StorageEngine, settings: Partial<OpenSettings> = {}) {
     this.#engine = engine;
     this.#settings = { isRestorable: true, clock: nodeRuntime().clock, ...settings };
+    fs.mkdirSync(this.directory);
   }
 
   open(): Storage {

@@ -73,7 +73,7 @@ for (const engine of Object.values(engines)) {
       storage.close();
       fs.writeFileSync(files.path + header, "damage".repeat(1_000));
 
-      const aside = `${files.path}.damaged-${number}`;
+      const aside = files.damagedPrefix + number;
       const message = new RegExp(`restarts empty. It was moved to .*damaged-${number}\\.$`);
       assert.throws(() => files.open(), { code: "STORE_DAMAGED", message });
       assert.match(fs.readFileSync(aside + header, "utf8"), /^damage/);

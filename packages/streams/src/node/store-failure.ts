@@ -1,4 +1,5 @@
 import * as fs from "node:fs";
+import { basename, dirname } from "node:path";
 import { messageOf } from "@naru/runtime";
 import { StreamsError } from "../streams-error.ts";
 
@@ -13,8 +14,9 @@ export interface StoreFiles {
 
 /** Returns the error for a failure that leaves the files intact, such as a full disk. */
 export function storeFailedError(path: string, cause: unknown): StreamsError {
-  const advice =
-    "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
+  const advice = /too many open files/i.test(messageOf(cause))
+    ? "Raise the limit on open files (ulimit -n), or run more processes."
+    : "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
   return new StreamsError("STORE_FAILED", `${path}: ${messageOf(cause)}. ${advice}`, { cause });
 }
 
@@ -32,11 +34,13 @@ export function discardDamagedStore(files: StoreFiles, cause: unknown): StreamsE
   return new StreamsError("STORE_DAMAGED", message, { cause });
 }
 
+/** Moves a store out of its task's directory, which is deleted after the task has moved. */
 function moveAside({ path, suffixes }: StoreFiles): string {
+  const prefix = `${dirname(path)}-${basename(path)}.damaged-`;
   let number = 1;
-  while (fs.existsSync(`${path}.damaged-${number}`)) number += 1;
+  while (fs.existsSync(prefix + number)) number += 1;
 
-  const target = `${path}.damaged-${number}`;
+  const target = prefix + number;
   for (const suffix of suffixes)
     if (fs.existsSync(path + suffix)) fs.renameSync(path + suffix, target + suffix);
   return target;

@@ -2,6 +2,7 @@
 import type { RocksDatabase, RocksDatabaseOptions, Transaction } from "@harperfast/rocksdb-js";
 import { messageOf } from "@naru/runtime";
 import type { Library } from "./library.ts";
+import { checkManifestSize, recordManifestSize } from "./manifest-size.ts";
 import { encoders, type StoredRange, type StoredRow } from "./row-format.ts";
 
 const OPTIONS = {
@@ -42,6 +43,7 @@ export function openDatabase(
   previous?.close();
   unflushed.delete(path);
 
+  checkManifestSize(path);
   return library.RocksDatabase.open(path, { ...OPTIONS, ...options } as RocksDatabaseOptions);
 }
 
@@ -65,6 +67,7 @@ export function closeDatabase(database: RocksDatabase): void {
   try {
     database.flushSync({ allowWriteStall: true });
     database.close();
+    recordManifestSize(database.path);
   } catch {
     if (database.isOpen()) unflushed.set(database.path, database);
   }

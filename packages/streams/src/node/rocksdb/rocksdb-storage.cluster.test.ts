@@ -161,7 +161,8 @@ for (const isRestorable of [true, false]) {
     withDatabase(files, (each) => assert.throws(() => each.compactSync(), /Corruption/));
 
     await assert.rejects(storage.afterCommit!(workers), { code: "STORE_DAMAGED" });
-    assert.deepEqual(fs.readdirSync(files.directory), isRestorable ? [] : ["rows.damaged-1"]);
+    assert.deepEqual(fs.readdirSync(files.directory), []);
+    assert.equal(fs.existsSync(`${files.damagedPrefix}1`), !isRestorable);
     assert.equal(verifiedCommit(files.open()), 0);
   });
 }
@@ -183,6 +184,18 @@ test("a MANIFEST that has lost a flush is detected, although the log has later c
     fs.truncateSync(`${files.path}/${manifest}`, sizes[keptFlushCount]);
     assert.throws(() => files.open(), { code: "STORE_DAMAGED", message: /commits .* missing/ });
   }
+});
+
+test("a MANIFEST that was truncated after a close is detected, and the table files are kept", () => {
+  const files = new StoreOnDisk(engines.rocksdb, { isRestorable: false });
+  const storage = files.open();
+  commitNext(storage);
+  storage.close();
+  const [manifest] = fs.globSync(`${files.path}/MANIFEST-*`);
+  fs.truncateSync(manifest!, fs.statSync(manifest!).size - 60);
+
+  assert.throws(() => files.open(), { code: "STORE_DAMAGED", message: /when it was closed/ });
+  assert.equal(fs.globSync(`${files.damagedPrefix}1/*.sst`).length, 1);
 });
 
 test("a store whose last flush has failed keeps its commits, and reopens", (context) => {
