@@ -48,7 +48,6 @@ interface Testbed {
 export const streamsThroughputBenchmark: Benchmark = {
   name: "streams-throughput",
   about: "A count, a window and a join on SQLite and RocksDB, compared with Kafka Streams",
-  rounds: 1,
   hasQuickForm: true,
   parts: [...shapes, ...sizes, ...variants],
   async run(report, { rounds, isQuick, only }) {

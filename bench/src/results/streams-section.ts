@@ -48,7 +48,7 @@ export const streamsThroughput: Section = {
       "A separate column subtracts its compiler threads, and the CPU rows are compared with that column. " +
       "Bytes written are the process's writes to files, from the first record to the end of `close()`. " +
       "Memory is the peak resident set size, which excludes the page cache.\n",
-    "There is one round, so the control is the only measure of noise. The last column compares SQLite, the default, with Kafka Streams.",
+    "The last column compares SQLite, the default, with Kafka Streams.",
   ].join("\n"),
   columns: [
     { heading: "Naru on SQLite", contestant: "sqlite" },
