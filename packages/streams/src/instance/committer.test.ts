@@ -99,11 +99,9 @@ test("committed rows are checkpointed once per interval, even without further in
 const keysUpTo = (length: number): string[] => Array.from({ length }, (_, index) => `${index}`);
 
 test("each row of a checkpoint delays the next one by 10 ms, up to 30 s, unless it is in memory", async () => {
-  // A checkpoint waits for a commit, so it is due one commit interval earlier.
   const cases = [
-    [{}, 500, 4_500],
-    [{}, 4_000, 29_500],
-    [{ commitIntervalMs: 20_000 }, 4_000, 10_000],
+    [{}, 500, 5_000],
+    [{}, 4_000, 30_000],
     [{ defaultDslStore: "in_memory" }, 4_000, CHECKPOINT_INTERVAL_MS],
   ] as const;
 
@@ -118,6 +116,27 @@ test("each row of a checkpoint delays the next one by 10 ms, up to 30 s, unless 
   }
 });
 
+test("checkpoints are at most 30 s apart, whether commits are rare or frequent", async () => {
+  for (const [commitGapMs, expectedMs] of [
+    [20_000, 20_000],
+    [1_000, 29_000],
+  ] as const) {
+    await run({ commitIntervalMs: 20_000 }, async (committer, script) => {
+      await script.process("a", keysUpTo(4_000));
+      await script.clock.after(commitGapMs);
+      await committer.commit(LAST);
+      const startMs = script.clock.monotonicMs();
+
+      for (script.takeEvents(); checkpointCount(script) === 0;) {
+        await script.process("a", ["1"]);
+        await script.clock.after(commitGapMs);
+        await committer.commit(REGULAR);
+      }
+      assert.equal(script.clock.monotonicMs() - startMs, expectedMs);
+    });
+  }
+});
+
 test("scans that skip many pending deletes end the delay of a checkpoint", () =>
   run({}, async (committer, script) => {
     await script.process("a", keysUpTo(4_000));
@@ -125,11 +144,15 @@ test("scans that skip many pending deletes end the delay of a checkpoint", () =>
     const { logged } = script.tasks[0]!.task.stores[0]!;
     for (const key of keysUpTo(100)) logged.write({ key, value: null, timestamp: 0 });
 
-    const dueTimes = Array.from({ length: 5 }, () => {
+    await script.process(repartition, keysUpTo(50));
+    await committer.commit(REGULAR);
+
+    // The pending rows of the other store count too, so the seventh scan exceeds 4 × 150 skips.
+    const dueTimes = Array.from({ length: 7 }, () => {
       assert.equal([...logged.range({ from: "" })].length, 3_900);
       return committer.dueInMs(script.tasks);
     });
-    assert.deepEqual(dueTimes, [29_500, 29_500, 29_500, 29_500, CHECKPOINT_INTERVAL_MS]);
+    assert.deepEqual(dueTimes, [...Array<number>(6).fill(30_000), CHECKPOINT_INTERVAL_MS]);
   }));
 
 test("a store without a changelog is written at each commit, even if checkpoints are delayed", () => {

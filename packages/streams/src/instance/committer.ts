@@ -4,6 +4,7 @@ import { updateEpochs } from "./checkpoint-epochs.ts";
 import {
   CHECKPOINT_INTERVAL_MS,
   checkpointSpacingMs,
+  hasSlowScans,
   PENDING_BYTES_MAX,
   type InstanceParts,
 } from "./instance-parts.ts";
@@ -98,7 +99,7 @@ export class Committer {
   }
 
   #checkpointDueInMs(tasks: readonly RunningTask[]): number {
-    const isSpaced = !tasks.some(({ task }) => task.stores.some((s) => s.logged.hasSlowScans));
+    const isSpaced = !hasSlowScans(tasks.flatMap(({ task }) => task.stores));
     return Math.max(this.#checkpointDueMs, isSpaced ? this.#spacingEndMs : -Infinity) - this.#nowMs;
   }
 
@@ -161,6 +162,8 @@ export class Committer {
    */
   async commit({ isClosing }: { readonly isClosing: boolean }): Promise<void> {
     const tasks = this.#localTasks.running;
+    const { commitIntervalMs } = this.#parts.host.settings;
+    const commitGapMs = Math.min(this.#nowMs - this.#lastCommitMs, commitIntervalMs);
     const hasCommitted = await this.#commitOffsets(tasks);
     if (hasCommitted || this.#hasCommittedEarly) this.#lastCommitMs = this.#nowMs;
     this.#hasCommittedEarly = false;
@@ -184,8 +187,8 @@ export class Committer {
       (this.#nowMs - startMs) / CHECKPOINT_SHARE_MAX,
     );
     this.#checkpointDueMs = this.#nowMs + intervalMs;
-    // A checkpoint also waits for the next commit.
-    this.#spacingEndMs = startMs + spacingMs - this.#parts.host.settings.commitIntervalMs;
+    // A due checkpoint still waits for a commit, which probably takes as long as this one did.
+    this.#spacingEndMs = startMs + spacingMs - commitGapMs;
   }
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */

@@ -36,6 +36,8 @@ export const CHECKPOINT_INTERVAL_MS = 2_000;
 const CHECKPOINT_DELAY_PER_ROW_MS = 10;
 /** The default commit interval, which already bounds the restore after a crash. */
 const CHECKPOINT_DELAY_MS_MAX = 30_000;
+/** Skipping this many deletes in a scan costs about as much as writing one row. */
+const SKIPS_PER_WRITE = 4;
 
 /** Returns the minimum time from a checkpoint of the pending rows to the next checkpoint. */
 export function checkpointSpacingMs(stores: readonly Store[]): number {
@@ -43,6 +45,13 @@ export function checkpointSpacingMs(stores: readonly Store[]): number {
     .filter(({ options }) => !options.isInMemory)
     .reduce((sum, { logged }) => sum + logged.pendingCount, 0);
   return Math.min(rowCount * CHECKPOINT_DELAY_PER_ROW_MS, CHECKPOINT_DELAY_MS_MAX);
+}
+
+/** Returns whether scans have spent more time on pending deletes than a checkpoint would take. */
+export function hasSlowScans(stores: readonly Store[]): boolean {
+  const skipCount = stores.reduce((sum, { logged }) => sum + logged.skippedDeleteCount, 0);
+  const rowCount = stores.reduce((sum, { logged }) => sum + logged.pendingCount, 0);
+  return skipCount > rowCount * SKIPS_PER_WRITE;
 }
 
 /** Creates a consumer with the application's `consumer` options, by default without a group. */

@@ -8,7 +8,12 @@ import { SourceReader } from "../task/source-reader.ts";
 import { zeroMetrics } from "../task/task-host.ts";
 import { BulkLoad } from "./bulk-load.ts";
 import { findTruncation } from "./checkpoint-epochs.ts";
-import { checkpointSpacingMs, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import {
+  checkpointSpacingMs,
+  hasSlowScans,
+  PENDING_BYTES_MAX,
+  type InstanceParts,
+} from "./instance-parts.ts";
 import { migrateStore } from "./migrate-store.ts";
 import { unlessAborted } from "./retries.ts";
 
@@ -175,9 +180,9 @@ export class StoreRestore {
       }
 
       // Any read throws if a join or query has found the store corrupt.
-      const { logged } = this.#store;
-      logged.storage.get("");
-      if (clock.monotonicMs() >= checkpointDueMs || this.#isBatchFull || logged.hasSlowScans) {
+      this.#store.logged.storage.get("");
+      const isDue = clock.monotonicMs() >= checkpointDueMs || hasSlowScans([this.#store]);
+      if (isDue || this.#isBatchFull) {
         checkpointDueMs = clock.monotonicMs() + checkpointSpacingMs([this.#store]);
         await this.#checkpoint();
       }

@@ -16,8 +16,6 @@ import { firstRows, WriteLayer } from "./write-layer.ts";
 const EXPIRY_STEP_ROWS = 512;
 /** Expiry commits after this many steps, because RocksDB keeps a transaction in memory. */
 const EXPIRY_COMMIT_STEPS = 128;
-/** Skipping this many deletes in a scan costs about as much as writing one row. */
-const SKIPS_PER_WRITE = 4;
 
 /**
  * The rows of a store that have been sent to its changelog. Writes stay in memory until
@@ -48,9 +46,9 @@ export class LoggedRows {
     return this.#pending.size;
   }
 
-  /** Whether scans have spent more time on pending deletes than a checkpoint would take. */
-  get hasSlowScans(): boolean {
-    return this.#pending.skippedDeleteCount > this.#pending.size * SKIPS_PER_WRITE;
+  /** How often scans have skipped a pending delete. */
+  get skippedDeleteCount(): number {
+    return this.#pending.skippedDeleteCount;
   }
 
   get cleanBytes(): number {
