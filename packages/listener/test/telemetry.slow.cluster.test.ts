@@ -239,18 +239,21 @@ test("metrics report the isolated keys and the bytes that were read again, witho
       .send(Array.from({ length: 200 }, () => ({ topic: "import", key: "k", value: "" })));
     await sim.clock.after(5_000);
 
+    // Virtual time can advance during the flush, and the listener then reads more.
+    const bytesBefore = listener.state().rereadBytes!;
     await reader.forceFlush();
+    const bytesAfter = listener.state().rereadBytes!;
     const found = measured
       .getMetrics()
       .at(-1)!
       .scopeMetrics.flatMap((scope) => scope.metrics);
-    const pointsOf = (name: string): unknown[] =>
+    const pointsOf = (name: string): unknown[][] =>
       found
         .find(({ descriptor }) => descriptor.name === name)!
         .dataPoints.map(({ attributes, value }) => [...Object.values(attributes), value]);
 
-    const { rereadBytes } = listener.state();
-    assert.ok(rereadBytes! > 0);
+    const rereadBytes = Number(pointsOf("naru.listener.reread.bytes")[0]!.at(-1));
+    assert.ok(bytesBefore > 0 && rereadBytes >= bytesBefore && rereadBytes <= bytesAfter);
     assert.deepEqual(pointsOf("naru.listener.isolated.keys"), [
       ["kafka", "isolating", "isolating", 1],
     ]);
