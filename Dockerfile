@@ -1,10 +1,10 @@
 # See docs/operating/containers.md.
-FROM node:24 AS build
+FROM node:26 AS build
 WORKDIR /opt/build
 COPY . .
 RUN npm pack && mv naru-*.tgz naru.tgz
 
-FROM node:24-slim AS broker
+FROM node:26-slim AS broker
 WORKDIR /opt/naru
 COPY --from=build /opt/build/naru.tgz naru.tgz
 COPY docker/entrypoint.sh entrypoint.sh
@@ -30,7 +30,7 @@ CMD ["start"]
 
 # For combined nodes, which run an Apache Kafka controller beside the broker.
 FROM broker AS combined
-COPY --from=eclipse-temurin:21-jre /opt/java/openjdk /opt/java/openjdk
+COPY --from=eclipse-temurin:25-jre /opt/java/openjdk /opt/java/openjdk
 COPY --from=apache/kafka:4.3.1 /opt/kafka/libs /opt/apache-kafka/libs
 ENV JAVA_HOME=/opt/java/openjdk
 ENV KAFKA_HOME=/opt/apache-kafka

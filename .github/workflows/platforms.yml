@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run smoke
       # The ci workflow runs the tests on Linux.
       - run: npm test -- --size medium

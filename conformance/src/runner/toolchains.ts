@@ -87,14 +87,14 @@ function pythonIn(directory: string): string {
 }
 
 /** Installs confluent-kafka in a virtual environment. */
-export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonDirectory);
+export const confluentKafka = pythonWith("confluent-kafka==2.16.2", pythonDirectory);
 
 const registryDirectory = path.join(cacheDirectory, "python-schema-registry");
 /** Python with confluent-kafka's schema registry client and serializers, and with protoc. */
 export const pythonWithSchemaRegistry = {
   command: pythonIn(registryDirectory),
   need: pythonWith(
-    "confluent-kafka[schemaregistry,avro,protobuf,json]==2.16.2 grpcio-tools==1.76.0",
+    "confluent-kafka[schemaregistry,avro,protobuf,json]==2.16.2 grpcio-tools==1.86.1",
     registryDirectory,
   ),
 };
@@ -103,7 +103,7 @@ const otlpDirectory = path.join(cacheDirectory, "opentelemetry-proto");
 /** A Python environment with OpenTelemetry's protobuf definitions. */
 export const openTelemetryProto = {
   command: pythonIn(otlpDirectory),
-  need: pythonWith("opentelemetry-proto==1.38.0", otlpDirectory),
+  need: pythonWith("opentelemetry-proto==1.46.2", otlpDirectory),
 };
 
 /** A Python environment with one version of kafka-python. */
