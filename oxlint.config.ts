@@ -74,6 +74,12 @@ export default defineConfig({
     "typescript/consistent-return": "off",
     // Codecs and tables use type assertions after runtime checks.
     "typescript/no-unsafe-type-assertion": "off",
+    "typescript/no-unsafe-class-instance-assignment": "off",
+    "typescript/no-unsafe-never": "off",
+    // KafkaJS programs pass numbers for its enums, and the tests of the drop-in do the same.
+    "typescript/no-unsafe-enum-assignment": "off",
+    // `void (await work())` discards a result where a callback must return Promise<void>.
+    "typescript/no-meaningless-void-operator": "off",
     // Sorting a local array in place is readable and avoids an allocation.
     "unicorn/no-array-sort": "off",
     "unicorn/no-array-reverse": "off",

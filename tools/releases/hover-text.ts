@@ -28,13 +28,11 @@ function methodsOf(
   symbol: TypeScript.Symbol,
 ): TypeScript.Symbol[] {
   if ((symbol.flags & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface)) === 0) return [];
-  return (
-    [checker.getDeclaredTypeOfSymbol(symbol), checker.getTypeOfSymbol(symbol)]
-      .flatMap((type) => type.getProperties())
-      .filter(({ flags }) => (flags & (ts.SymbolFlags.Method | ts.SymbolFlags.Accessor)) !== 0)
-      // Skips private names, and well-known symbols such as Symbol.asyncDispose.
-      .filter(({ name }) => !/^(#|__@)/.test(name))
-  );
+  return [checker.getDeclaredTypeOfSymbol(symbol), checker.getTypeOfSymbol(symbol)]
+    .flatMap((type) => type.getProperties())
+    .filter(({ flags }) => (flags & (ts.SymbolFlags.Method | ts.SymbolFlags.Accessor)) !== 0)
+    // Skips private names, and well-known symbols such as Symbol.asyncDispose.
+    .filter(({ name }) => !/^(#|__@)/.test(name));
 }
 
 /** The text of a `@deprecated` tag names the replacement, which is enough. */

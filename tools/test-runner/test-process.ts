@@ -36,7 +36,7 @@ const mallocSettings = {
 };
 // Those buffers also make V8 mark the whole heap about once a second, which takes up to a third of
 // the CPU time. Other versions of V8 may reject these flags.
-const heapFlags = process.versions.node.startsWith("24.")
+const heapFlags = process.versions.node.startsWith("26.")
   ? ["--external-memory-accounted-in-global-limit", "--initial-old-space-size=512"]
   : [];
 

@@ -43,7 +43,7 @@ export const mirrorMakerSuite: Suite = {
       });
       const text = new TextDecoder();
       assert.deepEqual(
-        copied.map(({ value }) => text.decode(value)),
+        copied.map(({ value }) => text.decode(value!)),
         values,
       );
       await until("the topic's settings", COPY_LIMIT_MS, async () =>

@@ -47,7 +47,7 @@ export interface Member {
 
 export function deliveryOf({ offset, key, value }: ConsumerRecord): Delivery {
   const decoder = new TextDecoder();
-  return { ...INPUT, offset, key: decoder.decode(key), value: decoder.decode(value) };
+  return { ...INPUT, offset, key: decoder.decode(key!), value: decoder.decode(value!) };
 }
 
 /** Returns a logger that passes on every line from the level `info` up. */

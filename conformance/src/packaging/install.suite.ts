@@ -18,7 +18,7 @@ const START_LIMIT_MS = 60_000;
 const INSTALLED_BYTES_MAX = 25_000_000;
 const environments = [
   { nodeMajor: 20, npmMajor: 10 },
-  { nodeMajor: 24, npmMajor: 12 },
+  { nodeMajor: 26, npmMajor: 12 },
 ];
 const exampleOutputs: Readonly<Record<string, RegExp>> = {
   "job-queue": /Dead letter: /,
@@ -30,7 +30,7 @@ const roundTrip = readProgram("round-trip.mjs");
 /** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
 export const install: Suite = {
   name: "install",
-  about: "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Node 20 and 24",
+  about: "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Node 20 and 26",
   targets: ["naru"],
   buildsPackages: true,
   needs: [nodeVersions, testRunners],
@@ -82,7 +82,7 @@ export const install: Suite = {
     );
     for (const name of context.isLong ? Object.keys(exampleOutputs) : ["job-queue"]) {
       await check(`a copy of examples/${name} runs`, () =>
-        runCopiedExample(new UserProject(path.join(directory, name), 24), {
+        runCopiedExample(new UserProject(path.join(directory, name), 26), {
           name,
           installDirectory,
         }),

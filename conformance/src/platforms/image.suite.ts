@@ -18,7 +18,7 @@ const SESSION = `
 
 export const image: Suite = {
   name: "image",
-  about: "the Dockerfile, built by buildah on a local substitute for the node:24 images",
+  about: "the Dockerfile, built by buildah on a local substitute for the node:26 images",
   targets: ["naru"],
   needs: [debianHost, nodeVersions],
   limitMs: 2 * STEP_LIMIT_MS,
@@ -64,7 +64,7 @@ async function createBaseImages(buildah: readonly string[]): Promise<void> {
   await execute(["cp", "-a", `${await debianRoot("libatomic1")}/.`, root]);
   await execute(["chroot", root, "useradd", "--create-home", "--uid=1000", "node"]);
 
-  fs.cpSync(nodeProgram(24), `${root}/usr/local/bin/node`);
+  fs.cpSync(nodeProgram(26), `${root}/usr/local/bin/node`);
   fs.cpSync(path.join(npmProgram(11), "../.."), `${root}/usr/local/lib/npm`, { recursive: true });
   fs.symlinkSync("../lib/npm/bin/npm-cli.js", `${root}/usr/local/bin/npm`);
   // npm in the build must trust the same registry as this machine.
@@ -72,7 +72,7 @@ async function createBaseImages(buildah: readonly string[]): Promise<void> {
 
   const env = ["PATH=/usr/local/bin:/usr/sbin:/usr/bin", `NODE_EXTRA_CA_CERTS=${CERTIFICATES}`];
   await execute([...buildah, "config", ...env.map((each) => `--env=${each}`), "base"]);
-  const name = "docker.io/library/node:24";
+  const name = "docker.io/library/node:26";
   await execute([...buildah, "commit", "--rm", "--format=docker", "base", name]);
   await execute([...buildah, "tag", name, `${name}-slim`]);
 }

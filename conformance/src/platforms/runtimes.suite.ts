@@ -9,7 +9,7 @@ import { execute, installNaru, runSmokeTest, STEP_LIMIT_MS } from "./smoke-proje
 
 const commands = {
   "Node 20": [nodeProgram(20)],
-  "Node 26": [nodeProgram(26)],
+  "Node 24": [nodeProgram(24)],
   Bun: [toolBinary("bun")],
   Deno: [toolBinary("deno"), "run", "--allow-all"],
 };
@@ -27,7 +27,7 @@ for (let length = 1; length <= 3_067; length += 1) {
 
 export const runtimes: Suite = {
   name: "runtimes",
-  about: "the smoke test on Node 20 and 26, Bun and Deno, and with both localhost addresses",
+  about: "the smoke test on Node 20 and 24, Bun and Deno, and with both localhost addresses",
   targets: ["naru"],
   buildsPackages: true,
   needs: [nodeVersions],
@@ -39,15 +39,15 @@ export const runtimes: Suite = {
       await check(name, () => runSmokeTest(project, command));
     }
 
-    await check("Node 24, where localhost is ::1 and 127.0.0.1", async () => {
-      const node = [...(await dualStackPrefix(directory)), nodeProgram(24)];
+    await check("Node 26, where localhost is ::1 and 127.0.0.1", async () => {
+      const node = [...(await dualStackPrefix(directory)), nodeProgram(26)];
       const lookup = 'dns.promises.lookup("localhost", { all: true }).then(console.log)';
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
     });
     await check("earlier releases ignore the base offset in offset metadata", async () => {
       fs.writeFileSync(path.join(project, "metadata.mjs"), RELEASED_METADATA_DECODER);
-      for (const command of [...Object.values(commands), [nodeProgram(22)], [nodeProgram(24)]])
+      for (const command of [...Object.values(commands), [nodeProgram(22)], [nodeProgram(26)]])
         await execute([...command, "metadata.mjs"], project);
     });
     await check("Deno imports the client without --allow-sys", async () => {

@@ -38,7 +38,7 @@ export class WireConnection implements Disposable {
     this.socket = socket;
     const { promise, resolve } = Promise.withResolvers<void>();
     this.closed = promise;
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       this.#received = Buffer.concat([this.#received, chunk]);
       this.#wakeReader?.();
     });

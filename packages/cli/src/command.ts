@@ -58,9 +58,8 @@ type ValueOf<Option extends OptionDeclaration> = Option["kind"] extends "switch"
       ? Option extends { readonly default: number }
         ? number
         : number | undefined
-      :
-          | (Option extends { readonly choices: readonly (infer Choice)[] } ? Choice : string)
-          | (Option extends { readonly default: string } ? never : undefined);
+      : | (Option extends { readonly choices: readonly (infer Choice)[] } ? Choice : string)
+        | (Option extends { readonly default: string } ? never : undefined);
 
 /** The parsed options of a command, with camel-case keys, and its positional arguments. */
 export type OptionsOf<Declaration extends CommandDeclaration> = {

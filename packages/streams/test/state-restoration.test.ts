@@ -144,10 +144,8 @@ test("with at-least-once, a store keeps no state for a record whose output was n
           { type: "topic", name: output.name, set: { "max.message.bytes": bytes } },
         ]);
     await limit("1");
-    await Promise.all([
-      assert.rejects((await fixture.start(builder)).ended),
-      fixture.send([["a", "first"]]),
-    ]);
+    const { ended } = await fixture.start(builder);
+    await Promise.all([assert.rejects(ended), fixture.send([["a", "first"]])]);
     await limit("1000");
     await fixture.start(builder);
     await fixture.send([["a", "duplicate"]]);

@@ -26,7 +26,7 @@ const clients: Readonly<Record<string, Client>> = {
     async consume(id, onValue) {
       const kafka = new Kafka({ bootstrapServers });
       for await (const { value } of kafka.consumer({ topics: [READ_TOPIC], groupId: id }))
-        onValue(new TextDecoder().decode(value));
+        onValue(new TextDecoder().decode(value!));
     },
   },
   listener: {

@@ -35,9 +35,9 @@ export class CommitMonitor {
       return found.errorCode === 0 ? found : undefined;
     });
     const monitor = new CommitMonitor(await WireConnection.open(coordinator), options);
-    monitor.#running = monitor.#run().catch((error: unknown) =>
-      monitor.violations.push(String(error)),
-    );
+    monitor.#running = monitor
+      .#run()
+      .catch((error: unknown) => monitor.violations.push(String(error)));
     return monitor;
   }
 

@@ -126,12 +126,10 @@ function apiKeysOf(apis: Iterable<AnyApi>): ApiVersionsResponseDraft["apiKeys"] 
 function supportedFeatures(
   version: number,
 ): NonNullable<ApiVersionsResponseDraft["supportedFeatures"]> {
-  return (
-    [...supportedFeatureRanges]
-      // Version 3 clients fail on a minimum level of 0, so those features are omitted.
-      .filter(([, { min }]) => min > 0 || version >= LEVEL_ZERO_SINCE_VERSION)
-      .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max }))
-  );
+  return [...supportedFeatureRanges]
+    // Version 3 clients fail on a minimum level of 0, so those features are omitted.
+    .filter(([, { min }]) => min > 0 || version >= LEVEL_ZERO_SINCE_VERSION)
+    .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max }));
 }
 
 function errorResponse(_request: ApiVersionsRequest, error: ErrorName): ApiVersionsResponseDraft {

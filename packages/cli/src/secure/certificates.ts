@@ -58,7 +58,7 @@ export async function makeCertificate({
     ],
   });
 
-  const key = KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" }).toString();
+  const key = KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" });
   return { certificate: `${certificate.toString("pem").trim()}\n`, key };
 }
 

@@ -38,7 +38,7 @@ export function readJksKey(
   const der = decryptKey(entry.encryptedKey, keyPassword ?? password ?? "");
   const key = createPrivateKey({ key: der, format: "der", type: "pkcs8" });
   return {
-    key: key.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: key.export({ type: "pkcs8", format: "pem" }),
     cert: entry.chain.map(pemOf).join(""),
   };
 }

@@ -155,7 +155,7 @@ function requireSocketInternals(
 function unsupportedError(action: string): Error {
   const { bun, deno, node } = process.versions;
   const runtime = (bun && `Bun ${bun}`) ?? (deno && `Deno ${deno}`) ?? `Node.js ${node}`;
-  const message = `${runtime} cannot ${action}. Run the broker on Node.js 24.`;
+  const message = `${runtime} cannot ${action}. Run the broker on Node.js 26.`;
   return Object.assign(new Error(message), { code: "UNSUPPORTED_RUNTIME" });
 }
 

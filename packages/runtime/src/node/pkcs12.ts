@@ -82,7 +82,7 @@ export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
   if (key === undefined || leaf === undefined)
     throw new Error("the PKCS#12 store has no key with a matching certificate");
   return {
-    key: key.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: key.export({ type: "pkcs8", format: "pem" }),
     cert: [leaf, ...certificates.filter((certificate) => certificate !== leaf)].join(""),
   };
 }

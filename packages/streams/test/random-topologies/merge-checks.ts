@@ -47,19 +47,17 @@ export function changedResults(
   steps: readonly Step[],
   { none, merged }: Record<"none" | "merged", Outcome>,
 ): string[] {
-  return (
-    steps
-      // Where two branches meet, the order of records with equal timestamps is undefined.
-      .filter(({ operator }, index) => operator === "to" && !branchesRejoin(steps, index))
-      .map(({ topic }) => topic!)
-      .filter(
-        (topic) =>
-          !isDeepStrictEqual(
-            sortLinesByKey(none.topics[topic] ?? []),
-            sortLinesByKey(merged.topics[topic] ?? []),
-          ),
-      )
-  );
+  return steps
+    // Where two branches meet, the order of records with equal timestamps is undefined.
+    .filter(({ operator }, index) => operator === "to" && !branchesRejoin(steps, index))
+    .map(({ topic }) => topic!)
+    .filter(
+      (topic) =>
+        !isDeepStrictEqual(
+          sortLinesByKey(none.topics[topic] ?? []),
+          sortLinesByKey(merged.topics[topic] ?? []),
+        ),
+    );
 }
 
 function childrenIn({ description }: Outcome): Map<string, string[]> {

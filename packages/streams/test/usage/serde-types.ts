@@ -36,22 +36,22 @@ names
     (a) => a,
   );
 
-// A function may also return the input type.
+// A function may also return the input type. Only TypeScript 7.0 infers it without an annotation.
 events
-  .mapValues((event) => ({ n: Number(event.n) }), { value })
+  .mapValues((event): In => ({ n: Number(event.n) }), { value })
   .to(topic("out", { key: serdes.string, value }));
-events.mapValues(({ n }) => ({ n }), { value }).mapValues(({ unit }) => unit);
+events.mapValues(({ n }): In => ({ n }), { value }).mapValues(({ unit }) => unit);
 events.mapValues((event) => event, { value }) satisfies KStream<string | null, In>;
 events.mapValues<In>(() => ({ n: 1 }), { value });
 events.mapValues<Out>(zero, { value });
-names.mapValues((name) => (name === "" ? null : { n: 1 }), { value });
+names.mapValues((name): In | null => (name === "" ? null : { n: 1 }), { value });
 groups.aggregate(
-  () => ({ n: 0 }),
+  (): In => ({ n: 0 }),
   (_key, _event, sum) => ({ n: Number(sum.n) + 1 }),
   { value },
 );
 groups.aggregate(
-  () => ({ n: 0n }),
+  (): In => ({ n: 0n }),
   (_key, { n }, sum) => ({ n, unit: sum.unit ?? "" }),
   { value },
 );
@@ -133,7 +133,7 @@ events.mapValues(({ unit }) => JSON.parse(unit), { value }).mapValues(({ n }) =>
 events
   .join(events, (a, b) => ({ ...a, n: b.n }), { value, withinMs: 1, graceMs: 0 })
   .mapValues(({ n }) => n + 1n);
-events.leftJoin(groups.count(), (_event, count) => ({ n: count ?? 0 }), { value });
+events.leftJoin(groups.count(), (_event, count): In => ({ n: count ?? 0 }), { value });
 
 // @ts-expect-error -- the next operator receives the function's result, which is not a bigint
 events.mapValues(() => ({ n: 1 }), { value }).mapValues(({ n }) => n + 1n);
