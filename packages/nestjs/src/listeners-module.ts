@@ -102,8 +102,11 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
   constructor(moduleRef: ModuleRef, modules: ModulesContainer) {
     this.#moduleRef = moduleRef;
     const ownModule = [...modules.values()].find((each) => each.metatype === FarthestModule);
-    // Global modules have the distance Number.MAX_VALUE.
-    if (ownModule !== undefined) ownModule.distance = Infinity;
+    if (ownModule === undefined) return;
+
+    // Global modules have the distance Number.MAX_VALUE. NestJS 12.9 sorts by their priority first.
+    ownModule.distance = Infinity;
+    ownModule.hooksPriority = Infinity;
   }
 
   onModuleDestroy(): Promise<void> {
