@@ -145,7 +145,7 @@ for (const isRestorable of [true, false]) {
       }
     }
 
-    for (const each of ["sst changed", "blob missing", "OPTIONS changed", "CURRENT missing"])
+    for (const each of ["sst changed", "sst missing", "OPTIONS changed", "CURRENT missing"])
       assert.ok(detected.includes(each), `${each} is not in ${detected.join()}`);
   });
 
