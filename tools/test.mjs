@@ -14,9 +14,7 @@ const USAGE = `Usage: node tools/test.mjs [quick] [cluster] [slow] [options]
 
   --only PATH  Runs only the tests in this file or directory. Can be repeated
   --size SIZE  small, medium or large. Default: NARU_TEST_SIZE, or small (medium with "slow")
-  --verbose    Prints every test with its duration, and the output of passing tests
-  --track-promises
-               Names the test that caused an uncaught error, also above the small size`;
+  --verbose    Prints every test with its duration, and the output of passing tests`;
 
 const DIRECTORIES = [
   "packages",
@@ -43,7 +41,6 @@ function parseCommandLine() {
         only: { type: "string", multiple: true },
         size: { type: "string", default: process.env.NARU_TEST_SIZE },
         verbose: { type: "boolean", default: false },
-        "track-promises": { type: "boolean", default: false },
         help: { type: "boolean", short: "h" },
       },
     });
@@ -96,7 +93,6 @@ const jobs = ["quick", "slow", "cluster"]
     return groupByProcess(kind, kindFiles).map((files) => ({ kind, files, size }));
   })
   .values();
-const tracksPromises = size === "small" || flags["track-promises"];
 const interruption = new AbortController();
 for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => interruption.abort());
 const { signal } = interruption;
@@ -105,8 +101,7 @@ setMaxListeners(0, signal);
 const report = new Report();
 const work = async () => {
   for (const job of jobs)
-    if (!signal.aborted)
-      await runJob(job, report, { verbose: flags.verbose, tracksPromises, signal });
+    if (!signal.aborted) await runJob(job, report, { verbose: flags.verbose, signal });
 };
 // Cluster tests often wait, so one worker more than there are cores keeps the cores busy.
 await Promise.all(Array.from({ length: os.availableParallelism() + 1 }, work));

@@ -20,8 +20,6 @@ export interface Job {
 export interface JobOptions {
   /** Prints every test, and the output of a job that passes. */
   readonly verbose: boolean;
-  /** Attributes an uncaught error to its test, which slows simulations down. */
-  readonly tracksPromises: boolean;
   /** Kills the job, which then fails with the name of its last test. */
   readonly signal: AbortSignal;
 }
@@ -54,10 +52,6 @@ function nodeArguments({ kind, files, size }: Job, options: JobOptions): string[
     ...(kind === "quick"
       ? ["--test", "--test-isolation=none", "--test-force-exit"]
       : [`--import=${import.meta.resolve("../exit-after-tests.mjs")}`]),
-    // This import must follow exit-after-tests.mjs, which starts the runner in a file's process.
-    ...(kind === "cluster" || options.tracksPromises
-      ? []
-      : ["--expose-internals", `--import=${import.meta.resolve("./untracked-promises.mjs")}`]),
     ...(kind === "cluster" ? [] : heapFlags),
     kind === "quick" ? path.join(import.meta.dirname, "load-quick-tests.ts") : files[0]!,
   ];

@@ -60,17 +60,6 @@ for (const [name, statement, expected] of sample(failures)) {
   });
 }
 
-for (const [name, statement] of failures.slice(0, 2)) {
-  test(`${name} fails a run that does not track promises`, slow, () => {
-    const text = `test("culprit", async () => { await tick(); ${statement}; await tick(); });`;
-    const files = { "a.test.ts": text, "a.slow.test.ts": text };
-    const { stdout } = runTests(files, "quick", "slow");
-
-    assert.match(stdout, /Use --track-promises.*\n +Error: injected[^]* 2 failed\n$/);
-    assert.match(runTests(files, "slow", "--track-promises").stdout, /FAILED culprit/);
-  });
-}
-
 test("a file that does not load fails the run", slow, () => {
   const text = `import "./absent.ts";`;
   const files = { "a.test.ts": text, "a.cluster.test.ts": text, "b.test.ts": `test("b");` };
