@@ -38,7 +38,8 @@ const KAFKA_OPTIONS = Symbol("KafkaOptions");
 
 checkNestVersion();
 
-const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaModuleOptions>({
+// API Extractor cannot bundle the declaration of a destructured constant.
+const ConfigurableModuleClass = new ConfigurableModuleBuilder<KafkaModuleOptions>({
   optionsInjectionToken: KAFKA_OPTIONS,
 })
   .setClassMethodName("forRoot")
@@ -54,7 +55,7 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaModuleOpt
     },
     withProviders,
   )
-  .build();
+  .build().ConfigurableModuleClass;
 
 /**
  * Provides `KafkaTemplate`, `KafkaListeners` and `Kafka` to all modules of an application, and
