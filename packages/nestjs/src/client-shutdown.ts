@@ -7,6 +7,7 @@ const CLOSE_TIMEOUT_MS = 30_000;
 export class ClientShutdown {
   readonly #kafka: Kafka;
   #remainingMs: number;
+  #hasTimedOut = false;
 
   constructor(kafka: Kafka, timeoutMs = CLOSE_TIMEOUT_MS) {
     this.#kafka = kafka;
@@ -15,6 +16,8 @@ export class ClientShutdown {
 
   /** Uses at most half of the timeout, so that a stuck send leaves consumers time to commit. */
   async flush(): Promise<void> {
+    if (this.#hasTimedOut) return;
+
     const { clients, testHooks, runtime, logger } = clusterBehind(this.#kafka);
     const startMs = runtime.clock.monotonicMs();
     const timeout = new AbortController();
@@ -42,6 +45,7 @@ export class ClientShutdown {
     }
     if (!signal.aborted) await flushProducers();
 
+    this.#hasTimedOut = signal.aborted;
     timer.cancel();
     keepAlive.cancel();
 

@@ -104,7 +104,7 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
     const ownModule = [...modules.values()].find((each) => each.metatype === FarthestModule);
     if (ownModule === undefined) return;
 
-    // Global modules have the distance Number.MAX_VALUE. NestJS 12.9 sorts by their priority first.
+    // Global modules have the distance Number.MAX_VALUE. NestJS 12.8 sorts by their priority first.
     ownModule.distance = Infinity;
     ownModule.hooksPriority = Infinity;
   }
@@ -120,8 +120,31 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
     return this.#moduleRef.get(ListenersModule, { strict: false }).onApplicationShutdown();
   }
 }
+
+/**
+ * Since NestJS 12.8, `KafkaModule` stops after every global module that injects from it, and so
+ * possibly after a database. This module flushes the client before any global module stops.
+ */
+class BeforeGlobalsModule implements OnApplicationShutdown {
+  readonly #moduleRef: ModuleRef;
+  readonly #hasPriority: boolean;
+
+  constructor(moduleRef: ModuleRef, modules: ModulesContainer) {
+    this.#moduleRef = moduleRef;
+    const ownModule = [...modules.values()].find((each) => each.metatype === BeforeGlobalsModule);
+    this.#hasPriority = ownModule?.hooksPriority !== undefined;
+    // Ordinary modules have the priority 0, and global modules at least 1.
+    if (this.#hasPriority) ownModule!.hooksPriority = 0.5;
+  }
+
+  async onApplicationShutdown(): Promise<void> {
+    if (this.#hasPriority) await flushClient(this.#moduleRef.get(Kafka, { strict: false }));
+  }
+}
+
 for (const [index, token] of [ModuleRef, ModulesContainer].entries()) {
-  Inject(token)(FarthestModule, undefined, index);
+  for (const module of [FarthestModule, BeforeGlobalsModule])
+    Inject(token)(module, undefined, index);
 }
 
 /** Returns whether a shutdown hook after `KafkaModule`'s closes the client. */
@@ -145,7 +168,7 @@ export function listenersModule({
 
   return {
     module: ListenersModule,
-    imports: [DiscoveryModule, FarthestModule],
+    imports: [DiscoveryModule, FarthestModule, BeforeGlobalsModule],
     providers: [
       {
         provide: OPTIONS,

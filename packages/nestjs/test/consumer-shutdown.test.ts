@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { Kafka, KafkaModule } from "@naru/nestjs";
+import { Kafka, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { deferred } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
+import type { DynamicModule } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 
 const config = {
@@ -26,7 +27,7 @@ class Shop {
     this.#sim = sim;
   }
 
-  async start() {
+  async start(firstImports: readonly DynamicModule[]) {
     const onApplicationShutdown = (): Promise<unknown> => {
       this.#isPoolOpen = false;
       return this.onShutdown();
@@ -42,7 +43,11 @@ class Shop {
       logger: { debug() {}, info() {}, warn, error: warn },
       clientCloseTimeoutMs: 3_000,
     };
-    const imports = [{ module: Database, global: true }, KafkaModule.forRoot(options)];
+    const imports = [
+      ...firstImports,
+      { module: Database, global: true },
+      KafkaModule.forRoot(options),
+    ];
     return NestFactory.createApplicationContext({ module: Object, imports }, { logger: false });
   }
 
@@ -55,18 +60,22 @@ class Shop {
   }
 }
 
+/** Since NestJS 12.8, a global module with this provider makes `KafkaModule` stop later. */
+const events = { provide: "events", useFactory: Object, inject: [KafkaTemplate] };
+
 /** Starts `program`, and shuts the application down during the eighth of 20 records. */
 function shutdownTest(
   name: string,
   program: (kafka: Kafka, shop: Shop) => Promise<void>,
   expected: { skippedCount: number; committed?: number; warning?: RegExp },
+  firstImports: readonly DynamicModule[] = [],
 ): void {
   const run = async (sim: SimulatedRuntime, kafka: Kafka): Promise<void> => {
     const set = { "share.auto.offset.reset": "earliest" };
     await kafka.admin().incrementalAlterConfigs([{ type: "group", name: "jobs", set }]);
     await kafka.producer().send(Array.from({ length: 20 }, () => ({ topic: "t", value: "" })));
     const shop = new Shop(sim);
-    const app = await shop.start();
+    const app = await shop.start(firstImports);
 
     const running = program(app.get(Kafka), shop);
     while (shop.savedCount < 7) await sim.clock.after(30);
@@ -98,6 +107,13 @@ shutdownTest(
     return loop.then(() => void (hasEnded = true));
   },
   { skippedCount: 0, committed: 8 },
+);
+
+shutdownTest(
+  "a loop ends before the hook of a global module, although an earlier one injects the template",
+  (kafka, shop) => shop.saveAll(kafka.consumer(earliest)),
+  { skippedCount: 0, committed: 8 },
+  [{ module: Object, global: true, providers: [events] }],
 );
 
 shutdownTest(
