@@ -1,25 +1,24 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { repository } from "@naru/harness/brokers/naru";
 import { freePort, freePorts } from "@naru/harness/ports";
-import { output, RunningProcess } from "@naru/harness/processes";
-import { PermanentError, until } from "@naru/harness/waiting";
+import { output } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
-import { install, packedTarball } from "./project.ts";
+import {
+  createProject,
+  DEFAULT_ADDRESS,
+  interrupt,
+  LIMIT_MS,
+  type Project,
+  readPage,
+  runToEnd,
+  start,
+  startBroker,
+  waitForOutput,
+} from "./manual-project.ts";
 
-const LIMIT_MS = 120_000;
-const DEFAULT_ADDRESS = "localhost:9092";
 /** `naru start --brokers 3` listens on four of five consecutive ports. */
 const CLUSTER_PORT_COUNT = 5;
-
-/** A project that has installed `naru`, and the address of its broker. */
-interface Project {
-  readonly cwd: string;
-  readonly env: Readonly<Record<string, string>>;
-  readonly limitMs: number;
-  readonly bootstrap: string;
-}
 
 interface Task {
   readonly prints: RegExp;
@@ -51,17 +50,8 @@ export const readme: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ check }) {
     const page = readPage("README.md");
-    const project = await createProject();
-    await using stack = new AsyncDisposableStack();
-
-    const dev = /^npx (naru dev .*?) +#/m.exec(page)![1]!;
-    const port = project.bootstrap.split(":")[1];
-    const broker = start(
-      project,
-      `${dev} --port=${port} --console-port=0 --schema-registry-port=0`,
-    );
-    stack.defer(async () => void (await interrupt(broker)));
-    await waitForOutput(broker, (text) => text.includes(project.bootstrap));
+    const project = await createProject("readme");
+    await using _broker = await startBroker(project, /^npx (naru dev .*?) +#/m.exec(page)![1]);
 
     await check("orders.mts prints the output that the README shows", async () => {
       const shown = shownOutput(page);
@@ -96,10 +86,6 @@ export const readme: Suite = {
   },
 };
 
-function readPage(file: string): string {
-  return fs.readFileSync(path.join(repository, file), "utf8");
-}
-
 function shownOutput(page: string): string {
   return /^```text\n(.*?)^```$/ms.exec(page)![1]!;
 }
@@ -114,22 +100,6 @@ function taskSpans(page: string): string[] {
 
 function taskNameOf(command: string): string {
   return Object.keys(tasks).find((name) => command.startsWith(name)) ?? command;
-}
-
-/** The commands find the broker through `NARU_COMMAND_CONFIG`, so they run without extra flags. */
-async function createProject(): Promise<Project> {
-  const cwd = await install("readme", [await packedTarball("naru")]);
-  const bootstrap = `localhost:${await freePort()}`;
-  const config = path.join(cwd, "client.properties");
-  fs.writeFileSync(config, `bootstrap.servers=${bootstrap}\n`);
-
-  const commandDirectories = [path.join(cwd, "node_modules/.bin"), path.dirname(process.execPath)];
-  const env = {
-    PATH: [...commandDirectories, process.env["PATH"]].join(path.delimiter),
-    NARU_COMMAND_CONFIG: config,
-    XDG_STATE_HOME: path.join(cwd, "state"),
-  };
-  return { cwd, env, limitMs: LIMIT_MS, bootstrap };
 }
 
 /** Saves the program that follows the instruction to run a file, and returns that command. */
@@ -155,37 +125,4 @@ async function runTask(project: Project, written: string): Promise<void> {
   const running = start(project, command);
   await waitForOutput(running, (text) => prints.test(text));
   assert.equal((await interrupt(running)).code, 0, running.output);
-}
-
-function runToEnd(project: Project, command: string): Promise<string> {
-  return output("sh", ["-c", command], project);
-}
-
-function start({ cwd, env }: Project, command: string): RunningProcess {
-  return new RunningProcess("sh", ["-c", `exec ${command}`], { cwd, env });
-}
-
-/** Interrupts the process if the output does not appear, so that it cannot affect later checks. */
-async function waitForOutput(
-  running: RunningProcess,
-  isComplete: (stdout: string) => boolean,
-): Promise<void> {
-  try {
-    await until("the expected output", LIMIT_MS / 2, () => {
-      if (isComplete(running.stdout)) return true;
-      if (!running.isRunning) throw new PermanentError("the process exited.");
-      return undefined;
-    });
-  } catch (cause) {
-    await interrupt(running);
-    throw new Error(`The expected output is missing from:\n${running.output}`, { cause });
-  }
-}
-
-async function interrupt(
-  running: RunningProcess,
-): Promise<{ code: number | null; stdout: string; stderr: string }> {
-  running.signal("SIGINT");
-  const { code, stdout, stderr } = await running.finish();
-  return { code, stdout, stderr };
 }
