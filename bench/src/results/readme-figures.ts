@@ -1,17 +1,9 @@
 import { formatNumber } from "../measure/spread.ts";
+import { failover } from "./failover-section.ts";
 import { markdownTable } from "./page.ts";
 import { cellsOf, type Results } from "./results.ts";
 import type { Section } from "./section.ts";
-import {
-  broker,
-  clients,
-  consumerTest,
-  keyed,
-  parallel,
-  serviceConsuming,
-  serviceSending,
-  startup,
-} from "./sections.ts";
+import { broker, keyed, parallel, serviceConsuming, serviceSending, startup } from "./sections.ts";
 
 /** A table of the README. Each column is one configuration, in every row. */
 interface Table {
@@ -40,23 +32,21 @@ const TABLES: readonly Table[] = [
     rows: [
       ["Live traffic, p99 wait in ms", parallel, "Live traffic"],
       ["Other keys during an import, p99 wait in ms", parallel, "A bulk import, p99"],
-      ["Uniform keys, records/s", parallel, "Uniform keys"],
       ["Skewed (Zipf) keys, records/s", parallel, "Zipf keys"],
       ["Runs of 1,000 records per key, records/s", parallel, "Runs"],
       ["Records processed before a hot key stalls its partition", parallel, "A hot key, records"],
-      ["Peak memory with that hot key, MB", parallel, "A hot key, peak"],
       [
         "Records processed before 2% failing records stall it",
         parallel,
         "Failing records, records",
       ],
-      ["Records repeated after `kill -9`", parallel, "Records repeated"],
     ],
   },
   {
     title: "JSON events",
     columns: [
-      ["Naru", NARU],
+      ["Naru's drop-in", "@naru/kafkajs"],
+      ["KafkaJS", "KafkaJS"],
       ["KafkaJS, batched", "KafkaJS, batched"],
       ["kafka-ts, batched", "kafka-ts"],
       ["Confluent's callback API", "Confluent's callback API"],
@@ -65,19 +55,7 @@ const TABLES: readonly Table[] = [
       ["CPU to send one, µs", serviceSending, "uncompressed, CPU"],
       ["CPU to consume and parse one, µs", serviceConsuming, "uncompressed, CPU"],
       ["Peak memory while consuming, MB", serviceConsuming, "uncompressed, peak"],
-    ],
-  },
-  {
-    title: "100 B records",
-    columns: [
-      ["Naru", NARU],
-      ["KafkaJS", "KafkaJS"],
-      ["kafka-ts", "kafka-ts"],
-      ["Java's client", "Java"],
-    ],
-    rows: [
-      ["Sent one per call, records/s", clients, "1 record per send"],
-      ["Consumed, records/s", clients, "Consume, records/s"],
+      ["Longest event loop stall while sending, ms", serviceSending, "uncompressed, longest"],
     ],
   },
   {
@@ -93,18 +71,6 @@ const TABLES: readonly Table[] = [
       ["`acks=all` on 50 partitions, where only Naru syncs, records/s", keyed, "50 partitions"],
     ],
   },
-  {
-    title: "A KafkaJS consumer test",
-    columns: [
-      ["Naru, a new broker per test", NARU],
-      ["A running Kafka", "Apache Kafka"],
-      ["The same, with `maxWaitTimeInMs: 20`", "Kafka with `maxWaitTimeInMs: 20`"],
-    ],
-    rows: [
-      ["First test in a process, ms", consumerTest, "First test"],
-      ["Each later test, ms", consumerTest, "Each later test"],
-    ],
-  },
 ];
 
 /** Replaces the README's figures with those of the results page. */
@@ -114,6 +80,8 @@ export function withFigures(readme: string, results: Results): string {
   const wait = (heading: string): string => figure(parallel, "Live traffic", heading);
   const memory = (heading: string): string =>
     figure(serviceConsuming, "uncompressed, peak", heading);
+  const resumed = (heading: string): string =>
+    figure(failover, "Vanished host, next write", heading);
   const rate = (heading: string): number =>
     medianOf(results, serviceConsuming, "uncompressed, records/s", heading);
 
@@ -134,6 +102,10 @@ export function withFigures(readme: string, results: Results): string {
       `${speedup}× as fast, in ${memory("@naru/kafkajs")} MB instead of ${memory("KafkaJS")} MB`,
     ],
     [/starts in [\d,]+ ms/, `starts in ${figure(startup, "First start", NARU)} ms`],
+    [
+      /after [\d.]+ s, and Java's after [\d.]+ s/,
+      `after ${resumed(NARU)} s, and Java's after ${resumed("Java")} s`,
+    ],
     ...TABLES.map((table) => [tablePattern(table), `${tableOf(table)}\n`] as const),
   ];
 

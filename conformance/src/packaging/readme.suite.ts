@@ -57,7 +57,11 @@ export const readme: Suite = {
       const shown = shownOutput(page);
       const program = start(project, saveProgram(project, page, "orders.mts"));
       await waitForOutput(program, (text) => text.split("\n").length >= shown.split("\n").length);
-      assert.deepEqual(await interrupt(program), { code: 0, stdout: shown, stderr: "" });
+
+      // `node --watch` restarts a program with SIGTERM.
+      program.signal("SIGTERM");
+      const { code, stdout, stderr } = await program.finish();
+      assert.deepEqual({ code, stdout, stderr }, { code: 0, stdout: shown, stderr: "" });
     });
     await check("billing.test.mts passes", async () => {
       const command = saveProgram(project, page, "billing.test.mts");
