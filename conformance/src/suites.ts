@@ -79,6 +79,7 @@ import { sameOutput } from "./kafka-tools/same-output.suite.ts";
 import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.suite.ts";
 import { container } from "./packaging/container.suite.ts";
 import { rocksDbKills } from "./packaging/rocksdb-kills.suite.ts";
+import { guides } from "./packaging/guides.suite.ts";
 import { install } from "./packaging/install.suite.ts";
 import { runtimes } from "./platforms/runtimes.suite.ts";
 import { kafkajsLayouts } from "./packaging/kafkajs-layouts.suite.ts";
@@ -144,6 +145,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     testRunners,
     toolchains,
     nestjs,
+    guides,
   ],
   distribution: [site, publishing, readme, runtimes, container],
   cluster: [

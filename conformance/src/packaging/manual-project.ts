@@ -23,8 +23,11 @@ export function readPage(file: string): string {
 }
 
 /** The commands find the broker through `NARU_COMMAND_CONFIG`, so they run without extra flags. */
-export async function createProject(name: string): Promise<Project> {
-  const cwd = await install(name, [await packedTarball("naru")]);
+export async function createProject(
+  name: string,
+  otherPackages: readonly string[] = [],
+): Promise<Project> {
+  const cwd = await install(name, [await packedTarball("naru"), ...otherPackages]);
   const bootstrap = `localhost:${await freePort()}`;
   const config = path.join(cwd, "client.properties");
   fs.writeFileSync(config, `bootstrap.servers=${bootstrap}\n`);
