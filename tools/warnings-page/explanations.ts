@@ -71,6 +71,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Secure the listener, or use it only on a trusted network.",
   ],
   NARU_JSON_INTEGER_ROUNDED: ["`serdes.json` read an integer beyond 2^53.", "Set `largeIntegers`."],
+  NARU_JSON_RECORDS_AS_TEXT: [
+    "`naru produce` reads the output of `naru consume --json` as plain text.",
+    "To copy the records, add `--input-format json`.",
+  ],
   NARU_KEYS_BLOCK_PARTITION: [
     "A few keys have [stalled a partition](listeners.md#stalled-partitions) for a minute, while slots are idle.",
     "Set [`isolateHotKeys`](../guides/parallel-processing.md#isolating-hot-keys), or apply the remedy that the message names.",

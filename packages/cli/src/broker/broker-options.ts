@@ -69,7 +69,8 @@ export const removeDeclaration = {
   summary: "Unregister a broker from the cluster.",
   details:
     "Also removes a combined node from the voters. Fails if the node is running or still has " +
-    "replicas, or unless a majority of the other voters is in sync.",
+    "replicas, or unless a majority of the other voters is in sync. If the node has just stopped, " +
+    "waits up to 20 seconds for the controller to report it as down.",
   arguments: [id],
   options: [...clusterOptions],
   examples: [

@@ -16,6 +16,10 @@ const QUORUM_UNAVAILABLE_ERRORS: readonly string[] = [
   "CLUSTER_AUTHORIZATION_FAILED",
 ];
 
+/** Covers a controller failover and the default broker.session.timeout.ms of 9 seconds. */
+const FENCING_WAIT_MS = 20_000;
+const FENCING_POLL_MS = 500;
+
 interface RemovalContext {
   readonly admin: PublicAdmin;
   readonly services: Services;
@@ -39,7 +43,7 @@ export function removeBroker(options: RemoveOptions, services: Services, io: Io)
 /** Returns the reason if it fails. The broker goes last, so that the command can be repeated. */
 async function removeNode(context: RemovalContext): Promise<string | undefined> {
   const { admin, io, id } = context;
-  const layout = await readLayout(admin);
+  const layout = await settledLayout(context);
   const quorum = await combinedQuorum(context, layout);
   const voter = quorum?.voters.find(({ replicaId }) => replicaId === id);
   const isRegistered = layout.brokers.some(({ nodeId }) => nodeId === id);
@@ -57,6 +61,34 @@ async function removeNode(context: RemovalContext): Promise<string | undefined> 
   await admin.unregisterBroker(id);
   io.out(`Removed broker ${id}.`);
   return undefined;
+}
+
+/** Reads the layout. A broker that has just stopped is fenced only when its session expires. */
+async function settledLayout({ admin, services, io, id }: RemovalContext): Promise<ClusterLayout> {
+  const { clock } = services.runtime;
+  let layout = await readLayout(admin);
+  if (hostedCountOf(layout, id) > 0 || !isUnreachable(layout, id)) return layout;
+
+  io.err(
+    `Broker ${id} is unreachable. Waiting up to ${FENCING_WAIT_MS / 1_000} seconds for the controller to report it as down.`,
+  );
+  const deadlineMs = clock.monotonicMs() + FENCING_WAIT_MS;
+  while (isUnreachable(layout, id) && clock.monotonicMs() < deadlineMs) {
+    await clock.after(FENCING_POLL_MS);
+    layout = await readLayout(admin);
+  }
+
+  return layout;
+}
+
+/** Whether the broker has not reported its log directories, although it is not fenced. */
+function isUnreachable({ brokers }: ClusterLayout, id: number): boolean {
+  const broker = brokers.find(({ nodeId }) => nodeId === id);
+  return broker !== undefined && !broker.isFenced && broker.sizes === undefined;
+}
+
+function hostedCountOf({ partitions }: ClusterLayout, id: number): number {
+  return partitions.filter(({ replicas }) => replicas.includes(id)).length;
 }
 
 /** Describes a quorum of combined nodes. Dedicated controllers are left to `quorum remove`. */
@@ -101,13 +133,20 @@ async function removeController(
   return undefined;
 }
 
-function brokerProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
-  const hostedCount = partitions.filter(({ replicas }) => replicas.includes(id)).length;
+function brokerProblem(layout: ClusterLayout, id: number): string | undefined {
+  const hostedCount = hostedCountOf(layout, id);
   if (hostedCount > 0) {
     return `Broker ${id} has replicas of ${partitionsText(hostedCount)}. Move them with 'naru broker drain ${id}'.`;
   }
 
-  const isRunning = brokers.some(({ nodeId, isFenced }) => nodeId === id && !isFenced);
+  if (isUnreachable(layout, id)) {
+    return (
+      `Broker ${id} is unreachable, but the controller still lists it as running. Stop it first. ` +
+      "If it has stopped, repeat this command after broker.session.timeout.ms has passed."
+    );
+  }
+
+  const isRunning = layout.brokers.some(({ nodeId, isFenced }) => nodeId === id && !isFenced);
   return isRunning ? `Broker ${id} is running. Stop it first.` : undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { Producer, ProducerRecord } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
+import { conversionHint } from "./input-hints.ts";
 import { parseJsonLine, type JsonLine } from "./json-line.ts";
 import { lines, LongLineError } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
@@ -63,7 +64,7 @@ export class JsonInput {
   /** Returns the record of a line, or undefined for a blank line. Throws if it is invalid. */
   async recordOf(bytes: Uint8Array, lineNumber: number): Promise<ProducerRecord | undefined> {
     try {
-      const line = parseJsonLine(bytes);
+      const line = parseWithHint(bytes);
       if (line === undefined) return undefined;
       this.#checkDecoded(line);
 
@@ -109,6 +110,16 @@ export class JsonInput {
       `partition is ${partition}, but the partition count of topic ${topic} is ${this.#partitionCount}. ` +
         "Give the topic as many partitions as the source has, or omit --keep-partitions.",
     );
+  }
+}
+
+/** Like `parseJsonLine`, but the error also says how to convert a well-known format. */
+function parseWithHint(bytes: Uint8Array): JsonLine | undefined {
+  try {
+    return parseJsonLine(bytes);
+  } catch (cause) {
+    const hint = conversionHint(bytes);
+    throw hint === undefined ? cause : new Error(`${messageOf(cause)}\n${hint}`, { cause });
   }
 }
 

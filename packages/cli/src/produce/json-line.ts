@@ -24,7 +24,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** These describe where the record was stored, and are not copied. */
 const SOURCE_FIELDS = ["topic", "offset", "leaderEpoch"];
-const RECORD_FIELDS = [
+export const RECORD_FIELDS = [
   "key",
   "keyBase64",
   "value",

@@ -6,7 +6,22 @@ export const produceDeclaration = {
   details:
     "Reads standard input or a file. A missing topic is created if the broker allows " +
     "automatic topic creation. The --command-config file can contain any producer " +
-    "property. Command-line options take precedence.",
+    "property. Command-line options take precedence.\n\n" +
+    "With --input-format json, each line is an object. Its field value (or valueBase64) is " +
+    "required, and is a string, or null for a tombstone. The optional fields are key (or " +
+    "keyBase64), timestamp in milliseconds, partition, and headers, which is a list of objects " +
+    "with a key and a value (or valueBase64). The fields topic, offset and leaderEpoch are " +
+    "ignored, and so are blank lines. Other fields are rejected.\n\n" +
+    "A line with the field decoded, which 'naru consume --decode' adds, is rejected unless " +
+    "--value-schema or --key-schema serializes that part again. That can change the branch of " +
+    "an Avro union: a long above 2^53, or bytes, can become a string. Remove the field to write " +
+    "the JSON text. A header name that is not valid UTF-8 is not copied exactly.\n\n" +
+    "A signal ends text input without an error. The command then prints the line number to " +
+    "resume from, if it was reading a --file or has left an incomplete line unwritten. With " +
+    "JSON input, a signal is an error.\n\n" +
+    "With JSON input, the command reads about five seconds ahead of the delivered records. If the " +
+    "network stalls, sends can still exceed max.block.ms or delivery.timeout.ms. For records above " +
+    "1 MiB, set max.request.size in --command-config, and max.message.bytes on the topic.",
   arguments: [{ name: "topic", doc: "Topic name." }],
   options: [
     {

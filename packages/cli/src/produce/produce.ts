@@ -4,16 +4,19 @@ import {
   type ProducerOptions,
   type ProducerRecord,
 } from "@naru/client/tools";
+import type { WarningOwner } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
 import { batchReport } from "./batch-report.ts";
 import type { RecordEncoder } from "./encode-record.ts";
+import { warnIfJsonRecord } from "./input-hints.ts";
 import { checkInputOptions, interruptionError, JsonInput, jsonLines } from "./json-input.ts";
 import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { RecordSender, type SendFailure } from "./record-sender.ts";
+import { RetentionCheck } from "./retention-check.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
@@ -40,7 +43,8 @@ export async function produce(
   io: Io,
 ): Promise<number> {
   checkInputOptions(options);
-  const recordOfText = recordOfLine(options);
+  const warnings = { logger: { warn: (line: string) => io.err(line) } };
+  const recordOfText = textInput(options, warnings);
   const { stop } = services;
   const { clock } = services.runtime;
   const progress = new Progress(io, clock, "Wrote");
@@ -49,7 +53,15 @@ export async function produce(
     const encode = await encoderFor(options, settings, io);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const isCopy = options.inputFormat === "json";
-    const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy });
+    const retention = new RetentionCheck(cluster, { topic: options.topic, clock, warnings });
+    const sender = new RecordSender(producer, {
+      progress,
+      warnings,
+      retention,
+      clock,
+      stop,
+      isCopy,
+    });
     const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
@@ -62,6 +74,7 @@ export async function produce(
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();
+      await retention.finish();
       if (sender.failure === undefined) throw error;
       // The line after an interruption is not where to resume, because an earlier one has failed.
       if (stop.aborted) return sender.failure;
@@ -69,6 +82,7 @@ export async function produce(
       throw error;
     }
     await producer.close();
+    await retention.finish();
 
     // A signal is the regular way to end text input, so this is not an error.
     if (unsentLine !== undefined && sender.failure === undefined)
@@ -84,6 +98,16 @@ export async function produce(
 
   io.err(failureMessage(failure, progress));
   return 1;
+}
+
+/** Converts text lines to records. Only the first line is checked for the wrong format. */
+function textInput(options: ProduceOptions, warnings: WarningOwner): Pipeline["recordOf"] {
+  const recordOf = recordOfLine(options);
+
+  return (line, lineNumber) => {
+    if (lineNumber === 1) warnIfJsonRecord(line, warnings);
+    return recordOf(line);
+  };
 }
 
 /**

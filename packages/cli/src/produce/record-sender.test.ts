@@ -1,14 +1,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Producer, ProducerRecord } from "@naru/client/tools";
+import type { WarningOwner } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { CommandRig, type CommandResult } from "../command.fixture.ts";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { RecordSender } from "./record-sender.ts";
+import type { RetentionCheck } from "./retention-check.ts";
 
 const COPY = "produce t --input-format json";
 const VALUES = Array.from({ length: 300 }, (_, index) => String(index + 1).padEnd(10_000));
+
+function reporters(io: Io): { warnings: WarningOwner; retention: RetentionCheck } {
+  return {
+    warnings: { logger: { warn: (line: string) => io.err(line) } },
+    retention: { onWritten: () => {} } as unknown as RetentionCheck,
+  };
+}
 
 /** Starts a broker, and creates the file `large` with 3 MB of JSON lines. */
 async function withLargeFile(): Promise<CommandRig> {
@@ -110,7 +119,13 @@ test("a signal does not end the wait at the maximum number of records in flight"
   } as unknown as Producer;
   const progress = new Progress(io, clock, "Wrote");
   const stop = AbortSignal.abort();
-  const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy: false });
+  const sender = new RecordSender(producer, {
+    progress,
+    ...reporters(io),
+    clock,
+    stop,
+    isCopy: false,
+  });
 
   while (!sender.isFull) sender.send({ topic: "t", value: "" }, 1);
   const deliveredCount = sender.waitForCapacity().then(() => progress.records);
@@ -181,7 +196,13 @@ for (const [name, sent, returned, warningCount] of [
     } as unknown as Producer;
     const progress = new Progress(io, clock, "Wrote");
     const stop = new AbortController().signal;
-    const sender = new RecordSender(producer, { progress, io, clock, stop, isCopy: true });
+    const sender = new RecordSender(producer, {
+      progress,
+      ...reporters(io),
+      clock,
+      stop,
+      isCopy: true,
+    });
 
     for (const ms of sent) sender.send({ topic: "t", value: "", timestamp: ms && startMs + ms }, 1);
     await clock.advance(1);

@@ -113,7 +113,8 @@ export const emptyDeclaration = {
     "Partitions, configuration and committed offsets are kept, and offsets do not restart at 0. " +
     "A group that had lag applies auto.offset.reset when it next reads, so with latest it also " +
     "skips the records that were written in between. " +
-    "Internal topics and topics with cleanup.policy=compact cannot be emptied.",
+    "Internal topics and topics with cleanup.policy=compact cannot be emptied. To empty a " +
+    "compacted topic, set cleanup.policy=compact,delete first, and restore the policy afterwards.",
   arguments: [names],
   options: [
     { name: "yes", kind: "switch", doc: "Do not ask for confirmation." },
@@ -127,9 +128,13 @@ export const emptyDeclaration = {
 export const deleteDeclaration = {
   name: "topic delete",
   summary: "Delete topics and all their records.",
+  details:
+    "On a terminal, asks for confirmation before it deletes one of Kafka's internal topics, " +
+    "such as __consumer_offsets.",
   arguments: [names],
   options: [
     { name: "if-exists", kind: "switch", doc: "Do not fail if a topic does not exist." },
+    { name: "yes", kind: "switch", doc: "Do not ask for confirmation." },
     ...clusterOptions,
   ],
   examples: [{ line: "naru topic delete orders", doc: "Delete a topic. This cannot be undone." }],

@@ -70,3 +70,25 @@ test("--if-not-exists and --if-exists make create and delete idempotent", async 
   assert.equal((await rig.line("topic create orders --if-not-exists")).code, 0);
   assert.equal((await rig.line("topic delete nobody --if-exists")).code, 0);
 });
+
+for (const [isInteractive, args, reply, isAsked, isDeleted] of [
+  [true, "orders __consumer_offsets", "no\n", true, false],
+  [true, "orders __consumer_offsets", "", true, false],
+  [true, "orders __consumer_offsets", "yes\n", true, true],
+  [true, "orders __consumer_offsets --yes", "", false, true],
+  [true, "orders", "", false, true],
+  [false, "orders __consumer_offsets", "", false, true],
+] as const) {
+  const situation = isInteractive ? `the reply '${reply.trim()}'` : "no terminal";
+  test(`topic delete ${args} with ${situation} deletes ${isDeleted ? "all" : "nothing"}`, async () => {
+    const rig = await CommandRig.start();
+    await rig.line("topic create orders __consumer_offsets");
+    rig.isInteractive = isInteractive;
+
+    const { code, err } = await rig.line(`topic delete ${args}`, reply);
+
+    assert.equal(/committed offsets of all consumer groups\.\n.*Type yes/.test(err), isAsked);
+    assert.equal(code, isDeleted ? 0 : 1);
+    assert.equal((await rig.line("topic list")).out.includes("orders"), !isDeleted);
+  });
+}
