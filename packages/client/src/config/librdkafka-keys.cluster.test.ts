@@ -1,0 +1,59 @@
+// Checks the table of keys in docs/guides/from-node-rdkafka.md against `fromProperties`.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { test } from "node:test";
+import { camelCase } from "@naru/config";
+import { silentLogger } from "@naru/runtime";
+import { commonConfigs } from "../options/common-configs.ts";
+import { consumerConfigs } from "../options/consumer-configs.ts";
+import { producerConfigs } from "../options/producer-configs.ts";
+import { fromProperties } from "./from-properties.ts";
+
+const guide = new URL("../../../../docs/guides/from-node-rdkafka.md", import.meta.url);
+const ROW = /^\| (.*) \| (.*) \| (Converted|Ignored|Rejected) \|$/gm;
+const rows = [...fs.readFileSync(guide, "utf8").matchAll(ROW)];
+
+const configKeys = Object.keys({ ...commonConfigs, ...producerConfigs, ...consumerConfigs });
+const optionNames = new Set(["ssl", "sasl", ...configKeys.map(camelCase)]);
+const values: Readonly<Record<string, string>> = {
+  "bootstrap.servers": "broker:9093",
+  "security.protocol": "ssl",
+  "sasl.mechanisms": "PLAIN",
+  "auto.offset.reset": "earliest",
+  "enable.auto.commit": "false",
+  "partition.assignment.strategy": "range,roundrobin",
+};
+
+function codeSpansOf(cell: string): string[] {
+  return Array.from(cell.matchAll(/`(.+?)`/g), ([, text]) => text!);
+}
+
+function convert(text: string): { json: string; warnings: string } {
+  let warnings = "";
+  const logger = { ...silentLogger, warn: (message: string) => void (warnings += message) };
+  const json = JSON.stringify({ ...fromProperties(text, { logger }), logger: undefined });
+  return { json, warnings };
+}
+
+test("the guide has a table of keys", () => assert.ok(rows.length > 10));
+
+for (const [, keyCell, optionCell, outcome] of rows) {
+  const options = codeSpansOf(optionCell!).map((name) => name.split(".")[0]!);
+
+  for (const key of codeSpansOf(keyCell!)) {
+    test(`librdkafka's ${key} is ${outcome!.toLowerCase()}`, () => {
+      const line = `${key}=${values[key] ?? "1"}`;
+      for (const name of options) assert.ok(optionNames.has(name), name);
+      if (outcome === "Rejected") return assert.throws(() => convert(line), new RegExp(key));
+
+      const { json, warnings } = convert(line);
+      if (outcome === "Converted") {
+        assert.equal(warnings, "");
+        assert.match(json, new RegExp(`"${options[0]}":`));
+      } else {
+        assert.match(warnings, new RegExp(`${key} .* ignored`));
+        assert.equal(json, convert("").json);
+      }
+    });
+  }
+}
