@@ -199,6 +199,7 @@ export const commands: readonly Command[] = [
   command(lab.profileDeclaration, async () => (await import("./lab/profile.ts")).profile),
   command(lab.compareDeclaration, async () => (await import("./lab/compare.ts")).compare),
   command(lab.sweepDeclaration, async () => (await import("./lab/compare.ts")).sweep),
+  command(lab.simulateDeclaration, async () => (await import("./lab/simulate.ts")).simulate),
   command(lab.sizeDeclaration, async () => (await import("./lab/size.ts")).size),
   command(lab.heapDeclaration, async () => (await import("./lab/heap.ts")).heap),
   command(lab.runDeclaration, async () => (await import("./lab/run.ts")).run),

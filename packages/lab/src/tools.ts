@@ -44,6 +44,7 @@ export { reportPage } from "./report/report-page.ts";
 export { readConfiguration, readSettings } from "./review/read-settings.ts";
 export { reviewLines } from "./review/review-lines.ts";
 export { reviewSettings } from "./review/review-settings.ts";
+export { scenarios, simulationLines, type Scenario } from "./simulate/simulate.ts";
 export { busiestHour, type BusiestHour } from "./size/busiest-hour.ts";
 export { busiestPartitionLines, type BusiestPartition } from "./size/busiest-partition.ts";
 export { handlerLimit } from "./size/handler-limit.ts";

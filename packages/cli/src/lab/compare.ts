@@ -16,7 +16,7 @@ import {
   payloadsOf,
   rateOf,
 } from "./flag-values.ts";
-import { settingsInFile, settingsInArgument } from "./user-settings.ts";
+import { settingsInFile, settingsInArgument, sweptSettings } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { CompareOptions, ComparisonOptions, SweepOptions } from "./lab-options.ts";
 import { requireConfirmation, openEnvironment } from "./lab-environment.ts";
@@ -35,14 +35,7 @@ export const compare = interruptible<CompareOptions>(async (options, services, i
 
 /** Runs `lab sweep`, which is `lab compare` with one candidate for each value of a setting. */
 export const sweep = interruptible<SweepOptions>(async (options, services, io) => {
-  const [, key, list] = /^([^=]+)=(.+)$/.exec(options.setting) ?? [];
-  if (list === undefined)
-    throw new Error(
-      `found '${options.setting}', expected a key with values, as in linger.ms=0,5,20.`,
-    );
-  const values = [...new Set(list.split(","))].map((value) =>
-    settingsInArgument(`${key}=${value}`),
-  );
+  const values = sweptSettings(options.setting);
   return runComparison((baseline) => lab.sweepLineup(baseline, values), options, services, io);
 });
 

@@ -138,7 +138,9 @@ export const profileDeclaration = {
   name: "lab profile",
   summary: "Show the recommended settings for a goal, or analyze your own settings.",
   details:
-    "The goals are throughput, latency, durability and availability. This command makes no changes.",
+    "The goals are throughput, latency, durability and availability. This command makes no " +
+    "changes. It reads the files of brokers, the Java client, librdkafka, Kafka Streams, Kafka " +
+    "Connect and Spring Boot. Invalid settings in a file cause exit code 1, but risks do not.",
   arguments: [
     {
       name: "goal",
@@ -180,7 +182,12 @@ export const profileDeclaration = {
 export const compareDeclaration = {
   name: "lab compare",
   summary: "Benchmark goal profiles against a baseline and show the trade-offs.",
-  details: "The lab writes only to its own topics (naru-lab-*) and deletes them afterwards.",
+  details:
+    "The lab writes only to its own topics (naru-lab-*) and deletes them afterwards. A goal is " +
+    "better or worse only if it differs in all six rounds, and by at least 5% at the median. The " +
+    "baseline runs twice in each round, and no verdict is given if it differs from itself. " +
+    "Reading a cluster's free space needs Kafka 3.3 and the Describe ACL on the cluster. " +
+    "--baseline supplies only tuning settings, and not the address, TLS or authentication.",
   arguments: [
     {
       name: "goals",
@@ -227,10 +234,52 @@ export const sweepDeclaration = {
   ],
 } as const satisfies CommandDeclaration;
 
+export const simulateDeclaration = {
+  name: "lab simulate",
+  summary: "Compare settings on simulated brokers, with repeatable results.",
+  details:
+    "Each scenario runs once, on three brokers in virtual time. The steady load is 4000 records " +
+    "of 1 KB per second, with distinct keys. The slow consumer spends a second on each record " +
+    "of one poll. CPU and disk work take no time, so use 'naru lab compare' to measure speed. " +
+    "One run can miss a rare loss, such as that of acks=1.",
+  arguments: [
+    {
+      name: "settings",
+      isRest: true,
+      doc: "Goals as in 'naru lab compare', or one KEY=VALUE,VALUE,... as in 'naru lab sweep'.",
+    },
+  ],
+  options: [
+    {
+      name: "scenario",
+      kind: "list",
+      value: "NAME",
+      doc:
+        "Scenario to run: steady-load, leader-killed, one-broker-left, power-cut, " +
+        "consumer-killed or slow-consumer. May be repeated. Default: all.",
+    },
+    set,
+    localBrokerOptions[1],
+  ],
+  examples: [
+    {
+      line: "naru lab simulate durability availability",
+      doc: "Show what two goals gain and lose in each scenario.",
+    },
+    {
+      line: "naru lab simulate linger.ms=0,5,20 --scenario steady-load",
+      doc: "Show the effect of linger.ms on batches and latency.",
+    },
+  ],
+} as const satisfies CommandDeclaration;
+
 export const sizeDeclaration = {
   name: "lab size",
   summary: "Estimate the partitions, servers and threads that a topic needs.",
-  details: "Each input is either measured or specified with an option.",
+  details:
+    "Each input is either measured or specified with an option. A peak is reported if it lasts " +
+    "three whole minutes, and is in or within ten minutes of one of the day's three busiest " +
+    "ten-minute periods. Group members with the same address count as one server.",
   arguments: [],
   options: [
     {
@@ -414,6 +463,7 @@ export type ProfileOptions = OptionsOf<typeof profileDeclaration>;
 export type CompareOptions = OptionsOf<typeof compareDeclaration>;
 export type SweepOptions = OptionsOf<typeof sweepDeclaration>;
 export type ComparisonOptions = Omit<SweepOptions, "setting">;
+export type SimulateOptions = OptionsOf<typeof simulateDeclaration>;
 export type SizeOptions = OptionsOf<typeof sizeDeclaration>;
 export type HeapOptions = OptionsOf<typeof heapDeclaration>;
 export type RunOptions = OptionsOf<typeof runDeclaration>;

@@ -37,3 +37,11 @@ export function settingsInArgument(arg: string): Setting[] {
     `${key} is not a setting that the lab can vary, expected one that tunes Naru's client, a topic or a broker.`,
   );
 }
+
+/** Parses a `KEY=VALUE,VALUE,...` argument into the settings for each distinct value. */
+export function sweptSettings(arg: string): Setting[][] {
+  const [, key, list] = /^([^=]+)=(.+)$/.exec(arg) ?? [];
+  if (list === undefined)
+    throw new Error(`found '${arg}', expected a key with values, as in linger.ms=0,5,20.`);
+  return [...new Set(list.split(","))].map((value) => settingsInArgument(`${key}=${value}`));
+}

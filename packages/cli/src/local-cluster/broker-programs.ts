@@ -42,13 +42,17 @@ export async function brokerProgram(flags: ProgramFlags): Promise<BrokerProgram>
   const { kafkaHome, naruDefaults } = flags;
   checkExclusiveFlags({ "kafka-home": kafkaHome, "naru-defaults": naruDefaults });
   if (kafkaHome !== undefined) return apacheKafka(await KafkaHome.find(kafkaHome));
-  const table: ConfigTable = brokerConfigs;
   return {
     name: `Naru ${version} with ${naruDefaults === true ? "its own defaults" : "Apache Kafka's defaults"}`,
-    hasEffect: (key) => table[key]?.state === "has-effect",
+    hasEffect: hasEffectInNaru,
     start: async (node) =>
       startNaru({ ...node, settings: { ...naruBrokerSettings(flags), ...node.settings } }),
   };
+}
+
+export function hasEffectInNaru(key: string): boolean {
+  const table: ConfigTable = brokerConfigs;
+  return table[key]?.state === "has-effect";
 }
 
 /** Disables Naru's two extensions by default, since the lab's advice is for Apache Kafka. */
