@@ -87,6 +87,7 @@ import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
 import { publishing } from "./packaging/publishing.suite.ts";
+import { kafkaByExperiment } from "./packaging/kafka-by-experiment.suite.ts";
 import { readme } from "./packaging/readme.suite.ts";
 import { site } from "./packaging/site.suite.ts";
 import { types } from "./packaging/types.suite.ts";
@@ -147,7 +148,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     nestjs,
     guides,
   ],
-  distribution: [site, publishing, readme, runtimes, container],
+  distribution: [site, publishing, readme, kafkaByExperiment, runtimes, container],
   cluster: [
     fullVolumes,
     combinedNodes,
