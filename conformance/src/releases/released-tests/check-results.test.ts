@@ -21,6 +21,13 @@ test("a listed test that passes or does not run is reported", () => {
     assert.match(checkResults([result], [listed]).join(), /did not fail as listed/);
 });
 
+test("an intermittent test may pass, but may not fail differently", () => {
+  const intermittent = [{ ...listed, isIntermittent: true } as const];
+  assert.deepEqual(checkResults([passed], intermittent), []);
+  assert.deepEqual(checkResults([failed], intermittent), []);
+  assert.match(checkResults([{ ...failed, error: "timeout" }], intermittent).join(), /" failed/);
+});
+
 test("a run without tests is reported", () => {
   assert.match(checkResults([], []).join(), /No test ran/);
 });

@@ -13,6 +13,8 @@ export interface ExpectedFailure {
   readonly error: RegExp;
   /** The release's wrong result or message, and its correction. */
   readonly corrected: string;
+  /** The test has a race of its own, so it may also pass. */
+  readonly isIntermittent?: true;
 }
 
 /** Returns a message for each difference between the results and the expected failures. */
@@ -27,6 +29,7 @@ export function checkResults(
     .filter((failure) => !expectedFailures.some((entry) => matches(entry, failure)))
     .map(({ file, name, error }) => `${file}: "${name}" failed.\n${error}`);
   const stale = expectedFailures
+    .filter((entry) => entry.isIntermittent === undefined)
     .filter((entry) => !failures.some((failure) => matches(entry, failure)))
     .map(({ file, name }) => `${file}: "${name}" did not fail as listed in expected-failures.ts.`);
 

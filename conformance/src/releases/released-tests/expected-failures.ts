@@ -48,6 +48,15 @@ export const EXPECTED_FAILURES: Readonly<Record<string, readonly ExpectedFailure
       corrected: "The test lists every gauge, and naru.listener.lag is new.",
     },
     {
+      file: "packages/listener/test/telemetry.slow.cluster.test.ts",
+      name: "metrics report the isolated keys and the bytes that were read again, without keys",
+      error: /'isolating',\n\+ +\d{3,}\n- +\d{3,}\n/,
+      corrected:
+        "The test compares a counter with a state that it reads later. Virtual time advances " +
+        "during the flush, and a fetch can now complete in between.",
+      isIntermittent: true,
+    },
+    {
       file: "packages/runtime/src/is-error.test.ts",
       name: "the description of a huge error is bounded",
       error: /- +16384/,
