@@ -16,7 +16,7 @@ export const devDeclaration = {
   name: "dev",
   summary: "Start a development broker, console and registry.",
   details:
-    "A preset of naru start. Topics exist on first use, and a restarted consumer rejoins its " +
+    "A preset of naru start. A request waits for its new topic, and a restarted consumer rejoins its " +
     "group immediately. Each difference from production is a broker property, which is printed " +
     "at startup and can be overridden with --set.",
   arguments: [],

@@ -18,7 +18,7 @@ export const devConfigs = {
 type DevKey = keyof typeof devConfigs;
 
 const effects: Partial<Record<DevKey, string>> = {
-  "naru.auto.create.topics.wait.ms": "a topic exists on first use",
+  "naru.auto.create.topics.wait.ms": "a request waits until its new topic exists",
   "naru.group.remove.disconnected.members": "a restarted consumer rejoins immediately",
   "log.message.timestamp.after.max.ms": "future timestamps are accepted",
 };
