@@ -92,6 +92,17 @@ export class GuideReader implements AsyncDisposable {
     return running;
   }
 
+  /** Runs the commands after each `$` of the first shell block, and compares their output. */
+  async followTranscript(): Promise<void> {
+    const transcript = this.block("sh");
+    const commands = transcript.match(/(?<=^\$ ).*/gm)!.join(" 2>&1\n");
+    // On a busy machine, linger.ms can close a batch before the input ends.
+    const withoutReason = (text: string): string => text.replace(/closed by .*/, "");
+
+    const printed = await this.run(`${commands} 2>&1`);
+    assert.equal(withoutReason(printed), withoutReason(transcript.replaceAll(/^\$ .*\n/gm, "")));
+  }
+
   /** Runs a program that must exit by itself, by default the guide's first. */
   runProgram(program = this.block("ts")): Promise<string> {
     this.save("main.mts", program);

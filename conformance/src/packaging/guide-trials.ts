@@ -11,9 +11,9 @@ type Trial = (reader: GuideReader) => Promise<void>;
 
 /** A bad row's error as Drizzle throws it, with the error of `pg` as its cause. */
 const THROW_WRAPPED = `if (records.some(({ value }) => String(value) === "bad"))
-  throw new Error("Failed query", { cause: Object.assign(new Error("check"), { code: "23514" }) });`;
+  throw new Error("Failed query", { cause: Object.assign(new Error(), { code: "23514" }) });`;
 
-/** The trials that need the guide's commands to start their own broker, by guide. */
+/** The trials that need no broker or a special one, by guide. */
 export const trialsWithoutBroker: Readonly<Record<string, Trial>> = {
   async connections(reader) {
     await reader.startBroker("--secure");
@@ -32,6 +32,8 @@ export const trialsWithoutBroker: Readonly<Record<string, Trial>> = {
     assert.match(await reader.run(commands), /invoice/i);
   },
 
+  sizing: (reader) => reader.followTranscript(),
+
   async "streams-optimizer"(reader) {
     reader.save("sales.mts", reader.block("ts"));
     assert.match(await reader.run(reader.command("naru streams describe")), /^number +2 +2 +1$/m);
@@ -45,6 +47,13 @@ export const trials: Readonly<Record<string, Trial>> = {
   },
 
   "batches-and-transactions": (reader) => expectOutput(reader.startService(), reader.block("text")),
+
+  async "command-line"(reader) {
+    assert.match(
+      await reader.run(reader.block("sh")),
+      /^(\d) \d ICN: landed$.*^\1 \d ICN: boarding$/ms,
+    );
+  },
 
   async console(reader) {
     const address = `localhost:${await freePort()}`;
@@ -82,6 +91,10 @@ export const trials: Readonly<Record<string, Trial>> = {
     reader.save("config/application.yml", `spring.kafka.bootstrap-servers: ${reader.bootstrap}\n`);
     await reader.runProgram();
     assert.equal(await reader.valuesOf("orders"), "book\nlamp\n");
+  },
+
+  async "from-node-rdkafka"(reader) {
+    assert.equal(await reader.runProgram(), "order-1: created\n");
   },
 
   async "kafka-template"(reader) {
@@ -124,6 +137,11 @@ export const trials: Readonly<Record<string, Trial>> = {
     await expectOutput(service, `listening\n${reader.block("text")}`);
   },
 
+  async partitioners(reader) {
+    await reader.followTranscript();
+    assert.equal(await reader.runProgram(), "0\n");
+  },
+
   async produce(reader) {
     assert.equal(await reader.runProgram(), "order 100 is at 0:0\n");
   },
@@ -161,6 +179,11 @@ export const trials: Readonly<Record<string, Trial>> = {
     await reader.runProgram();
     assert.equal(await reader.valuesOf("invoices"), "12.50\n");
     assert.equal(await reader.valuesOf("ledger"), "-12.50\n");
+  },
+
+  async tuning(reader) {
+    assert.match(await reader.runProgram(), /lingerMs: 20/);
+    assert.equal(await reader.valuesOf("orders"), "a pen\n");
   },
 };
 

@@ -1,6 +1,6 @@
 // Each case is a schema, an evolved schema and a few values. Both implementations write each value,
 // and both read the results with both schemas. They also read two values that were concatenated,
-// which merges them, and a damaged value. docs/guides/protobuf.md lists the accepted differences.
+// which merges them, and a damaged value. Decision 0056 lists the accepted differences.
 import assert from "node:assert/strict";
 import { inspect, isDeepStrictEqual } from "node:util";
 import { startBroker } from "@naru/broker";
