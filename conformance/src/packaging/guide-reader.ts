@@ -111,6 +111,7 @@ export class GuideReader implements AsyncDisposable {
 
   /** Starts a program that runs until it gets a signal, by default the guide's first. */
   startService(program = this.block("ts")): RunningProcess {
+    assert.doesNotMatch(program, /process\.once|once\(process/, "node --watch sends SIGINT twice.");
     this.save("main.mts", program);
     return this.start("node main.mts");
   }

@@ -110,7 +110,7 @@ export const trials: Readonly<Record<string, Trial>> = {
 
   async listeners(reader) {
     await expectOutput(reader.startService(), reader.block("text"));
-    assert.match(await reader.runProgram(reader.block("ts", -1)), /pass 1\b/);
+    assert.match(await reader.runProgram(reader.block("ts", 3)), /pass 1\b/);
   },
 
   async nestjs(reader) {

@@ -60,7 +60,7 @@ async function main(): Promise<void> {
 async function ship(options: ShippingOptions): Promise<void> {
   await using _kafka = await startShipping(options);
   await new Promise<void>((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => resolve());
+    for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => resolve());
   });
 }
 

@@ -8,13 +8,15 @@ const filters = [
     name: "error",
     kind: "text",
     value: "NAME",
-    doc: "Select only records whose last error has this class name. The package is optional.",
+    doc:
+      "Select only records whose last error has this class name. The package is optional. " +
+      "The error's cause is not matched, so an error that is wrapped in Reject is named Reject.",
   },
   {
     name: "at",
     kind: "list",
     value: "PARTITION:OFFSET",
-    doc: "Select only the record at this position, as printed by 'dlt show'. May be repeated.",
+    doc: "Select only the record at this position in the dead-letter topic. May be repeated.",
   },
   { name: "limit", kind: "integer", value: "N", doc: "Select only the first N matching records." },
 ] as const;
@@ -30,7 +32,9 @@ export const listDeclaration = {
   summary: "List dead-letter topics with the count, age and errors of pending records.",
   details:
     "A record is pending until it is redriven or discarded. If many thousands are pending, " +
-    "the error summary covers only the oldest.",
+    "the error summary covers only the oldest. The dlt commands also read the dead letters of " +
+    "Spring Kafka, Spring Cloud Stream, Quarkus, Kafka Connect, Kafka Streams and share groups. " +
+    "They ignore the records of aborted transactions.",
   arguments: [
     {
       name: "topics",
@@ -71,9 +75,18 @@ export const redriveDeclaration = {
   name: "dlt redrive",
   summary: "Republish dead letters so that they are retried.",
   details:
-    "Records go to the first retry topic of their chain, as if they had just failed for " +
-    "the first time. The main topic is not used, because every other consumer group would " +
-    "receive them again. If the command crashes, at most 500 records are sent twice.",
+    "If the listener has no retry topics, as with deadLetterTopic, pass its source topic as --to. " +
+    "Every consumer group of that topic then receives the records.\n\n" +
+    "Without --to, records go to the first retry topic, as if they had just failed for the first " +
+    "time. That topic is found by name, such as email.send-retry-1000 for email.send.dlt, and " +
+    "must be consumed by the group that failed the record.\n\n" +
+    "If the command crashes, at most 500 records are sent twice. Records that arrive meanwhile " +
+    "are left for the next redrive. A concurrent redrive fails with IN_USE, because the command " +
+    "joins the group TOPIC.redrive as a lock, which takes group.initial.rebalance.delay.ms. A " +
+    "selection that does not fit in 4,096 characters of offset metadata fails with TOO_SCATTERED " +
+    "before anything is sent. Select fewer records, or all.\n\n" +
+    "The command needs the ACL Read on the dead-letter topic and on that group, and Write on the " +
+    "destination. Without Describe on the destination's consumer group, it needs --to.",
   arguments: [topic],
   options: [
     ...filters,
@@ -90,7 +103,11 @@ export const redriveDeclaration = {
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru dlt redrive email.send.dlt", doc: "Redrive all pending records." },
+    {
+      line: "naru dlt redrive payments-dlt --to payments",
+      doc: "Redrive all pending records to their source topic.",
+    },
+    { line: "naru dlt redrive email.send.dlt", doc: "Redrive them to the first retry topic." },
     {
       line: "naru dlt redrive email.send.dlt --limit 10",
       doc: "Redrive ten records to verify a fix.",
