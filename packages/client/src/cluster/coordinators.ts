@@ -29,7 +29,10 @@ export interface CoordinatorKey {
 
 /** The part of `Cluster` that coordinator lookups use. */
 interface CoordinatorCluster {
-  readonly metadata: Pick<Metadata, "brokers" | "unlistedBrokers" | "learnBrokers">;
+  readonly metadata: Pick<
+    Metadata,
+    "brokers" | "unlistedBrokers" | "usableBroker" | "learnBrokers"
+  >;
   requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -76,7 +79,8 @@ export class Coordinators {
     if (cached !== undefined && !this.#cluster.metadata.unlistedBrokers.has(cached.nodeId))
       return cached.found;
 
-    const lookup = { found: this.#lookUp(key), nodeId: -1 };
+    const found = cached === undefined ? this.#lookUp(key) : this.#lookUpSuccessor(key, cached);
+    const lookup = { found, nodeId: -1 };
     this.#cache.set(name, lookup);
     lookup.found.then(
       ({ nodeId }) => (lookup.nodeId = nodeId),
@@ -110,6 +114,18 @@ export class Coordinators {
       }
     };
     return this.#cluster.withRetries(nameOf(key), attemptOnce, options);
+  }
+
+  /** Keeps a fenced coordinator that is still in use, as long as no broker has replaced it. */
+  async #lookUpSuccessor(key: CoordinatorKey, fenced: CachedLookup): Promise<Coordinator> {
+    try {
+      return await this.#lookUp(key);
+    } catch (error) {
+      const hasNoSuccessor = isProtocolError(error) && error.code === "COORDINATOR_NOT_AVAILABLE";
+      const isUsable = this.#cluster.metadata.usableBroker(fenced.nodeId) !== undefined;
+      if (hasNoSuccessor && isUsable) return fenced.found;
+      throw error;
+    }
   }
 
   async #lookUp({ type, id }: CoordinatorKey): Promise<Coordinator> {
