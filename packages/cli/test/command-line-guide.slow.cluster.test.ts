@@ -36,14 +36,19 @@ test(
     naru topic create orders --partitions 3 \\
       --config retention.ms=-1 --config cleanup.policy=compact,delete
     echo '{"key":"k","value":"old","timestamp":5}' |
-      naru produce orders --input-format json --partition 1`);
+      naru produce orders --input-format json --partition 1
+    naru topic alter orders --config message.timestamp.type=LogAppendTime \\
+      --config message.timestamp.before.max.ms=1000`);
     const page = fs.readFileSync(path.join(root, "docs/guides/command-line.md"), "utf8");
     const [, recipe] = /### Copying a topic[^]*?```bash\n([^]*?)```/.exec(page)!;
 
     assert.equal(await bash(`exec 2>&1\n${recipe}`), "Created topic orders-copy.\n");
 
     const [source, copy] = JSON.parse(await bash("naru topic describe orders orders-copy --json"));
-    assert.deepEqual([copy.configs, copy.partitions], [source.configs, source.partitions]);
+    assert.deepEqual(copy.partitions, source.partitions);
+    assert.deepEqual(copy.configs, { "retention.ms": "-1", "cleanup.policy": "compact,delete" });
+    const record = await bash("naru consume orders-copy --from-beginning --exit-at-end --json");
+    assert.equal(JSON.parse(record).timestamp, 5);
   },
 );
 

@@ -7,9 +7,9 @@ const SOURCE = '"topic":"t","partition":0,"offset":1';
 
 for (const [input, hint] of [
   ['[{"value":"a"}]', /JSON array.*jq -c '\.\[\]'/],
-  ['[\n  {"value":"a"}\n]', /JSON array/],
+  ['[\n  {"value":"a"}\n]', /JSON array[^]*jq 1\.7/],
   ['{\r\n  "value": "a"\r\n}', /pretty-printed JSON.*jq -c '\.'[^]*rpk/],
-  ['{"id":7}', /omit --input-format json/],
+  ['{"id":7}', /omit --input-format json[^]*jq 1\.7/],
   ['{"sensor":"a","value":21.5}', /omit --input-format json/],
   [`{${SOURCE},"tstype":"create","ts":5,"broker":1,"key":null,"payload":"a"}`, /kcat -J.*jq/],
   [`{${SOURCE},"key":"k","timestamp":5}`, /rpk topic consume.*jq/],
@@ -42,7 +42,8 @@ test("the output of consume --json is produced as text, with one hint", async ()
 test("other JSON is produced as text without a hint", async () => {
   const rig = await CommandRig.start();
   const auditEvent = `{${SOURCE},"timestamp":5,"headers":[],"value":"a","user":"kim"}`;
+  const envelope = `{${SOURCE},"timestamp":"2026-01-31","headers":{},"value":{"id":7}}`;
 
-  for (const line of ['{"key":"k","value":"v"}', auditEvent, "null", "{"])
+  for (const line of ['{"key":"k","value":"v"}', auditEvent, envelope, "null", "{"])
     assert.deepEqual(await rig.line("produce t", line), { code: 0, out: "", err: "" });
 });

@@ -5,6 +5,7 @@ import {
   withMaxVersions,
   type Imitation,
 } from "@naru/harness/simulation/imitated-brokers";
+import type { MetadataResponse } from "@naru/protocol";
 import { CommandRig } from "../command.fixture.ts";
 
 const PRODUCE = "produce t --input-format json";
@@ -59,6 +60,28 @@ test("only input with timestamps causes a DescribeConfigs request", async () => 
 
   await rig.line(PRODUCE, linesAged(rig, 1, 2, 3));
   assert.equal(requestCount, 1);
+});
+
+test("a user who may only produce causes no denied request", async () => {
+  const writeAndDescribe = (1 << 4) | (1 << 8);
+  let requestCount = 0;
+  const hooks = imitationOptions((request) => {
+    if (request.api === "DescribeConfigs") requestCount += 1;
+    if (request.api !== "Metadata") return request.handle();
+
+    return request.handle(request.body, (response: MetadataResponse) => ({
+      ...response,
+      topics: response.topics.map((each) => ({
+        ...each,
+        topicAuthorizedOperations: writeAndDescribe,
+      })),
+    }));
+  });
+  const rig = await CommandRig.startCluster("a", hooks);
+
+  const result = await rig.line(PRODUCE, linesAged(rig, 1_000 * HOUR_MS));
+
+  assert.deepEqual([result, requestCount], [{ code: 0, out: "", err: "" }, 0]);
 });
 
 function onDescribeConfigs(respond: Imitation): Imitation {

@@ -1,4 +1,10 @@
-import { PublicAdmin, type Cluster, type Config } from "@naru/client/tools";
+import { abortable } from "@naru/client/parts";
+import {
+  authorizedTopicOperations,
+  PublicAdmin,
+  type Cluster,
+  type Config,
+} from "@naru/client/tools";
 import { advise, type Clock, type WarningOwner } from "@naru/runtime";
 
 /** Maximum time that the command waits for the topic's configuration after its last write. */
@@ -46,14 +52,23 @@ export class RetentionCheck {
   }
 
   async #readRetention(): Promise<void> {
-    const resource = { type: "topic", name: this.#options.topic } as const;
-    const [config] = await new PublicAdmin(this.#cluster)
-      .describeConfigs([resource], { signal: this.#cancel.signal })
-      .catch(() => []);
+    const { signal } = this.#cancel;
+    const config = await abortable({ signal }, () => this.#readConfig()).catch(() => undefined);
     if (config === undefined) return;
 
     this.#retentionMs = retentionMsOf(config);
     this.#warnIfExpired();
+  }
+
+  /** Checks the permission first, because a broker logs a denied DescribeConfigs request. */
+  async #readConfig(): Promise<Config | undefined> {
+    const name = this.#options.topic;
+    const operations = await authorizedTopicOperations(this.#cluster, name);
+    if (!operations.includes("describeConfigs")) return undefined;
+
+    const admin = new PublicAdmin(this.#cluster);
+    const options = { signal: this.#cancel.signal };
+    return (await admin.describeConfigs([{ type: "topic", name }], options))[0];
   }
 
   #warnIfExpired(): void {
@@ -64,8 +79,8 @@ export class RetentionCheck {
       warnings,
       "NARU_OLD_TIMESTAMP",
       `Warning: records were written with timestamps that are older than retention.ms=${this.#retentionMs} ` +
-        `of topic ${topic}. The broker's next retention check can delete them. To keep them, run ` +
-        `'naru topic alter ${topic} --config retention.ms=-1' now, and check that none were deleted.`,
+        `of topic ${topic}. Retention can delete them at any time. If you need them, raise it now, as with ` +
+        `'naru topic alter ${topic} --config retention.ms=-1', and check that none were deleted.`,
     );
   }
 }
