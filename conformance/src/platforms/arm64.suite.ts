@@ -14,7 +14,7 @@ export const arm64: Suite = {
   limitMs: 2 * STEP_LIMIT_MS,
   checkLimitMs: STEP_LIMIT_MS,
   async run({ directory, check }) {
-    await aptInstall("qemu-user", "libstdc++6-arm64-cross");
+    await aptInstall("qemu-user", "libstdc++6-arm64-cross", "libatomic1-arm64-cross");
     const node = await emulatedNode(directory);
     const project = await installNaru(directory, ["--cpu=arm64"]);
 

@@ -20,6 +20,7 @@ const testedPackages = ["runtime", "cli", "testing"];
 const wineOnlyFailures = [
   // Wine cannot create a junction or a symbolic link.
   "a symbolic link to a directory shares its lock",
+  "unsupported directories and targets are rejected",
 ];
 
 export const wine: Suite = {

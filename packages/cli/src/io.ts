@@ -53,7 +53,7 @@ export function processIo(): Io {
   });
 
   // Node's stream for a file ignores short writes, which a nearly full disk causes.
-  const isFile = stdout.fd !== undefined && fs.fstatSync(stdout.fd).isFile();
+  const isFile = stdout.fd !== undefined && isRegularFile(stdout.fd);
   const write = (data: string | Uint8Array): boolean => {
     if (!isFile) return outputEnded.aborted || stdout.write(data);
     try {
@@ -99,4 +99,13 @@ export function processIo(): Io {
     },
     outputEnded,
   };
+}
+
+/** Returns false if the type is unknown. Under Wine, `fstat` fails for an inherited handle. */
+function isRegularFile(descriptor: number): boolean {
+  try {
+    return fs.fstatSync(descriptor).isFile();
+  } catch {
+    return false;
+  }
 }

@@ -2,7 +2,7 @@
 // `backup-faults` add load, killed processes and full disks.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { sep } from "node:path";
+import { resolve, sep } from "node:path";
 import { Readable } from "node:stream";
 import { after, describe, test } from "node:test";
 import * as zlib from "node:zlib";
@@ -356,7 +356,7 @@ describe("a restore", { concurrency: true }, () => {
   test("a restore that ends while it moves its files can be repeated", async () => {
     const [failed, killed] = [newDirectory("data"), newDirectory("data")];
     const renameWhenFree = async (from: string, to: string): Promise<void> => {
-      if (to !== `${failed}/meta.properties`) return fs.renameSync(from, to);
+      if (resolve(to) !== resolve(failed, "meta.properties")) return fs.renameSync(from, to);
       fs.cpSync(failed, killed, { recursive: true });
       throw new Error("EIO");
     };
