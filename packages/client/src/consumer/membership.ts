@@ -146,6 +146,9 @@ export class Membership implements PartitionOwner {
     this.reader.recreatedTopics.retain((topic) => this.#topicNames.includes(topic));
     this.startingOffsets.retain(this.#topicNames);
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
+
+    // A loop that has been waiting since before `unsubscribe` does not poll again.
+    if (!this.#isStarted && this.reader.isAwaited) this.onPoll();
   }
 
   async assign(partitions: readonly TopicPartition[]): Promise<void> {
