@@ -209,31 +209,6 @@ test("with key order, a few live partitions do not make the batches of a backlog
   }),
 );
 
-test("with key order, the queues of many live partitions leave a backlog its share", slow, () =>
-  withSimulatedBroker(61, async (sim, kafka) => {
-    const producer = kafka.producer({ batchSize: 8_192 });
-    const recordIn = (partition: number) => ({ topic: "t", partition, value: "x".repeat(300) });
-    await producer.send(Array.from({ length: 10_000 }, () => recordIn(0)));
-    const sizes: number[] = [];
-    await using listeners = new KafkaListeners(kafka);
-    const consumer = { ...base.consumer, maxPollRecords: 500 };
-    const options = { ...base, consumer, concurrency: 1, maxBufferedBytes: 400_000 };
-    listeners.listen("t", { ...options, ordering: "key" }, (values, { partition }) => {
-      if (partition === 0) sizes.push(values.length);
-      return sim.clock.after(200);
-    });
-    await listeners.start();
-
-    for (let round = 0; round < 30; round += 1) {
-      const live = Array.from({ length: 60 }, (_, at) => recordIn(1 + at));
-      await Promise.all([producer.send(live), sim.clock.after(1_000)]);
-    }
-
-    const medianSize = sizes.toSorted((a, b) => a - b)[sizes.length >> 1]!;
-    assert.ok(medianSize >= 20, `the backlog's batches had ${sizes.join(", ")} records`);
-  }),
-);
-
 test("with key order, live partitions are served between long backlog calls", slow, () =>
   withSimulatedBroker(PARTITIONS + 24, async (sim, kafka) => {
     await fill(kafka);

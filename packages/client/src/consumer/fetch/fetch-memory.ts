@@ -63,9 +63,7 @@ export class FetchMemory {
   #excessBytes = 0;
 
   constructor(settings: ConsumerSettings, assignment: Assignment) {
-    this.queues = new ListenerQueues(settings.flowControl, (partition, bytes) =>
-      this.#shareBytes(partition, bytes),
-    );
+    this.queues = new ListenerQueues(settings.flowControl, (bytes) => this.#shareBytes(bytes));
     this.#settings = settings;
     this.#budgetBytes = settings.flowControl?.budgetBytes ?? settings.fetchMaxBytes;
     this.#buffered = assignment.buffered;
@@ -154,16 +152,12 @@ export class FetchMemory {
   }
 
   /** Returns the share of a partition that has queued `ownBytes`. */
-  #shareBytes(partition?: AssignedPartition, ownBytes = 0): number {
+  #shareBytes(ownBytes = 0): number {
     const readCountMax = this.rotation.isOn
       ? this.#settings.flowControl!.batchConcurrency!
       : Infinity;
     const readCount = Math.min(this.#backlogged.size, readCountMax);
-
-    // Beside many live partitions, an equal share would leave a backlog only tiny batches.
-    const { count, liveCount } = this.queues;
-    const queueCount = partition?.rotation === "backlog" ? count - liveCount : count;
-    return this.#shareOf(Math.max(1, readCount, queueCount), ownBytes);
+    return this.#shareOf(Math.max(1, readCount, this.queues.count), ownBytes);
   }
 
   /**

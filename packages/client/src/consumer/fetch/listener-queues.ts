@@ -4,23 +4,19 @@ import type { FlowControl, QueueState } from "../flow-control.ts";
 /** The parts of its limit below which a full queue is refilled, so that batches are not small. */
 const REFILL_RATIOS = { undrained: 1 / 2, drained: 7 / 8 };
 
-/** Returns the share of a partition that has queued `ownBytes`. */
-type ShareBytes = (partition: AssignedPartition, ownBytes: number) => number;
-
 /** Tracks the sizes of a listener's queues, and decides which of them are full. */
 export class ListenerQueues {
   totalBytes = 0;
   readonly #flowControl: FlowControl | undefined;
-  readonly #shareBytes: ShareBytes;
+  /** Returns the share of a partition that has queued `ownBytes`. */
+  readonly #shareBytes: (ownBytes: number) => number;
   /** The non-empty queues. */
   readonly #sizes = new Map<AssignedPartition, number>();
-  /** The non-empty queues whose partitions have skipped the rotation. */
-  readonly #live = new Set<AssignedPartition>();
   readonly #drained = new Set<AssignedPartition>();
   /** Whether open records alone have filled their part of the budget, and no refill is due yet. */
   #isFullOfOpenRecords = false;
 
-  constructor(flowControl: FlowControl | undefined, shareBytes: ShareBytes) {
+  constructor(flowControl: FlowControl | undefined, shareBytes: (ownBytes: number) => number) {
     this.#flowControl = flowControl;
     this.#shareBytes = shareBytes;
   }
@@ -29,22 +25,18 @@ export class ListenerQueues {
     return this.#sizes.size;
   }
 
-  get liveCount(): number {
-    return this.#live.size;
-  }
-
   shareBytesOf(partition: AssignedPartition): number {
-    return this.#shareBytes(partition, this.#sizes.get(partition) ?? 0);
+    return this.#shareBytes(this.#sizes.get(partition) ?? 0);
   }
 
   /** Returns how many more bytes a partition may queue in one batch. */
   acceptedBytes(partition: AssignedPartition): number {
     const bytes = this.#sizes.get(partition) ?? 0;
-    const withinShareBytes = this.#shareBytes(partition, bytes) - bytes;
+    const withinShareBytes = this.#shareBytes(bytes) - bytes;
     if (!this.#mayExceedShare(partition)) return withinShareBytes;
 
     const unusedBytes = this.#flowControl!.openRecordBytes! - this.totalBytes;
-    return Math.max(withinShareBytes, Math.min(this.#shareBytes(partition, 0), unusedBytes));
+    return Math.max(withinShareBytes, Math.min(this.#shareBytes(0), unusedBytes));
   }
 
   /** Returns whether a partition is refilled only because its records wait for each other. */
@@ -52,7 +44,7 @@ export class ListenerQueues {
     if (!this.#drained.has(partition) || this.#mayExceedShare(partition)) return false;
 
     const bytes = this.#sizes.get(partition)!;
-    return bytes >= this.#shareBytes(partition, bytes) * REFILL_RATIOS.undrained;
+    return bytes >= this.#shareBytes(bytes) * REFILL_RATIOS.undrained;
   }
 
   /** Records the state of a partition's queue. Returns false if the state has not changed. */
@@ -65,8 +57,6 @@ export class ListenerQueues {
     else this.#sizes.set(partition, bytes);
     if (isDrained && bytes > 0) this.#drained.add(partition);
     else this.#drained.delete(partition);
-    if (partition.rotation === "live" && bytes > 0) this.#live.add(partition);
-    else this.#live.delete(partition);
 
     const usedRatio = this.totalBytes / (this.#flowControl!.openRecordBytes ?? Infinity);
     if (usedRatio < REFILL_RATIOS.drained) this.#isFullOfOpenRecords = false;
@@ -105,6 +95,6 @@ export class ListenerQueues {
     const hasPolledBatches = batchConcurrency !== undefined && fullBatchBytes === undefined;
     const isFilling = !partition.isQueueFull && !hasPolledBatches;
     const refillRatio = REFILL_RATIOS[this.#drained.has(partition) ? "drained" : "undrained"];
-    return bytes >= this.#shareBytes(partition, bytes) * (isFilling ? 1 : refillRatio);
+    return bytes >= this.#shareBytes(bytes) * (isFilling ? 1 : refillRatio);
   }
 }
