@@ -1,6 +1,7 @@
 // What clients do with a partition whose only replica is on broker 1, while that broker is fenced.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { clusterBehind } from "@naru/client/tools";
 import { StaleBroker, THREE_BROKERS } from "@naru/harness/simulation/stale-broker";
 import { startCluster } from "@naru/testing";
 import { valuesOf, withTopic } from "./stale-cluster.ts";
@@ -229,6 +230,12 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
       }
 
       assert.deepEqual(stale.warnings, []);
+
+      // The client forgets its coordinator after any failed request.
+      clusterBehind(kafka).coordinators.forget({ type: "group", id: "g" });
+      await stale.send("t", "d");
+      assert.equal(await valuesOf(consumer), "d");
+      await consumer.commit();
     });
   });
 }

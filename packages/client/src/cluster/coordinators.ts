@@ -66,6 +66,8 @@ const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
 export class Coordinators {
   readonly #cluster: CoordinatorCluster;
   readonly #cache = new Map<string, CachedLookup>();
+  /** The fenced coordinators that have no successor yet. A failed request does not remove them. */
+  readonly #fenced = new Map<string, CachedLookup>();
 
   constructor(cluster: CoordinatorCluster) {
     this.#cluster = cluster;
@@ -79,7 +81,12 @@ export class Coordinators {
     if (cached !== undefined && !this.#cluster.metadata.unlistedBrokers.has(cached.nodeId))
       return cached.found;
 
-    const found = cached === undefined ? this.#lookUp(key) : this.#lookUpSuccessor(key, cached);
+    const last = this.#fenced.get(name) ?? cached;
+    const isFenced = last !== undefined && this.#cluster.metadata.unlistedBrokers.has(last.nodeId);
+    if (isFenced) this.#fenced.set(name, last);
+    else this.#fenced.delete(name);
+
+    const found = isFenced ? this.#lookUpSuccessor(key, last) : this.#lookUp(key);
     const lookup = { found, nodeId: -1 };
     this.#cache.set(name, lookup);
     lookup.found.then(
@@ -119,7 +126,9 @@ export class Coordinators {
   /** Keeps a fenced coordinator that is still in use, as long as no broker has replaced it. */
   async #lookUpSuccessor(key: CoordinatorKey, fenced: CachedLookup): Promise<Coordinator> {
     try {
-      return await this.#lookUp(key);
+      const successor = await this.#lookUp(key);
+      this.#fenced.delete(nameOf(key));
+      return successor;
     } catch (error) {
       const hasNoSuccessor = isProtocolError(error) && error.code === "COORDINATOR_NOT_AVAILABLE";
       const isUsable = this.#cluster.metadata.usableBroker(fenced.nodeId) !== undefined;
