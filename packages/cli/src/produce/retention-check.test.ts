@@ -84,6 +84,15 @@ test("a user who may only produce causes no denied request", async () => {
   assert.deepEqual([result, requestCount], [{ code: 0, out: "", err: "" }, 0]);
 });
 
+test("the warning does not need a broker that reports permissions", async () => {
+  const hooks = imitationOptions(withMaxVersions({ Metadata: 7 }));
+  const rig = await CommandRig.startCluster("a", hooks);
+
+  const { err } = await rig.line(PRODUCE, linesAged(rig, 1_000 * HOUR_MS));
+
+  assert.match(err, WARNING);
+});
+
 function onDescribeConfigs(respond: Imitation): Imitation {
   return (request) => (request.api === "DescribeConfigs" ? respond(request) : request.handle());
 }

@@ -63,8 +63,12 @@ export class RetentionCheck {
   /** Checks the permission first, because a broker logs a denied DescribeConfigs request. */
   async #readConfig(): Promise<Config | undefined> {
     const name = this.#options.topic;
-    const operations = await authorizedTopicOperations(this.#cluster, name);
-    if (!operations.includes("describeConfigs")) return undefined;
+    const operations: readonly string[] = await authorizedTopicOperations(
+      this.#cluster,
+      name,
+    ).catch(() => []);
+    // The client has just written to the topic, so an empty list means that none were reported.
+    if (operations.length > 0 && !operations.includes("describeConfigs")) return undefined;
 
     const admin = new PublicAdmin(this.#cluster);
     const options = { signal: this.#cancel.signal };
