@@ -2,11 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
-for (const [name, group] of Object.entries({
-  "in a classic group": { groupId: "g" },
-  "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" },
-  "without a group": {},
-} as const)) {
+for (const [name, group, isWoken] of [
+  ["in a classic group", { groupId: "g" }, false],
+  ["with the consumer protocol", { groupId: "g", groupProtocol: "consumer" }, false],
+  ["without a group", {}, false],
+  ["that another call has woken", { groupId: "g" }, true],
+] as const) {
   test(`a waiting loop ${name} continues after unsubscribe and subscribe`, () =>
     withSimulatedBroker(1, async (sim, kafka) => {
       await kafka.producer().send(["a", "b"].map((topic) => ({ topic, value: topic })));
@@ -18,6 +19,7 @@ for (const [name, group] of Object.entries({
       await sim.clock.after(10_000);
 
       await consumer.unsubscribe();
+      if (isWoken) consumer.resume(...consumer.paused());
       consumer.subscribe(["b"]);
       await sim.clock.after(10_000);
 
@@ -26,3 +28,19 @@ for (const [name, group] of Object.entries({
       assert.deepEqual(values, ["a", "b"]);
     }));
 }
+
+test("subscribe does not join the group for a loop that has just been aborted", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    await kafka.producer().send({ topic: "a", value: "a" });
+    const consumer = kafka.consumer({ groupId: "g", topics: ["a"] });
+    const controller = new AbortController();
+    const next = consumer.records({ signal: controller.signal }).next();
+    await sim.clock.after(10_000);
+
+    await consumer.unsubscribe();
+    controller.abort();
+    consumer.subscribe(["a"]);
+    await Promise.allSettled([next, sim.clock.after(10_000)]);
+
+    assert.deepEqual(consumer.assignment(), []);
+  }));

@@ -5,7 +5,7 @@ import {
   withMaxVersions,
   type Imitation,
 } from "@naru/harness/simulation/imitated-brokers";
-import type { MetadataResponse } from "@naru/protocol";
+import type { MetadataResponse } from "@naru/protocol/messages/metadata";
 import { CommandRig } from "../command.fixture.ts";
 
 const PRODUCE = "produce t --input-format json";

@@ -163,6 +163,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       this.#reader.throwIfFailed();
       const remainingMs = deadlineMs - clock.monotonicMs();
       if (remainingMs <= 0) return [];
+      this.#membership.joinIfSubscribed();
       await this.#reader.wait({ timeoutMs: remainingMs, signal: options.signal });
     }
   }
@@ -429,7 +430,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
           this.#reader.throwIfFailed();
           if (stopOffsets?.failure !== undefined) throw stopOffsets.failure;
         },
-        wait: (signal) => this.#reader.wait({ signal }),
+        wait: (signal) => {
+          this.#membership.joinIfSubscribed();
+          return this.#reader.wait({ signal });
+        },
         isFinished: () => this.#isStopped || (stopOffsets?.areReached() ?? false),
         onPoll: () => {
           if (!isStoppedAtStart) this.#membership.onPoll();

@@ -147,8 +147,13 @@ export class Membership implements PartitionOwner {
     this.startingOffsets.retain(this.#topicNames);
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
 
-    // A loop that has been waiting since before `unsubscribe` does not poll again.
-    if (!this.#isStarted && this.reader.isAwaited) this.onPoll();
+    // Wakes a loop that has been waiting since before `unsubscribe`, so that it joins.
+    if (!this.#isStarted) this.reader.changed();
+  }
+
+  /** Called before each wait for records, because a loop can outlast a subscription. */
+  joinIfSubscribed(): void {
+    if (!this.#isStarted && this.#assignmentMode === "subscribe") this.onPoll();
   }
 
   async assign(partitions: readonly TopicPartition[]): Promise<void> {
