@@ -357,7 +357,9 @@ describe("a restore", { concurrency: true }, () => {
     const [failed, killed] = [newDirectory("data"), newDirectory("data")];
     const renameWhenFree = async (from: string, to: string): Promise<void> => {
       if (resolve(to) !== resolve(failed, "meta.properties")) return fs.renameSync(from, to);
-      fs.cpSync(failed, killed, { recursive: true });
+      // Windows cannot copy the lock file while it is held.
+      fs.cpSync(failed, killed, { recursive: true, filter: (file) => !file.endsWith(".lock") });
+      fs.writeFileSync(`${killed}/.lock`, "");
       throw new Error("EIO");
     };
     const disk = Object.assign(Object.create(runtime.disk), { renameWhenFree });
