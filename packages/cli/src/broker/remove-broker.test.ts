@@ -23,7 +23,7 @@ test("broker remove waits until the controller has fenced an unreachable broker"
   const { code, out, err, durationMs } = await remove(rig);
 
   assert.deepEqual([code, out], [0, "Removed broker 2.\n"]);
-  assert.match(err, /^Broker 2 is unreachable\. Waiting up to 20 seconds[^\n]*$/);
+  assert.match(err, /^Broker 2 could not be queried\. Waiting up to 20 seconds[^\n]*$/);
   assert.ok(durationMs < 11_000);
 });
 

@@ -70,7 +70,7 @@ async function settledLayout({ admin, services, io, id }: RemovalContext): Promi
   if (hostedCountOf(layout, id) > 0 || !isUnreachable(layout, id)) return layout;
 
   io.err(
-    `Broker ${id} is unreachable. Waiting up to ${FENCING_WAIT_MS / 1_000} seconds for the controller to report it as down.`,
+    `Broker ${id} could not be queried. Waiting up to ${FENCING_WAIT_MS / 1_000} seconds for the controller to report it as down.`,
   );
   const deadlineMs = clock.monotonicMs() + FENCING_WAIT_MS;
   while (isUnreachable(layout, id) && clock.monotonicMs() < deadlineMs) {
@@ -141,7 +141,7 @@ function brokerProblem(layout: ClusterLayout, id: number): string | undefined {
 
   if (isUnreachable(layout, id)) {
     return (
-      `Broker ${id} is unreachable, but the controller still lists it as running. Stop it first. ` +
+      `Broker ${id} could not be queried, but the controller still lists it as running. Stop it first. ` +
       "If it has stopped, repeat this command after broker.session.timeout.ms has passed."
     );
   }

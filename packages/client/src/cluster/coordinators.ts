@@ -123,7 +123,7 @@ export class Coordinators {
     return this.#cluster.withRetries(nameOf(key), attemptOnce, options);
   }
 
-  /** Keeps a fenced coordinator that is still in use, as long as no broker has replaced it. */
+  /** Keeps a fenced coordinator that is still in use, while no other one is available. */
   async #lookUpSuccessor(key: CoordinatorKey, fenced: CachedLookup): Promise<Coordinator> {
     try {
       const successor = await this.#lookUp(key);
