@@ -32,14 +32,7 @@ updates:
       - dependency-name: "@naru/*"
       # The drop-in implements this exact version, and is compared with it.
       - dependency-name: kafkajs
-      # The last release's tests run with it, and version 5 lacks the default export that they use.
-      - dependency-name: fast-check
-        update-types: ["version-update:semver-major"]
       # Node's major version changes manually, together with the Dockerfile and the workflows.
-      - dependency-name: "node-*-x64"
-        update-types: ["version-update:semver-major"]
-      - dependency-name: "node-*-arm64"
-        update-types: ["version-update:semver-major"]
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
 

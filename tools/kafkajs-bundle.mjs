@@ -6,7 +6,6 @@ import * as fs from "node:fs";
 import { createRequire } from "node:module";
 import * as path from "node:path";
 import { build } from "esbuild";
-import { commonJsOptions } from "./commonjs-options.mjs";
 
 const directory = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
 const bundle = path.join(directory, "dist/bundle.js");
@@ -23,7 +22,14 @@ const withoutNativeModules = {
 };
 
 await build({
-  ...commonJsOptions(directory),
+  absWorkingDir: path.dirname(import.meta.dirname),
+  bundle: true,
+  format: "cjs",
+  platform: "node",
+  target: "node26",
+  conditions: ["@naru/source"],
+  logLevel: "warning",
+  define: { "import.meta.url": "importMetaUrl" },
   banner: { js: `"use strict";` },
   plugins: [withoutNativeModules],
   entryPoints: [path.join(directory, "src/index.ts")],

@@ -1,22 +1,20 @@
-// Imports every compiled entry point, so run `tsc -b` first. Tests run the sources, and would not
-// notice compiled code that throws while it loads.
+// Loads every entry point of the bundle with `import` and with `require`. Tests run the sources,
+// and would not notice a bundle that throws while it loads, or that imports a missing file.
 //
 //   npm run check:load
-import * as path from "node:path";
-import { pathToFileURL } from "node:url";
-import { root } from "./releases/checkout.ts";
-import { allEntryPoints } from "./releases/entry-points.ts";
+import { createRequire } from "node:module";
+import manifest from "../package.json" with { type: "json" };
 
-// @naru/kafkajs has hand-written types outside `dist`, and is published as a bundle.
-const entries = allEntryPoints(root, "dist").filter(({ directory, file }) =>
-  file.startsWith(path.join(root, directory, "dist")),
-);
+const root = new URL("..", import.meta.url);
+const require = createRequire(root);
 
-for (const { specifier, file } of entries) {
+for (const [subpath, target] of Object.entries(manifest.exports)) {
+  if (target.require === undefined) continue;
   try {
-    await import(pathToFileURL(file.replace(/\.d\.ts$/, ".js")).href);
+    await import(new URL(target.import.default, root));
+    require(target.require.default);
   } catch (error) {
-    console.error(`The compiled ${specifier} does not load: ${error.stack}`);
+    console.error(`The bundled naru${subpath.slice(1)} does not load: ${error.stack}`);
     process.exitCode = 1;
   }
 }

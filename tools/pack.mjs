@@ -1,15 +1,20 @@
-// Packs packages as npm would publish them, each with the workspace packages that it depends on.
+// Packs packages as npm would publish them.
 //
 //   npm run pack [-- [--to DIR] PACKAGE ...]      for example: npm run pack -- client
-//   npm install packed/*.tgz                      in the project that uses them
 //
-// Without names it packs every package. DIR defaults to `toPack`, and tarballs from an earlier run
+// Without names it packs every package. DIR defaults to `packed`, and tarballs from an earlier run
 // are removed from it. Prints the path of each tarball.
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
 import { runNpm } from "./run-npm.ts";
-import { manifestsOf } from "./tidy/manifests.ts";
+
+/** The published packages, with the arguments that select each for `npm pack`. */
+const packages = new Map([
+  ["naru", []],
+  ["client", ["-w", "packages/client"]],
+  ["kafkajs", ["-w", "packages/kafkajs"]],
+]);
 
 const root = path.dirname(import.meta.dirname);
 const { positionals, values } = parseArgs({
@@ -17,25 +22,15 @@ const { positionals, values } = parseArgs({
   options: { to: { type: "string", default: path.join(root, "packed") } },
 });
 const destination = path.resolve(values.to);
-const [naru, ...workspaces] = manifestsOf(
-  fs
-    .globSync(["package.json", "packages/*/package.json"], { cwd: root })
-    .toSorted()
-    .map((file) => ({
-      path: file.replaceAll(path.sep, "/"),
-      text: fs.readFileSync(path.join(root, file), "utf8"),
-    })),
-);
-const scopedPackages = workspaces.filter(
-  ({ name, directory }) => name === directory.replace("packages", "@naru"),
-);
 
-function manifestNamed(name) {
-  if (name === "naru" || name === "cli") return naru;
-  const found = scopedPackages.find((each) => each.name === name || each.name === `@naru/${name}`);
-  if (found !== undefined) return found;
-  const knownNames = scopedPackages.map(({ directory }) => path.basename(directory)).join(", ");
-  console.error(`pack: there is no package '${name}'. Choose from: naru, ${knownNames}.`);
+function selectionOf(name) {
+  const selection = packages.get(name.replace(/^@naru\//, ""));
+  if (selection !== undefined) return selection;
+
+  console.error(
+    `pack: '${name}' is not a published package. Choose from: ${[...packages.keys()].join(", ")}. ` +
+      "The naru package contains all other libraries.",
+  );
   return process.exit(2);
 }
 
@@ -43,20 +38,12 @@ function tarballs() {
   return fs.readdirSync(destination).filter((name) => /^naru-.*\.tgz$/.test(name));
 }
 
-function npmPack(...selection) {
-  runNpm(["pack", "--silent", "--pack-destination", destination, ...selection], root);
-}
-
-const toPack = new Set(
-  positionals.length > 0 ? positionals.map(manifestNamed) : [naru, ...scopedPackages],
+const selections = new Set(
+  positionals.length > 0 ? positionals.map(selectionOf) : packages.values(),
 );
-// The set grows while it is iterated.
-for (const { dependencies } of toPack) {
-  for (const each of scopedPackages) if (each.name in dependencies) toPack.add(each);
-}
 
 fs.mkdirSync(destination, { recursive: true });
 for (const name of tarballs()) fs.rmSync(path.join(destination, name));
-if (toPack.delete(naru)) npmPack();
-if (toPack.size > 0) npmPack(...[...toPack].flatMap(({ directory }) => ["-w", directory]));
+for (const selection of selections)
+  runNpm(["pack", "--silent", "--pack-destination", destination, ...selection], root);
 for (const name of tarballs()) console.log(path.join(destination, name));

@@ -9,8 +9,5 @@ function run(script, ...args) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-// npm 10 runs this script even under `--ignore-scripts`, which is how setup.mjs installs.
-if (process.env.NARU_SETUP === undefined) {
-  run("setup.mjs", "after-install");
-  run("bundle.mjs", "--pack");
-}
+run("setup.mjs", "after-install");
+run("bundle.mjs", "--pack");

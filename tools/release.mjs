@@ -45,12 +45,7 @@ const status = spawnSync("git", ["status", "--porcelain"], { cwd: root, encoding
 if (status.stdout !== "")
   fail("the working tree must be a clean git checkout. Commit your changes.");
 
-const steps = [
-  "npm run bundle",
-  ...(skipsCi ? [] : ciSteps),
-  "npm run test:released",
-  "npm run pack",
-];
+const steps = ["npm run bundle", ...(skipsCi ? [] : ciSteps), "npm run pack"];
 for (const step of steps) {
   console.log(`release: ${step}`);
   const { status: code } = spawnSync(step, { cwd: root, stdio: "inherit", shell: true });

@@ -12,6 +12,7 @@ export function withShortenedTimers(runtime: Runtime, delayMs: number): Runtime 
     after: (ms, signal) => clock.after(ms, signal),
     keepAlive: () => clock.keepAlive(),
     atEndOfTurn: (callback) => clock.atEndOfTurn(callback),
+    atEndOfNextTurn: (callback) => clock.atEndOfNextTurn(callback),
   };
   return { ...runtime, clock: shortened };
 }

@@ -71,9 +71,6 @@ function docOf({ declarations: [declaration] = [] }: TypeScript.Symbol): string 
   if (declaration === undefined || !ts.isPropertySignature(declaration)) return "";
   if (declaration.getSourceFile().fileName.includes("/src/generated/")) return "";
 
-  const deprecation = ts.getTextOfJSDocComment(ts.getJSDocDeprecatedTag(declaration)?.comment);
-  if (deprecation !== undefined) return `**Deprecated.** ${deprecation}`;
-
   const { comment } = ts.getJSDocCommentsAndTags(declaration).find(ts.isJSDoc) ?? {};
   // An entry already shows the key and the default.
   return ts.getTextOfJSDocComment(comment)?.replace(/\s+Kafka: `.*$/, "") ?? "";

@@ -14,7 +14,6 @@ interface Tarball {
   readonly file: string;
   readonly name: string;
   readonly version: string;
-  readonly dependencies: readonly string[];
   readonly integrity: string;
 }
 
@@ -36,7 +35,7 @@ function main(): void {
     .filter((tarball) => !isPublished(tarball, registry));
 
   const flags = ["--access=public", "--loglevel=warn", `--provenance=${values.provenance}`];
-  for (const { file, name, version } of dependenciesFirst(pending)) {
+  for (const { file, name, version } of pending) {
     runNpm(["publish", file, ...flags, ...registry], directory);
     console.log(`publish: published ${name}@${version}.`);
   }
@@ -47,9 +46,9 @@ function readTarball(file: string): Tarball {
   const manifest = execFileSync("tar", ["-xzOf", file, "package/package.json"], {
     encoding: "utf8",
   });
-  const { name, version, dependencies = {} } = JSON.parse(manifest);
+  const { name, version } = JSON.parse(manifest);
   const integrity = `sha512-${hash("sha512", fs.readFileSync(file), "base64")}`;
-  return { file, name, version, dependencies: Object.keys(dependencies), integrity };
+  return { file, name, version, integrity };
 }
 
 /** Returns whether the registry has this tarball. Throws if its version has other contents. */
@@ -65,18 +64,6 @@ function isPublished({ name, version, integrity }: Tarball, registry: readonly s
   throw new Error(
     `${name}@${version} is already published with other contents. Run 'npm run set-version' with a new version.`,
   );
-}
-
-/** Orders the tarballs so that every published package can be installed, even after a failure. */
-function dependenciesFirst(tarballs: readonly Tarball[]): Tarball[] {
-  const ordered = new Set<Tarball>();
-  const visit = (tarball: Tarball): void => {
-    for (const other of tarballs) if (tarball.dependencies.includes(other.name)) visit(other);
-    ordered.add(tarball);
-  };
-
-  for (const tarball of tarballs) visit(tarball);
-  return [...ordered];
 }
 
 try {

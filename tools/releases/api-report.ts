@@ -10,10 +10,9 @@ export function reportPath({ specifier, directory }: EntryPoint): string {
 /** Prints an entry point's declarations without comments, and their unexported base types. */
 export function apiReport(api: Api, entry: EntryPoint): string {
   const exports = api.exportsOf(entry);
-  const blocks = exports.map(({ name, symbol, isValue, isDeprecatedHere }) => {
-    const title = `${isValue ? "export" : "export type"} ${name}`;
-    return block(isDeprecatedHere ? `${title} (deprecated)` : title, symbol);
-  });
+  const blocks = exports.map(({ name, symbol, isValue }) =>
+    block(`${isValue ? "export" : "export type"} ${name}`, symbol),
+  );
   // The set grows while it is iterated.
   const symbols = new Set(exports.map(({ symbol }) => symbol));
   for (const symbol of symbols) for (const base of basesOf(api, symbol)) symbols.add(base);
@@ -27,11 +26,10 @@ function block(title: string, symbol: TypeScript.Symbol): string {
   const texts = (symbol.declarations ?? []).map((node) => {
     if (ts.isSourceFile(node))
       return `namespace { ${[...(symbol.exports?.keys() ?? [])].join(", ")} }`;
-    const text = printer
+    return printer
       .printNode(ts.EmitHint.Unspecified, node, node.getSourceFile())
       .replace(/^(export )?(declare )?/, ts.isVariableDeclaration(node) ? "const " : "")
       .replaceAll(/^ *#private;\n/gm, "");
-    return ts.getJSDocDeprecatedTag(node) === undefined ? text : `/** @deprecated */\n${text}`;
   });
   return [`// ${title}`, ...texts].join("\n");
 }

@@ -16,8 +16,6 @@ export interface EntryPoint {
   /** The package's directory, relative to the root. */
   readonly directory: string;
   readonly file: string;
-  /** Whether it is one of the files that a `*` in `exports` matches. */
-  readonly isFromPattern: boolean;
 }
 
 /** The public entry points of a source tree, with a type checker for them. */
@@ -33,31 +31,32 @@ export interface Export {
   readonly symbol: TypeScript.Symbol;
   /** Whether it exists at run time. */
   readonly isValue: boolean;
-  /** Whether this entry point's export statement is deprecated, as opposed to the declaration. */
-  readonly isDeprecatedHere: boolean;
 }
-
-/** Internal entry points, which may change in any release. */
-const INTERNAL = /\/(tools|parts)$/;
 
 type Target = string | { readonly "@naru/source"?: string; readonly types?: string };
 
 /** Lists the entry points of the packages below `root`, including the internal ones. */
-export function allEntryPoints(root: string, from: "dist" | "src"): EntryPoint[] {
+function allEntryPoints(root: string, from: "dist" | "src"): EntryPoint[] {
   return fs
     .readdirSync(path.join(root, "packages"))
     .flatMap((name) => entryPointsOf(root, `packages/${name}`, from));
 }
 
+/** Returns whether users can import an entry point, as the drop-in or as a subpath of `naru`. */
+function isPublished({ specifier }: EntryPoint, root: string): boolean {
+  const subpath = specifier.replace("@naru/", "");
+  return subpath === "kafkajs" || fs.existsSync(`${root}/packages/cli/src/exports/${subpath}.ts`);
+}
+
 /** Reads the packages below `root`. `dist` is faster than `src`, but needs `tsc -b`. */
 export function readApi(root: string, from: "dist" | "src"): Api {
   const all = allEntryPoints(root, from);
-  const entries = all.filter(({ specifier }) => !INTERNAL.test(specifier));
+  const entries = all.filter((entry) => isPublished(entry, root));
   const program = ts.createProgram(
     entries.map(({ file }) => file),
     {
       module: ts.ModuleKind.NodeNext,
-      lib: ["lib.es2023.d.ts"],
+      lib: ["lib.esnext.d.ts"],
       paths: Object.fromEntries(all.map(({ specifier, file }) => [specifier, [file]])),
       strict: true,
       types: [],
@@ -81,9 +80,6 @@ export function readApi(root: string, from: "dist" | "src"): Api {
         name: symbol.name,
         symbol: resolveAlias(checker, symbol),
         isValue: values.has(symbol.name) && !isTypeOnly(checker, symbol),
-        isDeprecatedHere: (symbol.declarations ?? []).some(
-          (node) => ts.isExportSpecifier(node) && ts.getJSDocDeprecatedTag(node) !== undefined,
-        ),
       }))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   };
@@ -126,7 +122,6 @@ function entryPointsOf(root: string, directory: string, from: "dist" | "src"): E
       specifier: specifier.replace("*", match),
       directory,
       file: file.replace("*", match),
-      isFromPattern,
     }));
   });
 }

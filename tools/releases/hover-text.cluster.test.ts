@@ -10,8 +10,6 @@ const source = `
   export function bare(): void {}
   /** Documented. */
   export function documented(): void {}
-  /** @deprecated Use \`documented\`. */
-  export function old(): void {}
   export type Bare = string;
   /** Documented. */
   interface Closable {
@@ -31,7 +29,7 @@ test("exports, methods and accessors need their own or an inherited description"
   t.after(() => fs.rmSync(root, { recursive: true }));
   const directory = path.join(root, "packages/example");
   fs.mkdirSync(directory, { recursive: true });
-  const manifest = { name: "example", exports: { ".": "./index.ts" } };
+  const manifest = { name: "@naru/kafkajs", exports: { ".": "./index.ts" } };
   fs.writeFileSync(path.join(directory, "package.json"), JSON.stringify(manifest));
   fs.writeFileSync(path.join(directory, "index.ts"), source);
   assert.deepEqual(

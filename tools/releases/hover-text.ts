@@ -8,16 +8,15 @@ import { ts, type Api, type TypeScript } from "./entry-points.ts";
 export function namesWithoutHoverText(api: Api): string[] {
   const { checker } = api;
   const publicNames = new Map<TypeScript.Symbol, string>();
-  for (const entry of api.entries.filter(({ isFromPattern }) => !isFromPattern)) {
+  for (const entry of api.entries) {
     for (const { name, symbol } of api.exportsOf(entry)) {
       publicNames.set(symbol, name);
-      if (isDeprecated(checker, symbol)) continue;
       for (const member of methodsOf(checker, symbol))
         publicNames.set(member, `${name}.${member.name}`);
     }
   }
   return [...publicNames]
-    .filter(([symbol]) => isDeclaredInRepo(symbol) && !isDeprecated(checker, symbol))
+    .filter(([symbol]) => isDeclaredInRepo(symbol))
     .filter(([symbol]) => symbol.getDocumentationComment(checker).length === 0)
     .map(([symbol, name]) => `${locationOf(symbol.declarations![0]!)} ${name}`);
 }
@@ -33,11 +32,6 @@ function methodsOf(
     .filter(({ flags }) => (flags & (ts.SymbolFlags.Method | ts.SymbolFlags.Accessor)) !== 0)
     // Skips private names, and well-known symbols such as Symbol.asyncDispose.
     .filter(({ name }) => !/^(#|__@)/.test(name));
-}
-
-/** The text of a `@deprecated` tag names the replacement, which is enough. */
-function isDeprecated(checker: TypeScript.TypeChecker, symbol: TypeScript.Symbol): boolean {
-  return symbol.getJsDocTags(checker).some(({ name, text }) => name === "deprecated" && text);
 }
 
 function isDeclaredInRepo({ declarations }: TypeScript.Symbol): boolean {

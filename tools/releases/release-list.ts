@@ -3,14 +3,14 @@ import * as path from "node:path";
 
 export interface RegisteredRelease {
   readonly version: string;
-  /** The abbreviated hash, which also names the release's fixtures, surface and baseline. */
+  /** The abbreviated hash, which also names the release's fixtures and baseline. */
   readonly commit: string;
 }
 
 /** Path of the list that `npm run register-release` appends to. */
 export const RELEASE_LIST = "tools/releases/release-list.json";
 
-/** The releases that the working tree must stay compatible with, oldest first. */
+/** The releases whose data the working tree must open, oldest first. */
 export const RELEASES: readonly RegisteredRelease[] = JSON.parse(
   fs.readFileSync(path.join(import.meta.dirname, "../..", RELEASE_LIST), "utf8"),
 );

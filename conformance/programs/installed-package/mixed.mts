@@ -1,13 +1,11 @@
-// Verifies that objects and errors from `@naru/*` work with `naru/*`, and vice versa.
+// Verifies that the objects of `@naru/client` work with the other libraries of `naru`.
 // The suite `install` type-checks this file and runs it.
 import assert from "node:assert/strict";
 import * as scopedClient from "@naru/client";
-import * as scopedListener from "@naru/listener";
-import * as scopedMonitor from "@naru/monitor";
 import { startBroker } from "naru/broker";
 import * as client from "naru/client";
-import * as listener from "naru/listener";
-import * as monitor from "naru/monitor";
+import { KafkaListeners, Reject } from "naru/listener";
+import { startMonitor } from "naru/monitor";
 import { StreamsBuilder, KafkaStreams } from "naru/streams";
 
 assert.notEqual(client.Kafka, scopedClient.Kafka, "expected two copies of the client");
@@ -17,17 +15,10 @@ const { bootstrapServers } = broker;
 // These lines only have to compile.
 void (() => {
   const typed = scopedClient.topic("typed", { value: client.serdes.json<number>() });
-  new listener.KafkaListeners(new scopedClient.Kafka()).listen(typed, { groupId: "g" }, () => {});
-  void new scopedListener.KafkaListeners(new client.Kafka());
+  new KafkaListeners(new scopedClient.Kafka()).listen(typed, { groupId: "g" }, () => {});
 });
 
-/** Combines the client of one copy with the listeners of the other. */
-async function combine(
-  name: string,
-  { Kafka, serdes, topic }: typeof client,
-  { KafkaListeners }: typeof listener,
-  Reject: new (message: string) => Error,
-): Promise<void> {
+async function combine(name: string, { Kafka, serdes, topic }: typeof client): Promise<void> {
   const kafka = new Kafka({ bootstrapServers, consumer: { autoOffsetReset: "earliest" } });
   const orders = topic(name, { key: serdes.string, value: serdes.json<{ total: number }>() });
   const copies = topic(`${name}-copies`, {
@@ -38,7 +29,7 @@ async function combine(
   await kafka.producer().send({ topic: name, key: "1", value: "not JSON" });
   await kafka.producer().send({ topic: orders, key: "2", value: { total: -1 } });
 
-  // A deserialization error and a Reject from the other copy are dead-lettered without a retry.
+  // The other copy's deserialization error and a Reject are dead-lettered without a retry.
   const listeners = new KafkaListeners(kafka);
   let calls = 0;
   listeners.listen(orders, { groupId: name, retryableTopic: { attempts: 3 } }, () => {
@@ -66,15 +57,11 @@ async function combine(
   }
   await streams.close();
 
-  for (const { startMonitor } of [monitor, scopedMonitor]) {
-    const running = await startMonitor(kafka);
-    assert.equal(running.status.failure, null);
-    await running.close();
-  }
+  const running = await startMonitor(kafka);
+  assert.equal(running.status.failure, null);
+  await running.close();
   await kafka.close();
 }
 
-await combine("a", scopedClient, listener, scopedListener.Reject);
-// oxlint-disable-next-line typescript/no-unnecessary-type-assertion -- the installed copies differ
-await combine("b", client, scopedListener as never, listener.Reject);
+await combine("a", scopedClient);
 await broker.close();

@@ -1,9 +1,11 @@
-// `import` and `require` return the same exports, and importing the client does not load the
-// broker.
+// `import` and `require` return the same exports, the root shares them with its subpaths, and
+// importing it does not load the broker.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
-import { Kafka } from "naru/client";
+import * as naru from "naru";
+import * as client from "naru/client";
+import * as listener from "naru/listener";
 
 const require = createRequire(import.meta.url);
 const isBrokerLoaded = () =>
@@ -11,11 +13,10 @@ const isBrokerLoaded = () =>
     fs.readFileSync(file, "utf8").includes("// packages/broker/"),
   );
 
-assert.equal(require("naru/client").Kafka, Kafka);
+assert.deepEqual({ ...naru }, { ...client, ...listener });
 assert.equal(isBrokerLoaded(), false);
 
-// The root entry only throws an error that names the subpaths.
-const subpaths = Object.keys(require("naru/package.json").exports).filter((each) => each !== ".");
+const subpaths = Object.keys(require("naru/package.json").exports);
 for (const subpath of subpaths.filter((each) => !/nestjs|types|package\.json/.test(each))) {
   const name = `naru${subpath.slice(1)}`;
   assert.deepEqual({ ...(await import(name)) }, { ...require(name) }, name);

@@ -67,17 +67,10 @@ const programs = {
     const value = "hello ".repeat(99);
     assert.deepEqual(
       await Promise.all(
-        [GZIP, Snappy, LZ4].map((compression) => roundTrip({ value, compression })),
+        [GZIP, Snappy, LZ4, ZSTD].map((compression) => roundTrip({ value, compression })),
       ),
-      [value, value, value],
+      [value, value, value, value],
     );
-    const producer = newKafka().producer();
-    await producer.connect();
-    await assert.rejects(
-      producer.send({ topic: name, compression: ZSTD, messages: [{ value }] }),
-      /Node 22.15/,
-    );
-    await producer.disconnect();
   },
 
   async opentelemetry() {

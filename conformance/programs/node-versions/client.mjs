@@ -1,5 +1,4 @@
-// Verifies that the installed client works on the current Node version, with `import` and
-// `require`.
+// Verifies that the installed client works with `import` and `require`.
 //
 //   node client.mjs HOST:PORT
 import assert from "node:assert/strict";
@@ -9,9 +8,7 @@ import * as config from "@naru/client/config";
 
 const require = createRequire(import.meta.url);
 const [bootstrapServers] = process.argv.slice(2);
-const [major, minor] = process.versions.node.split(".").map(Number);
-const hasZstd = major > 22 || (major === 22 && minor >= 15);
-const codecs = ["none", "gzip", "snappy", "lz4", ...(hasZstd ? ["zstd"] : [])];
+const codecs = ["none", "gzip", "snappy", "lz4", "zstd"];
 
 await produceAndConsume("import", modules.Kafka, config.fromProperties);
 await produceAndConsume(
@@ -21,16 +18,13 @@ await produceAndConsume(
 );
 
 async function produceAndConsume(form, Kafka, fromProperties) {
-  const topic = `node-${process.versions.node}-${form}-${process.pid}`;
+  const topic = `${form}-${process.pid}`;
   const kafka = new Kafka(fromProperties(`bootstrap.servers=${bootstrapServers}`));
   await kafka.admin().createTopic({ name: topic, numPartitions: 1 });
   for (const compressionType of codecs) {
     const producer = kafka.producer({ compressionType });
     const values = Array.from({ length: 100 }, (_, index) => `${compressionType} ${index}`);
     await producer.send(values.map((value) => ({ topic, value })));
-  }
-  if (!hasZstd) {
-    assert.throws(() => kafka.producer({ compressionType: "zstd" }), /needs Node 22\.15 or newer/);
   }
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
   const counts = new Map(codecs.map((type) => [type, 0]));

@@ -92,8 +92,6 @@ export const libraryChecks = {
       applicationId: "counter",
       processingGuarantee: "exactly_once_v2",
       stateDir: path.join(context.directory, "state"),
-      // Node 20 has no SQLite.
-      ...(process.version.startsWith("v20.") && { defaultDslStore: "in_memory" }),
     };
 
     for (const count of [1, 2]) {

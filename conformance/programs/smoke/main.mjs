@@ -3,7 +3,7 @@
 //
 //   RUNTIME smoke/main.mjs PORT      PORT is the first of 4 free ports
 //
-// Plain JavaScript without a test runner, so that Node 20, Bun and Deno run the same files.
+// Plain JavaScript without a test runner, so that Node.js, Bun and Deno run the same files.
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";

@@ -1,5 +1,5 @@
 // Verifies that the client works in Jest, which loads only CommonJS.
-const { startBroker } = require("@naru/broker");
+const { startBroker } = require("naru/broker");
 const { Kafka } = require("@naru/client");
 
 test.each(["snappy", "lz4"])(

@@ -8,18 +8,23 @@ import { freePort } from "@naru/harness/ports";
 import { run, type RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { toRequire } from "./documented-tests.ts";
-import { nodeVersions, npmProgram, toolBinary } from "./node-versions.ts";
+import { projectIn, startBroker } from "./manual-project.ts";
+import { nodeVersions, npmProgram, oldNode, toolBinary } from "./node-versions.ts";
 import { npmInstallFlags } from "./npm-project.ts";
 import { packedProject, testRunners, toolFile } from "./project.ts";
+import { checkReadmePrograms } from "./readme-programs.ts";
 import { UserProject } from "./user-project.ts";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const START_LIMIT_MS = 60_000;
 const INSTALLED_BYTES_MAX = 25_000_000;
-const environments = [
-  { nodeMajor: 20, npmMajor: 10 },
-  { nodeMajor: 26, npmMajor: 12 },
-];
+/** Pairs of a major version of npm and a source. `--all` runs every pair. */
+const installations = [
+  [11, "tarball"],
+  [12, "git URL"],
+  [12, "tarball"],
+  [11, "git URL"],
+] as const;
 const exampleOutputs: Readonly<Record<string, RegExp>> = {
   "job-queue": /Dead letter: /,
   "email-send": /Email 7, whose server does not exist/,
@@ -30,7 +35,7 @@ const roundTrip = readProgram("round-trip.mjs");
 /** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
 export const install: Suite = {
   name: "install",
-  about: "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Node 20 and 26",
+  about: "the naru package from a tarball and a git URL: npm, pnpm, esbuild",
   targets: ["naru"],
   buildsPackages: true,
   needs: [nodeVersions, testRunners],
@@ -55,15 +60,11 @@ export const install: Suite = {
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
     };
     if (!context.isLong)
-      context.note("--all adds: the git URL with the oldest npm, and further examples");
-    for (const environment of environments) {
-      for (const [source, args] of Object.entries(sources)) {
-        if (source === "git URL" && environment === environments[0] && !context.isLong) continue;
-        await checkNpmInstall(context, environment, source, args);
-      }
-    }
+      context.note("--all adds: each source with each npm, and further examples");
+    for (const [npmMajor, source] of context.isLong ? installations : installations.slice(0, 2))
+      await checkNpmInstall(context, npmMajor, source, sources[source]);
 
-    const project = new UserProject(path.join(directory, "pnpm"), 20);
+    const project = new UserProject(path.join(directory, "pnpm"));
     await check("pnpm installs the tarball", async () => {
       await project.run([toolBinary("pnpm"), "add", tarball]);
       await useLibraries(project);
@@ -74,21 +75,24 @@ export const install: Suite = {
     );
     for (const format of ["cjs", "esm"] as const) {
       await check(`a program runs after esbuild has bundled it to ${format}`, () =>
-        runBundled(project, new UserProject(path.join(directory, format), 20), format),
+        runBundled(project, new UserProject(path.join(directory, format)), format),
       );
     }
-    await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
+    await check("on an older Node.js, each way to start names the required version", () =>
+      startOnOldNode(installDirectory),
+    );
+    await check("naru accepts the objects, errors and types of @naru/client", () =>
       runMixed(packed.directory),
     );
     for (const name of context.isLong ? Object.keys(exampleOutputs) : ["job-queue"]) {
       await check(`a copy of examples/${name} runs`, () =>
-        runCopiedExample(new UserProject(path.join(directory, name), 26), {
+        runCopiedExample(new UserProject(path.join(directory, name)), {
           name,
           installDirectory,
         }),
       );
     }
-    await check("naru demo passes on Node 20, and uses no other broker", async () => {
+    await check("naru demo passes, and uses no other broker", async () => {
       assert.equal((await demo.exited).code, 0, demo.output);
       assert.match(demo.stdout, /^Console: http:[^]* (\d+) orders: \1 shipped once/);
       assert.equal(demo.stderr, "");
@@ -126,12 +130,12 @@ function checkThirdPartyFiles(root: string): void {
 
 async function checkNpmInstall(
   { directory, check, note }: SuiteContext,
-  { nodeMajor, npmMajor }: (typeof environments)[number],
+  npmMajor: number,
   source: string,
   args: readonly string[],
 ): Promise<void> {
-  const title = `Node ${nodeMajor}, npm ${npmMajor}, ${source}`;
-  const project = new UserProject(path.join(directory, title.replaceAll(/\W+/g, "-")), nodeMajor);
+  const title = `npm ${npmMajor}, ${source}`;
+  const project = new UserProject(path.join(directory, title.replaceAll(/\W+/g, "-")));
   const npm = ["node", npmProgram(npmMajor)];
   await check(`${title}: installs without an install script`, async () => {
     await project.run([...npm, "install", "--engine-strict", "--no-audit", "--no-fund", ...args]);
@@ -148,6 +152,27 @@ async function checkNpmInstall(
   await check(`${title}: the command works`, () =>
     useCommand(project, [...npm, "exec", "--no", "--", "naru"]),
   );
+
+  const manual = await projectIn(project.directory);
+  await using _broker = await startBroker(manual);
+  await checkReadmePrograms(manual, (name, body) => check(`${title}: ${name}`, body));
+}
+
+async function startOnOldNode(installDirectory: string): Promise<void> {
+  const env = { PATH: [path.dirname(oldNode), process.env["PATH"]].join(path.delimiter) };
+  const commands = [
+    ["node", npmProgram(11), "start"],
+    ["node", npmProgram(11), "test"],
+    ["bin/naru", "--version"],
+    [path.join(installDirectory, "bin/naru"), "--version"],
+    [path.join(installDirectory, "../.bin/naru"), "--version"],
+  ];
+
+  for (const [command, ...args] of commands) {
+    const { code, stderr } = await run(command!, args, { cwd: repository, env });
+    assert.equal(code, 1, command);
+    assert.match(stderr, /^naru: Node\.js 26 or later is required, but this is 20\.19\.0\.$/m);
+  }
 }
 
 async function useLibraries(project: UserProject): Promise<void> {
@@ -212,7 +237,7 @@ async function runBundled(
 }
 
 async function runMixed(installDirectory: string): Promise<void> {
-  const project = new UserProject(path.join(installDirectory, "mixed"), 20);
+  const project = new UserProject(path.join(installDirectory, "mixed"));
   project.write("mixed.mts", readProgram("mixed.mts"));
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
@@ -237,8 +262,8 @@ async function startDemo(
   { directory, note }: SuiteContext,
   tarball: string,
 ): Promise<RunningProcess> {
-  const project = new UserProject(path.join(directory, "demo"), 20);
-  await project.run(["node", npmProgram(10), "install", ...npmInstallFlags, tarball]);
+  const project = new UserProject(path.join(directory, "demo"));
+  await project.run(["node", npmProgram(11), "install", ...npmInstallFlags, tarball]);
   project.write("demo.mjs", readProgram("demo.mjs"));
 
   const setup = "ip link set lo up";

@@ -22,12 +22,16 @@ export function readPage(file: string): string {
   return fs.readFileSync(path.join(repository, file), "utf8");
 }
 
-/** The commands find the broker through `NARU_COMMAND_CONFIG`, so they run without extra flags. */
+/** Creates a project that has installed the packed `naru`. */
 export async function createProject(
   name: string,
   otherPackages: readonly string[] = [],
 ): Promise<Project> {
-  const cwd = await install(name, [await packedTarball("naru"), ...otherPackages]);
+  return projectIn(await install(name, [await packedTarball("naru"), ...otherPackages]));
+}
+
+/** The commands find the broker through `NARU_COMMAND_CONFIG`, so they run without extra flags. */
+export async function projectIn(cwd: string): Promise<Project> {
   const bootstrap = `localhost:${await freePort()}`;
   const config = path.join(cwd, "client.properties");
   fs.writeFileSync(config, `bootstrap.servers=${bootstrap}\n`);

@@ -6,7 +6,7 @@ import type { Prerequisite } from "@naru/harness/prerequisites";
 import { memoizedNeed } from "../runner/toolchains.ts";
 import { npmProject } from "./npm-project.ts";
 
-/** Directory of the version list and of the client program that runs on each version. */
+/** Directory of the version list and of the client program. */
 export const nodeVersionsSource = path.join(import.meta.dirname, "../../programs/node-versions");
 const directory = path.join(cacheDirectory, "node-versions");
 
@@ -18,9 +18,8 @@ export const nodeVersions: Prerequisite = memoizedNeed(async () => {
   return npmProject(directory, manifest).missing();
 });
 
-export function nodeProgram(major: number): string {
-  return path.join(directory, "node_modules", `node-${major}`, "bin", "node");
-}
+/** A Node.js that is too old for Naru. */
+export const oldNode: string = path.join(directory, "node_modules/node-20/bin/node");
 
 export function npmProgram(major: number): string {
   return path.join(directory, "node_modules", `npm-${major}`, "bin", "npm-cli.js");

@@ -2,22 +2,26 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output } from "@naru/harness/processes";
-import { nodeProgram, nodeVersions, nodeVersionsSource, npmProgram } from "./node-versions.ts";
+import { nodeVersions, nodeVersionsSource, npmProgram } from "./node-versions.ts";
 import { packedTarball } from "./project.ts";
 import { UserProject } from "./user-project.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
-/** Maps each major version of npm to the Node version that runs it. */
-const npmVersions = { 10: 20, 11: 22, 12: 24 };
-const nodeMajors = [20, 22, 24, 26];
+/** Pairs of a major version of npm and its flags. `--all` runs every pair. */
+const installations = [
+  [11, ["--omit=optional"]],
+  [12, []],
+  [11, []],
+  [12, ["--omit=optional"]],
+] as const;
 const PACKAGES_MAX = 4;
 const BYTES_MAX = 6_000_000;
 const program = fs.readFileSync(path.join(nodeVersionsSource, "client.mjs"), "utf8");
 
-/** Installs the packed client with several npm versions, and runs it on several Node versions. */
+/** Installs the packed client with several npm versions, and runs it. */
 export const packedClient: Suite = {
   name: "packed-client",
-  about: "the packed client, installed by npm 10, 11 and 12, on Node 20.19, 22, 24 and 26",
+  about: "the packed client, installed by npm 11 and 12, with and without its optional dependency",
   targets: bothTargets,
   buildsPackages: true,
   needs: [nodeVersions],
@@ -30,31 +34,23 @@ export const packedClient: Suite = {
       assert.doesNotMatch(Object.keys(manifest.dependencies ?? {}).join(), /@naru/);
     });
     await using broker = await target.start();
-    if (!isLong) note("--all adds: every combination of npm, --omit=optional and Node");
+    if (!isLong) note("--all adds: every combination of npm and --omit=optional");
 
-    for (const [npmMajor, nodeMajor] of Object.entries(npmVersions)) {
-      const runsVariants = isLong || nodeMajor === nodeMajors[0];
-      for (const flags of runsVariants ? [[], ["--omit=optional"]] : [[]]) {
-        const title = ["npm", npmMajor, ...flags].join(" ");
-        const project = new UserProject(
-          path.join(directory, title.replaceAll(" ", "-")),
-          nodeMajor,
-        );
-        project.write("client.mjs", program);
-        await check(`${title} stays within the limits for package count and size`, async () => {
-          const npm = ["node", npmProgram(Number(npmMajor))];
-          await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, tarball]);
-          const { packageCount, bytes } = project.installedSize();
-          note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
-          assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);
-          assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
-        });
-        for (const major of runsVariants ? nodeMajors : [nodeMajor]) {
-          await check(`the package that ${title} installed works on Node ${major}`, async () => {
-            await project.run([nodeProgram(major), "client.mjs", broker.bootstrap]);
-          });
-        }
-      }
+    for (const [npmMajor, flags] of isLong ? installations : installations.slice(0, 2)) {
+      const title = ["npm", npmMajor, ...flags].join(" ");
+      const project = new UserProject(path.join(directory, title.replaceAll(" ", "-")));
+      project.write("client.mjs", program);
+      await check(`${title} stays within the limits for package count and size`, async () => {
+        const npm = ["node", npmProgram(npmMajor)];
+        await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, tarball]);
+        const { packageCount, bytes } = project.installedSize();
+        note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
+        assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);
+        assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
+      });
+      await check(`the package that ${title} installed works`, async () => {
+        await project.run(["node", "client.mjs", broker.bootstrap]);
+      });
     }
   },
 };

@@ -7,7 +7,6 @@ import { startMockMsk } from "../clients/kafkajs-drop-in/mock-msk.ts";
 import { writeTypePrograms } from "../clients/kafkajs-drop-in/type-programs.ts";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
-import { nodeProgram, nodeVersions } from "./node-versions.ts";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
 import { packedTarball, testRunners, toolFile } from "./project.ts";
 import { output } from "@naru/harness/processes";
@@ -39,7 +38,6 @@ export const packedKafkajs: Suite = {
   targets: bothTargets,
   needs: [
     testRunners,
-    nodeVersions,
     npmProject(commonJsProject, fs.readFileSync(path.join(source, "package.json"), "utf8")),
     npmProject(
       esmProject,
@@ -111,22 +109,16 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
 
 async function checkDependentLibraries({ check, target }: SuiteContext): Promise<void> {
   await using broker = await target.start({ settings });
-  const run = async (
-    name: string,
-    bootstrap = broker.bootstrap,
-    program = process.execPath,
-  ): Promise<void> => {
+  const run = async (name: string, bootstrap = broker.bootstrap): Promise<void> => {
     assert.match(
-      await output(program, ["company.cjs", name, bootstrap], {
+      await output(process.execPath, ["company.cjs", name, bootstrap], {
         cwd: commonJsProject,
         limitMs: LIMIT_MS,
       }),
       /^done$/m,
     );
   };
-  await check("Node 20.19 loads the drop-in, and its codecs need no other package", () =>
-    run("alone", broker.bootstrap, nodeProgram(20)),
-  );
+  await check("the drop-in loads, and its codecs need no other package", () => run("alone"));
   await check("a program may bundle it into an ES module, as for AWS Lambda", async () => {
     await build({
       stdin: {

@@ -6,7 +6,7 @@ import { packedProject, testRunners, toolFile } from "./project.ts";
 import { output } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
 
-const consumerText = `import { startBroker, type Broker } from "@naru/broker";
+const consumerText = `import { startBroker, type Broker } from "naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
 
@@ -37,15 +37,6 @@ const consumerTexts = {
   naru: consumerText.replaceAll("@naru/", "naru/") + everySubpath.join(""),
 };
 
-const rootImports = [
-  ["commonjs", 'require("naru");'],
-  ["module", 'import naru from "naru";'],
-  ["module", 'import { Kafka, KafkaListeners, KafkaModule, startBroker } from "naru";'],
-] as const;
-
-/** Only Naru's own ES modules import these entry points, so they need no CommonJS build. */
-const internalEntries = ["./tools", "./parts", "./node"];
-
 /** Lints the packed packages, and compiles programs against their type declarations. */
 export const packedPackages: Suite = {
   name: "packed-packages",
@@ -56,8 +47,8 @@ export const packedPackages: Suite = {
   limitMs: 900_000,
   checkLimitMs: 600_000,
   async run({ check }) {
-    const { directory, packages, tarballOf } = await packedProject();
-    for (const name of packages) {
+    const { directory, tarballOf } = await packedProject();
+    for (const name of ["naru", "@naru/client"]) {
       const tarball = tarballOf(name);
       await check(`publint finds nothing in ${name}`, async () => {
         await output(process.execPath, [
@@ -69,18 +60,18 @@ export const packedPackages: Suite = {
       });
       await check(`are-the-types-wrong finds nothing in ${name}`, async () => {
         const program = toolFile("@arethetypeswrong/cli/dist/index.js");
-        const internal = ["--exclude-entrypoints", ...internalEntries];
+        // Only a checkout resolves these entry points.
+        const internal = ["--exclude-entrypoints", "./tools", "./parts", "./config/tools"];
         await output(process.execPath, [program, tarball, "--no-color", ...internal], {
           limitMs: 300_000,
         });
       });
     }
-    await check('importing "naru" fails with an error that names the subpaths', async () => {
-      for (const [type, program] of rootImports) {
-        const args = [`--input-type=${type}`, "--eval", program];
+    await check("the internal entry points cannot be imported", async () => {
+      for (const name of ["naru/client/parts", "naru/client-parts", "@naru/client/tools"]) {
         await assert.rejects(
-          output(process.execPath, args, { cwd: directory }),
-          /Error: "naru" has no main entry point\. Import a subpath/,
+          output(process.execPath, ["--eval", `require("${name}")`], { cwd: directory }),
+          /ERR_PACKAGE_PATH_NOT_EXPORTED/,
         );
       }
     });

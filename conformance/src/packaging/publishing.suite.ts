@@ -9,7 +9,7 @@ import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
 import { billingTestAsWritten, writeServices } from "./documented-tests.ts";
 import { type NpmRegistry, startNpmRegistry, verdaccio } from "./npm-registry.ts";
-import { nestPackages, ownNestVersion, packedProject, testRunners, toolFile } from "./project.ts";
+import { packedProject, testRunners, toolFile } from "./project.ts";
 import { vitest } from "./test-runner.ts";
 
 const LIMIT_MS = 400_000;
@@ -41,7 +41,6 @@ export const publishing: Suite = {
     const release = isLong
       ? await packNewVersion(path.join(directory, "clone"))
       : await packCheckout();
-    const tarballs = fs.readdirSync(release.directory);
     await using registry = await startNpmRegistry(path.join(directory, "registry"));
     const emptyDirectory = (name: string): Shell => {
       fs.mkdirSync(path.join(directory, name));
@@ -50,13 +49,12 @@ export const publishing: Suite = {
 
     await check("a second run publishes the packages that the first run did not", async () => {
       const { cwd } = emptyDirectory("interrupted");
-      const runtime = `naru-runtime-${release.version}.tgz`;
-      fs.cpSync(path.join(release.directory, runtime), path.join(cwd, runtime));
+      const client = `naru-client-${release.version}.tgz`;
+      fs.cpSync(path.join(release.directory, client), path.join(cwd, client));
       assert.match((await publish(cwd, registry)).stdout, /1 published, 0 skipped/);
 
       const { stdout, stderr } = await publish(release.directory, registry);
-      assert.match(stdout, new RegExp(`${tarballs.length - 1} published, 1 skipped`), stderr);
-      assert.match(stdout, /@naru\/protocol@.*@naru\/broker@.*@naru\/testing@/s);
+      assert.match(stdout, /2 published, 1 skipped/, stderr);
     });
     await check("npx naru start serves npx naru produce and consume", () =>
       useNpx(emptyDirectory("npx"), release),
@@ -64,8 +62,8 @@ export const publishing: Suite = {
     await check("the guide's test passes with kafkajs@npm:@naru/kafkajs", () =>
       runBillingTest(emptyDirectory("project")),
     );
-    await check("every @naru package installs by name and loads", () =>
-      importScopedPackages(emptyDirectory("scoped"), tarballs),
+    await check("@naru/client installs by name and loads", () =>
+      importClient(emptyDirectory("client")),
     );
     await check("a changed package is rejected until it has a new version", async () => {
       const same = await publishStub(emptyDirectory("same"), release.version, registry);
@@ -105,7 +103,7 @@ async function publishStub(
   version: string,
   registry: NpmRegistry,
 ): Promise<ProcessResult> {
-  const manifest = JSON.stringify({ name: "@naru/runtime", version });
+  const manifest = JSON.stringify({ name: "@naru/client", version });
   fs.writeFileSync(path.join(shell.cwd, "package.json"), manifest);
   await output("npm", ["pack"], shell);
 
@@ -151,13 +149,12 @@ async function runBillingTest(shell: Shell): Promise<void> {
   assert.match(await output(process.execPath, args, shell), /1 passed/);
 }
 
-async function importScopedPackages(shell: Shell, tarballs: readonly string[]): Promise<void> {
-  const names = tarballs.flatMap((file) => /^naru-([a-z-]+)-\d/.exec(file)?.[1] ?? []);
-  const packages = names.map((name) => `@naru/${name}`);
-  assert.equal(packages.length, tarballs.length - 1);
-
+async function importClient(shell: Shell): Promise<void> {
   await output("npm", ["init", "--yes"], shell);
-  await output("npm", ["install", ...packages, ...nestPackages(ownNestVersion)], shell);
-  const imports = packages.map((name) => `import "${name}";`).join("\n");
-  await output(process.execPath, ["--input-type=module", "--eval", imports], shell);
+  await output("npm", ["install", "@naru/client"], shell);
+  await output(
+    process.execPath,
+    ["--input-type=module", "--eval", 'import "@naru/client";'],
+    shell,
+  );
 }

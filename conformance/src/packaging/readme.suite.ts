@@ -1,12 +1,9 @@
 import assert from "node:assert/strict";
-import * as fs from "node:fs";
-import * as path from "node:path";
 import { freePort, freePorts } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
 import {
   createProject,
-  DEFAULT_ADDRESS,
   interrupt,
   LIMIT_MS,
   type Project,
@@ -16,6 +13,8 @@ import {
   startBroker,
   waitForOutput,
 } from "./manual-project.ts";
+import { testRunners } from "./project.ts";
+import { checkReadmePrograms, saveProgram, shownOutput } from "./readme-programs.ts";
 
 /** `naru start --brokers 3` listens on four of five consecutive ports. */
 const CLUSTER_PORT_COUNT = 5;
@@ -45,7 +44,7 @@ export const readme: Suite = {
   about: "the programs and task rows of the README, in order, and the quick start's program",
   targets: ["naru"],
   buildsPackages: true,
-  needs: [],
+  needs: [testRunners],
   limitMs: 900_000,
   checkLimitMs: LIMIT_MS,
   async run({ check }) {
@@ -53,20 +52,7 @@ export const readme: Suite = {
     const project = await createProject("readme");
     await using _broker = await startBroker(project, /^npx (naru dev .*?) +#/m.exec(page)![1]);
 
-    await check("orders.mts prints the output that the README shows", async () => {
-      const shown = shownOutput(page);
-      const program = start(project, saveProgram(project, page, "orders.mts"));
-      await waitForOutput(program, (text) => text.split("\n").length >= shown.split("\n").length);
-
-      // `node --watch` restarts a program with SIGTERM.
-      program.signal("SIGTERM");
-      const { code, stdout, stderr } = await program.finish();
-      assert.deepEqual({ code, stdout, stderr }, { code: 0, stdout: shown, stderr: "" });
-    });
-    await check("billing.test.mts passes", async () => {
-      const command = saveProgram(project, page, "billing.test.mts");
-      assert.match(await runToEnd(project, command), /pass 1\b/);
-    });
+    await checkReadmePrograms(project, check);
 
     const spans = taskSpans(page);
     const commands = spans.filter((span) => /(^|\| )naru /.test(span));
@@ -90,10 +76,6 @@ export const readme: Suite = {
   },
 };
 
-function shownOutput(page: string): string {
-  return /^```text\n(.*?)^```$/ms.exec(page)![1]!;
-}
-
 /** Returns the code spans in the column "Start with" of the task table, in order. */
 function taskSpans(page: string): string[] {
   const rows = /^\| Task \| Start with .*\n((?:\|.*\n)+)/m.exec(page)![1]!.split("\n");
@@ -104,18 +86,6 @@ function taskSpans(page: string): string[] {
 
 function taskNameOf(command: string): string {
   return Object.keys(tasks).find((name) => command.startsWith(name)) ?? command;
-}
-
-/** Saves the program that follows the instruction to run a file, and returns that command. */
-function saveProgram(project: Project, page: string, file: string): string {
-  const command = `node ${file}`;
-  const instructionIndex = page.indexOf(`\`${command}\``);
-  assert.ok(instructionIndex >= 0, `the page does not contain \`${command}\`.`);
-
-  const program = /^```ts\n(.*?)^```$/ms.exec(page.slice(instructionIndex))![1]!;
-  const text = program.replaceAll(DEFAULT_ADDRESS, project.bootstrap);
-  fs.writeFileSync(path.join(project.cwd, file), text);
-  return command;
 }
 
 async function runTask(project: Project, written: string): Promise<void> {

@@ -35,7 +35,7 @@ export const rocksDbKills: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, target, directory, isLong }) {
-    const project = new UserProject(directory, 26);
+    const project = new UserProject(directory);
     const install = ["node", npmProgram(12), "install", ...npmInstallFlags];
     const source = path.join(repository, "conformance/programs/installed-package", PROGRAM);
     project.write(PROGRAM, fs.readFileSync(source, "utf8"));

@@ -56,13 +56,6 @@ export const site: Suite = {
     );
     await check("no page hides text at a width of 1,360 px", () => checkLayout(page));
     await check("every diagram is drawn", () => checkDiagrams(page));
-    await check("the API reference lists deprecated names apart", async () => {
-      await page.goto(`${SITE_URL}api/naru/client/`);
-      const listed = (group: string): Promise<string> => page.innerText(`#${group} + table`);
-      assert.match(await listed("deprecated"), /PartitionReader/);
-      assert.match(await listed("classes"), /PartialFailureError/);
-      assert.doesNotMatch(await listed("classes"), /PartitionReader/);
-    });
     await check("no page fails or uses another host", () => assert.deepEqual(errors, []));
   },
 };

@@ -1,11 +1,9 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { createRequire } from "node:module";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { outputWithoutWarnings } from "@naru/harness/warnings";
 import naru from "../../../package.json" with { type: "json" };
-import type { TypeScript } from "../../../tools/releases/entry-points.ts";
 import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
 import { install, nestPackages, packedProject, testRunners } from "./project.ts";
@@ -21,8 +19,6 @@ const libraries = (
 ).map((name) => `${name}@${conformance.dependencies[name]}`);
 const entryPoints = Object.entries(naru.exports)
   .filter(([, target]) => Object.hasOwn(Object(target), "require"))
-  // This entry point exposes Hono's types, which require TypeScript 5.7.
-  .filter(([subpath]) => subpath !== "./monitor/server")
   .map(([subpath]) => `naru${subpath.slice(1)}`);
 
 /** Compiles user programs against the type declarations of the packed package. */
@@ -61,9 +57,6 @@ export const types: Suite = {
           );
         });
     }
-    await check("only the constructors of Producer and Admin are deprecated", async () =>
-      checkHovers(project),
-    );
     await check("dates and stripUnknown work with zod 3 and 4, valibot and arktype", async () => {
       await run("programs/round-trips.mjs");
     });
@@ -92,6 +85,7 @@ async function createProject(): Promise<string> {
   const project = await install("types", [
     (await packedProject()).tarballOf("naru"),
     ...Object.entries(compilers).map(([name, version]) => `${name}@npm:typescript@${version}`),
+    // The oldest compiler cannot read the declarations of Node.js 26.
     "@types/node@20.19.0",
     ...libraries,
     ...nestPackages(NEST_VERSION),
@@ -129,28 +123,4 @@ function inferredTypesProgram(): string {
       : Members<T>;
     declare function inside<T>(value: T): Inside<T> extends infer Each ? Each : never;
     ${exports.join("\n")}`;
-}
-
-/** Checks that editor hovers mark only the `Admin` and `Producer` constructors as deprecated. */
-function checkHovers(project: string): void {
-  const file = path.join(project, "hover.cts");
-  const ts: typeof TypeScript = createRequire(file)("oldest");
-  const text = `import { Admin, Producer } from "naru/client";
-    let a: Admin, p: Producer; new Admin(null!); new Producer(null!);`;
-  fs.writeFileSync(file, text);
-  const service = ts.createLanguageService({
-    getCompilationSettings: () => ({ module: ts.ModuleKind.NodeNext }),
-    getScriptFileNames: () => [file],
-    getScriptVersion: () => "1",
-    getScriptSnapshot: (name) => ts.ScriptSnapshot.fromString(fs.readFileSync(name, "utf8")),
-    getCurrentDirectory: () => project,
-    getDefaultLibFileName: ts.getDefaultLibFilePath,
-    readFile: (name) => ts.sys.readFile(name),
-    fileExists: fs.existsSync,
-  });
-  const deprecated = [": Admin", ": Producer", "new Admin", "new Producer"].filter((use) => {
-    const hover = service.getQuickInfoAtPosition(file, text.indexOf(use) + use.length - 1);
-    return hover?.tags?.some(({ name }) => name === "deprecated");
-  });
-  assert.deepEqual(deprecated, ["new Admin", "new Producer"]);
 }

@@ -1,18 +1,17 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output, RunningProcess, type RunOptions } from "@naru/harness/processes";
-import { nodeProgram } from "./node-versions.ts";
 
 const LIMIT_MS = 400_000;
 
-/** An empty npm project whose commands all run on one version of Node. */
+/** An empty npm project. */
 export class UserProject {
   readonly directory: string;
   readonly #options: RunOptions;
 
-  constructor(directory: string, nodeMajor: number) {
+  constructor(directory: string) {
     this.directory = directory;
-    const PATH = [path.dirname(nodeProgram(nodeMajor)), process.env["PATH"]].join(path.delimiter);
+    const PATH = [path.dirname(process.execPath), process.env["PATH"]].join(path.delimiter);
     this.#options = { cwd: directory, env: { PATH }, limitMs: LIMIT_MS };
     fs.mkdirSync(directory, { recursive: true });
     this.write("package.json", `{ "private": true }\n`);

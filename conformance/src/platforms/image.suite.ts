@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { nodeProgram, nodeVersions, npmProgram } from "../packaging/node-versions.ts";
+import { nodeVersions, npmProgram } from "../packaging/node-versions.ts";
 import type { Suite } from "../runner/suite.ts";
 import { aptInstall, debianHost, debianRoot } from "./debian.ts";
 import { copyCheckout, execute, runSmokeTest, STEP_LIMIT_MS } from "./smoke-project.ts";
@@ -64,7 +64,7 @@ async function createBaseImages(buildah: readonly string[]): Promise<void> {
   await execute(["cp", "-a", `${await debianRoot("libatomic1")}/.`, root]);
   await execute(["chroot", root, "useradd", "--create-home", "--uid=1000", "node"]);
 
-  fs.cpSync(nodeProgram(26), `${root}/usr/local/bin/node`);
+  fs.cpSync(process.execPath, `${root}/usr/local/bin/node`);
   fs.cpSync(path.join(npmProgram(11), "../.."), `${root}/usr/local/lib/npm`, { recursive: true });
   fs.symlinkSync("../lib/npm/bin/npm-cli.js", `${root}/usr/local/bin/npm`);
   // npm in the build must trust the same registry as this machine.

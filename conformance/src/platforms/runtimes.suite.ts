@@ -2,32 +2,19 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { run } from "@naru/harness/processes";
-import { nodeProgram, nodeVersions, toolBinary } from "../packaging/node-versions.ts";
+import { nodeVersions, toolBinary } from "../packaging/node-versions.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import { runServerlessProducer } from "./serverless.ts";
 import { execute, installNaru, runSmokeTest, STEP_LIMIT_MS } from "./smoke-project.ts";
 
 const commands = {
-  "Node 20": [nodeProgram(20)],
-  "Node 24": [nodeProgram(24)],
   Bun: [toolBinary("bun")],
   Deno: [toolBinary("deno"), "run", "--allow-all"],
 };
 
-/** Releases up to 0.7.0 pass offset metadata to this call, including its base offset. */
-const RELEASED_METADATA_DECODER = `
-import assert from "node:assert/strict";
-import { Buffer } from "node:buffer";
-
-for (let length = 1; length <= 3_067; length += 1) {
-  const ranges = Buffer.from(Array.from({ length }, (_, index) => index * 7 + length));
-  for (const base of [0, 12, 123, 1234, Number.MAX_SAFE_INTEGER])
-    assert.ok(Buffer.from(ranges.toString("base64url") + "=" + base, "base64url").equals(ranges));
-}`;
-
 export const runtimes: Suite = {
   name: "runtimes",
-  about: "the smoke test on Node 20 and 24, Bun and Deno, and with both localhost addresses",
+  about: "the smoke test on Bun and Deno, and on Node.js with both localhost addresses",
   targets: ["naru"],
   buildsPackages: true,
   needs: [nodeVersions],
@@ -39,16 +26,11 @@ export const runtimes: Suite = {
       await check(name, () => runSmokeTest(project, command));
     }
 
-    await check("Node 26, where localhost is ::1 and 127.0.0.1", async () => {
-      const node = [...(await dualStackPrefix(directory)), nodeProgram(26)];
+    await check("Node.js, where localhost is ::1 and 127.0.0.1", async () => {
+      const node = [...(await dualStackPrefix(directory)), process.execPath];
       const lookup = 'dns.promises.lookup("localhost", { all: true }).then(console.log)';
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
-    });
-    await check("earlier releases ignore the base offset in offset metadata", async () => {
-      fs.writeFileSync(path.join(project, "metadata.mjs"), RELEASED_METADATA_DECODER);
-      for (const command of [...Object.values(commands), [nodeProgram(22)], [nodeProgram(26)]])
-        await execute([...command, "metadata.mjs"], project);
     });
     await check("Deno imports the client without --allow-sys", async () => {
       fs.writeFileSync(path.join(project, "import.mjs"), 'import "naru/client";');

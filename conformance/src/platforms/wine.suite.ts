@@ -32,7 +32,7 @@ export const wine: Suite = {
   checkLimitMs: STEP_LIMIT_MS,
   async run({ directory, check, note }) {
     await aptInstall("iproute2");
-    // Node 24 does not start on the Wine 8 of Debian 12.
+    // Node.js 26 does not start on the Wine 8 of Debian 12.
     const root = await debianRoot("wine", "wine64");
     const wineCommand = [
       path.join(repository, "conformance/programs/wine/run.sh"),

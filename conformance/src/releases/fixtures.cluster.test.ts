@@ -54,6 +54,7 @@ import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts"
 import { assertLimitWaitsResume } from "./monitor-limits.ts";
 import { assertOutageResumes, storedGroup } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
+import { resumesRocksDbState } from "./rocksdb-state.ts";
 import { startNaru } from "./started-naru.ts";
 
 interface Opened {
@@ -103,6 +104,7 @@ const fixtures: Record<string, Fixture> = {
   "checkpoint-epochs": { checks: [rebuildsStore] },
   "offset-metadata-epoch": { checks: [processesReplacedJobs] },
   "isolated-keys": { checks: [resumesIsolatedKeys] },
+  "rocksdb-state": { checks: [resumesRocksDbState] },
 };
 
 after(() => {

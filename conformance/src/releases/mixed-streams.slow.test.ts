@@ -16,9 +16,7 @@ function loadRelease(commit: string): ReturnType<typeof loadPackages> {
 
 const checkouts = new DisposableStack();
 const versions = {
-  /** The last release whose instances do not report their topology. */
-  older: await loadRelease("d4fc61a5"),
-  /** The last release without `allServers`, and whose foreign-key joins depend on the format. */
+  /** The last release whose foreign-key joins depend on the format. */
   "68c72ddd": await loadRelease("68c72ddd"),
   released: await loadRelease(LAST_RELEASE),
   current: await loadPackages(root),
@@ -105,8 +103,6 @@ async function assertCounts(fixture: StreamsFixture, length: number): Promise<vo
 for (const [from, to] of [
   ["released", "current"],
   ["current", "released"],
-  ["68c72ddd", "current"],
-  ["current", "68c72ddd"],
 ] as const) {
   test(`a group rolls from ${from} to ${to} instances with exact counts and no warning`, () =>
     StreamsFixture.run(4, async (fixture) => {
@@ -133,7 +129,6 @@ for (const [from, to] of [
         await start(fixture, to, { joins });
         await assertCounts(fixture, 1);
         assert.match(fixture.warnings.join(), /instances run different topologies/);
-        assert.doesNotMatch(fixture.warnings.join(), /computed for a different topology/);
 
         await leader.close();
         await assertCounts(fixture, 2);
@@ -141,45 +136,18 @@ for (const [from, to] of [
   }
 }
 
-for (const joins of [true, false]) {
-  const change = joins ? "adds a join" : "removes a join";
-
-  test(`a current leader that ${change} assigns an older member only tasks that it can run`, () =>
-    StreamsFixture.run(4, async (fixture) => {
-      await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      await start(fixture, "current", { joins });
-      await start(fixture, "older", { joins: !joins });
-
-      await assertCounts(fixture, 1);
-    }));
-
-  test(`a current member that ${change} warns under an older leader, and then takes over`, () =>
-    StreamsFixture.run(4, async (fixture) => {
-      await fixture.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      const leader = await start(fixture, "older", { joins: !joins });
-      const starting = start(fixture, "current", { joins });
-      await fixture.sim.clock.after(20_000);
-      assert.match(fixture.warnings.join(), /computed for a different topology/);
-
-      await leader.close();
-      await starting;
-      await assertCounts(fixture, 1);
-    }));
-}
-
-for (const [leader, member, listedCount] of [
-  ["released", "current", 3],
-  ["current", "released", 3],
-  ["68c72ddd", "current", 2],
+for (const [leader, member] of [
+  ["released", "current"],
+  ["current", "released"],
 ] as const) {
-  test(`under a ${leader} leader, a ${member} member lists ${listedCount} of 3 instances that share 2 tasks`, () =>
+  test(`under a ${leader} leader, a ${member} member lists all 3 instances that share 2 tasks`, () =>
     StreamsFixture.run(1, async (fixture) => {
       await start(fixture, leader);
       await start(fixture, member);
       const last = await start(fixture, member, { machine: "two" });
       await assertCounts(fixture, 1);
 
-      assert.equal(last.metadataForAllStreamsClients().length, listedCount);
+      assert.equal(last.metadataForAllStreamsClients().length, 3);
     }));
 }
 

@@ -11,6 +11,7 @@ import type * as Monitor from "@naru/monitor";
 import type * as Registry from "@naru/schema-registry";
 import type * as Serdes from "@naru/schema-registry/serdes";
 import type * as Streams from "@naru/streams";
+import type * as RocksDb from "@naru/streams/rocksdb";
 import { newerApacheKafka } from "@naru/harness/prerequisites";
 import { killAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
@@ -58,6 +59,7 @@ import { authorizerArgs, cidrAcls } from "./metadata-levels.ts";
 import { recordLimitWaits } from "./monitor-limits.ts";
 import { recordOutage } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
+import { fillRocksDbState } from "./rocksdb-state.ts";
 import { cliOf, startNaru, type StartOptions } from "./started-naru.ts";
 
 const WAIT_MS_MAX = 60_000;
@@ -400,97 +402,86 @@ function extendCertificates(file: string): void {
   fs.writeFileSync(file, extended);
 }
 
-const has = (file: string): boolean => fs.existsSync(path.join(sources, "packages", file));
 await writeFixture("stopped", fillAndDeleteRecords);
 await writeFixture("killed", fillAndLeaveTransactionOpen, { isKilled: true });
-if (has("cli/src/start/start-cluster.ts"))
-  await writeFixture("cluster", fillAndDeleteRecords, { args: ["--brokers=3"] });
-if (has("cli/src/secure")) {
-  extendCertificates(path.join(sources, "packages/cli/src/secure/certificates.ts"));
-  await writeFixture("secure", fillSecure, { args: ["--secure"] });
-}
-if (has("streams")) await writeFixture("applications", runApplications);
-if (has("streams")) await writeFixture("windowed-state", fillWindowedState);
-if (has("broker/src/log/journal")) {
-  await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
-  await writeFixture("registry", fillRegistry);
-  await writeFixture("share-group", fillShareGroup, { args: shareArgs });
-  await writeFixture("tagged-state", fillTaggedState);
-  await writeFixture("saved-records", awaitTruncation, {
-    args: ["--brokers=3"],
-    beforeStart: divergeOneBroker,
-  });
-}
-if (has("broker/src/server/combined-node")) {
-  for (const level of [31, 32, 33])
-    await writeFixture(`metadata-${level}`, fillAtLevel(level), { args: authorizerArgs });
-  await writeFixture("log-start-marker", deleteRecordsOnFullDisk, {
-    env: { NODE_OPTIONS: `--import=${import.meta.resolve("./full-checkpoint-disk.ts")}` },
-    isKilled: true,
-  });
-  await writeFixture("restored-controller", fillJournal, {
-    args: ["--brokers=2"],
-    beforeStart: loseController,
-  });
-}
-if (has("broker/src/server/quorum-rebuild")) {
-  await writeFixture("foreign-key-join", fillForeignKeyJoin);
-  await writeFixture("detached-segments", fillJournal, { beforeStart: loseMiddleSegment });
-}
-if (has("monitor/src/alerts/stored-groups.ts")) {
-  const monitor = await load<typeof Monitor>("monitor/src");
-  await writeFixture("monitor-outage", (kafka, environment) =>
-    recordOutage(monitor, kafka, environment),
-  );
-}
-if (has("monitor/src/alert-limits.ts")) {
-  const monitor = await load<typeof Monitor>("monitor/src");
-  await writeFixture("monitor-limits", (kafka, environment) =>
-    recordLimitWaits(monitor, kafka, environment),
-  );
-}
-if (has("cli/src/backup")) {
-  await writeFixture("running-backup", fillAndBackUp, {
-    isKilled: true,
-    afterStop: removeDataDirectory,
-  });
-  await writeFixture("stopped-backup", fillAndDeleteRecords, {
-    async afterStop(directory) {
-      await writeBackup({ sources, directory });
-      removeDataDirectory(directory);
-    },
-  });
-}
-if (has("client/src/consumer/isolated-keys-metadata.ts")) {
-  const packages = await load<Release["packages"]>("client/src", "listener/src", "streams/src");
-  await writeFixture("checkpoint-epochs", async () => {}, {
-    beforeStart: (directory) => loseChangelogRecords({ sources, packages }, directory),
-  });
-  await writeFixture("offset-metadata-epoch", async () => {}, {
-    beforeStart: (directory) => loseCompletedJobs({ sources, packages }, directory),
-  });
-  await writeFixture("isolated-keys", (_, { bootstrapServers }) =>
-    isolateKeys(packages, bootstrapServers),
-  );
-}
+await writeFixture("cluster", fillAndDeleteRecords, { args: ["--brokers=3"] });
+extendCertificates(path.join(sources, "packages/cli/src/secure/certificates.ts"));
+await writeFixture("secure", fillSecure, { args: ["--secure"] });
+
+await writeFixture("applications", runApplications);
+await writeFixture("windowed-state", fillWindowedState);
+await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
+await writeFixture("registry", fillRegistry);
+await writeFixture("share-group", fillShareGroup, { args: shareArgs });
+await writeFixture("tagged-state", fillTaggedState);
+await writeFixture("saved-records", awaitTruncation, {
+  args: ["--brokers=3"],
+  beforeStart: divergeOneBroker,
+});
+
+for (const level of [31, 32, 33])
+  await writeFixture(`metadata-${level}`, fillAtLevel(level), { args: authorizerArgs });
+await writeFixture("log-start-marker", deleteRecordsOnFullDisk, {
+  env: { NODE_OPTIONS: `--import=${import.meta.resolve("./full-checkpoint-disk.ts")}` },
+  isKilled: true,
+});
+await writeFixture("restored-controller", fillJournal, {
+  args: ["--brokers=2"],
+  beforeStart: loseController,
+});
+
+await writeFixture("foreign-key-join", fillForeignKeyJoin);
+await writeFixture("detached-segments", fillJournal, { beforeStart: loseMiddleSegment });
+
+const monitor = await load<typeof Monitor>("monitor/src");
+await writeFixture("monitor-outage", (kafka, environment) =>
+  recordOutage(monitor, kafka, environment),
+);
+await writeFixture("monitor-limits", (kafka, environment) =>
+  recordLimitWaits(monitor, kafka, environment),
+);
+
+await writeFixture("running-backup", fillAndBackUp, {
+  isKilled: true,
+  afterStop: removeDataDirectory,
+});
+await writeFixture("stopped-backup", fillAndDeleteRecords, {
+  async afterStop(directory) {
+    await writeBackup({ sources, directory });
+    removeDataDirectory(directory);
+  },
+});
+
+const packages = await load<Release["packages"]>("client/src", "listener/src", "streams/src");
+await writeFixture("checkpoint-epochs", async () => {}, {
+  beforeStart: (directory) => loseChangelogRecords({ sources, packages }, directory),
+});
+await writeFixture("offset-metadata-epoch", async () => {}, {
+  beforeStart: (directory) => loseCompletedJobs({ sources, packages }, directory),
+});
+await writeFixture("isolated-keys", (_, { bootstrapServers }) =>
+  isolateKeys(packages, bootstrapServers),
+);
+
+const rocksDb: typeof RocksDb = await import(path.join(sources, "packages/streams/src/rocksdb.ts"));
+await writeFixture("rocksdb-state", (_, environment) =>
+  fillRocksDbState({ ...packages, ...rocksDb }, environment),
+);
 
 const missing = await newerApacheKafka.missing();
 if (missing !== undefined) throw new Error(`The remaining fixtures need Apache Kafka: ${missing}`);
 
-if (has("broker/src/server/combined-node")) {
-  await writeFixture("combined-node", fillCombinedNode, {
-    ...combinedNode(1),
-    beforeStart: fillSingleNode,
-  });
-}
-if (has("broker/src/server/quorum-rebuild")) {
-  await writeFixture("metadata-directory", fillAndDeleteRecords, soleVoter());
-  await writeFixture("rebuilt-quorum", fillAndDeleteRecords, {
-    ...soleVoter(),
-    afterStop: rebuildAfterStop,
-  });
-}
-if (has("broker/src/server/data-directory/log-markers.ts")) {
-  await writeFixture("emptied-replica", fillAndDeleteRecords, soleVoter(loseOnlyReplica));
-}
+await writeFixture("combined-node", fillCombinedNode, {
+  ...combinedNode(1),
+  beforeStart: fillSingleNode,
+});
+
+await writeFixture("metadata-directory", fillAndDeleteRecords, soleVoter());
+await writeFixture("rebuilt-quorum", fillAndDeleteRecords, {
+  ...soleVoter(),
+  afterStop: rebuildAfterStop,
+});
+
+await writeFixture("emptied-replica", fillAndDeleteRecords, soleVoter(loseOnlyReplica));
+
 process.exit(0);

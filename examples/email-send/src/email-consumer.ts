@@ -1,4 +1,4 @@
-import { DltHandler, KafkaListener, RetryableTopic, type ListenerRecord } from "naru/listener";
+import { DltHandler, KafkaListener, RetryableTopic, type ListenerRecord } from "naru";
 import type { Email } from "./email.ts";
 import type { MailServer } from "./mail-server.ts";
 import type { DeliveryLog } from "./delivery-log.ts";

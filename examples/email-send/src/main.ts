@@ -13,8 +13,7 @@
  */
 import { parseArgs } from "node:util";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
-import { KafkaListeners, KafkaTemplate } from "naru/listener";
+import { Kafka, KafkaListeners, KafkaTemplate } from "naru";
 import { EmailConsumer } from "./email-consumer.ts";
 import type { Email } from "./email.ts";
 import { MailServer } from "./mail-server.ts";

@@ -1,4 +1,4 @@
-import { Kafka } from "naru/client";
+import { Kafka } from "naru";
 import kafkaJs from "kafkajs";
 import type { FlightRecord } from "./flight-file.ts";
 

@@ -4,8 +4,7 @@
 //   npm start -w examples/job-queue
 import { setTimeout as sleep } from "node:timers/promises";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
-import { deadLetters, KafkaListeners, Reject } from "naru/listener";
+import { deadLetters, Kafka, KafkaListeners, Reject } from "naru";
 
 const files = Array.from({ length: 60 }, (_, index) => `${index}.png`);
 const resizedBy = new Map<string, string>();

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
-import { Kafka } from "naru/client";
+import { Kafka } from "naru";
 import { startCluster } from "naru/testing";
 
 export interface Settings {

@@ -20,7 +20,7 @@ import * as timers from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
+import { Kafka } from "naru";
 import { orders, payments, shipments } from "./shop.ts";
 
 const { values } = parseArgs({

@@ -1,6 +1,6 @@
 // Runs one instance until standard input closes. Usage: ship.ts HOST:PORT STATE-DIRECTORY
 import { once } from "node:events";
-import { Kafka } from "naru/client";
+import { Kafka } from "naru";
 import { KafkaStreams } from "naru/streams";
 import { shop } from "./shop.ts";
 

@@ -1,6 +1,5 @@
 import * as timers from "node:timers/promises";
-import type { Kafka } from "naru/client";
-import { KafkaTemplate } from "naru/listener";
+import { KafkaTemplate, type Kafka } from "naru";
 import { ORDER_EVENTS, PAYMENT_EVENTS } from "./topics.ts";
 
 /** When an order is paid. A late payment arrives after the order has been dead-lettered. */

@@ -17,7 +17,7 @@
  */
 import { parseArgs } from "node:util";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
+import { Kafka } from "naru";
 import { Customers } from "./customers.ts";
 import { Instances } from "./instances.ts";
 import { startShipping, type ShippingOptions } from "./shipping.ts";

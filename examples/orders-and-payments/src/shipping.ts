@@ -1,5 +1,4 @@
-import { Kafka } from "naru/client";
-import { Hold, KafkaListeners, KafkaTemplate } from "naru/listener";
+import { Hold, Kafka, KafkaListeners, KafkaTemplate } from "naru";
 import { ORDER_EVENTS, PAYMENT_EVENTS, SHIPMENTS } from "./topics.ts";
 
 export interface ShippingOptions {

@@ -1,4 +1,4 @@
-import type { Kafka } from "naru/client";
+import type { Kafka } from "naru";
 
 /** Customer orders, keyed by order id. */
 export const ORDER_EVENTS = "order-events";

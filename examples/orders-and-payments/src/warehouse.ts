@@ -1,6 +1,5 @@
 import * as timers from "node:timers/promises";
-import type { Kafka } from "naru/client";
-import { deadLetters } from "naru/listener";
+import { deadLetters, type Kafka } from "naru";
 import { DEAD_ORDERS, SHIPMENTS } from "./topics.ts";
 
 const POLL_INTERVAL_MS = 500;

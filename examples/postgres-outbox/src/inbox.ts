@@ -1,5 +1,4 @@
-import type { RecordHeaders } from "naru/client";
-import { Reject } from "naru/listener";
+import { Reject, type RecordHeaders } from "naru";
 import type { Database, Transaction } from "./database.ts";
 
 /** One row per event. An offset would not do, because a repeated event has a new offset. */

@@ -5,8 +5,7 @@
 //   npm start -w examples/postgres-outbox [-- postgres://localhost/scratch]
 import { PGlite } from "@electric-sql/pglite";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
-import { KafkaListeners } from "naru/listener";
+import { Kafka, KafkaListeners } from "naru";
 import { connect, type Database } from "./database.ts";
 import { applyOnce, inboxTable } from "./inbox.ts";
 import { addEvent, outboxTable } from "./outbox.ts";

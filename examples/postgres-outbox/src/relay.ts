@@ -4,7 +4,7 @@
 // oldest rows, and deletes exactly those that Kafka acknowledged. A crash before the delete commits
 // repeats events, and the inbox discards the duplicates.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Kafka, Producer } from "naru/client";
+import type { Kafka, Producer } from "naru";
 import type { Database, Transaction } from "./database.ts";
 import type { OutboxEvent } from "./outbox.ts";
 

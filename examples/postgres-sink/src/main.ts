@@ -7,8 +7,7 @@ import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PGlite } from "@electric-sql/pglite";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
-import { deadLetters, KafkaListeners } from "naru/listener";
+import { deadLetters, Kafka, KafkaListeners } from "naru";
 import { connect, products, sinkOptions, writeTo, type Database } from "./sink.ts";
 
 const url = process.argv[2];

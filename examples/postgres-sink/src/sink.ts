@@ -1,5 +1,10 @@
-import { serdes, topic } from "naru/client";
-import { Reject, type TopicBatchListenerOptions, type TopicBatchHandler } from "naru/listener";
+import {
+  Reject,
+  serdes,
+  topic,
+  type TopicBatchHandler,
+  type TopicBatchListenerOptions,
+} from "naru";
 import { Pool } from "pg";
 
 export const products = topic("products", {

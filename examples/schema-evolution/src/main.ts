@@ -3,7 +3,7 @@
 //
 //   npm start -w examples/schema-evolution
 import { startBroker } from "naru/broker";
-import { Kafka, topic } from "naru/client";
+import { Kafka, topic } from "naru";
 import { startSchemaRegistry } from "naru/schema-registry";
 import { avro, SchemaRegistryClient } from "naru/schema-registry/serdes";
 

@@ -3,8 +3,7 @@
 //   npm start -w examples/typed-orders
 import { EventEmitter, once } from "node:events";
 import { startBroker } from "naru/broker";
-import { Kafka } from "naru/client";
-import { KafkaListeners, readDeadLetter, Reject } from "naru/listener";
+import { Kafka, KafkaListeners, readDeadLetter, Reject } from "naru";
 import { KafkaStreams, StreamsBuilder } from "naru/streams";
 import { invoices, orders, totals } from "./topics.ts";
 

@@ -1,4 +1,4 @@
-import { serdes, topic } from "naru/client";
+import { serdes, topic } from "naru";
 import { z } from "zod";
 
 const order = z.object({

@@ -1,6 +1,6 @@
 // Thrown values and records that stress the error handling of listeners and streams.
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const fail = (): never => {
   throw new Error("a getter has thrown");

@@ -14,8 +14,7 @@ export function runCompiled(url) {
   const require = createRequire(url);
   const { compileCached } = require(fileURLToPath(new URL("code-cache.cjs", url)));
   const filename = fileURLToPath(url);
-  // No cache directory exists on Node 20, with NODE_DISABLE_COMPILE_CACHE, or without a temporary
-  // directory.
+  // No cache directory exists with NODE_DISABLE_COMPILE_CACHE, or without a temporary directory.
   const directory = getCompileCacheDir?.();
 
   const { script, save } = compileCached(readFileSync(filename, "utf8"), { filename, directory });

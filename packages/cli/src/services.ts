@@ -20,7 +20,7 @@ export interface Services {
     options: KafkaOptions,
   ): Promise<Kafka>;
   readFile(path: string): AsyncIterable<Uint8Array>;
-  /** Reads a text file in any of the encodings that `decodeText` accepts. */
+  /** Reads a UTF-8 file. Throws if it has another encoding. */
   readonly readText: (path: string) => Promise<string>;
   /**
    * Aborts on SIGINT or SIGTERM, with the signal as its reason. A second signal exits at once. So

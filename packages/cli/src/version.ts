@@ -1,2 +1,2 @@
 /** The version of Naru; a test compares it with package.json. */
-export const version = "0.10.0";
+export const version = "0.11.0";

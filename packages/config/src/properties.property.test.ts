@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseProperties } from "./properties.ts";
 
 /** Escapes text as java.util.Properties.store does. */
@@ -14,9 +14,9 @@ function escape(text: string): string {
 
 // Goal: keys and values survive a round trip through a properties file.
 // Method: escape arbitrary keys and values as Java does, then parse them.
-test("properties stored by Java are parsed back unchanged", () => {
+test("properties stored by Java are parsed back unchanged", async () => {
   const pairs = fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.string()), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, (written) => {
       const text = written.map(([key, value]) => `${escape(key)}=${escape(value)}`).join("\n");
       const read = parseProperties(text).map(({ key, value }) => [key, value]);

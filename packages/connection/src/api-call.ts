@@ -1,4 +1,4 @@
-import { apis, type ApiDefinition, type Reader, type Writer } from "@naru/protocol";
+import type { ApiDefinition, Reader, Writer } from "@naru/protocol";
 
 /** The definition of an API, with its request encoder and response decoder. */
 export interface ApiCall<RequestDraft, Response> {
@@ -15,9 +15,7 @@ export function apiCall<RequestDraft, Response>(
   encode: (writer: Writer, request: RequestDraft, version: number) => void,
   decode: (reader: Reader, version: number) => Response,
 ): ApiCall<RequestDraft, Response> {
-  // Version 6 identifies topics by id. Released programs pass names, which it would drop.
-  const negotiated = api === apis.TxnOffsetCommit ? { ...api, maxStableVersion: 5 } : api;
-  return { api: negotiated, encode, decode };
+  return { api, encode, decode };
 }
 
 /** The versions that a broker supports, by API key. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { FetchResponse } from "@naru/protocol/messages/fetch";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FetchSession } from "./fetch-session.ts";
 
 const position = fc.record({
@@ -12,7 +12,7 @@ const position = fc.record({
 const keyOf = ({ topic, partition }: { topic?: string | undefined; partition: number }) =>
   `${topic}-${partition}`;
 
-test("incremental fetches keep the broker's session in sync, and omit unchanged partitions", () => {
+test("incremental fetches keep the broker's session in sync, and omit unchanged partitions", async () => {
   const requests = fc.array(fc.uniqueArray(position, { selector: keyOf }), { size: "medium" });
   const property = fc.property(requests, fc.boolean(), (all, hasTopicIds) => {
     const session = new FetchSession();
@@ -38,5 +38,5 @@ test("incremental fetches keep the broker's session in sync, and omit unchanged 
       assert.deepEqual(broker, new Map(wanted.map((each) => [keyOf(each), each.offset])));
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -8,7 +8,7 @@ import { apiCall, type BrokerVersions } from "./api-call.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 
 /** The software name and version in ApiVersions. */
-export const SOFTWARE = { clientSoftwareName: "naru", clientSoftwareVersion: "0.10.0" };
+export const SOFTWARE = { clientSoftwareName: "naru", clientSoftwareVersion: "0.11.0" };
 
 /**
  * Version 5 only adds an optional identity check. Sending it first would cost every connection to

@@ -1,6 +1,2 @@
-export {
-  /** @deprecated Internal to Naru, and exported by mistake. */
-  registryProblemsOf,
-  startConsole,
-} from "./start-console.ts";
+export { startConsole } from "./start-console.ts";
 export type { ConsoleOptions, RunningConsole } from "./start-console.ts";

@@ -1,7 +1,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { Kafka } from "@naru/client";
 import type { Sight } from "@naru/monitor";
-import { bearerOf, isSameSecret } from "@naru/monitor/server";
+import { bearerOf, isSameSecret } from "@naru/monitor/server/parts";
 import { HOUR_MS } from "@naru/monitor/words";
 import type { Timer } from "@naru/runtime";
 import type { Context } from "hono";

@@ -1,7 +1,8 @@
 import { Kafka, type KafkaOptions } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { startMonitor, type Monitor, type MonitorOptions, type ServerOptions } from "@naru/monitor";
-import { isHttpUrl, serveMonitor, serverProblemsOf } from "@naru/monitor/server";
+import { serveExtended, serverProblemsOf } from "@naru/monitor/server/parts";
+import { isHttpUrl } from "@naru/monitor/tools";
 import type { SchemaRegistryClientOptions } from "@naru/schema-registry/serdes";
 import { RestClient, SchemaLookups } from "@naru/schema-registry/tools";
 import { Hono } from "hono";
@@ -97,7 +98,7 @@ export async function startConsole(
     const routes = new Hono()
       .route("/", pageRoutes())
       .route("/api", apiRoutes({ monitor, sessions, readOnly, filterWorkers, registry }));
-    const server = await serveMonitor(monitor, serverOptions, {
+    const server = await serveExtended(monitor, serverOptions, {
       routes,
       admit: (c) => sessions.authenticate(c),
     });

@@ -37,7 +37,7 @@ export interface MessageSetEntry extends Omit<RecordBatchEntry, "headers" | "siz
   headers?: never;
 }
 
-/** All codecs are built in. ZSTD needs Node 22.15, or a codec in `CompressionCodecs`. */
+/** All codecs are built in. */
 export enum CompressionTypes {
   None = 0,
   GZIP = 1,

@@ -19,6 +19,7 @@ export { failures, WRITE_BACK_MS, type FailureName } from "./failures/failures.t
 export { runTrial } from "./failures/run-trial.ts";
 export type { TrialOutcome } from "./failures/trial.ts";
 export { combineGoals, parseGoals } from "./goals/combine-goals.ts";
+export { goals, type GoalSetting } from "./goals/goal-settings.ts";
 export { goalLines } from "./goals/goal-text.ts";
 export { cautionLines, profileFile } from "./goals/profile-file.ts";
 export { isIdentityKey, SettingKeys } from "./goals/setting-keys.ts";

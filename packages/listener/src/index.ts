@@ -11,10 +11,6 @@ export { readDeadLetter, type DeadLetterResult } from "./dead-letters/read-dead-
 export type { Redriven, RedriveOptions } from "./dead-letters/redrive.ts";
 export type { SettleOptions } from "./dead-letters/settle.ts";
 export type { DeadLetterSummary } from "./dead-letters/summary.ts";
-export {
-  /** @deprecated Internal to Naru, and exported by mistake. */
-  isDecorated,
-} from "./decorators/declared-listeners.ts";
 export type { HandlerOf } from "./decorators/declared-listeners.ts";
 export { DltHandler, KafkaListener, RetryableTopic } from "./decorators/decorators.ts";
 export type { KafkaListenerOptions } from "./decorators/kafka-listener-options.ts";

@@ -1,4 +1,3 @@
-export { healths } from "./findings.ts";
 export type {
   AlertState,
   AlertStatus,
@@ -21,12 +20,7 @@ export type {
 } from "./findings.ts";
 export type { HistoryQuery } from "./history.ts";
 export type { LagView, Sight } from "./lag-view.ts";
-export {
-  /** @deprecated Internal to Naru, and exported by mistake. */
-  problemsOf,
-} from "./monitor-options.ts";
 export type { MonitorOptions } from "./monitor-options.ts";
 export type { Monitor } from "./monitor.ts";
-export { sendTestAlert } from "./node/receivers.ts";
 export { startMonitor } from "./node/start-monitor.ts";
 export type { ServerOptions } from "./server-options.ts";

@@ -9,3 +9,11 @@ export interface ServerOptions {
   /** Rejects all requests that make changes. */
   readonly readOnly?: boolean | undefined;
 }
+
+/** The monitor's HTTP server. */
+export interface MonitorServer extends AsyncDisposable {
+  /** Base URL, such as `http://localhost:8092`. */
+  readonly url: string;
+  /** Closes the server and its connections. The monitor keeps running. */
+  close(): Promise<void>;
+}

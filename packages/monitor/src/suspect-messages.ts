@@ -8,12 +8,7 @@ type SuspectTexts = Readonly<
 export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
-  /** The optional suspects default to the English message. */
-  readonly each: Omit<
-    SuspectTexts,
-    "newPartitions" | "quota" | "longRecord" | "hotKey" | "deadLetters"
-  > &
-    Partial<SuspectTexts>;
+  readonly each: SuspectTexts;
 }
 
 const SPEED_UP_ADVICE =
@@ -23,7 +18,7 @@ const MORE_MEMBERS_ADVICE =
   "members (up to one per partition). That will not help if each member already processes all " +
   `its partitions concurrently. Then add partitions and concurrency, ${SPEED_UP_ADVICE}.`;
 
-export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
+export const englishSuspects: SuspectWords = {
   sentence: (explanations) =>
     `${explanations.length > 1 ? "Possible causes" : "Likely cause"}: ${explanations.join("; or ")}.`,
   each: {

@@ -7,7 +7,7 @@ import { seedsOfTest } from "@naru/harness/seed";
 import { bySize } from "@naru/harness/test-size";
 import { DAY_MS, MINUTE_MS } from "@naru/monitor/words";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AlertText } from "../src/alerts/alert-message.ts";
 import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts";
 import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
@@ -197,7 +197,7 @@ async function runHistory(events: readonly Event[]): Promise<number> {
 
 for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6, large: 100 }) })) {
   test(`alerts agree with the true waits (seed ${seed})`, async () => {
-    const events = fc.sample(event, { seed, numRuns: 25, unbiased: true });
+    const events = await fc.sample(fc.noBias(event), { seed, numRuns: 25 });
     const count = await runHistory(events).catch((error: unknown) => {
       const history = events.map((each) => `${each.action} ${each.target} (${each.minutes} min)`);
       assert.fail(`${String(error)}\n${history.join(", ")}`);

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { seedsOfTest } from "@naru/harness/seed";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AlertText } from "../src/alerts/alert-message.ts";
 import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts";
 import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
@@ -182,7 +182,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
 
 for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6 }) })) {
   test(`every lasting outage alerts, and every alert resolves (seed ${seed})`, async () => {
-    const events = fc.sample(event, { seed, numRuns: 12, unbiased: true });
+    const events = await fc.sample(fc.noBias(event), { seed, numRuns: 12 });
     await runHistory(seed % 2 === 0, events).catch((error: unknown) => {
       const history = events.map((each) => `${each.action} ${each.target} (${each.minutes} min)`);
       assert.fail(`${String(error)}\n${history.join(", ")}`);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { test } from "node:test";
-import { monitorApp } from "@naru/monitor/server";
+import { monitorApp } from "@naru/monitor/server/parts";
 import { withSimulatedFixture } from "./simulated-fixture.ts";
 
 const golden = new URL("./testdata/http-responses.txt", import.meta.url);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Admin, ConsumerKeyOptions, Kafka, Producer } from "@naru/client";
 import { startMonitor, type GroupLag, type Monitor, type MonitorOptions } from "@naru/monitor";
-import { monitorApp } from "@naru/monitor/server";
+import { monitorApp } from "@naru/monitor/server/parts";
 
 /** More polls than any scenario needs, even on a busy machine. */
 const POLLS_MAX = 200;

@@ -1,4 +1,5 @@
-import { isDecorated, type KafkaListeners } from "@naru/listener";
+import type { KafkaListeners } from "@naru/listener";
+import { isDecorated } from "@naru/listener/parts";
 import { advise, type Logger } from "@naru/client/parts";
 import {
   ContextIdFactory,

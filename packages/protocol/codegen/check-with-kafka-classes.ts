@@ -8,7 +8,7 @@
 import { spawnSync } from "node:child_process";
 import * as path from "node:path";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { allMessages } from "../src/generated/all-messages.ts";
 import { Writer } from "../src/writer.ts";
@@ -23,11 +23,11 @@ export interface KafkaClassesOptions {
 }
 
 /** Describes each message that Kafka rejects or encodes differently, and counts those checked. */
-export function checkWithKafkaClasses(options: KafkaClassesOptions): {
+export async function checkWithKafkaClasses(options: KafkaClassesOptions): Promise<{
   differences: string[];
   checked: number;
-} {
-  const input = sampleLines(options).join("\n");
+}> {
+  const input = (await sampleLines(options)).join("\n");
   const program = path.join(import.meta.dirname, "RoundTrip.java");
   const args = [
     "-cp",
@@ -43,40 +43,44 @@ export function checkWithKafkaClasses(options: KafkaClassesOptions): {
   return { differences: lines.slice(0, -1), checked: Number(last[1]) };
 }
 
-function sampleLines({ messagesPerVersion, seed }: KafkaClassesOptions): string[] {
+async function sampleLines({ messagesPerVersion, seed }: KafkaClassesOptions): Promise<string[]> {
   const codecs = new Map(allMessages.map((codec) => [codec.name, codec]));
   const writer = new Writer();
   const line = (message: Message, version: number, value: object): string => {
     codecs.get(message.name)!.encode(writer, value as never, version);
     return `${message.name} ${version} ${Buffer.from(writer.toBytes()).toString("hex")}`;
   };
-  return loadSchemas()
+  const samples = loadSchemas()
     .flatMap((file) => file.messages)
     .flatMap((message) => versionsOf(message).map((version) => ({ message, version })))
-    .flatMap(({ message, version }) => {
-      const random = fc.sample(messageArbitrary(message, version), {
+    .map(async ({ message, version }) => {
+      const random = await fc.sample(messageArbitrary(message, version), {
         numRuns: messagesPerVersion,
         seed,
       });
       const values = [minimalMessage(message, version).draft, ...random];
       return values.map((value) => line(message, version, value));
     });
+  return (await Promise.all(samples)).flat();
 }
 
 function versionsOf({ versions: { low, high } }: Message): number[] {
   return Array.from({ length: high - low + 1 }, (_, index) => low + index);
 }
 
-function main(librariesDirectory: string | undefined, count: string | undefined): number {
+async function main(
+  librariesDirectory: string | undefined,
+  count: string | undefined,
+): Promise<number> {
   if (librariesDirectory === undefined) {
     console.error("check-with-kafka-classes: name the folder of Kafka's jars.");
     return 2;
   }
   const options = { librariesDirectory, messagesPerVersion: Number(count ?? 20), seed: 1 };
-  const { differences, checked } = checkWithKafkaClasses(options);
+  const { differences, checked } = await checkWithKafkaClasses(options);
   for (const difference of differences) console.log(difference);
   console.log(`${checked} messages through Kafka's classes: ${differences.length} differences.`);
   return differences.length === 0 && checked > 0 ? 0 : 1;
 }
 
-if (import.meta.main) process.exitCode = main(process.argv[2], process.argv[3]);
+if (import.meta.main) process.exitCode = await main(process.argv[2], process.argv[3]);

@@ -1,5 +1,5 @@
 /** Builds random and minimal messages from the schemas, for tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { INT64_MAX_SENTINEL } from "../src/field-limits.ts";
 import { ZERO_UUID } from "../src/uuid.ts";

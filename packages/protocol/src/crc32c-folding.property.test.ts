@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { loadFoldingCrc32c } from "./crc32c-folding.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
@@ -29,8 +29,8 @@ test("folding matches the table-based CRC for lengths around the minimum and the
   }
 });
 
-test("folding matches the table-based CRC for any bytes and seed, and does not modify its input", () => {
-  fc.assert(
+test("folding matches the table-based CRC for any bytes and seed, and does not modify its input", async () => {
+  await fc.assert(
     fc.property(fc.nat(150_000), uint32, uint32, (length, content, seed) => {
       const bytes = noise(length, content);
       const expected = crc32cInJavaScript(bytes, seed);

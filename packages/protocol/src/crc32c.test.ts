@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 import { crc32c } from "./crc32c.ts";
@@ -26,8 +26,8 @@ for (const [name, compute] of [
     }
   });
 
-  test(`${name} continues a CRC over any two chunks`, () => {
-    fc.assert(
+  test(`${name} continues a CRC over any two chunks`, async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(200), (bytes, at) => {
         const first = compute(bytes.subarray(0, at));
         assert.equal(compute(bytes.subarray(at), first), compute(bytes));

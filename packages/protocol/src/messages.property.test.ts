@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { loadSchemas } from "../codegen/load.ts";
 import { minimalMessage, messageArbitrary, normalizeBytes } from "../codegen/message-arbitrary.ts";
@@ -39,15 +39,15 @@ function encode(message: Message, value: object, version: number): Uint8Array {
   return writer.toBytes();
 }
 
-function checkEach(
+async function checkEach(
   runs: number,
   check: (message: Message, version: number, value: object) => void,
-): void {
+): Promise<void> {
   for (const { message, version } of pairs) {
     const property = fc.property(messageArbitrary(message, version), (value) => {
       check(message, version, value);
     });
-    fc.assert(property, { numRuns: runs });
+    await fc.assert(property, { numRuns: runs });
   }
 }
 
@@ -55,8 +55,8 @@ test("all 737 combinations of message and version are covered", () => {
   assert.equal(pairs.length, 737);
 });
 
-test("every message round-trips to an equal value and identical bytes", () => {
-  checkEach(RUNS_PER_VERSION, (message, version, value) => {
+test("every message round-trips to an equal value and identical bytes", async () => {
+  await checkEach(RUNS_PER_VERSION, (message, version, value) => {
     const written = encode(message, value, version);
     const reader = new Reader(written);
     const decoded = codecOf(message).decode(reader, version);
@@ -71,8 +71,8 @@ test("every message round-trips to an equal value and identical bytes", () => {
   });
 });
 
-test("a truncated message always throws a DecodeError", () => {
-  checkEach(1, (message, version, value) => {
+test("a truncated message always throws a DecodeError", async () => {
+  await checkEach(1, (message, version, value) => {
     const written = encode(message, value, version);
     const step = Math.max(1, Math.floor(written.length / 40));
     for (let length = 0; length < written.length; length += step) {
@@ -85,8 +85,8 @@ test("a truncated message always throws a DecodeError", () => {
   });
 });
 
-test("a message with a changed byte either decodes or throws a DecodeError", () => {
-  checkEach(1, (message, version, value) => {
+test("a message with a changed byte either decodes or throws a DecodeError", async () => {
+  await checkEach(1, (message, version, value) => {
     const written = Uint8Array.from(encode(message, value, version));
     const step = Math.max(1, Math.floor(written.length / 20));
     for (let at = 0; at < written.length; at += step) {
@@ -104,11 +104,14 @@ test("a message with a changed byte either decodes or throws a DecodeError", () 
   });
 });
 
-test("unknown tagged fields of requests and responses are skipped", () => {
+test("unknown tagged fields of requests and responses are skipped", async () => {
   const wire = pairs.filter(({ message }) => ["request", "response"].includes(message.kind));
   for (const { message, version } of wire) {
     if (!contains(message.flexible, version)) continue;
-    const [value] = fc.sample(messageArbitrary(message, version), { numRuns: 1, seed: version });
+    const [value] = await fc.sample(messageArbitrary(message, version), {
+      numRuns: 1,
+      seed: version,
+    });
     const written = encode(message, withoutTags(message, value!), version);
     // The last byte is the message's own tagged field count, which is 0.
     assert.equal(written.at(-1), 0);

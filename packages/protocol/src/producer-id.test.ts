@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   decodeInitProducerIdResponse,
   encodeInitProducerIdResponse,
@@ -11,7 +11,7 @@ import { RecordBatchBuilder } from "./records/record-batch-builder.ts";
 import { RecordBatch } from "./records/record-batch.ts";
 import { Writer } from "./writer.ts";
 
-test("any int64 producer id round-trips through a response and a record batch", () => {
+test("any int64 producer id round-trips through a response and a record batch", async () => {
   const edges = [2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n), 2n ** 63n - 1n, -1n, 0n];
   const ids = fc.oneof(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.constantFrom(...edges));
   const property = fc.property(ids, (producerId) => {
@@ -30,5 +30,5 @@ test("any int64 producer id round-trips through a response and a record batch", 
     batch.setProducer({ producerId: ~producerId, producerEpoch: 0, baseSequence: 0 });
     assert.equal(BigInt(producerIdOf(batch)), ~producerId);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

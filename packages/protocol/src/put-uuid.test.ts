@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { putUuid } from "./put-uuid.ts";
 
-test("putUuid writes the same bytes as Buffer, and rejects text that does not decode to 16 bytes", () => {
+test("putUuid writes the same bytes as Buffer, and rejects text that does not decode to 16 bytes", async () => {
   const uuids = fc.uint8Array({ minLength: 16, maxLength: 16 });
   const character = fc.constantFrom("A", "z", "_", "+", "/", "=", " ", "é", "Ł", "", "AA");
-  fc.assert(
+  await fc.assert(
     fc.property(uuids, fc.nat(21), character, (bytes, at, other) => {
       const whole = Buffer.from(bytes).toString("base64url");
       for (const text of [whole, whole.slice(0, at) + other + whole.slice(at + 1)]) {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { INT64_MAX_SENTINEL } from "./field-limits.ts";
 import { Reader } from "./reader.ts";
@@ -52,12 +52,12 @@ test("an int64 and INT64_MAX_SENTINEL encode as eight bytes", () => {
 });
 
 // Goal: the fast path for short ASCII strings writes the same bytes as the general path.
-test("any string round-trips with classic and compact lengths", () => {
+test("any string round-trips with classic and compact lengths", async () => {
   const texts = fc.oneof(
     fc.string({ unit: "binary", maxLength: 80 }),
     fc.string({ minLength: 60, maxLength: 70 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.boolean(), (text, flexible) => {
       const writer = new Writer();
       writer.string(text, flexible);

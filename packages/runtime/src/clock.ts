@@ -37,7 +37,6 @@ export interface Clock {
   /**
    * Like `atEndOfTurn`, but for the next event-loop iteration, so that ready timers and I/O run
    * first. Use it to split up long work, where `schedule` would add a millisecond per step.
-   * Optional: callers fall back to `schedule(0, callback)`.
    */
-  atEndOfNextTurn?(callback: () => void): void;
+  atEndOfNextTurn(callback: () => void): void;
 }

@@ -21,21 +21,18 @@ export interface Disk {
   /** Lists the entries of a directory, sorted by name. */
   list(path: string): DiskEntry[];
   /** Lists the symbolic links in a directory whose targets do not exist. `list` omits them. */
-  danglingLinks?(path: string): { readonly name: string; readonly target: string }[];
+  danglingLinks(path: string): { readonly name: string; readonly target: string }[];
   /** Creates a directory and any missing parents. */
   makeFolder(path: string): void;
   /** Renames an entry, replacing `to` if it exists. Durable once the directory is synced. */
   rename(from: string, to: string): void;
   /**
    * Like `rename`, but waits while an open file prevents the rename, as it does on Windows. Calls
-   * `onRenamed` synchronously with the rename. Optional: callers fall back to `rename`.
+   * `onRenamed` synchronously with the rename.
    */
-  renameWhenFree?(from: string, to: string, onRenamed?: () => void): Promise<void>;
-  /**
-   * Creates a hard link. Durable once the directory of `to` is synced. Optional: without it, a
-   * running broker cannot be backed up.
-   */
-  link?(from: string, to: string): void;
+  renameWhenFree(from: string, to: string, onRenamed?: () => void): Promise<void>;
+  /** Creates a hard link. Durable once the directory of `to` is synced. */
+  link(from: string, to: string): void;
   /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */
   unlink(path: string): Promise<void>;
   /** Removes a directory recursively. */
@@ -93,20 +90,17 @@ export interface DiskFile {
   /**
    * Like `append`, but off the event loop. On success, `bytes` grows just before `callback` is
    * called. The chunks must stay unchanged until then. A concurrent `append` starts at the same
-   * position, so it must begin with the same bytes. Optional: callers fall back to `append`.
+   * position, so it must begin with the same bytes.
    */
-  appendInBackground?(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void;
+  appendInBackground(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void;
   /** Overwrites existing bytes, such as a header. Must not write past the end of the file. */
   writeAt(bytes: Uint8Array, position: number): void;
   /** Reads into `target` from `position`. Returns the number of bytes read. */
   readAt(target: Uint8Array, position: number): number;
   /** Like `readAt`, but off the event loop, for data that is probably not in the page cache. */
   readCold(target: Uint8Array, position: number): Promise<number>;
-  /**
-   * Uses `readAt` if the bytes are likely in the page cache, and `readCold` otherwise. Optional:
-   * callers fall back to `readCold`.
-   */
-  readLarge?(target: Uint8Array, position: number): number | Promise<number>;
+  /** Uses `readAt` if the bytes are likely in the page cache, and `readCold` otherwise. */
+  readLarge(target: Uint8Array, position: number): number | Promise<number>;
   /** Truncates the file, or extends it with zeros. */
   truncate(bytes: number): void;
   /** Calls fdatasync. Resolves when all bytes written before the call are durable. */

@@ -1,23 +1,10 @@
 import { exponentialBackoffMs } from "./backoff.ts";
-import { isDiskError, type Disk } from "./disk.ts";
+import { isDiskError } from "./disk.ts";
 
 /** A queued close takes about a millisecond, and a virus scanner can take seconds. */
 const BACKOFF = { initialMs: 1, maxMs: 100 };
 /** Equals the time after which the broker treats a sync as stalled. */
 const WAIT_MS_MAX = 30_000;
-
-/** Calls `Disk.renameWhenFree`, or `Disk.rename` on a disk that lacks it. */
-export async function renameWhenFree(
-  disk: Disk,
-  from: string,
-  to: string,
-  onRenamed?: () => void,
-): Promise<void> {
-  if (disk.renameWhenFree !== undefined) return await disk.renameWhenFree(from, to, onRenamed);
-
-  disk.rename(from, to);
-  onRenamed?.();
-}
 
 /** Returns whether a rename or removal failed only because a file is open. */
 export function isFileInUse(error: unknown): boolean {

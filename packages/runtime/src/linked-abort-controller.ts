@@ -3,7 +3,8 @@ const controllersBySource = new WeakMap<AbortSignal, Set<LinkedAbortController>>
 
 /**
  * An `AbortController` that also aborts when one of its sources does. It replaces
- * `AbortSignal.any`, which on Node 20 retains memory for each call as long as a source exists.
+ * `AbortSignal.any`, which takes four times the CPU time, and retains memory for each call
+ * whose listener stays attached.
  */
 export class LinkedAbortController extends AbortController {
   readonly #sources: readonly AbortSignal[];

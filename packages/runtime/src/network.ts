@@ -99,7 +99,7 @@ export interface Connection {
    * byte. Resolves to the client's verified certificate (DER), if it presented one. The connection
    * stays paused. Rejects with a `NetworkError`. Simulated connections do not support TLS.
    */
-  acceptTls?(server: TlsServer): Promise<Uint8Array | undefined>;
+  acceptTls(server: TlsServer): Promise<Uint8Array | undefined>;
   /** Sends the queued bytes, then closes the connection. */
   end(): void;
   /** Closes the connection immediately, and discards queued bytes. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
 import { failFirstCalls, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { bySize } from "@naru/harness/test-size";
@@ -50,7 +50,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 
   test(`${processingGuarantee}: any accepted record becomes a dead letter, whatever is thrown`, () =>
     StreamsFixture.run(1, async (fixture) => {
-      const cases = fc.sample(fc.tuple(thrownValues, values), {
+      const cases = await fc.sample(fc.tuple(thrownValues, values), {
         seed: 32,
         numRuns: bySize({ small: 2, medium: 16 }),
       });

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { clientMachine, startCluster, type Cluster } from "./index.ts";
+import { clientMachine } from "./client-machine.ts";
+import { startCluster, type Cluster } from "./index.ts";
 
 const machines = {
   "of the cluster": (cluster: Cluster) => cluster.clientMachine("shop"),

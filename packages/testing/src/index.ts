@@ -1,10 +1,9 @@
 export { startCluster } from "./start-cluster.ts";
-export { clientMachine, type ClientMachine } from "./client-machine.ts";
+export type { ClientMachine } from "./client-machine.ts";
 export type { Cluster, Side } from "./cluster.ts";
 export type { ClusterNode, NodeDisk } from "./cluster-node.ts";
 export type { ClusterOptions } from "./cluster-options.ts";
 export type { ClusterState, TopicState } from "./cluster-state.ts";
-export { freePorts, type FreePorts } from "./free-ports.ts";
 export { startTestBroker, type TestBroker, type TestBrokerOptions } from "./start-test-broker.ts";
 export type {
   Fault,

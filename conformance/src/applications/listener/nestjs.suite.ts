@@ -23,24 +23,20 @@ const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.p
 const LIMIT_MS = 60_000;
 const EMAILS = 200;
 
-const PREFIXES = ["naru/", "@naru/"] as const;
-type Prefix = (typeof PREFIXES)[number];
-
 interface Project {
   readonly version: string;
   readonly type: "commonjs" | "module";
-  /** The import prefixes that the application runs with. `--all` uses every prefix. */
-  readonly defaultPrefixes: readonly Prefix[];
+  /** Whether only `--all` runs the application with this version. */
+  readonly isLong?: boolean;
 }
 
 const projects: readonly Project[] = [
-  { version: ownNestVersion, type: "module", defaultPrefixes: PREFIXES },
-  // The guide's test covers `naru/` in CommonJS.
-  { version: "11.2.14", type: "commonjs", defaultPrefixes: ["@naru/"] },
-  { version: "10.4.22", type: "commonjs", defaultPrefixes: [] },
+  { version: ownNestVersion, type: "module" },
+  { version: "11.2.14", type: "commonjs" },
+  { version: "10.4.22", type: "commonjs", isLong: true },
 ];
 
-/** Tests `@naru/nestjs` in compiled applications that install the packed packages, as users do. */
+/** Tests `naru/nestjs` in compiled applications that install the packed package, as users do. */
 export const nestjs: Suite = {
   name: "nestjs",
   about: "an application of NestJS 10, 11 (CommonJS, Jest) and 12 (ECMAScript modules)",
@@ -57,9 +53,9 @@ export const nestjs: Suite = {
       runReadiness(packed.directory),
     );
 
-    for (const { version, type, defaultPrefixes } of projects) {
-      const prefixes = isLong ? PREFIXES : defaultPrefixes;
-      const projectDirectory = await projectFor(version, prefixes);
+    for (const project of projects) {
+      const { version, type } = project;
+      const projectDirectory = await projectFor(version);
 
       await check(`NestJS ${version}: shutdown order and global guards`, async () => {
         await using broker = await target.start({ settings });
@@ -67,41 +63,35 @@ export const nestjs: Suite = {
         const options = { cwd: projectDirectory, limitMs: LIMIT_MS };
         await output(process.execPath, ["internals.cjs", broker.bootstrap], options);
       });
-      if (prefixes.length === 0) continue;
+      if (project.isLong === true && !isLong) continue;
 
       if (type === "commonjs") {
         await check(`NestJS ${version}: the guide's test passes`, () =>
           runGuideTest(projectDirectory),
         );
       }
-      for (const prefix of prefixes) {
-        const directory = path.join(
-          projectDirectory,
-          prefix === "naru/" ? "application" : "scoped-application",
-        );
-        const title = `NestJS ${version} with ${prefix}nestjs`;
-        copyApplication(directory, prefix);
-        await check(`${title} compiles`, () => compile(directory, type));
-        await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
-          await using broker = await target.start({ settings });
-          await checkCommitOnSigterm(directory, broker.bootstrap);
-        });
-        if (type === "module") continue;
-        await check(`${title} runs in Jest`, async () => {
-          await output(process.execPath, jestCommonJs.args("email.test.js"), { cwd: directory });
-        });
-      }
+      const directory = path.join(projectDirectory, "application");
+      const title = `NestJS ${version}: the application`;
+      copyApplication(directory);
+      await check(`${title} compiles`, () => compile(directory, type));
+      await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
+        await using broker = await target.start({ settings });
+        await checkCommitOnSigterm(directory, broker.bootstrap);
+      });
+      if (type === "module") continue;
+      await check(`${title} runs in Jest`, async () => {
+        await output(process.execPath, jestCommonJs.args("email.test.js"), { cwd: directory });
+      });
     }
   },
 };
 
-async function projectFor(version: string, prefixes: readonly Prefix[]): Promise<string> {
-  const { directory, files, tarballOf } = await packedProject();
+async function projectFor(version: string): Promise<string> {
+  const { directory, tarballOf } = await packedProject();
   if (version === ownNestVersion) return directory;
 
-  const tarballs = prefixes.includes("@naru/") ? files : [tarballOf("naru")];
   const nest = [...nestPackages(version), `@nestjs/testing@${version}`];
-  return install(`nestjs-${version}`, [...tarballs, ...nest]);
+  return install(`nestjs-${version}`, [tarballOf("naru"), ...nest]);
 }
 
 async function installsBesideOldPeers(): Promise<void> {
@@ -143,11 +133,11 @@ async function runReadiness(projectDirectory: string): Promise<void> {
   await output(process.execPath, ["readiness.mjs"], { cwd, limitMs: LIMIT_MS });
 }
 
-function copyApplication(directory: string, prefix: Prefix): void {
+function copyApplication(directory: string): void {
   fs.mkdirSync(directory, { recursive: true });
   for (const name of ["email-app.ts", "main.ts", "email.test.js"]) {
     const text = fs.readFileSync(path.join(source, name), "utf8");
-    fs.writeFileSync(path.join(directory, name), text.replaceAll('"@naru/', `"${prefix}`));
+    fs.writeFileSync(path.join(directory, name), text.replaceAll('"@naru/', '"naru/'));
   }
 }
 

@@ -5,7 +5,7 @@ import { apacheKafkaMissing } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { repository } from "@naru/harness/brokers/naru";
 import { silentLogger } from "@naru/runtime";
-import { clientMachine } from "@naru/testing";
+import { clientMachine } from "@naru/testing/tools";
 import {
   shareBrokerSettings,
   ShareQueue,

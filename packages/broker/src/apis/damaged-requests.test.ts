@@ -16,7 +16,7 @@ import { encodeDescribeTopicPartitionsRequest } from "@naru/protocol/messages/de
 import { encodeIncrementalAlterConfigsRequest } from "@naru/protocol/messages/incremental-alter-configs";
 import { encodeListConfigResourcesRequest } from "@naru/protocol/messages/list-config-resources";
 import { encodeMetadataRequest } from "@naru/protocol/messages/metadata";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { alterConfigsApi } from "./alter-configs.ts";
 import { testBroker, testContext, withTopic, type TestBroker } from "./api.fixture.ts";
@@ -142,7 +142,7 @@ for (const [makeApi, encode, requestOf] of samples) {
     const api = makeApi(broker);
     const versions = fc.integer({ min: minVersion, max: maxVersion });
     await fc.assert(
-      fc.asyncProperty(versions, damage, async (version, { changes, keep }) => {
+      fc.property(versions, damage, async (version, { changes, keep }) => {
         const writer = new Writer();
         encode(writer, requestOf(version) as never, version);
         const bytes = Uint8Array.from(writer.toBytes());

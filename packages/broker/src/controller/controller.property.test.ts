@@ -4,7 +4,7 @@ import {
   decodeMetadataRecord,
   encodeMetadataRecord,
 } from "@naru/protocol/messages/metadata-records";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { recordsOf } from "../metadata/image-records.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import { emptyImage } from "../metadata/metadata-image.ts";
@@ -102,8 +102,8 @@ function performed(history: readonly Operation[]): ControllerRig {
   return rig;
 }
 
-test("replaying any prefix of the log reproduces the image at that offset", () => {
-  fc.assert(
+test("replaying any prefix of the log reproduces the image at that offset", async () => {
+  await fc.assert(
     fc.property(operations, (history) => {
       const replay = new MetadataReplay(emptyImage);
       let offset = 0;
@@ -118,8 +118,8 @@ test("replaying any prefix of the log reproduces the image at that offset", () =
   );
 });
 
-test("an image is unchanged by a round trip through a snapshot", () => {
-  fc.assert(
+test("an image is unchanged by a round trip through a snapshot", async () => {
+  await fc.assert(
     fc.property(operations, (history) => {
       const { image } = performed(history);
       const replay = new MetadataReplay(emptyImage);
@@ -132,8 +132,8 @@ test("an image is unchanged by a round trip through a snapshot", () => {
   );
 });
 
-test("a listener that applies every delta ends up with the partitions of the final image", () => {
-  fc.assert(
+test("a listener that applies every delta ends up with the partitions of the final image", async () => {
+  await fc.assert(
     fc.property(operations, (history) => {
       const known = new Map<string, string>();
       const replay = new MetadataReplay(emptyImage);
@@ -161,8 +161,8 @@ test("a listener that applies every delta ends up with the partitions of the fin
   );
 });
 
-test("a leader is always an active replica in the ISR, and the ISR is empty only with an ELR or no leader", () => {
-  fc.assert(
+test("a leader is always an active replica in the ISR, and the ISR is empty only with an ELR or no leader", async () => {
+  await fc.assert(
     fc.property(operations, (history) => {
       const rig = performed(history);
       for (const { image } of rig.batches) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { TopicsImage } from "../metadata/topics-image.ts";
 import { collidingTopic, topicIgnoringCase } from "./topic-names.ts";
@@ -13,7 +13,7 @@ function topicsNamed(names: readonly string[]): TopicsImage {
   return topics;
 }
 
-test("the search for a colliding topic name returns the same topic as a linear scan", () => {
+test("the search for a colliding topic name returns the same topic as a linear scan", async () => {
   const anyName = fc.string({
     unit: fc.constantFrom("a", "A", ".", "_"),
     minLength: 1,
@@ -33,7 +33,7 @@ test("the search for a colliding topic name returns the same topic as a linear s
       find((text) => text.toLowerCase()),
     );
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test("the search for a collision does not visit all topics with the same prefix", () => {

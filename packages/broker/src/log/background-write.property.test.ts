@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
 import { WriteScheduler } from "./log.ts";
 
@@ -91,7 +91,7 @@ const steps = fc.array(
 // The log's state in memory must equal what a recovery rebuilds from its files.
 test("a log contains exactly the accepted appends after rolls, truncation or a full disk during writes", async () => {
   await fc.assert(
-    fc.asyncProperty(steps, fc.nat(), async (script, seed) => {
+    fc.property(steps, fc.nat(), async (script, seed) => {
       // A small hot tail forces early buffer reuse.
       const rig = await openRig({ seed, tailBytes: 65_536 });
       const { log, clock, disk } = rig;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { BufferPool } from "./buffer-pool.ts";
 
 const MB = 1_048_576;
@@ -11,10 +11,10 @@ function overlap(a: Uint8Array, b: Uint8Array): boolean {
   return a.buffer === b.buffer && start < end;
 }
 
-test("borrowed buffers are large enough and never overlap", () => {
+test("borrowed buffers are large enough and never overlap", async () => {
   const sizes = fc.constantFrom(1, 16_384, 16_385, 200_000, MB, MB + 1, 5 * MB);
   const steps = fc.array(fc.record({ take: sizes, release: fc.nat(20) }), { minLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.constantFrom(0, 8 * MB), (all, freeBytesMax) => {
       const pool = new BufferPool({ freeBytesMax });
       const out: Uint8Array[] = [];

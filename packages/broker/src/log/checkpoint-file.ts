@@ -12,7 +12,7 @@
  * new version. A corrupt file does not prevent startup, because each offset can be rebuilt from the
  * log or safely replaced by a lower one.
  */
-import { renameWhenFree, type Disk } from "@naru/runtime";
+import type { Disk } from "@naru/runtime";
 
 const VERSION = "0";
 /** 64 MiB: about a million partitions. */
@@ -106,7 +106,7 @@ export async function replaceFile(disk: Disk, path: string, bytes: Uint8Array): 
   } finally {
     file.close();
   }
-  await renameWhenFree(disk, temporary, path);
+  await disk.renameWhenFree(temporary, path);
   await disk.syncFolder(path.slice(0, path.lastIndexOf("/")));
 }
 

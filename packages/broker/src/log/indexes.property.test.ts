@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { SimulatedDisk } from "@naru/runtime/simulated";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { OffsetIndex } from "./offset-index.ts";
 import { TimeIndex } from "./time-index.ts";
@@ -15,13 +15,13 @@ const increasing = (max: number, min = 1): fc.Arbitrary<number[]> =>
 
 // Goal: binary search agrees with a linear scan, both in memory and in a sealed file with or
 // without preallocated zeros at its end.
-test("the offset index finds the last entry at or below any offset", () => {
+test("the offset index finds the last entry at or below any offset", async () => {
   const cases = fc.record({
     offsets: increasing(5000),
     target: fc.nat({ max: 6000 }),
     zeros: fc.nat({ max: 40 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ offsets, target, zeros }) => {
       const disk = new SimulatedDisk();
       const index = new OffsetIndex(disk, "/a.index", BASE);
@@ -47,13 +47,13 @@ test("the offset index finds the last entry at or below any offset", () => {
   );
 });
 
-test("the time index finds the last entry at or below any timestamp", () => {
+test("the time index finds the last entry at or below any timestamp", async () => {
   const cases = fc.record({
     times: increasing(5000, 0),
     target: fc.nat({ max: 6000 }),
     zeros: fc.nat({ max: 40 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ times, target, zeros }) => {
       const disk = new SimulatedDisk();
       const index = new TimeIndex(disk, "/a.timeindex", BASE);

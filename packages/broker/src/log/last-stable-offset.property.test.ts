@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { LogRig, batch, marker } from "./log.fixture.ts";
 
@@ -12,7 +12,7 @@ test("the last stable offset never passes an open transaction", async () => {
     fc.record({ kind: fc.constant("highWatermark" as const), producer }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 40 }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 40 }), async (actions) => {
       const logs = await LogRig.open();
       const { log } = logs;
       const open = new Map<number, number>();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { LeaderEpochCache } from "./leader-epoch-cache.ts";
 
@@ -28,9 +28,9 @@ test("an epoch replaces the previous one if both have the same start offset", ()
   ]);
 });
 
-test("epochs and start offsets strictly increase after any sequence of assignments", () => {
+test("epochs and start offsets strictly increase after any sequence of assignments", async () => {
   const any = fc.array(fc.tuple(fc.nat({ max: 20 }), fc.nat({ max: 50 })), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(any, (assigned) => {
       const cache = cacheOf(...assigned);
       for (const [at, entry] of cache.entries.entries()) {
@@ -45,12 +45,12 @@ test("epochs and start offsets strictly increase after any sequence of assignmen
 });
 
 // The log is authoritative. Even a stale or corrupt checkpoint ends up with the log's epochs.
-test("replaying a log's batches corrects a leader epoch cache with arbitrary entries", () => {
+test("replaying a log's batches corrects a leader epoch cache with arbitrary entries", async () => {
   const cases = fc.record({
     found: fc.array(fc.tuple(fc.nat({ max: 20 }), fc.nat({ max: 50 })), { maxLength: 10 }),
     steps: fc.array(fc.nat({ max: 3 }), { minLength: 1, maxLength: 40 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ found, steps }) => {
       const cache = cacheOf(...found);
       let epoch = 0;

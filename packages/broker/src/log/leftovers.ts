@@ -11,7 +11,7 @@
  * Every step can be repeated safely after a crash.
  */
 import { batchBaseOffset, batchLastOffset } from "@naru/protocol";
-import { renameWhenFree, type Disk, type DiskEntry } from "@naru/runtime";
+import type { Disk, DiskEntry } from "@naru/runtime";
 
 import {
   CLEANED_SUFFIX,
@@ -44,8 +44,7 @@ export async function cleanUpLeftovers(
   for (const name of replacedFiles(disk, directory, swaps)) await remove(name);
   for (const name of swaps) {
     changedFiles.push(name);
-    await renameWhenFree(
-      disk,
+    await disk.renameWhenFree(
       `${directory}/${name}`,
       `${directory}/${name.slice(0, -SWAP_SUFFIX.length)}`,
     );

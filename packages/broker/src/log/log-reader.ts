@@ -111,7 +111,7 @@ function readSegment(
   try {
     if (bytes < LARGE_READ_BYTES) return finish(segment.file.readAt(target, batch.position));
     const { file } = segment;
-    const read = file.readLarge?.(target, batch.position) ?? file.readCold(target, batch.position);
+    const read = file.readLarge(target, batch.position);
     if (typeof read === "number") return finish(read);
     return read.then(finish, (error: unknown) => {
       pool.release(buffer);

@@ -6,7 +6,7 @@
  * Apache Kafka and older versions of Naru remove `*.deleted` files before they load a log, so the
  * marker never applies to a log that they have truncated.
  */
-import { renameWhenFree, type Disk, type DiskEntry } from "@naru/runtime";
+import type { Disk, DiskEntry } from "@naru/runtime";
 
 const namePattern = /^naru-log-start\.(\d{1,16})\.deleted$/;
 
@@ -31,8 +31,7 @@ export class LogStartMarker {
   async raise(offset: number): Promise<void> {
     const path = this.#pathOf(offset);
     if (this.offset === undefined) this.#disk.open(path, { mode: "any" }).close();
-    else if (offset > this.offset)
-      await renameWhenFree(this.#disk, this.#pathOf(this.offset), path);
+    else if (offset > this.offset) await this.#disk.renameWhenFree(this.#pathOf(this.offset), path);
     this.offset = Math.max(offset, this.offset ?? 0);
     await this.#disk.syncFolder(this.#directory);
   }

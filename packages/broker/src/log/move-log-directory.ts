@@ -1,11 +1,11 @@
-import { isDiskError, renameWhenFree, type Disk } from "@naru/runtime";
+import { isDiskError, type Disk } from "@naru/runtime";
 import { parentOf } from "./file-names.ts";
 import { PARTITION_METADATA, readTopicId, writeTopicId } from "./partition-metadata.ts";
 
 /** Returns false if a directory cannot be renamed, as in a lower layer of overlayfs. */
 export async function tryRenameDirectory(disk: Disk, from: string, to: string): Promise<boolean> {
   try {
-    await renameWhenFree(disk, from, to);
+    await disk.renameWhenFree(from, to);
     return true;
   } catch (error) {
     if (isDiskError(error) && error.code === "EXDEV") return false;
@@ -23,7 +23,7 @@ export async function moveLogDirectory(disk: Disk, from: string, to: string): Pr
   await disk.syncFolder(parentOf(to));
 
   await removeLogDirectory(disk, from, async (name) => {
-    await renameWhenFree(disk, `${from}/${name}`, `${to}/${name}`);
+    await disk.renameWhenFree(`${from}/${name}`, `${to}/${name}`);
     await disk.syncFolder(to);
   });
 }

@@ -1,4 +1,4 @@
-import { renameWhenFree, type Disk } from "@naru/runtime";
+import type { Disk } from "@naru/runtime";
 
 import { DELETED_SUFFIX } from "./file-names.ts";
 
@@ -25,7 +25,7 @@ export async function renameSegmentFiles(
     const path = targetPath(disk, file.path.replace(SUFFIX, ""), suffix);
     if (disk.stat(file.path) === undefined) file.renamed(path);
     else {
-      await renameWhenFree(disk, file.path, path, () => file.renamed(path));
+      await disk.renameWhenFree(file.path, path, () => file.renamed(path));
       renamed.push(path);
     }
   }

@@ -11,7 +11,7 @@
  *   detached      the batches after a gap in the only replica; never counted or deleted
  */
 import { batchesIn } from "@naru/protocol";
-import { renameWhenFree, type Runtime } from "@naru/runtime";
+import type { Runtime } from "@naru/runtime";
 
 import type { DiskReserve } from "./disk-reserve.ts";
 import { offsetFileName } from "./file-names.ts";
@@ -98,8 +98,7 @@ export class SavedRecords {
     kind: "damaged" | "detached" = "damaged",
   ): Promise<void> {
     const { runtime, path } = this.#options;
-    await renameWhenFree(
-      runtime.disk,
+    await runtime.disk.renameWhenFree(
       segment.path,
       this.#newPath(logName, segment.baseOffset, kind),
     );

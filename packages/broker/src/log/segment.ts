@@ -175,7 +175,7 @@ export class Segment {
 
   /** False while the file is not open, because only a synchronous write reports a failed open. */
   get canAppendInBackground(): boolean {
-    return this.#file?.appendInBackground !== undefined;
+    return this.#file !== undefined;
   }
 
   get path(): string {

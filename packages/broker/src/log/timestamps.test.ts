@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { readRecords } from "@naru/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { LogRig, batch } from "./log.fixture.ts";
 
@@ -30,7 +30,7 @@ test("offsetForTimestamp finds the first record at or after any timestamp", asyn
   );
   const times = fc.integer({ min: START - 5, max: START + 600 });
   await fc.assert(
-    fc.asyncProperty(times, async (time) => {
+    fc.property(times, async (time) => {
       assert.deepEqual(
         await rig.log.offsetForTimestamp(time),
         all.find(({ timestamp }) => timestamp >= time),

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SortedMap } from "./sorted-map.ts";
 
 const steps = fc.array(
@@ -10,8 +10,8 @@ const steps = fc.array(
 
 // Goal: SortedMap behaves like Map for every key, after any sequence of operations.
 // Method: apply the same random sets and deletes (an undefined value) to both.
-test("a sorted map agrees with Map and iterates in key order", () => {
-  fc.assert(
+test("a sorted map agrees with Map and iterates in key order", async () => {
+  await fc.assert(
     fc.property(steps, fc.nat({ max: 61 }), (history, start) => {
       let map = SortedMap.empty<number, number>();
       const model = new Map<number, number>();
@@ -32,8 +32,8 @@ test("a sorted map agrees with Map and iterates in key order", () => {
   );
 });
 
-test("earlier versions of a map are unaffected by later changes", () => {
-  fc.assert(
+test("earlier versions of a map are unaffected by later changes", async () => {
+  await fc.assert(
     fc.property(steps, (history) => {
       let map = SortedMap.empty<number, number>();
       const versions: [SortedMap<number, number>, string][] = [];

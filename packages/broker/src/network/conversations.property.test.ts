@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { echoApi, echoRequest, startRig, type RawClient } from "./network.fixture.ts";
 
@@ -37,7 +37,7 @@ const scenario = fc.record({
 // after each read. Handlers copy only strings.
 test("every client receives all of its responses, intact and in order", async () => {
   await fc.assert(
-    fc.asyncProperty(scenario, async ({ seed, clients, piece, ...limits }) => {
+    fc.property(scenario, async ({ seed, clients, piece, ...limits }) => {
       const delays = new Map<string, number>();
       const handle = (text: string): string | Promise<string> => {
         const takesMs = delays.get(text) ?? 0;

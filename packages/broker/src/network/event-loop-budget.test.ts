@@ -36,12 +36,3 @@ test("waiting connections resume in FIFO order, a few per iteration, ahead of ne
   assert.deepEqual(seen, ["a", "b", "spent: true", "c", "d", "spent: true", "e"]);
   assert.equal(budget.isSpent, false);
 });
-
-test("waiting connections resume even if the clock does not implement atEndOfNextTurn", async () => {
-  const clock = new SimulatedClock();
-  Object.assign(clock, { atEndOfNextTurn: undefined });
-  const budget = new EventLoopBudget(clock);
-  budget.spend(2 * MIB);
-  await clock.run(new Promise<void>((resolve) => budget.wait({ onBudgetRenewed: resolve })));
-  assert.equal(budget.isSpent, false);
-});

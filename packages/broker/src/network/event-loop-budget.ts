@@ -48,7 +48,6 @@ export class EventLoopBudget {
 
   readonly #onIterationEnd = (): void => {
     if (this.#waiting.size === 0) this.#renew();
-    else if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, this.#serveWaiting);
     else this.#clock.atEndOfNextTurn(this.#serveWaiting);
   };
 

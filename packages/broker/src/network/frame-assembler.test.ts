@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { FrameAssembler, type FrameSink } from "./frame-assembler.ts";
 import { frameSizeError } from "./frame-size-check.ts";
@@ -95,7 +95,7 @@ test("memory grows with the bytes received, not with the declared frame size", (
 
 // Goal: every frame is delivered once and in order, however the stream is split or paused.
 // Method: split random frames at random positions, and block and unblock the sink at random.
-test("any splitting and pausing of the stream yields the same frames in the same order", () => {
+test("any splitting and pausing of the stream yields the same frames in the same order", async () => {
   const frames = fc.array(
     fc.nat({ max: 5_000 }).map((n) => "x".repeat(8 + n)),
     { maxLength: 20 },
@@ -104,7 +104,7 @@ test("any splitting and pausing of the stream yields the same frames in the same
     minLength: 1,
     maxLength: 40,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(frames, steps, (texts, cuts) => {
       const { sink, memory, assembler } = rig();
       const numbered = texts.map((text, index) => `${index}`.padEnd(text.length, "x"));

@@ -85,7 +85,6 @@ export class SaslAuthenticator {
     this.#armDeadline();
     if (tls === undefined) return;
     try {
-      if (connection.acceptTls === undefined) throw new Error("this network has no TLS");
       const certificate = await connection.acceptTls(tls.server);
       if (mechanisms !== undefined) return;
       this.#mechanism = "SSL";

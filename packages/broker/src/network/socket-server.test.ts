@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { AssertionError } from "@naru/runtime";
 
@@ -266,7 +266,7 @@ test("random and corrupted input does not affect the server or other clients", a
   const witness: RawClient = await connect();
   let requestCount = 0;
   await fc.assert(
-    fc.asyncProperty(inputs, async (bytes) => {
+    fc.property(inputs, async (bytes) => {
       const client = await connect();
       if (bytes.length > 0) client.send(bytes);
       witness.send(echoRequest(PLAIN, requestCount, "still there"));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { batch } from "../log/log.fixture.ts";
 import { PartitionRig, type Sent } from "./partition.fixture.ts";
 
@@ -28,7 +28,7 @@ const flushMessages = fc.constantFrom(Number.MAX_SAFE_INTEGER, 1, 2, 4);
 // After each step, the high watermark and the responses are checked against the synced offset.
 test("neither acknowledgements nor the high watermark get ahead of the required syncs", async () => {
   await fc.assert(
-    fc.asyncProperty(steps, flushMessages, fc.nat(), async (script, messages, seed) => {
+    fc.property(steps, flushMessages, fc.nat(), async (script, messages, seed) => {
       await play(script, await PartitionRig.open({ seed, config: { flushMessages: messages } }));
     }),
     { numRuns: 100 },

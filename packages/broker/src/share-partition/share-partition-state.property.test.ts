@@ -2,7 +2,7 @@
 // compared after each event. A reload replays the stored writes as the share coordinator would.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { StateBatch } from "../coordinator/share/share-state-persister.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
 import { isFinal, type OffsetRange } from "./record-window.ts";
@@ -193,7 +193,7 @@ const event = fc.record({
   outcome: fc.constantFrom("stored", "stored", "stored", "failed", "timed out"),
 });
 
-test("a share partition matches a per-offset model and eventually finishes every record", () => {
+test("a share partition matches a per-offset model and eventually finishes every record", async () => {
   const property = fc.property(fc.array(event, { maxLength: 150, size: "max" }), (events) => {
     const model = new Model();
     model.reload();
@@ -214,5 +214,5 @@ test("a share partition matches a per-offset model and eventually finishes every
       model.tickAndCompare();
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

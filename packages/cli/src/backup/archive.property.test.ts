@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { packTar } from "modern-tar";
 import { packArchive, readArchive, type Chunks } from "./archive.ts";
 
@@ -50,7 +50,7 @@ const unpacked = {
 };
 
 test("an archive keeps names, bytes and times, however it is split into chunks", async () => {
-  const property = fc.asyncProperty(position, async (at) => {
+  const property = fc.property(position, async (at) => {
     assert.deepEqual(await unpack(archive.subarray(0, at), archive.subarray(at)), unpacked);
   });
   await fc.assert(property, { seed: 1, numRuns: 30 });
@@ -62,18 +62,14 @@ test("a truncated archive is rejected", async () => {
 });
 
 test("a changed byte is rejected, unless it is padding", async () => {
-  const property = fc.asyncProperty(
-    position,
-    fc.integer({ min: 1, max: 255 }),
-    async (at, mask) => {
-      const changed = Buffer.from(archive);
-      changed[at]! ^= mask;
+  const property = fc.property(position, fc.integer({ min: 1, max: 255 }), async (at, mask) => {
+    const changed = Buffer.from(archive);
+    changed[at]! ^= mask;
 
-      const result = await unpack(changed).catch((error: Error) => error);
-      if (result instanceof Error) assert.match(result.message, REJECTED);
-      else assert.deepEqual(result, unpacked);
-    },
-  );
+    const result = await unpack(changed).catch((error: Error) => error);
+    if (result instanceof Error) assert.match(result.message, REJECTED);
+    else assert.deepEqual(result, unpacked);
+  });
   await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
@@ -125,7 +121,7 @@ test("arbitrary contents are rejected", async () => {
     files: fc.oneof(fc.array(file), value),
   });
 
-  const property = fc.asyncProperty(fc.oneof(contents, value), (each) =>
+  const property = fc.property(fc.oneof(contents, value), (each) =>
     assert.rejects(withContents(each), REJECTED),
   );
   await fc.assert(property, { seed: 1, numRuns: 100 });

@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { renameWhenFree, type Runtime } from "@naru/runtime";
+import type { Runtime } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { preserveFileOwner } from "../preserve-file-owner.ts";
 import { formatBinaryBytes } from "../progress.ts";
@@ -101,6 +101,6 @@ async function writeToFile(
     throw new Error(`The volume of ${target} is full. Free space, or use another one.`, { cause });
   });
 
-  await renameWhenFree(runtime.disk, partial, target);
+  await runtime.disk.renameWhenFree(partial, target);
   await runtime.disk.syncFolder(dirname(target));
 }

@@ -24,7 +24,7 @@ import {
   skipIssuedIds,
   type BackupFile,
 } from "@naru/broker/tools";
-import { renameWhenFree, type Runtime } from "@naru/runtime";
+import type { Runtime } from "@naru/runtime";
 import { isRoot } from "../preserve-file-owner.ts";
 import type { ArchiveContents, Chunks } from "./archive.ts";
 import type { Cleanup } from "./with-cleanup.ts";
@@ -106,13 +106,13 @@ export class RestoredDirectory {
     const list = Buffer.from([...others, META_PROPERTIES].join("\n"));
     await replaceFile(disk, `${staging}/${MOVED_NAMES}`, list);
 
-    for (const name of others) await renameWhenFree(disk, `${staging}/${name}`, `${path}/${name}`);
+    for (const name of others) await disk.renameWhenFree(`${staging}/${name}`, `${path}/${name}`);
     await disk.syncFolder(path);
-    await renameWhenFree(disk, `${staging}/${META_PROPERTIES}`, `${path}/${META_PROPERTIES}`);
+    await disk.renameWhenFree(`${staging}/${META_PROPERTIES}`, `${path}/${META_PROPERTIES}`);
 
     // One rename ends the restore. A broker removes a directory with this name.
     const deleted = `${path}/${deletedDirectoryName("naru-restore", 0, "0".repeat(32))}`;
-    await renameWhenFree(disk, staging, deleted);
+    await disk.renameWhenFree(staging, deleted);
     await disk.syncFolder(path);
     fs.rmSync(deleted, { recursive: true });
   }

@@ -62,7 +62,7 @@ export async function payloadsOf(
   if (file === undefined) return jsonOrders();
   const payloads: Uint8Array[] = [];
   let bytes = 0;
-  for await (const chunk of lines(services.readFile(file))) {
+  for await (const chunk of lines(services.readFile(file), file)) {
     for (const payload of chunk) {
       if (payload.length > 0) payloads.push(payload);
       bytes += payload.length;

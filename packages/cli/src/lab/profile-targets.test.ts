@@ -6,7 +6,7 @@ import { Kafka, serdes, topic } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import { camelCase } from "@naru/config";
 import { slow } from "@naru/harness/test-size";
-import { goals, profile, type Goal } from "@naru/lab";
+import { goals, profile, type Goal } from "@naru/lab/tools";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";

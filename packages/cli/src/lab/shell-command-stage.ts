@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { FailingCluster, FailureStage, LabCluster } from "@naru/lab/tools";
-import { clientMachine } from "@naru/testing";
+import { clientMachine } from "@naru/testing/tools";
 
 const COMMAND_TIMEOUT_MS = 120_000;
 const STDERR = 2;

@@ -5,7 +5,8 @@ import {
   wrongValue,
   type ConfigProblem,
 } from "@naru/config";
-import { problemsOf, type MonitorOptions } from "@naru/monitor";
+import type { MonitorOptions } from "@naru/monitor";
+import { problemsOf } from "@naru/monitor/tools";
 import { messageOf } from "@naru/runtime";
 import type { CommandDeclaration } from "../command.ts";
 import type { Services } from "../services.ts";

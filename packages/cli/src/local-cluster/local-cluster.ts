@@ -15,7 +15,7 @@ import {
 } from "@naru/lab/tools";
 import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
-import { clientMachine, freePorts, type ClientMachine, type FreePorts } from "@naru/testing";
+import { clientMachine, freePorts, type ClientMachine, type FreePorts } from "@naru/testing/tools";
 import type { BrokerProgram, NodeProcess } from "./broker-programs.ts";
 
 const CONTROLLER_ID = 100;

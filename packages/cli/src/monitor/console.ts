@@ -1,4 +1,4 @@
-import { registryProblemsOf, startConsole } from "@naru/console";
+import { registryProblemsOf, startConsole } from "@naru/console/tools";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";

@@ -1,8 +1,10 @@
 import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
 import type { Kafka } from "@naru/client";
-import { sendTestAlert, startMonitor, type MonitorOptions } from "@naru/monitor";
-import { serveMonitor, serverProblemsOf, type ServerOptions } from "@naru/monitor/server";
+import { startMonitor, type MonitorOptions } from "@naru/monitor";
+import { serveMonitor, type ServerOptions } from "@naru/monitor/server";
+import { serverProblemsOf } from "@naru/monitor/server/parts";
+import { sendTestAlert } from "@naru/monitor/tools";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import { withKafka, type Services } from "../services.ts";

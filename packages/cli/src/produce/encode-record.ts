@@ -1,9 +1,11 @@
 import type { KafkaOptions, Payload, ProducerRecord } from "@naru/client";
+import { decodeText } from "@naru/config";
 import { advise } from "@naru/runtime";
 import { loadJsonText, RestClient, schemaHeaderName } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
 import { lineError } from "./json-input.ts";
+import { STANDARD_INPUT } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 
 export type RecordEncoder = (
@@ -35,9 +37,10 @@ export async function recordEncoder(
     );
   };
 
+  const schemas = schemasOf(options);
   const registryClient = new RestClient(registryConnection(schemaRegistry, settings));
   const encode = (await loadJsonText()).jsonRecordEncoder(registryClient, {
-    schemas: schemasOf(options),
+    schemas,
     isStrict: strict,
     onUnknownField,
   });
@@ -47,6 +50,12 @@ export async function recordEncoder(
       return undefined;
     currentLine = lineNumber;
     try {
+      // The encoder would replace invalid bytes.
+      for (const [part, schema] of Object.entries(schemas)) {
+        const json = record[part as keyof typeof schemas];
+        if (schema !== undefined && json instanceof Uint8Array)
+          decodeText(json, options.file ?? STANDARD_INPUT);
+      }
       return await encode(inputFormat === "json" ? withoutSchemaHeaders(record, options) : record);
     } catch (cause) {
       throw lineError(lineNumber, cause);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Kafka, type ConsumerRecord } from "@naru/client";
 import { bySize } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CommandRig } from "../command.fixture.ts";
 import { parseJsonLine } from "./json-line.ts";
 
@@ -81,7 +81,7 @@ const copyRuns = { numRuns: bySize({ small: 3, medium: 60, large: 500 }) };
 
 test("a copy with --keep-partitions has the same records in the same partitions and order", () =>
   fc.assert(
-    fc.asyncProperty(topicContent, async (records) => {
+    fc.property(topicContent, async (records) => {
       assert.deepEqual(await copyOf(records, "--keep-partitions"), byPartition(records));
     }),
     copyRuns,
@@ -89,7 +89,7 @@ test("a copy with --keep-partitions has the same records in the same partitions 
 
 test("a copy that is partitioned again keeps the order of each key", () =>
   fc.assert(
-    fc.asyncProperty(topicContent, async (records) => {
+    fc.property(topicContent, async (records) => {
       const keyed = records.map((each) => ({
         ...each,
         key: each.key ?? Buffer.of(),
@@ -124,7 +124,7 @@ const anyLine = fc.oneof(
   fc.uint8Array(),
   fc
     .dictionary(fieldName, anyField)
-    .map((fields) => Buffer.from(JSON.stringify({ value: "", ...fields }))),
+    .map((fields) => Buffer.from(JSON.stringify({ value: "", ...(fields as object) }))),
   fc
     .tuple(fc.nat(VALID_LINE.length), fc.nat(3), fc.uint8Array({ maxLength: 2 }))
     .map(([at, cut, added]) =>
@@ -132,7 +132,7 @@ const anyLine = fc.oneof(
     ),
 );
 
-test("any line is either read without loss, or rejected with an expected error", () => {
+test("any line is either read without loss, or rejected with an expected error", async () => {
   const check = (line: Uint8Array): void => {
     let parsed: ReturnType<typeof parseJsonLine>;
     try {
@@ -154,7 +154,7 @@ test("any line is either read without loss, or rejected with an expected error",
     assert.equal(parsed.headers.length, fields.headers?.length ?? 0);
   };
 
-  fc.assert(fc.property(anyLine, check), {
+  await fc.assert(fc.property(anyLine, check), {
     numRuns: bySize({ small: 300, medium: 20_000, large: 300_000 }),
   });
 });

@@ -4,8 +4,9 @@
 //
 // A line is rejected if a field is unknown, or if its bytes are ambiguous. As in `JSON.parse`, the
 // last of two fields with the same name applies.
-import { suggestKey } from "@naru/config";
+import { decodeText, suggestKey } from "@naru/config";
 import { messageOf } from "@naru/runtime";
+import { STANDARD_INPUT } from "./lines.ts";
 
 export type RecordPart = "key" | "value";
 
@@ -39,12 +40,13 @@ const HEADER_FIELDS = ["key", "value", "valueBase64"];
 const EXCERPT_CHARACTERS_MAX = 60;
 const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
 
-/** Also removes a byte order mark, which concatenated files have in the middle. */
-const utf8 = new TextDecoder("utf-8", { fatal: true });
-
 /** Returns the content of a line, or undefined if it is blank. Throws if it is invalid. */
-export function parseJsonLine(line: Uint8Array): JsonLine | undefined {
-  const text = textOf(line);
+export function parseJsonLine(
+  line: Uint8Array,
+  fileName: string = STANDARD_INPUT,
+): JsonLine | undefined {
+  // This also removes a byte order mark, which concatenated files have in the middle.
+  const text = decodeText(line, fileName);
   if (text.trim() === "") return undefined;
 
   const fields = fieldsOf(jsonOf(text), "The line", RECORD_FIELDS);
@@ -56,14 +58,6 @@ export function parseJsonLine(line: Uint8Array): JsonLine | undefined {
     headers: headersOf(fields["headers"] ?? []),
     decoded: decodedPartsOf(fields["decoded"] ?? []),
   };
-}
-
-function textOf(line: Uint8Array): string {
-  try {
-    return utf8.decode(line);
-  } catch (cause) {
-    throw new Error("The line is not valid UTF-8. Save the input as UTF-8.", { cause });
-  }
 }
 
 function jsonOf(text: string): unknown {

@@ -50,7 +50,7 @@ export const produceDeclaration = {
       kind: "switch",
       doc:
         "Send the bytes between line feeds unchanged. " +
-        "By default a byte order mark and the CR of CRLF are removed, and UTF-16 is converted to UTF-8.",
+        "By default a byte order mark and the CR of CRLF are removed, and input that is marked as UTF-16 is rejected.",
     },
     {
       name: "key-separator",

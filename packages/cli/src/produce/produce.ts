@@ -154,10 +154,10 @@ async function sendChunk(
 
 function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIterable<Uint8Array[]> {
   const input = options.file === undefined ? io.input : services.readFile(options.file);
-  if (options.inputFormat === "json") return jsonLines(input, services.stop);
+  if (options.inputFormat === "json") return jsonLines(input, services.stop, options.file);
 
-  const split = options.raw ? rawLines : lines;
-  return split(untilStopped(input, services.stop));
+  const chunks = untilStopped(input, services.stop);
+  return options.raw ? rawLines(chunks) : lines(chunks, options.file);
 }
 
 function printReport(producer: Producer, topic: string, io: Io): void {

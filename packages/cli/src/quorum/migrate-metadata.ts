@@ -24,7 +24,7 @@ import {
   type Voter,
 } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
-import { renameWhenFree, type Disk, type Runtime } from "@naru/runtime";
+import type { Disk, Runtime } from "@naru/runtime";
 import { KafkaControllers, voterOf, type QuorumContext } from "./kafka-controllers.ts";
 import { freePort, allocateControllers, type ExistingCluster } from "./allocate-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
@@ -99,7 +99,7 @@ export async function migrateMetadata(
     const bootstrap = `${oldNode.path}/${BOOTSTRAP_CHECKPOINT}`;
     if (disk.stat(bootstrap) !== undefined) await disk.unlink(bootstrap);
     await disk.syncFolder(oldNode.path);
-    await renameWhenFree(disk, `${oldNode.path}/${METADATA_DIRECTORY}`, retired);
+    await disk.renameWhenFree(`${oldNode.path}/${METADATA_DIRECTORY}`, retired);
   } finally {
     lock.release();
   }

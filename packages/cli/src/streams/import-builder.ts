@@ -31,10 +31,10 @@ export async function importBuilder({
 
 async function importModule(file: string): Promise<Exports> {
   const sourceConditions = usesCheckout(file) ? [SOURCE_CONDITION] : [];
-  // The hook matters only in a checkout. Node 20 has no `registerHooks`.
+  // The hook matters only in a checkout. Bun has no `registerHooks`.
   const hooks = nodeModule.registerHooks?.({
     resolve(specifier, context, next) {
-      if (!/^@?naru\//.test(specifier)) return next(specifier, context);
+      if (!/^@?naru(\/|$)/.test(specifier)) return next(specifier, context);
       const others = [...context.conditions].filter((each) => each !== SOURCE_CONDITION);
       return next(specifier, { ...context, conditions: [...sourceConditions, ...others] });
     },

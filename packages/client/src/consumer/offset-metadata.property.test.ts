@@ -2,7 +2,7 @@
 // Method: arbitrary ranges, dense and sparse, from a few to thousands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   decodeOffsetMetadata,
   encodeOffsetMetadata,
@@ -32,9 +32,9 @@ function lengthsUpTo(max: number, maxLength: number): fc.Arbitrary<[number, numb
   return fc.array(fc.tuple(length, length), { maxLength, size: "max" });
 }
 
-test("up to 306 ranges survive a round trip at any offset", () => {
+test("up to 306 ranges survive a round trip at any offset", async () => {
   const lengths = lengthsUpTo(2 ** 35 - 2, 306);
-  fc.assert(
+  await fc.assert(
     fc.property(offsets, lengths, (offset, each) => {
       const done = rangesFrom(offset, each);
       const note = encodeOffsetMetadata(offset, done);
@@ -44,8 +44,8 @@ test("up to 306 ranges survive a round trip at any offset", () => {
   );
 });
 
-test("any ranges within METADATA_SPAN_WITHOUT_BASE offsets survive a round trip", () => {
-  fc.assert(
+test("any ranges within METADATA_SPAN_WITHOUT_BASE offsets survive a round trip", async () => {
+  await fc.assert(
     fc.property(offsets, lengthsUpTo(2, METADATA_SPAN_WITHOUT_BASE / 4), (offset, each) => {
       const all = rangesFrom(offset, each);
       const done = all.filter(({ to }) => to - offset <= METADATA_SPAN_WITHOUT_BASE);
@@ -56,8 +56,8 @@ test("any ranges within METADATA_SPAN_WITHOUT_BASE offsets survive a round trip"
   );
 });
 
-test("the first ranges are kept when not all of them fit in the offset metadata", () => {
-  fc.assert(
+test("the first ranges are kept when not all of them fit in the offset metadata", async () => {
+  await fc.assert(
     fc.property(offsets, lengthsUpTo(1_000, 10_000), (offset, each) => {
       const done = rangesFrom(offset, each);
       const note = encodeOffsetMetadata(offset, done);
@@ -68,11 +68,11 @@ test("the first ranges are kept when not all of them fit in the offset metadata"
   );
 });
 
-test("foreign metadata is ignored, and malformed metadata decodes to valid ranges", () => {
+test("foreign metadata is ignored, and malformed metadata decodes to valid ranges", async () => {
   assert.deepEqual(decodeOffsetMetadata(5, null), []);
   assert.deepEqual(decodeOffsetMetadata(5, "committed by hand"), []);
   const texts = fc.tuple(fc.constantFrom("naru1r", "naru1b", "naru2r"), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(offsets, texts, (offset, [kind, text]) => {
       for (const { from, to } of decodeOffsetMetadata(offset, kind + text)) {
         assert.ok(offset <= from && from < to && Number.isSafeInteger(to));

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { LinkedSet, type Linked } from "./linked-set.ts";
 
 interface Item extends Linked<Item> {
   readonly id: number;
 }
 
-test("LinkedSet behaves like a Set, and a removed item keeps no links", () => {
+test("LinkedSet behaves like a Set, and a removed item keeps no links", async () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(4)), { size: "medium" });
   const property = fc.property(steps, (all) => {
     const items = [0, 1, 2, 3, 4].map((id): Item => ({ id, previous: undefined, next: undefined }));
@@ -26,5 +26,5 @@ test("LinkedSet behaves like a Set, and a removed item keeps no links", () => {
       assert.equal(set.isEmpty, model.size === 0);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -7,7 +7,7 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { after, before, describe, test } from "node:test";
 import type { TlsOptions } from "@naru/runtime";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { securityOptions } from "./security-options.ts";
 import { withCurrentStores } from "./store-reload.ts";
 
@@ -140,7 +140,7 @@ describe(
       assert.throws(() => trusted("empty.jks", PASSWORD), /no trusted certificate/);
     });
 
-    test("a corrupted or truncated JKS store is always rejected as a configuration error", () => {
+    test("a corrupted or truncated JKS store is always rejected as a configuration error", async () => {
       const original = fileOf("keys.jks");
       const position = fc.integer({ min: 2, max: original.length - 1 });
       const change = fc.tuple(position, fc.integer({ min: 1, max: 255 }), fc.boolean());
@@ -156,7 +156,7 @@ describe(
           assert.equal((error as { code?: string }).code, "INVALID_CONFIG");
         }
       });
-      fc.assert(property, { seed: 1, numRuns: 1000 });
+      await fc.assert(property, { seed: 1, numRuns: 1000 });
     });
   },
 );

@@ -154,8 +154,8 @@ export const korean = {
   "Records per second": "초당 레코드",
   "from {0} to {1}, maximum {2}": "처음 {0}, 마지막 {1}, 최대 {2}",
   "Show as table": "표로 보기",
-  "Charts appear after the first few polls, unless --no-history is set. They require Node.js 22.13 or later.":
-    "몇 차례 조회한 뒤 차트가 나타납니다. --no-history로 시작했다면 나타나지 않습니다. Node.js 22.13 이상이 필요합니다.",
+  "Charts appear after the first few polls, unless --no-history is set.":
+    "몇 차례 조회한 뒤 차트가 나타납니다. --no-history로 시작했다면 나타나지 않습니다.",
   "Dashed lines mark rebalances: {0} in this time range.":
     "점선은 리밸런스입니다. 이 기간에 {0}번 있었습니다.",
 

@@ -153,11 +153,7 @@ function History({ groupId, topics }: GroupLag): VNode {
 
 function Charts({ history }: { history: LagHistory }): VNode {
   return history.points.length < 2 ? (
-    <p class="empty">
-      {t(
-        "Charts appear after the first few polls, unless --no-history is set. They require Node.js 22.13 or later.",
-      )}
-    </p>
+    <p class="empty">{t("Charts appear after the first few polls, unless --no-history is set.")}</p>
   ) : (
     <div class="charts">
       <Chart

@@ -17,7 +17,7 @@ export interface Profile<G extends Goal = Goal> {
   readonly producer: ProfileOptions<G, "producer">;
   /** With `durability`, auto-commit is off. Call `consumer.commit(record)` after processing. */
   readonly consumer: ProfileOptions<G, "consumer">;
-  /** For `new KafkaStreams`. `numStandbyReplicas` is deprecated and never set. */
+  /** For `new KafkaStreams`. */
   readonly streams: ProfileOptions<G, "streams">;
   /** For `admin.createTopic({ name, ...topic })`. */
   readonly topic: {
@@ -32,7 +32,7 @@ export interface Profile<G extends Goal = Goal> {
 
 /**
  * Returns the settings for one or more goals. On a conflict, the earlier goal wins. Conditional
- * settings (`when` in `goalSettings`) and those that only Java supports are omitted. Throws for an
+ * settings and those that only Java supports are omitted. Throws for an
  * unknown goal.
  *
  *     kafka.producer({ ...profile("throughput").producer });

@@ -52,7 +52,7 @@ export async function observeProgram(
     const memoryBytes = log.memoryBytes();
     if (memoryBytes === undefined) {
       throw new Error(
-        "the program reported nothing. It must run on Node.js 20 or newer, and must not block the event loop.",
+        "the program reported nothing. It must run on Node.js, and must not block the event loop.",
       );
     }
     return { pausesMs: log.pausesMs(), elapsedMs: clock.monotonicMs() - fromMs, memoryBytes };

@@ -1,4 +1,4 @@
-import { readSpringFile } from "@naru/client/config";
+import { readSpringFile } from "@naru/client/config/tools";
 import { ConfigError, parseProperties, type ConfigProblem } from "@naru/config";
 import { parseAllDocuments } from "yaml";
 import type { SettingKeys } from "../goals/setting-keys.ts";

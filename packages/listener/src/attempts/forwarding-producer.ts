@@ -35,7 +35,7 @@ export class ForwardingProducer {
         return await this.producer(compression).send(record);
       } catch (error) {
         if (isTooLarge(error)) tooLargeError = error;
-        // Older versions of Node have no zstd.
+        // Some brokers reject zstd, so any other error falls back to the next form.
         else if (compression !== "zstd" || hasCode(error, "CLOSED")) throw error;
       }
     }

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Selection } from "./selection.ts";
 import { progressOf, RangeCursor } from "./offset-ranges.ts";
 
@@ -16,8 +16,8 @@ const states = fc.array(fc.constantFrom<State>("gap", "done", "left", "left", "c
   maxLength: 60,
 });
 
-test("a commit marks exactly the handled dead letters", () => {
-  fc.assert(
+test("a commit marks exactly the handled dead letters", async () => {
+  await fc.assert(
     fc.property(states, fc.nat(1_000), fc.nat(60), (offsets, offset, length) => {
       const doneBefore = offsets.flatMap((state, index) =>
         state === "done" ? [{ from: offset + index, to: offset + index + 1 }] : [],

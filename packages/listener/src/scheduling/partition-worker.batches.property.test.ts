@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { deliveriesOf, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
@@ -39,9 +39,9 @@ const batchesOf = fc
     });
   });
 
-test("failed records of a batch are retried individually, and no record is processed twice", () => {
-  fc.assert(
-    fc.property(batchesOf, fc.infiniteStream(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
+test("failed records of a batch are retried individually, and no record is processed twice", async () => {
+  await fc.assert(
+    fc.property(batchesOf, fc.iterator(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
       const done: number[] = [];
       const step = (worker: PartitionWorker): boolean => {
         const delivery = takeFrom(worker);

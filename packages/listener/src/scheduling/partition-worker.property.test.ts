@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeOffsetMetadata } from "@naru/client/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Ordering } from "../ordering-key.ts";
 import { epochAt, queuedBatchOf, type LogRecord, takeFrom } from "./example-deliveries.fixture.ts";
@@ -136,7 +136,7 @@ class Model {
 }
 
 for (const ordering of ["partition", "key", "none"] as const) {
-  test(`with ordering ${ordering}, records are processed once and in order, and progress is exact`, () => {
+  test(`with ordering ${ordering}, records are processed once and in order, and progress is exact`, async () => {
     // Gaps are offsets removed by compaction.
     const gaps = fc.array(
       fc.tuple(fc.constantFrom(0, 0, 0, 1, 5), fc.constantFrom("a", "b", "c", null)),
@@ -146,7 +146,7 @@ for (const ordering of ["partition", "key", "none"] as const) {
       },
     );
     const choices = fc.array(fc.nat({ max: 1_000 }), { maxLength: 500, size: "max" });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, choices, (lengths, steps) => {
         let at = 0;
         const log = lengths.map(([gap, key]) => {

@@ -5,7 +5,7 @@ export function checkKafka(kafka: Kafka, className: string, otherArguments = "")
   if ((kafka as Partial<Kafka> | null | undefined)?.defaults !== undefined) return;
 
   throw new TypeError(
-    `The first argument of ${className} must be a Kafka instance from "naru/client". Write ` +
+    `The first argument of ${className} must be a Kafka instance from "naru". Write ` +
       `new ${className}(new Kafka({ bootstrapServers: "localhost:9092" })${otherArguments}).`,
   );
 }

@@ -83,8 +83,7 @@ export class HandlerQueue {
     this.#isYielding = true;
     const startMs = clock.monotonicMs();
     const resume = (): void => void this.#resume(clock.monotonicMs() - startMs);
-    if (clock.atEndOfNextTurn === undefined) clock.schedule(0, resume);
-    else clock.atEndOfNextTurn(resume);
+    clock.atEndOfNextTurn(resume);
     start(job);
   }
 

@@ -211,7 +211,7 @@ function outageSubjectOf({ topic, partition }: PartitionWorker): string {
 function nextCopyForm(delivery: Delivery, copy: ForwardedCopy): CopyForm {
   const forms = [copy, ...(copy.smaller ?? [])];
   const form: CopyForm = forms[delivery.rejectedFormCount % forms.length]!;
-  // zstd may be missing or fail in any way, so it is tried once.
+  // A broker may reject zstd with any error, so it is tried once.
   if (form.compression === "zstd") delivery.rejectedFormCount += 1;
   return form;
 }

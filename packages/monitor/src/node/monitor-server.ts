@@ -9,7 +9,7 @@ import { prometheusText } from "../exporters/prometheus.ts";
 import type { Sight } from "../lag-view.ts";
 import { parseAddress } from "../monitor-options.ts";
 import type { Monitor } from "../monitor.ts";
-import type { ServerOptions } from "../server-options.ts";
+import type { MonitorServer, ServerOptions } from "../server-options.ts";
 import { burrowRoutes, unknownPath, type Admitted } from "./burrow-routes.ts";
 import { bearerOf, browserGuard, isSameSecret } from "./guards.ts";
 
@@ -26,14 +26,6 @@ export interface ServerExtension {
    * the request.
    */
   readonly admit: (context: Context) => Promise<{ readonly sight: Sight | undefined } | undefined>;
-}
-
-/** The monitor's HTTP server. */
-export interface MonitorServer extends AsyncDisposable {
-  /** Base URL, such as `http://localhost:8092`. */
-  readonly url: string;
-  /** Closes the server and its connections. The monitor keeps running. */
-  close(): Promise<void>;
 }
 
 /** Returns all validation errors in the server options. */
@@ -70,13 +62,10 @@ export function serverProblemsOf({
   return problems;
 }
 
-/**
- * Serves `/metrics` and the Burrow API from a monitor's last poll. Throws a ConfigError for
- * invalid options, or an error with a Node.js `code` such as EADDRINUSE if it cannot listen.
- */
-export async function serveMonitor(
+/** Like `serveMonitor`, and also serves the routes of an extension. */
+export async function serveExtended(
   monitor: Monitor,
-  options: ServerOptions = {},
+  options: ServerOptions,
   extension?: ServerExtension,
 ): Promise<MonitorServer> {
   const problems = serverProblemsOf(options);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
-import { english, nextStepText, reasonText } from "../messages.ts";
+import { nextStepText } from "../messages.ts";
 
 const three = () => new ModelledGroup({ partitions: 3 });
 
@@ -77,15 +77,4 @@ test("rare commits that leave a growing backlog are not ok", () => {
   const model = new ModelledGroup();
   model.simulate(20, { ...KEEPING_UP, commitEverySeconds: 300 });
   assert.equal(model.simulate(10, { in: 100, out: 50, commitEverySeconds: 300 }).health, "behind");
-});
-
-test("a translation without the optional messages still describes every group", () => {
-  const { unassigned: _cause, ...causes } = english.causes;
-  const { suspects: _suspects, ...required } = english;
-  const messages = { ...required, causes, firstSteps: { rates: "Skalieren." } };
-  const group = three().simulate(9, { in: 50, out: 20 });
-  const cause = { kind: "unassigned", partition: "orders-0", waitingMs: 0 } as const;
-
-  assert.equal(nextStepText(group, messages), "Skalieren.");
-  assert.match(reasonText({ ...group, cause }, messages), /none is assigned orders-0/);
 });

@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { EndOffsets } from "./end-offsets.ts";
 
 // Goal: downsampling never shifts an arrival time by more than the tolerance.
 // Method: generate idle, steady and uneven traffic. Every offset in the retained range must have an
 // arrival time between the two polls around it.
-test("arrival times stay within the tolerance, however many observations are dropped", () => {
+test("arrival times stay within the tolerance, however many observations are dropped", async () => {
   const run = fc.record({
     polls: fc.integer({ min: 1, max: 40 }),
     rate: fc.constantFrom(0, 1, 90, 100, 5_000),
     uneven: fc.nat(20),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { minLength: 5, maxLength: 40 }), (runs) => {
       const ends = new EndOffsets();
       const offsets = [0];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as snappy from "snappy";
 
 import { RecordBatch } from "../records/record-batch.ts";
@@ -58,8 +58,8 @@ function assertSame(found: Uint8Array, expected: Uint8Array): void {
 for (const type of ["lz4", "snappy"] as const) {
   const { ours, native } = codecs[type];
 
-  test(`${type}: the JavaScript and native codecs decompress each other's output`, () => {
-    fc.assert(
+  test(`${type}: the JavaScript and native codecs decompress each other's output`, async () => {
+    await fc.assert(
       fc.property(content, (bytes) => {
         assertSame(ours.open(native.compress(bytes)), bytes);
         assertSame(native.open(ours.compress(bytes)), bytes);
@@ -73,9 +73,9 @@ for (const type of ["lz4", "snappy"] as const) {
     assert.ok(ours.compress(bytes).length * 3 < bytes.length);
   });
 
-  test(`${type}: a corrupt block either decompresses or throws a descriptive error`, () => {
+  test(`${type}: a corrupt block either decompresses or throws a descriptive error`, async () => {
     const whole = native.compress(Buffer.from("records of a batch, records of a ferry".repeat(40)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.nat(255), fc.nat(whole.length), (at, byte, end) => {
         const bytes = Uint8Array.from(whole);
         // Keep snappy's size prefix intact, because the caller checks it against the budget.

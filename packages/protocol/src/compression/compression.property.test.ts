@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as snappy from "snappy";
 
 import { compress, decompress } from "./compression.ts";
@@ -21,8 +21,8 @@ function opened(type: CompressionType, bytes: Uint8Array, budgetBytes?: number):
 }
 
 for (const type of codecs) {
-  test(`${type}: any input round-trips with a budget of exactly its size`, () => {
-    fc.assert(
+  test(`${type}: any input round-trips with a budget of exactly its size`, async () => {
+    await fc.assert(
       fc.property(content, (bytes) => {
         const found = opened(type, compress(type, bytes), bytes.length);
         assert.equal(Buffer.compare(found, bytes), 0);
@@ -49,9 +49,9 @@ for (const type of codecs) {
     }
   });
 
-  test(`${type}: decompressing random bytes never throws`, () => {
+  test(`${type}: decompressing random bytes never throws`, async () => {
     const head = compress(type, Buffer.from("head")).subarray(0, 10);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         decompress(type, bytes, 10_000);
         decompress(type, Buffer.concat([head, bytes]), 10_000);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as snappy from "snappy";
 
 import { compressSnappyBlock, decompressSnappyBlock, snappyBlockBytes } from "./snappy-block.ts";
@@ -90,8 +90,8 @@ function decode(block: Uint8Array, sizeBytes: number): Buffer | undefined {
   }
 }
 
-test("blocks with every element type and overlapping matches decode like the native module", () => {
-  fc.assert(
+test("blocks with every element type and overlapping matches decode like the native module", async () => {
+  await fc.assert(
     fc.property(fc.oneof(builtBlock, nativeBlock), (block) => {
       const expected = decodeNatively(block);
       assert.deepEqual(decode(block, expected.length), expected);
@@ -100,10 +100,10 @@ test("blocks with every element type and overlapping matches decode like the nat
   );
 });
 
-test("a mutated or truncated block is rejected or decoded like the native module", () => {
+test("a mutated or truncated block is rejected or decoded like the native module", async () => {
   // Both positions count from the end, because a block starts with a long run of literals.
   const damage = fc.tuple(fc.nat(40), fc.nat(255), fc.oneof(fc.constant(0), fc.nat(12)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(builtBlock, nativeBlock), damage, (valid, [back, byte, cutBytes]) => {
       const block = Uint8Array.from(valid.subarray(0, Math.max(1, valid.length - cutBytes)));
       block[Math.max(0, block.length - 1 - back)] = byte;
@@ -126,8 +126,8 @@ test("a match cannot reach before the start of its block", () => {
   }
 });
 
-test("the encoder's output does not depend on the bytes around its input", () => {
-  fc.assert(
+test("the encoder's output does not depend on the bytes around its input", async () => {
+  await fc.assert(
     fc.property(builtBlock.map(decodeNatively), (bytes) => {
       const block = compressSnappyBlock(betweenGuards(bytes).inner);
       assert.deepEqual(block, compressSnappyBlock(Uint8Array.from(bytes)));

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import * as at from "./big-endian.ts";
 
 // Goal: the shift-based accessors match DataView, which reads 64 bits exactly.
-test("integers are written and read as with DataView", () => {
-  fc.assert(
+test("integers are written and read as with DataView", async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), fc.integer(), (long, int) => {
       const bytes = new Uint8Array(14);
       const view = new DataView(bytes.buffer);
@@ -24,13 +24,13 @@ test("integers are written and read as with DataView", () => {
   );
 });
 
-test("an int64 beyond the safe range is clamped, and isSafeInt64At detects it", () => {
+test("an int64 beyond the safe range is clamped, and isSafeInt64At detects it", async () => {
   const edges = [2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n) + 1n, -(2n ** 53n)];
   const any = fc.oneof(
     fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
     fc.constantFrom(...edges),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(any, (value) => {
       const bytes = new Uint8Array(8);
       new DataView(bytes.buffer).setBigInt64(0, value);

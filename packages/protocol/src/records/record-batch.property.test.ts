@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { compressionCodecs, type CompressionType } from "../compression/compression-type.ts";
 import { CRC_AT } from "./batch-header.ts";
@@ -41,8 +41,8 @@ function build(
 }
 
 for (const type of types) {
-  test(`any records round-trip through builder and reader with ${type}`, () => {
-    fc.assert(
+  test(`any records round-trip through builder and reader with ${type}`, async () => {
+    await fc.assert(
       fc.property(records, (written) => {
         const bytes = build(written, type);
         const batch = RecordBatch.at(bytes);
@@ -63,8 +63,8 @@ for (const type of types) {
   });
 }
 
-test("merging builders gives the same bytes as appending their records one by one", () => {
-  fc.assert(
+test("merging builders gives the same bytes as appending their records one by one", async () => {
+  await fc.assert(
     fc.property(fc.array(records, { minLength: 1, maxLength: 30, size: "max" }), (parts) => {
       const merged = new RecordBatchBuilder(64).begin();
       for (const part of parts) {
@@ -81,8 +81,8 @@ test("merging builders gives the same bytes as appending their records one by on
 });
 
 // Goal: corruption is detected in every field that the CRC covers.
-test("the CRC detects any flipped bit from the CRC field onwards", () => {
-  fc.assert(
+test("the CRC detects any flipped bit from the CRC field onwards", async () => {
+  await fc.assert(
     fc.property(records, fc.nat(), (written, pick) => {
       const bytes = build(written);
       const bits = (bytes.length - CRC_AT) * 8;
@@ -93,8 +93,8 @@ test("the CRC detects any flipped bit from the CRC field onwards", () => {
   );
 });
 
-test("the cursor terminates without throwing on random bytes", () => {
-  fc.assert(
+test("the cursor terminates without throwing on random bytes", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       const cursor = new RecordCursor(bytes);
       let count = 0;
@@ -105,13 +105,13 @@ test("the cursor terminates without throwing on random bytes", () => {
   );
 });
 
-test("varints round-trip and have their computed size", () => {
+test("varints round-trip and have their computed size", async () => {
   const long = fc.oneof(
     fc.maxSafeInteger(),
     fc.integer(),
     fc.constantFrom(2 ** 53 - 1, -(2 ** 53) + 1),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer(), long, (int, value) => {
       const bytes = new Uint8Array(20);
       const middle = putVarint(bytes, 0, int);

@@ -6,7 +6,7 @@ import { batchFrameAt } from "./batch-frame.ts";
 import { RecordBatchBuilder, type RecordToWrite } from "./record-batch-builder.ts";
 import { RecordBatch } from "./record-batch.ts";
 import { readRecords } from "./record-reader.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { validateBatch } from "./validate-batch.ts";
 import { walkRecords } from "./walk-records.ts";
@@ -27,9 +27,9 @@ function batchOf(
   return builder.build();
 }
 
-test("any batch from the builder is valid, with every codec", () => {
+test("any batch from the builder is valid, with every codec", async () => {
   const types = fc.constantFrom(...(Object.keys(compressionCodecs) as CompressionType[]));
-  fc.assert(
+  await fc.assert(
     fc.property(records, types, (written, type) => {
       assert.equal(validateBatch(batchOf(written, type), 8).error, "NONE");
     }),
@@ -51,8 +51,8 @@ test("any flipped bit in a small batch is rejected, except in the leader epoch",
   }
 });
 
-test("a truncated batch is always rejected", () => {
-  fc.assert(
+test("a truncated batch is always rejected", async () => {
+  await fc.assert(
     fc.property(records, (written) => {
       const bytes = batchOf(written);
       for (let end = 0; end < bytes.length; end += 1) {
@@ -66,8 +66,8 @@ test("a truncated batch is always rejected", () => {
 
 // Goal: walkRecords rejects exactly the batches that the reader cannot read.
 // Method: corrupt the records and leave the header unchanged.
-test("walkRecords agrees with the reader on corrupt records", () => {
-  fc.assert(
+test("walkRecords agrees with the reader on corrupt records", async () => {
+  await fc.assert(
     fc.property(records, fc.nat(), fc.integer({ min: 1, max: 255 }), (written, pick, mask) => {
       const bytes = batchOf(written);
       const batch = RecordBatch.at(bytes);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { BATCH_HEADER_BYTES } from "./batch-header.ts";
 import { RecordBatchBuilder } from "./record-batch-builder.ts";
 import { RecordBatch } from "./record-batch.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { walkRecordsGeneral, walkRecordsFast } from "./walk-records.ts";
 
 const part = fc.constantFrom(
@@ -18,8 +18,8 @@ const batches = fc
     return RecordBatch.at(builder.build());
   });
 
-test("the fast path handles typical batches, and matches the general path", () => {
-  fc.assert(
+test("the fast path handles typical batches, and matches the general path", async () => {
+  await fc.assert(
     fc.property(batches, (batch) => {
       assert.deepEqual(
         walkRecordsFast(batch, batch.bytes, BATCH_HEADER_BYTES, batch.endPosition),
@@ -29,8 +29,8 @@ test("the fast path handles typical batches, and matches the general path", () =
   );
 });
 
-test("on a corrupt batch, the fast path either returns undefined or matches the general path", () => {
-  fc.assert(
+test("on a corrupt batch, the fast path either returns undefined or matches the general path", async () => {
+  await fc.assert(
     fc.property(
       batches,
       fc.nat(255),

@@ -8,7 +8,7 @@ export type AcceptSocket = (accepted: net.Socket) => NodeConnection;
 
 /**
  * Reads into the receiver's buffers. 'data' events allocate 64 KiB per read, which costs two to
- * three times the CPU time. `net.createServer` ignores `onread` (Node 20 to 26), so the handle is
+ * three times the CPU time. `net.createServer` ignores `onread`, so the handle is
  * moved to a second socket that has this option. `_handle` is private to Node. If it is missing,
  * falls back to the slower `acceptWithDataEvents`.
  */

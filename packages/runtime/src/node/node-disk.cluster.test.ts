@@ -75,7 +75,7 @@ test("synchronous and asynchronous reads stop at the end of the file", async () 
   assert.deepEqual(target, patterned(100).subarray(20, 80));
   assert.equal(file.readAt(target, 1000), 0);
   for (const position of [50, 60]) {
-    const count = await file.readLarge!(target, position);
+    const count = await file.readLarge(target, position);
     assert.deepEqual(target.subarray(0, count), patterned(100).subarray(position));
   }
   file.close();
@@ -264,7 +264,7 @@ test("a background append writes at its own position, even if a synchronous appe
   const file = disk.open(at("background"), { mode: "new" });
   const [first, second] = [patterned(300_000), patterned(50)];
   const inBackground = (chunks: Uint8Array[]): Promise<boolean> =>
-    new Promise((resolve) => file.appendInBackground!(chunks, resolve));
+    new Promise((resolve) => file.appendInBackground(chunks, resolve));
   assert.equal(await inBackground([first, second]), true);
   const overtaken = inBackground([first]);
   assert.equal(file.bytes, 300_050);

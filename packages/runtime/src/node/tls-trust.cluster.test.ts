@@ -9,7 +9,7 @@ import * as os from "node:os";
 import * as path from "node:path";
 import { after, before, describe, test } from "node:test";
 import * as tls from "node:tls";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import type { TlsOptions } from "../tls-options.ts";
 import { Asn1 } from "./asn1.ts";
@@ -117,7 +117,7 @@ describe("TLS trust", { skip: !hasOpenSsl && "OpenSSL 3 is not installed" }, () 
     assert.throws(() => withPemKeyStore({ pfx, passphrase: "wrong" }), /mac verify failure/);
   });
 
-  test("a corrupt store is parsed or rejected, without an out-of-bounds error", () => {
+  test("a corrupt store is parsed or rejected, without an out-of-bounds error", async () => {
     const { pfx } = store("", "-certpbe NONE -keypbe NONE");
     const damage = fc.array(fc.tuple(fc.nat(pfx.length - 1), fc.nat(255)), { minLength: 1 });
     const property = fc.property(damage, (changes) => {
@@ -129,7 +129,7 @@ describe("TLS trust", { skip: !hasOpenSsl && "OpenSSL 3 is not installed" }, () 
         assert.doesNotMatch(String(error), /^RangeError|Cannot read prop/);
       }
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });
 

@@ -102,9 +102,7 @@ export class MachineClock implements Clock {
   }
 
   atEndOfNextTurn(callback: () => void): void {
-    const onEndOfTurn = (): void => this.#runOrHold(callback);
-    if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, onEndOfTurn);
-    else this.#clock.atEndOfNextTurn(onEndOfTurn);
+    this.#clock.atEndOfNextTurn(() => this.#runOrHold(callback));
   }
 
   #track(timer: Timer): void {

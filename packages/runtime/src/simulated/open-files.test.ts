@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { Disk, DiskFile } from "../disk.ts";
-import { renameWhenFree } from "../file-in-use.ts";
 import { simulatedRuntime, type SimulatedRuntime } from "./simulated-runtime.ts";
 
 function withOpenFile(scanMsMax = 0): SimulatedRuntime & { file: DiskFile } {
@@ -13,9 +12,9 @@ function withOpenFile(scanMsMax = 0): SimulatedRuntime & { file: DiskFile } {
 }
 
 const changes: Record<string, (disk: Disk) => Promise<void>> = {
-  "replacing an open file": (disk) => renameWhenFree(disk, "/closed", "/a/open"),
+  "replacing an open file": (disk) => disk.renameWhenFree("/closed", "/a/open"),
   "removing an open file": (disk) => disk.unlink("/a/open"),
-  "renaming the directory of an open file": (disk) => renameWhenFree(disk, "/a", "/b"),
+  "renaming the directory of an open file": (disk) => disk.renameWhenFree("/a", "/b"),
   "removing the directory of an open file": (disk) => disk.removeFolder("/a"),
 };
 
@@ -47,12 +46,4 @@ test("only a scanner prevents the rename of a file", () => {
 
   renameOften(withOpenFile());
   assert.throws(() => renameOften(withOpenFile(100)), { isInUse: true });
-});
-
-test("a disk without renameWhenFree is renamed with rename", async (t) => {
-  const disk = Object.assign(withOpenFile().disk, { renameWhenFree: undefined }) as Disk;
-  const onRenamed = t.mock.fn(() => disk.stat("/b")?.kind);
-
-  await renameWhenFree(disk, "/closed", "/b", onRenamed);
-  assert.equal(onRenamed.mock.calls[0]?.result, "file");
 });

@@ -91,6 +91,10 @@ export class SimulatedConnection implements Connection {
     this.#requirePeer().#outgoing.resume();
   }
 
+  acceptTls(): Promise<never> {
+    return Promise.reject(new Error("this network has no TLS"));
+  }
+
   end(): void {
     this.#outgoing.end();
   }

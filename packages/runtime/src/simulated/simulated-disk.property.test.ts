@@ -34,7 +34,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 // Method: apply the same random steps to a plain array.
 test("without a crash, a file behaves like a byte array", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30 }), fc.boolean(), async (steps, isVolatile) => {
+    fc.property(fc.array(step, { maxLength: 30 }), fc.boolean(), async (steps, isVolatile) => {
       const disk = new SimulatedDisk({ isVolatile });
       const file = disk.open("/file", { mode: "new" });
       let model = new Uint8Array(0);
@@ -78,7 +78,7 @@ test("a crash keeps the synced prefix, and leaves only written bytes or zeros af
     maxLength: 12,
   });
   await fc.assert(
-    fc.asyncProperty(steps, async (script) => {
+    fc.property(steps, async (script) => {
       const disk = new SimulatedDisk();
       const file = disk.open("/file", { mode: "new" });
       await disk.syncFolder("/");

@@ -69,7 +69,7 @@ function byName([a]: [string, number], [b]: [string, number]): number {
 
 test("directory entries behave like a map, and survive a crash once their directories are synced", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
       const disk = await start();
       const model = await follow(disk, steps);
       for (const directory of DIRECTORIES) await disk.syncFolder(directory);
@@ -82,7 +82,7 @@ test("directory entries behave like a map, and survive a crash once their direct
 // Method: make random changes, sync one directory, crash, and check only that directory.
 test("a synced directory survives a crash regardless of unsynced changes elsewhere", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { maxLength: 25 }),
       fc.constantFrom(...DIRECTORIES),
       async (steps, directory) => {

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slow } from "@naru/harness/test-size";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Comparison, problem, type Problems } from "./comparison.ts";
 
 const mismatch = problem("MISMATCH", "");
 
-test("compatibility of recursive types matches a reference model that computes the greatest fixed point", () => {
+test("compatibility of recursive types matches a reference model that computes the greatest fixed point", async () => {
   // Each pair needs all or any of the pairs that it refers to. An empty `any` is a mismatch.
   const pair = fc.record({ needsAll: fc.boolean(), parts: fc.array(fc.nat(5), { maxLength: 3 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair, { minLength: 6, maxLength: 6 }), (pairs) => {
       const holds = (index: number, partHolds: (part: number) => boolean): boolean =>
         pairs[index]!.parts[pairs[index]!.needsAll ? "every" : "some"](partHolds);

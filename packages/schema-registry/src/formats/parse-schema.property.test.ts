@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseJson, printJson } from "./exact-json.ts";
 import { InvalidSchemaError } from "./invalid-schema-error.ts";
 import { loadFormat, type SchemaType } from "./parse-schema.ts";
@@ -72,7 +72,7 @@ for (const [number, [type, text]] of samples.entries()) {
     const format = await loadFormat(type);
     const original = format.parse({ text });
     const tokens = text.match(/"[^"]*"|-?\d[\w.]*|\w+|\S/g)!;
-    fc.assert(
+    await fc.assert(
       fc.property(
         edits.map((changes) => {
           const mutated = [...tokens];
@@ -90,7 +90,7 @@ for (const [number, [type, text]] of samples.entries()) {
     const format = await loadFormat(type);
     const original = format.parse({ text });
     const descriptor = original.formatted("serialized");
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.tuple(edits, fc.boolean()).map(([changes, isBinary]) => {
           const encoding = isBinary && descriptor ? "base64" : "utf8";
@@ -105,8 +105,8 @@ for (const [number, [type, text]] of samples.entries()) {
   });
 }
 
-test("JSON survives parsing and printing", () => {
-  fc.assert(
+test("JSON survives parsing and printing", async () => {
+  await fc.assert(
     fc.property(fc.json({ stringUnit: "binary" }), (text) => printJson(parseJson(text)) === text),
     RUNS,
   );

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { keywords } from "../formats/json-schema/keywords.ts";
 import { parseJson } from "../formats/exact-json.ts";
 import { InvalidSchemaError } from "../formats/invalid-schema-error.ts";
@@ -75,7 +75,7 @@ test("the serde can write and read a value with any Avro schema that the registr
         ];
       }),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       record.filter(([type]) => isAccepted(type)),
       ([type, value]) => {
@@ -137,7 +137,7 @@ test("with any JSON Schema that the registry accepts, the serde writes a value o
   const document = fc
     .tuple(schema, fc.constantFrom(...drafts))
     .map(([body, $schema]) => ({ ...body, $schema, $defs: { a: {} } }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       document.filter(isAccepted),
       fc.constantFrom<unknown>(...constants),

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BinaryReader } from "@bufbuild/protobuf/wire";
 import { toError } from "@naru/runtime";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { avroFormat } from "./avro/avro-codec.ts";
 import { decimalBytes, decimalText } from "./avro/decimal.ts";
 import { codecRig, record } from "./codec.fixture.ts";
@@ -30,8 +30,8 @@ function unlessRejected<Result>(read: () => Result): Result | undefined {
   }
 }
 
-test("a schema identifier round-trips", () => {
-  fc.assert(
+test("a schema identifier round-trips", async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(fc.nat(), fc.uuid()),
       fc.array(fc.nat(100_000), { minLength: 1 }),
@@ -47,8 +47,8 @@ test("a schema identifier round-trips", () => {
   );
 });
 
-test("random bytes are rejected as a schema identifier, or parsed without reading past the end", () => {
-  fc.assert(
+test("random bytes are rejected as a schema identifier, or parsed without reading past the end", async () => {
+  await fc.assert(
     fc.property(noise, (bytes) => {
       if (unlessRejected(() => readSchemaId(bytes)) === undefined) return;
       assert.ok((unlessRejected(() => readMessageIndexes(bytes).end) ?? 0) <= bytes.length);
@@ -57,9 +57,9 @@ test("random bytes are rejected as a schema identifier, or parsed without readin
   );
 });
 
-test("longs of every magnitude agree with Protobuf's sint64, which has the same encoding", () => {
+test("longs of every magnitude agree with Protobuf's sint64, which has the same encoding", async () => {
   const { write, read } = codecRig(avroFormat, "long");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.bigInt(0n, 63n), (bits, shift) => {
       const hex = write(bits >> shift);
       assert.equal(read(hex), bits >> shift);
@@ -69,9 +69,9 @@ test("longs of every magnitude agree with Protobuf's sint64, which has the same 
   );
 });
 
-test("decimal text is rejected or keeps its value", () => {
+test("decimal text is rejected or keeps its value", async () => {
   const texts = fc.string({ unit: fc.constantFrom(..."0012589.-e ".split("")) });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.nat(5), fc.constantFrom(undefined, 1, 3), (text, scale, size) => {
       const bytes = decimalBytes(text, { precision: 12, scale, size });
       return bytes === undefined || Number(decimalText(bytes, scale)) === Number(text);
@@ -80,7 +80,7 @@ test("decimal text is rejected or keeps its value", () => {
   );
 });
 
-test("random Avro data is rejected or round-trips", () => {
+test("random Avro data is rejected or round-trips", async () => {
   const { write, read } = codecRig(
     avroFormat,
     record("R", {
@@ -92,7 +92,7 @@ test("random Avro data is rejected or round-trips", () => {
     }),
   );
   let readCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(noise, (bytes) => {
       const value = unlessRejected(() => read(bytes.toString("hex")));
       if (value === undefined) return;

@@ -1,7 +1,7 @@
 // oxlint-disable no-restricted-globals -- the dates here are data, not the clock
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { NO_HEADERS } from "../stream-record.ts";
 import { typedJson } from "./typed-json.ts";
 
@@ -23,15 +23,15 @@ const { value: typed } = fc.letrec((tie) => ({
   ),
 }));
 
-test("values keep their types, including objects that look like tags", () => {
-  fc.assert(
+test("values keep their types, including objects that look like tags", async () => {
+  await fc.assert(
     fc.property(typed, (value) => assert.deepEqual(read(write(value)), value)),
     { numRuns: 500 },
   );
 });
 
-test("plain data is written as plain JSON, so existing state is read unchanged", () => {
-  fc.assert(
+test("plain data is written as plain JSON, so existing state is read unchanged", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value);
       assert.equal(write(value), text);

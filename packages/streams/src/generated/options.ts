@@ -32,8 +32,8 @@ export interface StreamsKeyOptions {
    */
   readonly stateDir?: string | undefined;
   /**
-   * Default type of state stores. Both sqlite and Java's rocksDB select SQLite, which requires
-   * Node 22.13. Only the storage option selects RocksDB.
+   * Default type of state stores. Both sqlite and Java's rocksDB select SQLite. Only the storage
+   * option selects RocksDB.
    *
    * Kafka: `default.dsl.store`. Default: `sqlite`.
    */

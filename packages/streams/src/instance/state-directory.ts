@@ -6,7 +6,7 @@
  *                                       <task>/<store>.sqlite or <store>.rocksdb/
  *                                       global/<store>.sqlite or <store>.rocksdb/
  */
-import { isDiskError, renameWhenFree } from "@naru/runtime";
+import { isDiskError } from "@naru/runtime";
 import type { Clock, Disk, DiskLock, Runtime } from "@naru/runtime";
 import { defaultStateDir } from "../node/machine.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
@@ -164,8 +164,8 @@ export class StateDirectory {
 
     // The database moves last, so that the next start completes an interrupted move.
     if (this.#exists(`${source}-wal`))
-      await renameWhenFree(this.#disk, `${source}-wal`, `${target}-wal`);
-    await renameWhenFree(this.#disk, source, target);
+      await this.#disk.renameWhenFree(`${source}-wal`, `${target}-wal`);
+    await this.#disk.renameWhenFree(source, target);
   }
 
   get #engineName(): StorageEngine["name"] {

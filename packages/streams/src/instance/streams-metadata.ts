@@ -17,7 +17,7 @@ export interface StreamsMetadata {
 /** Returns the instances that have an `applicationServer`, sorted by it. */
 export function streamsMetadata(
   layout: TopicLayout,
-  { servers = {}, allServers = Object.values(servers) }: Partial<AssignmentData>,
+  { servers = {}, allServers = [] }: Partial<AssignmentData>,
 ): StreamsMetadata[] {
   const globals = layout.subTopologies.filter(({ isGlobal }) => isGlobal);
   const hosts = [...new Set(allServers)].flatMap((server) => server || []);

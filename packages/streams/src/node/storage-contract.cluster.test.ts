@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { after, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { run, RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
 import { MemoryStorage, type Row, type Storage } from "../state/storage.ts";
@@ -37,7 +37,7 @@ function modelOf(rows: Iterable<Row>, checkpoint: Storage["checkpoint"]): Memory
 }
 
 for (const engine of Object.values(engines)) {
-  test(`${engine.name} reads its own writes, and reopens at its last commit`, () => {
+  test(`${engine.name} reads its own writes, and reopens at its last commit`, async () => {
     const property = fc.property(fc.array(step, { minLength: 50 }), (steps) => {
       const files = new StoreOnDisk(engine);
       let [storage, model, committed] = [files.open(), new MemoryStorage(), new MemoryStorage()];
@@ -60,7 +60,7 @@ for (const engine of Object.values(engines)) {
       }
       storage.close();
     });
-    fc.assert(property, { numRuns: 8 });
+    await fc.assert(property, { numRuns: 8 });
   });
 
   test(`${engine.name} moves a damaged store without a changelog aside`, () => {

@@ -58,8 +58,8 @@ export const streamsConfigs = {
     default: "sqlite",
     valid: { kind: "one-of", values: ["sqlite", "rocksDB", "in_memory"] },
     doc:
-      "Default type of state stores. Both sqlite and Java's rocksDB select SQLite, which " +
-      "requires Node 22.13. Only the storage option selects RocksDB.",
+      "Default type of state stores. Both sqlite and Java's rocksDB select SQLite. " +
+      "Only the storage option selects RocksDB.",
   },
   "application.server": {
     ...optionalText,

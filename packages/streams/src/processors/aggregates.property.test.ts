@@ -1,7 +1,7 @@
 // Method: each aggregate concatenates its values, and is compared with a model of Kafka Streams.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SessionWindows, Stored, StreamsBuilder } from "../index.ts";
 import {
   at,
@@ -44,7 +44,7 @@ for (const [name, options, absent] of [
   ["with a cache", {}, null],
   ["without a cache", NO_CACHE, "^"],
 ] as const) {
-  test(`${name}, an aggregate drops null keys and values, and its timestamp never decreases`, () => {
+  test(`${name}, an aggregate drops null keys and values, and its timestamp never decreases`, async () => {
     // The cases share a topology, which is expensive to build. Each case has its own keys.
     const topology = new DrivenTopology((builder) => {
       const table = grouped(builder).aggregate(() => "^", append);
@@ -66,10 +66,10 @@ for (const [name, options, absent] of [
       );
       assert.equal(topology.droppedCount - droppedBefore, list.length - valid.length);
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 
-  test(`${name}, a record updates each hopping window that contains it and is still open`, () => {
+  test(`${name}, a record updates each hopping window that contains it and is still open`, async () => {
     const shapes = fc.record({
       sizeMs: fc.constantFrom(4, 5),
       advanceMs: fc.constantFrom(2, 4),
@@ -98,7 +98,7 @@ for (const [name, options, absent] of [
       }
       assert.deepEqual([topology.changes(), topology.droppedCount], [expected, droppedCount]);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 }
 
@@ -145,7 +145,7 @@ function sessions(windows: SessionWindows, stored: Stored<string, string>): Driv
   }, NO_CACHE);
 }
 
-test("a record merges the sessions within its gap, and is dropped if the merged session is closed", () => {
+test("a record merges the sessions within its gap, and is dropped if the merged session is closed", async () => {
   const shapes = fc.record({ inactivityGapMs: fc.nat(3), graceMs: fc.constantFrom(0, 2, 20) });
   const property = fc.property(shapes, inputs, (windows, list) => {
     const { inactivityGapMs: gapMs, graceMs } = windows;
@@ -173,7 +173,7 @@ test("a record merges the sessions within its gap, and is dropped if the merged 
     assert.deepEqual(topology.changes(), expected);
     assert.equal(topology.droppedCount, list.length - acceptedCount);
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test("a restored session that was already merged into another one is not counted again", () => {

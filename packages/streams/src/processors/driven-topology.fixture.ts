@@ -1,5 +1,5 @@
 import { serdes, topic } from "@naru/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { changeSerde } from "../bytes/change-serde.ts";
 import { StreamsBuilder, type KTable, type Windowed } from "../index.ts";
 import { TopologyTestDriver, type TestDriverOptions } from "../testing.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SlidingWindows } from "../index.ts";
 import {
   at,
@@ -84,7 +84,7 @@ class Model {
   }
 }
 
-test("records in any order produce one window for each distinct set of records", () => {
+test("records in any order produce one window for each distinct set of records", async () => {
   const times = fc.noBias(fc.array(fc.nat(16), { minLength: 5, maxLength: 8 }));
   const property = fc.property(fc.constantFrom(1, 3, 5, 8), times, (differenceMs, timestamps) => {
     const topology = concatenating({ differenceMs, graceMs: 100 });
@@ -93,7 +93,7 @@ test("records in any order produce one window for each distinct set of records",
       assert.deepEqual(topology.pipe(record).changes(), model.add(record));
     assert.equal(topology.droppedCount, 0);
   });
-  fc.assert(property, { numRuns: 80 });
+  await fc.assert(property, { numRuns: 80 });
 });
 
 test("a window accepts records until stream time passes its end plus the grace period", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   windowedSerdes,
   type SessionWindows,
@@ -28,7 +28,7 @@ function concatenated(builder: StreamsBuilder, windows: TimeWindows) {
     .reduce((all, value) => all + value);
 }
 
-test("each window emits its last value once, as soon as stream time closes it", () => {
+test("each window emits its last value once, as soon as stream time closes it", async () => {
   const property = fc.property(fc.constantFrom(0, 3, 8), inputLists(8), (graceMs, list) => {
     const topology = new DrivenTopology((builder) => {
       const windows = concatenated(builder, { sizeMs: 3, graceMs });
@@ -53,7 +53,7 @@ test("each window emits its last value once, as soon as stream time closes it", 
       );
     }
   });
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
 });
 
 function finalSessions(windows: SessionWindows): DrivenTopology {

@@ -1,7 +1,7 @@
 // Method: compare each join with its definition, evaluated on two maps.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { StreamsBuilder } from "../index.ts";
 import {
   at,
@@ -48,7 +48,7 @@ function updatesOf(list: readonly Required<Input>[]) {
 }
 
 for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
-  test(`${kind} of two tables forwards each change with its old value and newest timestamp`, () => {
+  test(`${kind} of two tables forwards each change with its old value and newest timestamp`, async () => {
     const property = fc.property(inputs, (list) => {
       const topology = new DrivenTopology((builder) => {
         const table = joinedTables(builder, kind);
@@ -70,10 +70,10 @@ for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
         );
       }
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
-  test(`a lookup in the ${kind} of two tables returns the joined row and its timestamp`, () => {
+  test(`a lookup in the ${kind} of two tables returns the joined row and its timestamp`, async () => {
     const probes = { ...output, name: "probes" };
     const property = fc.property(inputs, (list) => {
       const topology = new DrivenTopology((builder) => {
@@ -89,12 +89,12 @@ for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
         assert.deepEqual(topology.results(), value ? [`${key}: ${value} @${timestamp}`] : []);
       }
     });
-    fc.assert(property, { numRuns: 4 });
+    await fc.assert(property, { numRuns: 4 });
   });
 }
 
 for (const kind of ["join", "leftJoin"] as const) {
-  test(`${kind} of a stream with a table uses the current row and the record's timestamp`, () => {
+  test(`${kind} of a stream with a table uses the current row and the record's timestamp`, async () => {
     const property = fc.property(inputs, (list) => {
       const topology = new DrivenTopology((builder) => {
         const stream = builder.stream(topics.left);
@@ -116,7 +116,7 @@ for (const kind of ["join", "leftJoin"] as const) {
         assert.equal(topology.droppedCount - droppedCount, isValid ? 0 : 1);
       }
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 }
 

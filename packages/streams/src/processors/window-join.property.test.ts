@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   at,
   DrivenTopology,
@@ -102,7 +102,7 @@ function result(event: Event, partner?: Event): string {
 }
 
 for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
-  test(`${kind} of two streams emits the same results as Kafka Streams, in the same order`, () => {
+  test(`${kind} of two streams emits the same results as Kafka Streams, in the same order`, async () => {
     const lists = fc.oneof(inputLists(2), inputLists(8));
     const property = fc.property(bounds, fc.constantFrom(0, 3), lists, (reach, graceMs, list) => {
       const windows = { ...reach, graceMs };
@@ -114,7 +114,7 @@ for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
       for (const event of list) assert.deepEqual(topology.pipe(event).results(), model.add(event));
       assert.equal(topology.droppedCount, model.droppedCount);
     });
-    fc.assert(property, { numRuns: kind === "join" ? 15 : 50 });
+    await fc.assert(property, { numRuns: kind === "join" ? 15 : 50 });
   });
 }
 
@@ -128,7 +128,7 @@ function selfJoin(windows: Windows, topologyOptimization: string): DrivenTopolog
   );
 }
 
-test("a self-join with a single store emits the same results as one with two stores", () => {
+test("a self-join with a single store emits the same results as one with two stores", async () => {
   const property = fc.property(bounds, inputLists(6), (reach, list) => {
     fc.pre(reach.beforeMs >= 0);
     const [two, one] = ["none", "single.store.self.join"].map((optimization) =>
@@ -139,7 +139,7 @@ test("a self-join with a single store emits the same results as one with two sto
     assert.deepEqual(one!.results(), two!.results());
     assert.equal(one!.droppedCount, list.filter((it) => !it.key || !it.value).length);
   });
-  fc.assert(property, { numRuns: 8 });
+  await fc.assert(property, { numRuns: 8 });
 });
 
 test("a self-join with a single store does not join an expired record with itself", () => {

@@ -2,7 +2,7 @@
 // aborts, restores, bulk loads and expiry.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { int32, int64, bufferOf } from "../bytes/bytes.ts";
 import { engines, removeStores, StoreOnDisk } from "../node/engines.fixture.ts";
 import { NO_HEADERS } from "../stream-record.ts";
@@ -39,7 +39,7 @@ const step = fc.tuple(
 );
 
 for (const cacheMaxBytes of [0, 1]) {
-  test(`a filtered store finds the rows of an unfiltered one, with cache ${cacheMaxBytes}`, () => {
+  test(`a filtered store finds the rows of an unfiltered one, with cache ${cacheMaxBytes}`, async () => {
     const property = fc.property(fc.array(step, { minLength: 80 }), (steps) => {
       const options = [false, true].map((isInMemory) => ({
         ...storeOptions(new MemoryStorage(), shape),
@@ -64,7 +64,7 @@ for (const cacheMaxBytes of [0, 1]) {
         assert.deepEqual(filtered, plain);
       }
     });
-    fc.assert(property, { numRuns: 25 });
+    await fc.assert(property, { numRuns: 25 });
   });
 }
 

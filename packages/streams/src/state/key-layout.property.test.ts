@@ -2,7 +2,7 @@
 // Each deployment may follow a release that records no layout, and migrations that were killed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { serdes, type Payload } from "@naru/client";
 import { asBuffer } from "../bytes/bytes.ts";
 import { windowedSerdes, type Windowed } from "../bytes/windowed-serdes.ts";
@@ -96,7 +96,7 @@ const deployment = fc.record({
 });
 
 for (const kind of kinds) {
-  test(`a kept ${kind} store equals a restored one after any changes of settings`, () => {
+  test(`a kept ${kind} store equals a restored one after any changes of settings`, async () => {
     const deployments = fc.array(deployment, { minLength: 2, maxLength: 4 });
     const property = fc.property(deployments, fc.constantFrom(0, 1.8e12), (list, baseMs) => {
       const history = new History(kind);
@@ -126,7 +126,7 @@ for (const kind of kinds) {
         expiredMs = Math.max(expiredMs, newestMs - spanMs);
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 }
 

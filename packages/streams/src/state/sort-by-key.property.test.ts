@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { sortByKey } from "./sort-by-key.ts";
 
 function sort(keys: readonly string[]): { sorted: string[]; stepCount: number } {
@@ -11,7 +11,7 @@ function sort(keys: readonly string[]): { sorted: string[]; stepCount: number } 
   }
 }
 
-test("keys are sorted by their bytes, also if they share prefixes or are prefixes of others", () => {
+test("keys are sorted by their bytes, also if they share prefixes or are prefixes of others", async () => {
   const key = fc.string({ unit: fc.constantFrom("\0", "\xff", "a", "shared"), maxLength: 6 });
   const property = fc.property(
     key,
@@ -21,7 +21,7 @@ test("keys are sorted by their bytes, also if they share prefixes or are prefixe
       assert.deepEqual(sort(keys).sorted, keys.toSorted());
     },
   );
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 test("a large sort is split into steps", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SortedRuns } from "./sorted-runs.ts";
 import type { Write } from "./storage.ts";
 
@@ -19,7 +19,7 @@ function lastOfEachKey(writes: readonly Write[]): Write[] {
   return [...byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-test("a merge returns the last write of each key in key order, including deletions", () => {
+test("a merge returns the last write of each key in key order, including deletions", async () => {
   const write = fc.record({
     key: fc.string({ unit: fc.constantFrom("\0", "a", "\xff"), maxLength: 2 }),
     value: fc.constantFrom(null, "", "\0\xff", "x".repeat(15_000), "y".repeat(40_000)),
@@ -31,7 +31,7 @@ test("a merge returns the last write of each key in key order, including deletio
 
     assert.deepEqual([...runs.merge()], lastOfEachKey(batches.flat()));
   });
-  fc.assert(property, { numRuns: 50 });
+  await fc.assert(property, { numRuns: 50 });
 });
 
 test("runs are limited by the file's capacity and by the memory that their merge needs", () => {

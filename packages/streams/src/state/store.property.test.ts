@@ -1,7 +1,7 @@
 // Goal: a store behaves like a sorted map across its cache, pending writes and storage.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { engines, removeStores, StoreOnDisk } from "../node/engines.fixture.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
 import { NO_HEADERS } from "../stream-record.ts";
@@ -21,7 +21,7 @@ for (const [name, open] of Object.entries({
   SQLite: () => sqliteOpener()(":memory:"),
   RocksDB: () => new StoreOnDisk(engines.rocksdb).open(),
 })) {
-  test(`a store in ${name} reads its own writes, and an abort rolls back to the last checkpoint`, () => {
+  test(`a store in ${name} reads its own writes, and an abort rolls back to the last checkpoint`, async () => {
     const text = fc.string({ unit: fc.constantFrom("\0", "a", "b", "é"), maxLength: 2 });
     const action = fc.constantFrom("put", "put", "put", "put", "flush", "checkpoint", "abort");
     const property = fc.property(
@@ -54,7 +54,7 @@ for (const [name, open] of Object.entries({
         }
       },
     );
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 
   test(`windows in ${name} are fetched across segments, and deleted after their retention`, () => {

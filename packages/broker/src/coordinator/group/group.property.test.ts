@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { errorOf, GroupRig, untagged } from "./group.fixture.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 import { heartbeat } from "./requests/heartbeat.ts";
@@ -264,13 +264,10 @@ const begun: readonly Action[] = [
 // restarts. After each action, the state is compared with a replay of the log.
 test("no partition has two owners, generations never decrease, and stale commits are rejected", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }),
-      async (list) => {
-        const world = new World();
-        for (const action of [...begun, ...list]) await world.act(action);
-      },
-    ),
+    fc.property(fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }), async (list) => {
+      const world = new World();
+      for (const action of [...begun, ...list]) await world.act(action);
+    }),
     { numRuns: bySize({ small: 40, medium: 200 }) },
   );
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { StateBatch } from "./share-state-persister.ts";
 import { mergeStateBatches } from "./state-batches.ts";
 
@@ -20,7 +20,7 @@ const ranksAt = (all: readonly StateBatch[], offset: number): number[] =>
     .filter(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)
     .map(rankOf);
 
-test("mergeStateBatches keeps each offset's highest delivery count and state, in the fewest sorted batches", () => {
+test("mergeStateBatches keeps each offset's highest delivery count and state, in the fewest sorted batches", async () => {
   const property = fc.property(batches, batches, fc.nat(20), (first, second, startOffset) => {
     const merged = mergeStateBatches(mergeStateBatches([], first, -1), second, startOffset);
     for (let offset = 0; offset <= 41; offset += 1) {
@@ -32,5 +32,5 @@ test("mergeStateBatches keeps each offset's highest delivery count and state, in
       assert.ok(next.firstOffset - merged[at]!.lastOffset >= gapMin);
     }
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { addPartitions } from "./add-partitions.ts";
 import { endTransactionV2 } from "./end-transaction-v2.ts";
 import { endTransaction } from "./end-transaction.ts";
@@ -255,14 +255,11 @@ function checkStep(before: TransactionMetadata | undefined, after: TransactionMe
 // delayed, appends fail and the coordinator restarts. Every prefix of the log is replayed.
 test("epochs never decrease, transitions are valid, markers agree, and every log prefix replays correctly", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(actions, { minLength: 20, maxLength: 80, size: "max" }),
-      async (list) => {
-        const world = new World();
-        for (const action of list) await world.act(action);
-        world.checkHistory();
-      },
-    ),
+    fc.property(fc.array(actions, { minLength: 20, maxLength: 80, size: "max" }), async (list) => {
+      const world = new World();
+      for (const action of list) await world.act(action);
+      world.checkHistory();
+    }),
     { numRuns: bySize({ small: 30, medium: 150 }) },
   );
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { LogRig, marker } from "../log.fixture.ts";
 import {
@@ -153,7 +153,7 @@ function valuesOf(all: readonly SeenRecord[]): Record<string, string> {
 // keys, and a two-second wait expires tombstones.
 test("compaction preserves each key's latest committed value and the producer state", async () => {
   await fc.assert(
-    fc.asyncProperty(commands, async (list) => {
+    fc.property(commands, async (list) => {
       const config = { segmentBytes: 400, deleteRetentionMs: 1_000 };
       const history = new History(await openCompacted({ config }));
       for (const command of list) await history.run(command);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { hashKey } from "./key-hash.ts";
 import { OffsetMap } from "./offset-map.ts";
@@ -33,7 +33,7 @@ test("keys of any length that differ in a byte have different hashes", () => {
 
 // Goal: the offset map agrees with a Map, even when it is nearly full and after a resize.
 // Method: random keys and offsets, up to the largest valid offset.
-test("an offset map holds the last offset of each key", () => {
+test("an offset map holds the last offset of each key", async () => {
   const entries = fc.array(
     fc.tuple(
       fc.integer({ min: 0, max: 40 }),
@@ -41,7 +41,7 @@ test("an offset map holds the last offset of each key", () => {
     ),
     { maxLength: 120 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(entries, (list) => {
       const plain = new Map<number, number>();
       let map = new OffsetMap(OffsetMap.empty(42));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { entryOf, fileOf, header } from "./journal-format.fixture.ts";
 import {
   BLOCK_BYTES,
@@ -12,8 +12,8 @@ import {
 
 const payloads = fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 6 });
 
-test("entries round-trip through the journal format, up to the first corrupt frame", () => {
-  fc.assert(
+test("entries round-trip through the journal format, up to the first corrupt frame", async () => {
+  await fc.assert(
     fc.property(payloads, fc.nat(), fc.nat(), (all, frameChoice, byteChoice) => {
       const file = fileOf(all.map((bytes, key) => entryOf(bytes, { key })));
       const read = () => readEntries(file, decodeHeader(file)!);
@@ -33,10 +33,10 @@ test("frames of another journal are ignored", () => {
   assert.deepEqual(readEntries(file, header), { entries: [], hasGap: false });
 });
 
-test("a frame with a valid CRC and arbitrary content yields only entries within its bounds", () => {
+test("a frame with a valid CRC and arbitrary content yields only entries within its bounds", async () => {
   const byte = fc.constantFrom(0, 0, 0, 0, 0, 0, 1, 9, 255);
   const body = fc.array(byte, { maxLength: 120, size: "max" }).map((each) => Uint8Array.from(each));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(body, { maxLength: 4 }), (frames) => {
       for (const { bytes, lengthBytes, position } of readEntries(fileOf(frames), header).entries) {
         assert.ok(bytes.length === lengthBytes && position >= 0);

@@ -7,7 +7,7 @@
  *   entries exist only while the log's marker is durable
  *   `syncAndInvalidateEntries` has resolved before any segment is truncated, replaced or deleted
  */
-import { isDiskError, renameWhenFree, type Disk } from "@naru/runtime";
+import { isDiskError, type Disk } from "@naru/runtime";
 import type { Flusher, FlushableLog } from "../flusher.ts";
 import type { LogTail } from "../log-tail.ts";
 import type { SegmentRange } from "./frame-builder.ts";
@@ -326,7 +326,7 @@ export class JournaledLog implements JournalClient {
     if (old === undefined || !this.#isMarkerDurable) return;
 
     this.#marker = { ...old, generation: old.generation + 1 };
-    await renameWhenFree(this.#options.disk, this.#pathOf(old), this.#pathOf(this.#marker));
+    await this.#options.disk.renameWhenFree(this.#pathOf(old), this.#pathOf(this.#marker));
     await this.#log.syncDirectory();
   }
 

@@ -138,7 +138,6 @@ export class BackupRequests {
   #link(from: string, to: string): boolean {
     const { disk } = this.#options.runtime;
     try {
-      if (disk.link === undefined) throw new Error("The disk does not support hard links.");
       disk.link(from, to);
       return true;
     } catch (cause) {

@@ -5,7 +5,7 @@ import { DataFolderError } from "./data-directory-error.ts";
 
 /** Throws if the directory of a checkpointed log is a symbolic link without a target. */
 export function checkLinks(disk: Disk, path: string): void {
-  for (const { name, target } of disk.danglingLinks?.(path) ?? []) {
+  for (const { name, target } of disk.danglingLinks(path)) {
     const { offsets } = readOffsetCheckpoint(disk, `${path}/${checkpointFileNames.recoveryPoint}`);
     if (!offsets.some(({ topic, partition }) => name === `${topic}-${partition}`)) continue;
 

@@ -1,4 +1,4 @@
-import { renameWhenFree, type Logger, type Runtime } from "@naru/runtime";
+import type { Logger, Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
@@ -125,7 +125,7 @@ export class MetadataSnapshots {
       file.close();
     }
 
-    await renameWhenFree(runtime.disk, `${path}.part`, path);
+    await runtime.disk.renameWhenFree(`${path}.part`, path);
     await runtime.disk.syncFolder(directory);
 
     this.#bytesSinceSnapshot -= bytesBefore;

@@ -1,4 +1,4 @@
-import { renameWhenFree, type Disk, type Logger } from "@naru/runtime";
+import type { Disk, Logger } from "@naru/runtime";
 import { checkReplacement, type ControllerReplacement } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import {
@@ -67,7 +67,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
     meta = identityOf(best, candidates);
 
     await inheritSettings(options, best, candidates);
-    await renameWhenFree(disk, best.directory, `${path}/${METADATA_DIRECTORY}`);
+    await disk.renameWhenFree(best.directory, `${path}/${METADATA_DIRECTORY}`);
     logger.warn(describe(best, candidates));
   } finally {
     await disk.removeFolder(scratch);

@@ -12,7 +12,7 @@
  * The new cluster ID makes Kafka reject every Raft request between the old quorum and the new one.
  */
 import { ONE_UUID, randomUuid } from "@naru/protocol";
-import { renameWhenFree, type DiskLock, type Runtime } from "@naru/runtime";
+import type { DiskLock, Runtime } from "@naru/runtime";
 import { ensureTopicId } from "../../log/partition-metadata.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import { lockDirectory } from "../data-directory/data-directory.ts";
@@ -148,7 +148,7 @@ async function complete(runtime: Runtime, path: string, marker: RebuildMarker): 
   const staged = `${metadataPath}/${archive}/${STAGED}`;
   const move = async (from: string, to: string): Promise<void> => {
     if (disk.stat(from) === undefined) return;
-    await renameWhenFree(disk, from, to);
+    await disk.renameWhenFree(from, to);
     for (const each of [to, from]) await disk.syncFolder(each.slice(0, each.lastIndexOf("/")));
   };
 

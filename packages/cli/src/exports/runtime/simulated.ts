@@ -1,1 +1,2 @@
-export * from "@naru/runtime/simulated";
+export { simulatedRuntime } from "@naru/runtime/simulated";
+export type { SimulatedRuntime, SimulatedRuntimeOptions } from "@naru/runtime/simulated";

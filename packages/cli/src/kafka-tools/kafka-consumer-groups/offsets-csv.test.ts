@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatOffsets, parseOffsets } from "./offsets-csv.ts";
 
 const offsets = [{ topic: "orders", partition: 0, offset: 2 }];
@@ -36,12 +36,12 @@ test("an invalid row is reported with its file and line", () => {
   assert.throws(() => parsed('"orders,0,2\n'), /a\.csv is not valid CSV/);
 });
 
-test("any group name survives export and import, and is never a spreadsheet formula", () => {
+test("any group name survives export and import, and is never a spreadsheet formula", async () => {
   const names = fc.string({ unit: fc.constantFrom(...`a,"' =+-@\n\t주`.split("")), minLength: 1 });
   const survives = fc.property(names, (groupId) => {
     const text = formatOffsets([[groupId, offsets]], { hasGroups: true });
     assert.doesNotMatch(text, /^"?[=+\-@\t]/);
     assert.deepEqual(parsed(text, []), [[groupId, offsets]]);
   });
-  fc.assert(survives, { numRuns: 500 });
+  await fc.assert(survives, { numRuns: 500 });
 });

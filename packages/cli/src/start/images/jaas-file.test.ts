@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseJaasConfig } from "@naru/connection";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatLoginModule, parseJaasFile } from "./jaas-file.ts";
 
 const FILE = String.raw`// Users
@@ -44,7 +44,7 @@ test("a syntax error reports the line and the problem without quoting the file",
   }
 });
 
-test("any user name and password round-trip through a JAAS file and through sasl.jaas.config", () => {
+test("any user name and password round-trip through a JAAS file and through sasl.jaas.config", async () => {
   const unit = fc.constantFrom(..."a1_.-@ '\"\\\n\r\t;={}/*é\u2028".split(""));
   const property = fc.property(fc.string({ unit }), fc.string({ unit }), (user, password) => {
     const module = { className: "a.B", options: new Map([[`user_${user}`, password]]) };
@@ -52,10 +52,10 @@ test("any user name and password round-trip through a JAAS file and through sasl
     assert.deepEqual(parseJaasFile(`A { ${text} };`).get("A"), [module]);
     assert.deepEqual(parseJaasConfig(text), module);
   });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+  await fc.assert(property, { seed: 1, numRuns: 2000 });
 });
 
-test("a damaged file is parsed, or rejected with a line number", () => {
+test("a damaged file is parsed, or rejected with a line number", async () => {
   const edit = fc.tuple(fc.nat(FILE.length), fc.nat(8), fc.string({ maxLength: 3 }));
   const property = fc.property(edit, ([at, count, inserted]) => {
     try {
@@ -64,5 +64,5 @@ test("a damaged file is parsed, or rejected with a line number", () => {
       assert.match((error as Error).message, /^line \d: /);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 5000 });
+  await fc.assert(property, { seed: 1, numRuns: 5000 });
 });

@@ -42,12 +42,9 @@ export function importLocations(location: string, origin: Origin): ImportLocatio
 
   const path = pathOf(scheme, rest, origin);
   if (path === undefined) {
-    // Only a warning, for compatibility with callers that do not set the path option.
-    origin.warn(
-      origin.property,
-      `${rest} was not imported: the directory of the importing file is unknown. Set the path option.`,
+    return unsupported(
+      `cannot import ${rest}: the directory of the importing file is unknown. Set the path option.`,
     );
-    return [];
   }
 
   if (path.endsWith("/")) {

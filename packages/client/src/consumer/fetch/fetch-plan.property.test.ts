@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { FetchedFrom } from "@naru/connection";
 import type { FetchResponse } from "@naru/protocol/messages/fetch";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ClusterView } from "../../cluster/cluster-view.ts";
 import { Metadata } from "../../cluster/metadata.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
@@ -202,7 +202,7 @@ const events = {
   },
 } satisfies Record<string, (model: Model, partition: AssignedPartition, n: number) => unknown>;
 
-test("the planned fetches equal those of a full scan", () => {
+test("the planned fetches equal those of a full scan", async () => {
   const name = fc.oneof(
     fc.constantFrom(...(Object.keys(events) as (keyof typeof events)[])),
     fc.constantFrom("longPoll", "respond", "receive", "read", "wait"),
@@ -215,5 +215,5 @@ test("the planned fetches equal those of a full scan", () => {
       model.check();
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

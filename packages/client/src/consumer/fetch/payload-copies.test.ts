@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { PayloadCopies } from "./payload-copies.ts";
 
 const BATCH_BYTES = 10_000;
 
-test("payload copies are correct in any read order, and unaffected by later changes to the batch", () => {
+test("payload copies are correct in any read order, and unaffected by later changes to the batch", async () => {
   const parts = fc.array(fc.tuple(fc.nat(BATCH_BYTES), fc.nat(1_200)), { minLength: 30 });
   const original = Buffer.from(Array.from({ length: BATCH_BYTES }, (_, at) => at % 251));
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (all) => {
       const batch = Buffer.from(original);
       const copies = new PayloadCopies(batch);

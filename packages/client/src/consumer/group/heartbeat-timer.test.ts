@@ -16,6 +16,7 @@ test("a blocked event loop is logged once, and again only if it blocks twice as 
     after: (delayMs) => clock.after(delayMs),
     keepAlive: () => clock.keepAlive(),
     atEndOfTurn: (callback) => clock.atEndOfTurn(callback),
+    atEndOfNextTurn: (callback) => clock.atEndOfNextTurn(callback),
   };
   const warnings: string[] = [];
   let beats = 0;

@@ -1,7 +1,7 @@
 // oxlint-disable no-restricted-globals -- the dates here are data, not the clock
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { z } from "zod";
 import { NO_HEADERS } from "../../records/headers.ts";
 import type { Serde } from "../serde.ts";
@@ -26,7 +26,7 @@ describe("Date values in the JSON serde", () => {
     assert.deepEqual(value, { at, either: iso, any: iso });
   });
 
-  test("survive a round trip in random schemas, and are written as by JSON.stringify", () => {
+  test("survive a round trip in random schemas, and are written as by JSON.stringify", async () => {
     type Case = readonly [z.ZodType, unknown];
     const { tree } = fc.letrec<{ tree: Case }>((tie) => ({
       tree: fc.oneof(
@@ -48,7 +48,7 @@ describe("Date values in the JSON serde", () => {
       assert.equal(write(json(schema), value), JSON.stringify(value));
       assert.deepEqual(roundTrip(json(schema), value), value);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
   test("survive a round trip in a union member that contains 40 dates", () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { Ajv } from "ajv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { JsonSchema } from "./json-schema.ts";
 
 const scalars = [null, true, 0, 1, 2, 1.5, "", "a", "bb", [], {}];
@@ -47,10 +47,10 @@ function schemaOf(depth: number): fc.Arbitrary<object> {
   return fc.array(entry, { maxLength: 3 }).map(Object.fromEntries);
 }
 
-test("a compatible reader accepts every document that the writer accepts", () => {
+test("a compatible reader accepts every document that the writer accepts", async () => {
   const ajv = new Ajv({ strict: false, validateSchema: false, allErrors: true });
   const parse = (schema: object): JsonSchema => new JsonSchema({ text: JSON.stringify(schema) });
-  fc.assert(
+  await fc.assert(
     fc.property(schemaOf(2), schemaOf(2), schemaOf(2), (shared, left, right) => {
       const [reader, writer] = [
         { ...shared, ...left },

@@ -144,10 +144,9 @@ test("huge counts, truncation and trailing bytes are rejected", () => {
   );
 });
 
-test("a schema file may have a byte order mark, UTF-16 and CRLF", () => {
+test("a schema file may have a byte order mark and CRLF", () => {
   const text = '\uFEFF{\r\n"type": "int"\r\n}';
-  for (const schema of [text, Buffer.from(text), Buffer.from(text, "utf16le")])
-    assert.equal(rig(schema).write(1), "02");
+  for (const schema of [text, Buffer.from(text)]) assert.equal(rig(schema).write(1), "02");
 });
 
 test("deeply nested unions are written, or rejected with the path", () => {

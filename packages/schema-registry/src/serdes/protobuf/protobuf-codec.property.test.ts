@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { toError } from "@naru/runtime";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { InvalidSchemaError } from "../../formats/invalid-schema-error.ts";
 import { ProtobufSchema } from "../../formats/protobuf/protobuf-schema.ts";
 import { codecRig } from "../codec.fixture.ts";
@@ -68,8 +68,8 @@ function registered(all: readonly { name: string; text: string }[]): ProtobufSch
   }
 }
 
-test("the serde can use every schema that the registry accepts, with references in any order", () => {
-  fc.assert(
+test("the serde can use every schema that the registry accepts, with references in any order", async () => {
+  await fc.assert(
     fc.property(
       fc.tuple(...files),
       fc.shuffledSubarray([0, 1, 2, 3], { minLength: 4 }),
@@ -98,7 +98,7 @@ test("the serde can use every schema that the registry accepts, with references 
   );
 });
 
-test("random Protobuf data is rejected or round-trips", () => {
+test("random Protobuf data is rejected or round-trips", async () => {
   const { read, write } = codecRig(
     protobufFormat(undefined),
     `message M { repeated sint64 a = 1; map<string, M> b = 2;
@@ -108,7 +108,7 @@ test("random Protobuf data is rejected or round-trips", () => {
   const likely = fc.constantFrom(0, 0, 2, 2, 4, 8, 8, 10, 16, 18, 26, 35, 36);
   const byte = fc.oneof({ arbitrary: likely, weight: 12 }, fc.nat(255));
   let readCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byte, { minLength: 2, maxLength: 10 }), (bytes) => {
       let value: unknown;
       try {

@@ -19,7 +19,7 @@ const writeBuffers = new WriteBuffers(MEMORY_BYTES_DEFAULT / 2);
 
 /**
  * Returns the value of the `storage` option that keeps persistent stores in RocksDB. Throws
- * NO_ROCKSDB without the package `@harperfast/rocksdb-js`, or before Node.js 22.18.
+ * NO_ROCKSDB without the package `@harperfast/rocksdb-js`.
  *
  * @example
  * ```ts

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { GroupToAssign, PartitionsByTopic } from "./assignor.ts";
 import { supportedAssignors } from "./assignors.ts";
 
@@ -65,8 +65,8 @@ function ownersOf(assignment: ReadonlyMap<string, PartitionsByTopic>): Map<strin
   return owners;
 }
 
-test("every partition of a subscribed topic is assigned to exactly one subscriber", () => {
-  fc.assert(
+test("every partition of a subscribed topic is assigned to exactly one subscriber", async () => {
+  await fc.assert(
     fc.property(
       partitionCounts,
       members,
@@ -87,8 +87,8 @@ test("every partition of a subscribed topic is assigned to exactly one subscribe
   );
 });
 
-test("with equal subscriptions, the uniform assignor balances partition counts to within one", () => {
-  fc.assert(
+test("with equal subscriptions, the uniform assignor balances partition counts to within one", async () => {
+  await fc.assert(
     fc.property(partitionCounts, members, members, (counts, before, after) => {
       const earlier = uniform!.assign(group(counts, sameFor(before)));
       const input = group(counts, sameFor(after), earlier);
@@ -99,8 +99,8 @@ test("with equal subscriptions, the uniform assignor balances partition counts t
   );
 });
 
-test("the uniform assignor moves no partition when nothing has changed", () => {
-  fc.assert(
+test("the uniform assignor moves no partition when nothing has changed", async () => {
+  await fc.assert(
     fc.property(partitionCounts, members, (counts, all) => {
       const assignment = uniform!.assign(group(counts, all));
       const again = uniform!.assign(group(counts, all, assignment));
@@ -109,8 +109,8 @@ test("the uniform assignor moves no partition when nothing has changed", () => {
   );
 });
 
-test("with equal subscriptions, the uniform assignor moves partitions only to a new member", () => {
-  fc.assert(
+test("with equal subscriptions, the uniform assignor moves partitions only to a new member", async () => {
+  await fc.assert(
     fc.property(partitionCounts, members, (counts, all) => {
       const before = sameFor(all);
       const earlier = uniform!.assign(group(counts, before));
@@ -124,8 +124,8 @@ test("with equal subscriptions, the uniform assignor moves partitions only to a 
   );
 });
 
-test("the range assignor co-partitions topics that have the same partition count", () => {
-  fc.assert(
+test("the range assignor co-partitions topics that have the same partition count", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), members, (count, all) => {
       const assignment = range!.assign(group([count, count], sameFor(all)));
       for (const topics of assignment.values()) {

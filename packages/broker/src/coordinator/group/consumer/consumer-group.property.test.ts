@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { GroupRig, errorOf } from "../group.fixture.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
@@ -339,13 +339,10 @@ const begun: readonly Action[] = [
 // action, the state is compared with a replay of the log.
 test("no partition has two owners, epochs never decrease, and stale commits are rejected", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }),
-      async (list) => {
-        const world = new World();
-        for (const action of [...begun, ...list]) await world.act(action);
-      },
-    ),
+    fc.property(fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }), async (list) => {
+      const world = new World();
+      for (const action of [...begun, ...list]) await world.act(action);
+    }),
     { numRuns: bySize({ small: 10, medium: 50 }) },
   );
 });
@@ -355,14 +352,11 @@ test("no partition has two owners, epochs never decrease, and stale commits are 
 // target, and every subscribed partition must be assigned.
 test("members reach their target assignment after a few heartbeats", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(actions, { minLength: 20, maxLength: 60, size: "max" }),
-      async (list) => {
-        const world = new World();
-        for (const action of list) await world.act(action);
-        await world.settle();
-      },
-    ),
+    fc.property(fc.array(actions, { minLength: 20, maxLength: 60, size: "max" }), async (list) => {
+      const world = new World();
+      for (const action of list) await world.act(action);
+      await world.settle();
+    }),
     { numRuns: bySize({ small: 10, medium: 50 }) },
   );
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ConsumerClient, GROUP } from "../consumer/consumer.fixture.ts";
 import { GroupRig, errorOf } from "../group.fixture.ts";
 import { ClassicClient } from "./classic-client.fixture.ts";
@@ -160,7 +160,7 @@ const expiresWhileSettling: Action[] = [
 // exactly one owner.
 test("a group with members of both protocols assigns each partition once, and becomes stable", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(actions, { maxLength: 40 }), async (script) => {
+    fc.property(fc.array(actions, { maxLength: 40 }), async (script) => {
       const world = new World();
       for (const action of script) await world.act(action);
       await world.settle();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { codeOf, ZERO_UUID } from "@naru/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { GroupRig, untagged } from "../group.fixture.ts";
 import {
   commitTransactionalOffsets,
@@ -139,8 +139,8 @@ class World {
   }
 }
 
-test("the offsets of a transaction are visible once it is committed, and never before", () => {
-  fc.assert(
+test("the offsets of a transaction are visible once it is committed, and never before", async () => {
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 5, maxLength: 60, size: "max" }), (actions) => {
       const world = new World();
       for (const each of actions) world.act(each);

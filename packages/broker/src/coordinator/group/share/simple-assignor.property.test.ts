@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { PartitionsByTopic } from "../consumer/assignor.ts";
 import { NO_PARTITIONS } from "./share-group.ts";
 import { assignShared } from "./simple-assignor.ts";
@@ -38,7 +38,7 @@ function namesOf(assignment: PartitionsByTopic): string[] {
   );
 }
 
-test("every subscribed partition is assigned, and every member gets partitions of its own topics", () => {
+test("every subscribed partition is assigned, and every member gets partitions of its own topics", async () => {
   const subscriptions = fc.array(fc.subarray(TOPICS, { minLength: 1 }), { minLength: 1 });
   const property = fc.property(fc.array(fc.tuple(subscriptions, topics)), (changes) => {
     let targets: Targets = new Map();
@@ -52,10 +52,10 @@ test("every subscribed partition is assigned, and every member gets partitions o
       }
     }
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-test("members with equal subscriptions get balanced assignments, which are stable if nothing changes", () => {
+test("members with equal subscriptions get balanced assignments, which are stable if nothing changes", async () => {
   const property = fc.property(
     fc.array(fc.tuple(fc.integer({ min: 1, max: 25 }), topics)),
     (changes) => {
@@ -69,5 +69,5 @@ test("members with equal subscriptions get balanced assignments, which are stabl
       }
     },
   );
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });

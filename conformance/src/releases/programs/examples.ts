@@ -1,0 +1,64 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { output } from "@naru/harness/processes";
+import { type Project, startBroker } from "../../packaging/manual-project.ts";
+import type { ReleasedProgram } from "./check-program.ts";
+
+interface Example {
+  /** Arguments that shorten the run. */
+  readonly args?: readonly string[];
+  /** Whether the example takes the address of a running broker. */
+  readonly needsBroker?: boolean;
+  /** Part of the output of a successful run. */
+  readonly expectedOutput: RegExp;
+}
+
+/** Every example of the last release, by directory. */
+const examples: Readonly<Record<string, Example>> = {
+  "email-send": { expectedOutput: /264 sent at try 1/ },
+  flights: { expectedOutput: /Both topics hold the 200,000 flights of the file/ },
+  "job-queue": { expectedOutput: /Resized 59 of 60 images/ },
+  "losing-a-broker": { expectedOutput: /acknowledged, and lost +0 / },
+  "nestjs-kafkajs": { needsBroker: true, expectedOutput: /12 items cost 48[^]*order 1: billed/ },
+  "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], expectedOutput: /once/ },
+  "orders-and-payments-streams": {
+    args: ["--orders", "600", "--kills", "1"],
+    expectedOutput: /once/,
+  },
+  "postgres-outbox": { expectedOutput: /Invoices: tea, book\./ },
+  "postgres-sink": { expectedOutput: /"cents":450[^]*Dead letter for tea/ },
+  "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
+  "typed-orders": { expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/ },
+};
+
+/** Copies the examples of a release into the project. */
+export function examplesOf(release: string, project: Project): ReleasedProgram[] {
+  const { cwd } = project;
+  fs.cpSync(path.join(release, "examples"), path.join(cwd, "examples"), { recursive: true });
+
+  return fs
+    .globSync("examples/*/package.json", { cwd })
+    .toSorted()
+    .map((manifest) => {
+      const name = path.dirname(manifest);
+      return {
+        name,
+        files: fs.globSync(`${name}/src/**/*.ts`, { cwd }),
+        run: () => runExample(name, project),
+      };
+    });
+}
+
+async function runExample(directory: string, project: Project): Promise<void> {
+  const example = examples[path.basename(directory)];
+  assert.ok(example, `Add the expected output of ${directory} to ${import.meta.filename}.`);
+  const { needsBroker = false, args = needsBroker ? [project.bootstrap] : [] } = example;
+
+  await using _broker = needsBroker ? await startBroker(project) : undefined;
+  const options = { ...project, cwd: path.join(project.cwd, directory) };
+  assert.match(
+    await output("npm", ["start", "--silent", "--", ...args], options),
+    example.expectedOutput,
+  );
+}

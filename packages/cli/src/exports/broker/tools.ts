@@ -1,1 +1,0 @@
-export * from "@naru/broker/tools";

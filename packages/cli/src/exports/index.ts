@@ -1,0 +1,2 @@
+export * from "@naru/client";
+export * from "@naru/listener";

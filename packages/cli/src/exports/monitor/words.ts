@@ -1,1 +1,0 @@
-export * from "@naru/monitor/words";

@@ -1,0 +1,2 @@
+// Internal exports for the `naru console` command.
+export { registryProblemsOf, startConsole } from "./start-console.ts";

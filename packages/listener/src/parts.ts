@@ -1,0 +1,2 @@
+// Internal exports for the NestJS module.
+export { isDecorated } from "./decorators/declared-listeners.ts";

@@ -1,0 +1,3 @@
+// Internal exports for the `naru` command and the console.
+export { isHttpUrl, problemsOf } from "./monitor-options.ts";
+export { sendTestAlert } from "./node/receivers.ts";
