@@ -15,9 +15,11 @@ import {
 import { jestCommonJs } from "./test-runner.ts";
 
 /** Runs the programs of the README in a project whose broker is running. */
-export async function checkReadmePrograms(project: Project, check: Check): Promise<void> {
-  const page = readPage("README.md");
-
+export async function checkReadmePrograms(
+  project: Project,
+  check: Check,
+  page: string = readPage("README.md"),
+): Promise<void> {
   await check("orders.mts prints the output that the README shows", async () => {
     const shown = shownOutput(page);
     const program = start(project, saveProgram(project, page, "orders.mts"));
@@ -39,13 +41,19 @@ export async function checkReadmePrograms(project: Project, check: Check): Promi
   });
 }
 
+/** Runs the program of the quick start in a project whose broker is running. */
+export async function runQuickStart(project: Project, page: string): Promise<void> {
+  const command = saveProgram(project, page, "hello.mts");
+  assert.equal(await runToEnd(project, command), shownOutput(page));
+}
+
 /** Returns the first output that a page shows. */
-export function shownOutput(page: string): string {
+function shownOutput(page: string): string {
   return /^```text\n(.*?)^```$/ms.exec(page)![1]!;
 }
 
 /** Saves the program that follows the instruction to run a file, and returns that command. */
-export function saveProgram(project: Project, page: string, file: string): string {
+function saveProgram(project: Project, page: string, file: string): string {
   const command = `node ${file}`;
   const text = programOf(page, command).replaceAll(DEFAULT_ADDRESS, project.bootstrap);
   fs.writeFileSync(path.join(project.cwd, file), text);

@@ -14,7 +14,7 @@ import {
   waitForOutput,
 } from "./manual-project.ts";
 import { testRunners } from "./project.ts";
-import { checkReadmePrograms, saveProgram, shownOutput } from "./readme-programs.ts";
+import { checkReadmePrograms, runQuickStart } from "./readme-programs.ts";
 
 /** `naru start --brokers 3` listens on four of five consecutive ports. */
 const CLUSTER_PORT_COUNT = 5;
@@ -68,11 +68,9 @@ export const readme: Suite = {
       await output(process.execPath, ["--input-type=module", "--eval", program], project);
     });
 
-    await check("hello.mts prints the output that the quick start shows", async () => {
-      const quickStart = readPage("docs/start/quick-start.md");
-      const command = saveProgram(project, quickStart, "hello.mts");
-      assert.equal(await runToEnd(project, command), shownOutput(quickStart));
-    });
+    await check("hello.mts prints the output that the quick start shows", () =>
+      runQuickStart(project, readPage("docs/start/quick-start.md")),
+    );
   },
 };
 

@@ -3,13 +3,15 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { output } from "@naru/harness/processes";
 import { type Project, startBroker } from "../../packaging/manual-project.ts";
+import { npmInstallFlags } from "../../packaging/npm-project.ts";
+import { packedTarball } from "../../packaging/project.ts";
 import type { ReleasedProgram } from "./check-program.ts";
 
 interface Example {
   /** Arguments that shorten the run. */
   readonly args?: readonly string[];
-  /** Whether the example takes the address of a running broker. */
-  readonly needsBroker?: boolean;
+  /** Whether the example installs the drop-in as `kafkajs`, and takes a broker's address. */
+  readonly usesDropIn?: boolean;
   /** Part of the output of a successful run. */
   readonly expectedOutput: RegExp;
 }
@@ -20,7 +22,7 @@ const examples: Readonly<Record<string, Example>> = {
   flights: { expectedOutput: /Both topics hold the 200,000 flights of the file/ },
   "job-queue": { expectedOutput: /Resized 59 of 60 images/ },
   "losing-a-broker": { expectedOutput: /acknowledged, and lost +0 / },
-  "nestjs-kafkajs": { needsBroker: true, expectedOutput: /12 items cost 48[^]*order 1: billed/ },
+  "nestjs-kafkajs": { usesDropIn: true, expectedOutput: /12 items cost 48[^]*order 1: billed/ },
   "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], expectedOutput: /once/ },
   "orders-and-payments-streams": {
     args: ["--orders", "600", "--kills", "1"],
@@ -53,10 +55,14 @@ export function examplesOf(release: string, project: Project): ReleasedProgram[]
 async function runExample(directory: string, project: Project): Promise<void> {
   const example = examples[path.basename(directory)];
   assert.ok(example, `Add the expected output of ${directory} to ${import.meta.filename}.`);
-  const { needsBroker = false, args = needsBroker ? [project.bootstrap] : [] } = example;
-
-  await using _broker = needsBroker ? await startBroker(project) : undefined;
+  const { usesDropIn = false, args = usesDropIn ? [project.bootstrap] : [] } = example;
   const options = { ...project, cwd: path.join(project.cwd, directory) };
+
+  if (usesDropIn) {
+    const dropIn = `kafkajs@file:${await packedTarball("@naru/kafkajs")}`;
+    await output("npm", ["install", ...npmInstallFlags, dropIn], options);
+  }
+  await using _broker = usesDropIn ? await startBroker(project) : undefined;
   assert.match(
     await output("npm", ["start", "--silent", "--", ...args], options),
     example.expectedOutput,

@@ -6,7 +6,8 @@ import { output } from "@naru/harness/processes";
 import type * as DocumentedTests from "../../packaging/documented-tests.ts";
 import type * as Reader from "../../packaging/guide-reader.ts";
 import type * as Trials from "../../packaging/guide-trials.ts";
-import type { Project } from "../../packaging/manual-project.ts";
+import { type Project, startBroker } from "../../packaging/manual-project.ts";
+import { checkReadmePrograms, runQuickStart } from "../../packaging/readme-programs.ts";
 import { vitest } from "../../packaging/test-runner.ts";
 import type { ReleasedProgram } from "./check-program.ts";
 
@@ -51,6 +52,15 @@ async function trialsOf(
     });
   }
 
+  const read = (page: string): string => fs.readFileSync(path.join(release, page), "utf8");
+  runs.set("README", async () => {
+    await using _broker = await startBroker(project);
+    await checkReadmePrograms(project, async (_name, body) => await body(), read("README.md"));
+  });
+  runs.set("quick-start", async () => {
+    await using _broker = await startBroker(project);
+    await runQuickStart(project, read("docs/start/quick-start.md"));
+  });
   runs.set("from-testcontainers", () => runVitest(project, "migrated", tests.writeMigratedProject));
   runs.set("testing", () =>
     runVitest(project, "testing", (directory) => {

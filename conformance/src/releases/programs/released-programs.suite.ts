@@ -70,9 +70,9 @@ export const releasedPrograms: Suite = {
 async function installPackages(): Promise<Project> {
   const { tarballOf } = await packedProject();
   const project = await createProject("released-programs", [
-    `kafkajs@file:${tarballOf("@naru/kafkajs")}`,
+    tarballOf("@naru/client"),
+    tarballOf("@naru/kafkajs"),
     ...nestPackages(ownNestVersion),
-    `@nestjs/microservices@${ownNestVersion}`,
     `@nestjs/platform-express@${ownNestVersion}`,
   ]);
 
