@@ -26,7 +26,8 @@ await build({
   bundle: true,
   format: "cjs",
   platform: "node",
-  target: "node26",
+  // As in bundling/library.mjs, because users bundle this file again.
+  target: "es2024",
   conditions: ["@naru/source"],
   logLevel: "warning",
   define: { "import.meta.url": "importMetaUrl" },

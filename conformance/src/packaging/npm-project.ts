@@ -7,7 +7,7 @@ import { memoizedNeed, runBuildStep } from "../runner/toolchains.ts";
  * The test projects have no lock files. npm ignores versions published after this time, so that a
  * new release of a transitive dependency cannot fail a suite. Advance it with each upgrade.
  */
-const PUBLISHED_BEFORE = "2027-01-07T12:00:00Z";
+const PUBLISHED_BEFORE = "2027-01-08T12:00:00Z";
 
 export const npmInstallFlags = [
   `--before=${PUBLISHED_BEFORE}`,

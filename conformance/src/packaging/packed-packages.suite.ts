@@ -67,6 +67,15 @@ export const packedPackages: Suite = {
         });
       });
     }
+    await check("no library has a `using` declaration, which older bundlers cannot parse", () => {
+      const cwd = path.join(directory, "node_modules");
+      const files = fs.globSync("{naru,@naru/*}/dist/**/{*.cjs,*.mjs,bundle.js}", { cwd });
+      const hasUsing = (file: string): boolean =>
+        /^\s*(await )?using \w+ =/m.test(fs.readFileSync(path.join(cwd, file), "utf8"));
+
+      assert.ok(files.length > 0);
+      assert.deepEqual(files.filter(hasUsing), []);
+    });
     await check("the internal entry points cannot be imported", async () => {
       for (const name of ["naru/client/parts", "naru/client-parts", "@naru/client/tools"]) {
         await assert.rejects(

@@ -69,8 +69,8 @@ const generalChecks: readonly ConfigCheck[] = [
 ];
 
 const groupChecks: readonly ConfigCheck[] = [
-  // The broker's `group.share.` defaults are not checked, for compatibility with configurations
-  // that earlier releases accepted. Their bounds apply only to group overrides.
+  // The broker's `group.share.` defaults are not checked, because a stored configuration that is
+  // out of bounds must still start. Their bounds apply only to group overrides.
   ...boundedGroupKeys
     .filter((key) => key.startsWith("consumer."))
     .map((key): ConfigCheck => {
