@@ -21,6 +21,8 @@ const NODE_FLAGS = [
   // TurboFan allocates some closures in the young generation instead. With it, the result of an
   // OpenTelemetry program varies threefold with the moment at which a function is optimized.
   "--no-turbofan",
+  // Whether V8 pretenures an allocation site depends on the moment of the first collection.
+  "--no-allocation-site-pretenuring",
 ];
 
 /** A real broker with a backlog. Each program runs in a new process, which has its own heap. */
