@@ -10,7 +10,7 @@ const regressionSeeds = [
 ];
 
 test("no invariant is violated in the regression seeds", async () => {
-  const count = bySize({ small: 1, medium: 3, large: regressionSeeds.length });
+  const count = bySize({ small: 1, medium: 1, large: regressionSeeds.length });
   for (const seed of regressionSeeds.slice(-count)) {
     const { findings } = await simulateCluster({ seed });
     assert.deepEqual(findings, [], `npm run simulate -- --seed ${seed}`);

@@ -23,18 +23,24 @@ export const combinedVolumes: Suite = {
   limitMs: 8 * WAIT_TIMEOUT_MS,
   checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
-    await check("three static voters move to Naru and back, one at a time", async () => {
-      await using cluster = await KafkaVolumes.create(NODE_IDS);
-      for (const id of NODE_IDS) await cluster.replace(id, "naru");
-      assert.match(cluster.machines.nodes.get(1)!.stderr, /upgrade kraft\.version=1/);
-      const controllerConfigFile = cluster.machines.file(1, "data/naru-controller.properties");
-      assert.ok(!fs.readFileSync(controllerConfigFile, "utf8").includes(PASSWORD));
-      if (isLong) await replacesLostDisk(cluster);
-      for (const id of NODE_IDS) await cluster.replace(id, "java");
-      await cluster.workload.verify();
-    });
+    const moved = isLong ? NODE_IDS : NODE_IDS.slice(0, 1);
+    await check(
+      `${moved.length} of three static voters move to Naru and back, one at a time`,
+      async () => {
+        await using cluster = await KafkaVolumes.create(NODE_IDS);
+        for (const id of moved) await cluster.replace(id, "naru");
+        assert.match(cluster.machines.nodes.get(1)!.stderr, /upgrade kraft\.version=1/);
+        const controllerConfigFile = cluster.machines.file(1, "data/naru-controller.properties");
+        assert.ok(!fs.readFileSync(controllerConfigFile, "utf8").includes(PASSWORD));
+        if (isLong) await replacesLostDisk(cluster);
+        for (const id of moved) await cluster.replace(id, "java");
+        await cluster.workload.verify();
+      },
+    );
     if (!isLong)
-      return note("--all adds: lost disks in a static quorum, and a single static voter");
+      return note(
+        "--all adds: the other voters, lost disks in a static quorum, and a single static voter",
+      );
     await check("a single static voter grows to three dynamic ones", growsFromStaticVoter);
     await check(
       "a static quorum is rebuilt from one directory, which Kafka then opens",

@@ -56,7 +56,7 @@ export const fullVolumes: Suite = {
         await verifyRecovered(scenario);
       });
 
-    for (const count of isLong ? [1, 2, 3] : [2, 3]) {
+    for (const count of isLong ? [1, 2, 3] : [2]) {
       await checkUnderLoad(
         `traffic fills ${count} volume(s), and the running cluster frees them`,
         (scenario) => survivesTraffic(scenario, count),
@@ -77,7 +77,7 @@ export const fullVolumes: Suite = {
     );
     if (!isLong)
       note(
-        "--all adds: traffic on one volume, foreign files on two and three, and shutdowns at 0 bytes",
+        "--all adds: traffic on one and three volumes, foreign files on two and three, and shutdowns at 0 bytes",
       );
   },
 };

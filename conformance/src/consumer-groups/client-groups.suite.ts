@@ -28,9 +28,10 @@ export const clientGroups: Suite = {
   needs: [],
   limitMs: 400_000,
   checkLimitMs: 150_000,
-  async run({ target, check }) {
+  async run({ target, check, isLong, note }) {
+    if (!isLong) note("--all adds: the range assignor with Java");
     await using broker = await target.start({ settings: quickGroupSettings });
-    for (const [name, naruClient, other] of clientPairs) {
+    for (const [name, naruClient, other] of clientPairs.slice(isLong ? 0 : 1)) {
       await check(
         `${naruClient.name} and ${other.name} share a group without losing a record`,
         async () => {

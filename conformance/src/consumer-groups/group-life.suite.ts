@@ -19,9 +19,16 @@ export const groupLife: Suite = {
   limitMs: 400_000,
   checkLimitMs: 180_000,
   async run(context) {
+    const libraries = Map.groupBy(clients, ({ name }) => name.split(" ")[0]);
+    const oneOfEach = Array.from(libraries.values(), (variants) => variants.at(-1)!);
+    if (!context.isLong) context.note("--all adds: every protocol and assignor of each client");
+
     await using broker = await context.target.start({ settings: quickGroupSettings });
-    await checkEachClient(context, clients, CONCURRENCY, (client, name) =>
-      runMembershipChanges(broker, client, name),
+    await checkEachClient(
+      context,
+      context.isLong ? clients : oneOfEach,
+      CONCURRENCY,
+      (client, name) => runMembershipChanges(broker, client, name),
     );
   },
 };

@@ -36,7 +36,7 @@ export const newerKafka: Suite = {
   limitMs: 6 * WAIT_TIMEOUT_MS,
   checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, directory, isLong, note }) {
-    for (const each of [kafkaVersion, version]) {
+    for (const each of isLong ? [kafkaVersion, version] : [version]) {
       await check(`joining a ${each} quorum needs naru.allow.streams.version`, () =>
         checkQuorumJoin(each),
       );
@@ -58,7 +58,10 @@ export const newerKafka: Suite = {
     await check("CIDR hosts match the same addresses as in Kafka", async () => {
       note(`${await compareCidrDecisions()} decisions compared`);
     });
-    if (!isLong) return note("--all adds: controller unregistration, and the client's scenarios");
+    if (!isLong)
+      return note(
+        "--all adds: an older quorum, controller unregistration, and the client's scenarios",
+      );
     await check("quorum remove unregisters a stopped controller", unregisterController);
     await using broker = await startKafka({ version, format: [], settings: withAcls });
     for (const { name, run } of clientScenarios) await check(name, () => run(broker.bootstrap));

@@ -9,7 +9,7 @@ import { upgradeUnderClients } from "./upgrade.ts";
 const CONCURRENT_CLUSTERS = 2;
 
 /** The releases of the default run. `older-brokers` runs the real 2.8 and 3.9. */
-const SAMPLE = [OLDEST, "2.3", "2.4", "2.5", "2.7", "3.0", "3.6", "4.0", NEWEST];
+const SAMPLE = [OLDEST, "2.4", "2.7", "3.6", NEWEST];
 
 /** The releases of two brokers in the middle of an upgrade. */
 const MIXED = [
@@ -45,7 +45,7 @@ export const imitatedReleases: Suite = {
     );
 
     const uniform = (isLong ? releases : SAMPLE).map((release) => [release, release]);
-    const scenarios = [...uniform, ...MIXED].map(
+    const scenarios = [...uniform, ...(isLong ? MIXED : MIXED.slice(0, 2))].map(
       (pair) => () =>
         check(`Kafka ${[...new Set(pair)].join(" and ")}`, async () => {
           await using cluster = await ImitatedCluster.start(pair);

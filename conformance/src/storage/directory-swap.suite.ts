@@ -42,8 +42,11 @@ export const directorySwap: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 480_000,
-  async run({ check, directory }) {
-    for (const end of ["stop", "kill"] as const) {
+  async run({ check, directory, isLong, note }) {
+    const ends = ["stop", "kill"] as const;
+    if (!isLong) note("--all adds: each way to end a broker in each direction");
+
+    for (const end of isLong ? ends : (["kill"] as const)) {
       const shared = path.join(directory, `from-naru-${end}`);
       const shutdown = end === "stop" ? "stopped cleanly" : "killed";
       let contents: DirectoryContents | undefined;
@@ -64,7 +67,7 @@ export const directorySwap: Suite = {
         await takeOver(startKafka, shared, requireContents(), "stop");
       });
     }
-    for (const end of ["stop", "kill"] as const) {
+    for (const end of isLong ? ends : (["stop"] as const)) {
       const shared = path.join(directory, `from-kafka-${end}`);
       await check(`Naru opens a directory that Apache Kafka filled, after a ${end}`, async () => {
         const contents = await populate(startKafka, shared, end);

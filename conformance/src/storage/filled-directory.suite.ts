@@ -44,7 +44,8 @@ export const filledDirectory: Suite = {
     using tools = new KafkaTools();
     // With Apache Kafka as the target, the suite only validates its own expectations.
     const brokers = context.target.name === "naru" ? [kafkaTarget, naruTarget] : [kafkaTarget];
-    for (const end of shutdownCases) {
+    if (!context.isLong) context.note("--all adds: a clean shutdown");
+    for (const end of shutdownCases.slice(context.isLong ? 0 : 1)) {
       let expected: readonly string[] | undefined;
       for (const filledBy of brokers) {
         const data = path.join(context.directory, `${filledBy.name}-${end.end}`);

@@ -4,7 +4,7 @@ import { withSeed } from "@naru/harness/seed";
 import { bySize } from "@naru/harness/test-size";
 import { simulateGroup } from "./group-simulation.fixture.ts";
 
-const SEEDS = bySize({ small: 1, medium: 30, large: 155 });
+const SEEDS = bySize({ small: 1, medium: 10, large: 155 });
 
 // Goal: no two members own a partition at the same time, every acknowledged record is consumed,
 // member epochs and committed offsets never decrease, and all partitions end up assigned.

@@ -296,7 +296,7 @@ export async function crashAtEveryCall(
   options: RigOptions & { prepare?: (rig: JournalRig) => Promise<void> } = {},
 ): Promise<void> {
   const { prepare = (rig) => rig.startJournaling() } = options;
-  const stride = bySize({ small: 17, medium: 1 });
+  const stride = bySize({ small: 17, medium: 3, large: 1 });
 
   for (let call = 1, isComplete = false; !isComplete; call += stride) {
     const rig = new JournalRig(options);

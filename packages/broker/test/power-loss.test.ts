@@ -5,7 +5,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Guarantees, runWorkload, machineOf, startBrokerOn } from "./crash-workload.ts";
 import { crashAt, failSync } from "./crash-runs.ts";
 
-const STRIDE = bySize({ small: 97, medium: 1 });
+const STRIDE = bySize({ small: 97, medium: 3, large: 1 });
 /** Number of random losses of unsynced data that are checked after each crash. */
 const OUTCOMES = bySize({ small: 1, medium: 1, large: 4 });
 /** The disk calls at which a second crash interrupts the recovery from the first. */

@@ -4,7 +4,7 @@ import { withSeed } from "@naru/harness/seed";
 import { bySize } from "@naru/harness/test-size";
 import { simulate } from "./transaction-simulation.fixture.ts";
 
-const SEEDS = bySize({ small: 2, medium: 50, large: 212 });
+const SEEDS = bySize({ small: 2, medium: 15, large: 212 });
 
 // Goal: with several producers, a consumer and groups, each transaction is atomic, becomes visible
 // only when committed, and commits its offset together with its records.

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka, ProducerOptions } from "@naru/client";
 import { liveBytes } from "@naru/harness/live-memory";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { sample } from "@naru/harness/test-size";
+import { bySize } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 
 export const MIB = 2 ** 20;
@@ -47,10 +47,16 @@ const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
 
 const handlers = ["slow", "failing", "slow batch", "failing batch"];
 
-/** Every backlog with every handler. */
-export const combinations = sample(
-  Object.keys(backlogs).flatMap((backlog) => handlers.map((handler) => ({ backlog, handler }))),
+const pairs = Object.keys(backlogs).flatMap((backlog) =>
+  handlers.map((handler) => ({ backlog, handler })),
 );
+
+/** A medium run has each backlog and each handler once, and a large run has every pair. */
+export const combinations = bySize({
+  small: pairs.slice(0, 1),
+  medium: pairs.filter((_, index) => index % (handlers.length + 1) === 0),
+  large: pairs,
+});
 
 export function testBufferedBytes({ backlog, handler }: (typeof combinations)[number]): void {
   test(`maxBufferedBytes is respected with ${backlog} and a ${handler} handler, and no partition starves`, () =>

@@ -6,7 +6,7 @@ import { copyByListeners } from "./transactional-copiers.ts";
 
 // Goal: the output of transactional listeners appears exactly once and in order, under any fault.
 // Method: Naru's broker and the listeners run in a seeded simulation.
-const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 9, large: 20 }) });
+const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 4, large: 20 }) });
 
 for (const level of sample([2, 1])) {
   for (const batch of sample([false, true])) {

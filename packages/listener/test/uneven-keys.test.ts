@@ -151,7 +151,7 @@ class Model {
   }
 }
 
-for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 120 }); seed += 1) {
+for (let seed = 1; seed <= bySize({ small: 1, medium: 4, large: 120 }); seed += 1) {
   test(`a hot, slow or failing key delays only itself, through rebalances, seed ${seed}`, (context) => {
     const sim = simulatedRuntime({ seed, isFast: true });
     const logs = randomLogs(sim.random, [1, 3, 2, 6][seed % 4]!);

@@ -195,7 +195,7 @@ async function runHistory(events: readonly Event[]): Promise<number> {
   return received.length;
 }
 
-for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6, large: 100 }) })) {
+for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3, large: 100 }) })) {
   test(`alerts agree with the true waits (seed ${seed})`, async () => {
     const events = await fc.sample(fc.noBias(event), { seed, numRuns: 25 });
     const count = await runHistory(events).catch((error: unknown) => {

@@ -180,7 +180,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
   );
 }
 
-for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6 }) })) {
+for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3, large: 6 }) })) {
   test(`every lasting outage alerts, and every alert resolves (seed ${seed})`, async () => {
     const events = await fc.sample(fc.noBias(event), { seed, numRuns: 12 });
     await runHistory(seed % 2 === 0, events).catch((error: unknown) => {

@@ -9,7 +9,7 @@ import { startCluster, type TestKit } from "../src/index.ts";
 import { LONG_TIMEOUT_MS, startLongTimeoutBroker } from "./long-timeouts.ts";
 import { billingOptions, naruServices, services } from "./services.ts";
 
-const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? bySize({ small: 1, medium: 2 }));
+const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? bySize({ small: 1, medium: 1, large: 2 }));
 const topics = ["orders", "invoices", "parcels", "copies"].map((name) => ({
   name,
   numPartitions: 3,

@@ -10,7 +10,7 @@ import { simulateJobQueue, simulateJobQueues } from "./job-queue.ts";
 
 const SEED_COUNT_MAX = 100;
 
-for (const seed of bySize({ small: [1], medium: [1, 2], large: [1, 2, 5] })) {
+for (const seed of bySize({ small: [1], medium: [1], large: [1, 2, 5] })) {
   test(`listeners account for every job, seed ${seed}`, async () => {
     assert.deepEqual((await simulateJobQueues({ seed })).findings, []);
   });

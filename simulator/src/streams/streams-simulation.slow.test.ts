@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
 import { Subscriber } from "../../../packages/streams/src/processors/foreign-key-join.ts";
 import { RecordQueue } from "../../../packages/streams/src/task/record-queue.ts";
@@ -8,7 +9,7 @@ import { evolvingJoins } from "./evolving-joins.ts";
 import { simulateStreams } from "./streams-simulation.ts";
 
 test("a streams application keeps its processing guarantees under faults", async () => {
-  for (let seed = 1; seed <= 6; seed += 1)
+  for (let seed = 1; seed <= bySize({ small: 1, medium: 3, large: 6 }); seed += 1)
     assert.deepEqual((await simulateStreams({ seed })).findings, [], `seed ${seed}`);
 });
 

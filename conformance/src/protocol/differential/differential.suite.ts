@@ -52,7 +52,7 @@ export const differential: Suite = {
 async function compareResponses({ check, isLong, note }: SuiteContext): Promise<void> {
   await using pair = await BrokerPair.start({ settings: brokerSettings });
   for (const scenario of scenarios) {
-    const count = Math.ceil(seedCounts[scenario.name]! / (isLong ? 1 : 2));
+    const count = Math.ceil(seedCounts[scenario.name]! / (isLong ? 1 : 4));
     await check(`${count} sequences of ${scenario.name} match Kafka`, async () => {
       const before = pair.differences.length;
       for (let seed = 1; seed <= count; seed += 1) await runSeed(pair, scenario, seed);

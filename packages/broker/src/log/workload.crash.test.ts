@@ -14,7 +14,7 @@ import {
   untilCrash,
 } from "./crash.fixture.ts";
 
-const STRIDE = bySize({ small: 13, medium: 1 });
+const STRIDE = bySize({ small: 13, medium: 3, large: 1 });
 const OUTCOMES = sample(["first", "second", "third", "fourth"]);
 
 // Goal: after a power loss at any point, no record reported as durable is missing or changed, and

@@ -155,6 +155,6 @@ test("any line is either read without loss, or rejected with an expected error",
   };
 
   await fc.assert(fc.property(anyLine, check), {
-    numRuns: bySize({ small: 300, medium: 20_000, large: 300_000 }),
+    numRuns: bySize({ small: 300, medium: 2_000, large: 300_000 }),
   });
 });

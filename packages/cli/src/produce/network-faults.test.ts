@@ -69,7 +69,7 @@ async function readAll(kafka: Kafka): Promise<Map<number, number[]>> {
   return seen;
 }
 
-for (let seed = 1; seed <= bySize({ small: 1, medium: 12 }); seed += 1) {
+for (let seed = 1; seed <= bySize({ small: 1, medium: 4, large: 12 }); seed += 1) {
   test(`all records arrive in order despite network faults, seed ${seed}`, async () => {
     const sim = simulatedRuntime({ seed, networkLatencyMsMax: 5 });
     const seen = await sim.run(produceUnderFaults(sim));

@@ -4,6 +4,6 @@ import { bySize } from "@naru/harness/test-size";
 import { runWithFaults } from "./faults-run.fixture.ts";
 
 test("an idempotent producer writes each record once and in order under random faults", async () => {
-  const count = bySize({ small: 4, medium: 100, large: 312 });
+  const count = bySize({ small: 4, medium: 40, large: 312 });
   for (const seed of seedsOfTest({ first: 1, count })) await runWithFaults(seed);
 });

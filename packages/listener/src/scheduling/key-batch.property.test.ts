@@ -11,7 +11,7 @@ import type { Work } from "../delivery/running-batch.ts";
 import { queuedBatchOf, takeFrom } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
-for (let seed = 0; seed < bySize({ small: 1, medium: 12, large: 120 }); seed += 1) {
+for (let seed = 0; seed < bySize({ small: 1, medium: 6, large: 120 }); seed += 1) {
   const keyCount = [50, 400, 10, 5_000][seed % 4]!;
   const keyBatches = [
     { recordCountMax: 500, concurrency: 32 },

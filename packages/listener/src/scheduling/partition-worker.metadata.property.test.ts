@@ -104,7 +104,7 @@ test("the metadata does not hold back open records", () => {
   assert.equal(failKeyed(worker).length, 2_000);
 });
 
-for (let seed = 1; seed <= bySize({ small: 1, medium: 12, large: 100 }); seed += 1) {
+for (let seed = 1; seed <= bySize({ small: 1, medium: 6, large: 100 }); seed += 1) {
   test(`at the bound, no owner repeats or skips a record, seed ${seed}`, () => {
     const { random } = simulatedRuntime({ seed });
     const gapMax = [6, 300, 30, 30_000][seed % 4]!;

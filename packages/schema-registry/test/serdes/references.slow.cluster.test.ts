@@ -94,7 +94,10 @@ async function registerGraph(
 for (const type of ["AVRO", "JSON"] as const) {
   test(`${type} references are usable in any order`, async () => {
     const { create } = formats[type];
-    for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 2, medium: 12 }) })) {
+    for (const seed of seedsOfTest({
+      first: 1,
+      count: bySize({ small: 2, medium: 4, large: 12 }),
+    })) {
       const random = new SeededRandom(seed);
       const nodes = await registerGraph(type, random);
       const { name, schema, value, invalid } = nodes.pop()!;

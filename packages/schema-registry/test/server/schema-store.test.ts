@@ -190,7 +190,7 @@ registryTest(
   { brokers: 3 },
 );
 
-for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3 }) })) {
+for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 1, large: 3 }) })) {
   registryTest(
     `acknowledged schemas survive crashes of registries and brokers (seed ${seed})`,
     async (observer, cluster) => {

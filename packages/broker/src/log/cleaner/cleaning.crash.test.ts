@@ -13,7 +13,7 @@ test("a crash at any disk call preserves the latest value of every key", async (
   assert.ok(history.written.length > 2_000);
   assert.ok(callsOfPasses > 300, `${callsOfPasses} calls`);
 
-  const stride = bySize({ small: 251, medium: 1 });
+  const stride = bySize({ small: 251, medium: 7, large: 1 });
   const outcomes = bySize({
     small: ["first"],
     medium: ["first"],
