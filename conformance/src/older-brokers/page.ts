@@ -48,7 +48,7 @@ plaintext listeners.
 | Apache Kafka 3.9.1 | Real: one node in KRaft mode | With \`--all\` |
 | kfake, the fake broker of franz-go | The real program: three brokers | With \`--all\` |
 | Each release from ${OLDEST} to ${NEWEST} | Imitated: two Naru brokers | A sample in CI |
-| Mixed releases, rolling upgrades and a rollback | Imitated: two Naru brokers | In CI |
+| Mixed releases, rolling upgrades and a rollback | Imitated: two Naru brokers | A sample in CI |
 
 \`\`\`sh
 npm run conformance -- --suite imitated-releases --suite older-brokers --all
