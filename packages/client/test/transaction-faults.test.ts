@@ -6,7 +6,7 @@ import { copyUnderFaults, writeUnderFaults } from "./transaction-faults.ts";
 
 // Goal: under any fault, records written in transactions appear exactly once and in order.
 // Method: Naru's broker and the client processes run in one seeded simulation.
-const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3, large: 25 }) });
+const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 7, large: 25 }) });
 
 for (const level of sample([2, 1])) {
   test(`transactions write each record once under faults, with transaction.version ${level}`, async () => {
