@@ -20,3 +20,8 @@ export function sample<const T>(cases: readonly T[], count = 1): readonly T[] {
 export const slow: { readonly skip: string | false } = {
   skip: size === "small" && "it runs with npm run test:slow",
 };
+
+/** Options of a test or suite that only a large run includes. */
+export const large: { readonly skip: string | false } = {
+  skip: size !== "large" && "it runs with --size large",
+};

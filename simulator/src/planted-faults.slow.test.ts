@@ -4,6 +4,7 @@
 // removes that restriction.
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
+import { large } from "@naru/harness/test-size";
 import { controllerCalls } from "../../packages/broker/src/controller/controller-calls.ts";
 import { EmbeddedController } from "../../packages/broker/src/controller/embedded-controller.ts";
 import { JournalFile } from "../../packages/broker/src/log/journal/journal-file.ts";
@@ -50,12 +51,12 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, LOSS, /slow disk/);
   });
 
-  test("a producer reports every failed record as not written", async (context) => {
+  test("a producer reports every failed record as not written", large, async (context) => {
     plant(context, [ProducerBatch.prototype, "mayHaveBeenWritten"], () => false);
     await assertFound(context, /denied write/, undefined, { firstSeed: 2 });
   });
 
-  test("a follower truncates to its high watermark", async (context) => {
+  test("a follower truncates to its high watermark", large, async (context) => {
     plant(context, [ReplicaFetchers.prototype, "release"], (_, release) => async (partition) => {
       await release(partition);
       if (partition.isFollower) await partition.log.truncateTo(partition.highWatermark);
@@ -63,7 +64,7 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, LOSS, /slow disk|^kill/);
   });
 
-  test("a follower counts unsynced records as replicated", async (context) => {
+  test("a follower counts unsynced records as replicated", large, async (context) => {
     plant(context, [Partition.prototype, "meetsFlushPolicy"], ({ log }, meetsFlushPolicy) => {
       if (!meetsFlushPolicy) log.requestSync(() => {});
       return true;
@@ -76,14 +77,14 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, LOSS, /slow disk/);
   });
 
-  test("a broker acknowledges before the journal is synced", async (context) => {
+  test("a broker acknowledges before the journal is synced", large, async (context) => {
     plant(context, [JournalFile.prototype, "sync"], (_, sync) => async () => {
       sync().catch(() => {});
     });
     await assertFound(context, LOSS, /slow disk|power cut/);
   });
 
-  test("recovery skips rewriting bytes that are still readable", async (context) => {
+  test("recovery skips rewriting bytes that are still readable", large, async (context) => {
     plant(
       context,
       [SimulatedDiskFile.prototype, "writeAt"],
@@ -96,7 +97,7 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, LOSS, /failed sync/);
   });
 
-  test("a follower rejoins the ISR based on a stale fetch", async (context) => {
+  test("a follower rejoins the ISR based on a stale fetch", large, async (context) => {
     const lastFetches = new WeakMap<InSyncReplicas, FollowerFetch[]>();
     plant(
       context,
@@ -130,31 +131,39 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, /needless fencing/, /silent/);
   });
 
-  test("a replica joins the ISR based on its offset from before a disk replacement", async (context) => {
-    const reached = new WeakMap<InSyncReplicas, number[]>();
-    plant(
-      context,
-      [InSyncReplicas.prototype, "recordFetch"],
-      (replicas, fetched) => (fetch, end) => {
-        const offsets = reached.get(replicas) ?? [];
-        reached.set(replicas, offsets);
-        // Only a broker with a new disk fetches from offset 0 again.
-        const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
-        offsets[fetch.replicaId] = offset;
-        fetched({ ...fetch, offset }, end);
-      },
-    );
-    await assertFound(context, LOSS, /disk replaced|reset/);
-  });
+  test(
+    "a replica joins the ISR based on its offset from before a disk replacement",
+    large,
+    async (context) => {
+      const reached = new WeakMap<InSyncReplicas, number[]>();
+      plant(
+        context,
+        [InSyncReplicas.prototype, "recordFetch"],
+        (replicas, fetched) => (fetch, end) => {
+          const offsets = reached.get(replicas) ?? [];
+          reached.set(replicas, offsets);
+          // Only a broker with a new disk fetches from offset 0 again.
+          const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
+          offsets[fetch.replicaId] = offset;
+          fetched({ ...fetch, offset }, end);
+        },
+      );
+      await assertFound(context, LOSS, /disk replaced|reset/);
+    },
+  );
 
-  test("a replica joins the ISR before it reaches the start of the leader's epoch", async (context) => {
-    plant(context, [InSyncReplicas.prototype, "applyMetadata"], (_, apply) => (image, epoch) => {
-      apply(image, epoch && { ...epoch, startOffset: 0 });
-    });
-    await assertFound(context, LOSS, /two killed/);
-  });
+  test(
+    "a replica joins the ISR before it reaches the start of the leader's epoch",
+    large,
+    async (context) => {
+      plant(context, [InSyncReplicas.prototype, "applyMetadata"], (_, apply) => (image, epoch) => {
+        apply(image, epoch && { ...epoch, startOffset: 0 });
+      });
+      await assertFound(context, LOSS, /two killed/);
+    },
+  );
 
-  test("a reassignment completes before its new replicas are in sync", async (context) => {
+  test("a reassignment completes before its new replicas are in sync", large, async (context) => {
     plant(
       context,
       [EmbeddedController.prototype, "request"],
@@ -189,7 +198,7 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, /lost commit|eos copy/, /cut off/);
   });
 
-  test("a released share record is archived", async (context) => {
+  test("a released share record is archived", large, async (context) => {
     plant(
       context,
       [SharePartitionState.prototype, "acknowledge"],
@@ -202,16 +211,20 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, /unfinished record: .* was dropped/, /^kill/, SHARE_GROUP);
   });
 
-  test("an acknowledgement is confirmed without its state batches being stored", async (context) => {
-    plant(
-      context,
-      [ClusterShareState.prototype, "write"],
-      (_, write) => (key, update) => write(key, { ...update, stateBatches: [] }),
-    );
-    await assertFound(context, /redelivery/, /^kill/, SHARE_GROUP);
-  });
+  test(
+    "an acknowledgement is confirmed without its state batches being stored",
+    large,
+    async (context) => {
+      plant(
+        context,
+        [ClusterShareState.prototype, "write"],
+        (_, write) => (key, update) => write(key, { ...update, stateBatches: [] }),
+      );
+      await assertFound(context, /redelivery/, /^kill/, SHARE_GROUP);
+    },
+  );
 
-  test("record locks expire early", async (context) => {
+  test("record locks expire early", large, async (context) => {
     plant(context, [SharePartitionState.prototype, "nextExpiryMs"], (_, atMs) => atMs - 14_500);
     plant(
       context,
@@ -242,19 +255,19 @@ describe("the simulator detects an injected bug", () => {
     await assertFound(context, LOSS, /directory lost|segment/);
   });
 
-  test("a follower discards committed records", async (context) => {
+  test("a follower discards committed records", large, async (context) => {
     plant(context, [SavedRecords.prototype, "saveTail"], () => async () => undefined);
     const { findings } = await simulateCluster({ seed: 29 });
     assert.match(findings.join(), /neither in the log nor in a saved file/);
   });
 
-  test("tombstones expire while a replica is offline", async (context) => {
+  test("tombstones expire while a replica is offline", large, async (context) => {
     context.mock.setter(Log.prototype, "keepsTombstones", () => {});
     // Few seeds expose this bug, and each takes seconds. The search starts at one that does.
     await assertFound(context, /replicas differ/, /away for days|reset/, { firstSeed: 65 });
   });
 
-  test("a broker is removed from the ELR after a power loss", async (context) => {
+  test("a broker is removed from the ELR after a power loss", large, async (context) => {
     plant(
       context,
       [EmbeddedController.prototype, "request"],

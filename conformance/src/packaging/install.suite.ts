@@ -73,7 +73,7 @@ export const install: Suite = {
     await check("the schema registry and its serdes work with require", () =>
       requireSchemas(project),
     );
-    for (const format of ["cjs", "esm"] as const) {
+    for (const format of context.isLong ? (["cjs", "esm"] as const) : (["esm"] as const)) {
       await check(`a program runs after esbuild has bundled it to ${format}`, () =>
         runBundled(project, new UserProject(path.join(directory, format)), format),
       );
@@ -129,7 +129,7 @@ function checkThirdPartyFiles(root: string): void {
 }
 
 async function checkNpmInstall(
-  { directory, check, note }: SuiteContext,
+  { directory, check, note, isLong }: SuiteContext,
   npmMajor: number,
   source: string,
   args: readonly string[],
@@ -148,10 +148,13 @@ async function checkNpmInstall(
     note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
     assert.ok(bytes < INSTALLED_BYTES_MAX, `${bytes} bytes`);
   });
-  await check(`${title}: import and require work`, () => useLibraries(project));
-  await check(`${title}: the command works`, () =>
-    useCommand(project, [...npm, "exec", "--no", "--", "naru"]),
-  );
+  // The pnpm project repeats these checks on a tarball.
+  if (isLong || source !== "tarball") {
+    await check(`${title}: import and require work`, () => useLibraries(project));
+    await check(`${title}: the command works`, () =>
+      useCommand(project, [...npm, "exec", "--no", "--", "naru"]),
+    );
+  }
 
   const manual = await projectIn(project.directory);
   await using _broker = await startBroker(manual);

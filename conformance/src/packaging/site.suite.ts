@@ -25,10 +25,17 @@ export const site: Suite = {
   needs: [command("chromium")],
   limitMs: 1_800_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check, directory }) {
+  async run({ check, directory, isLong, note }) {
+    const apiFlags = isLong ? [] : ["--api=testing", "--api=lab"];
+    if (!isLong) note("--all adds: the API reference of the other entry points");
+
     await check("the site builds with no broken link", async () => {
       const options = { cwd: repository, limitMs: LIMIT_MS };
-      const log = await output("npm", ["run", "docs", "--", `--base=${BASE}`], options);
+      const log = await output(
+        "npm",
+        ["run", "docs", "--", `--base=${BASE}`, ...apiFlags],
+        options,
+      );
       assert.match(log, /checked \d{3,} pages, and found 0 broken links/);
     });
     await check("the link check finds a missing page, anchor and image", () =>

@@ -30,7 +30,7 @@ export const types: Suite = {
   needs: [testRunners],
   limitMs: 1_200_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check }) {
+  async run({ check, isLong }) {
     const project = await createProject();
     const run = (...args: string[]): Promise<string> =>
       outputWithoutWarnings(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
@@ -45,9 +45,11 @@ export const types: Suite = {
       await check(`TypeScript ${version}: valid payloads compile, and invalid ones do not`, () =>
         compile(programs, { skipLibCheck: true }),
       );
-      await check(`TypeScript ${version}: inferred types are nameable, without skipLibCheck`, () =>
-        compile(["inferred.mts", "inferred.cts"], {}),
-      );
+      if (name === "oldest" || isLong)
+        await check(
+          `TypeScript ${version}: inferred types are nameable, without skipLibCheck`,
+          () => compile(["inferred.mts", "inferred.cts"], {}),
+        );
       if (name === "newest")
         await check(`TypeScript ${version}: the error for a record names its wrong field`, () => {
           fs.writeFileSync(path.join(project, "misspelled.mts"), MISSPELLED_RECORD);

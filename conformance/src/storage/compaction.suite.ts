@@ -30,11 +30,12 @@ export const compaction: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 240_000,
-  async run({ check, directory }) {
+  async run({ check, directory, isLong }) {
     using tools = new KafkaTools();
     const dataDir = path.join(directory, "data");
     const balances = new Balances(tools, dataDir);
-    for (const [number, start] of [startNaru, startKafka, startNaru, startKafka].entries()) {
+    const rounds = [startNaru, startKafka, startNaru, ...(isLong ? [startKafka] : [])];
+    for (const [number, start] of rounds.entries()) {
       const brokerName = start === startNaru ? "Naru" : "Apache Kafka";
       await check(
         `${brokerName} appends ${RECORDS} records and compacts them correctly (${number})`,

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { large } from "@naru/harness/test-size";
 import { BrokerConnection } from "@naru/connection";
 import { ProtocolError } from "@naru/protocol";
 import { plant } from "../plant.fixture.ts";
@@ -18,7 +19,7 @@ test("a client recovers when the gateway drops its requests", async () => {
   assert.ok(droppedCount > 0);
 });
 
-describe("the endurance simulation detects an injected bug", () => {
+describe("the endurance simulation detects an injected bug", large, () => {
   const findingsOf = async (kind: string): Promise<string> => {
     const options = { seed: 1, hours: 1, kinds: [kind], hasLongIntervals: true };
     return (await simulateEndurance(options)).findings.join("\n");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
-import { bySize } from "@naru/harness/test-size";
+import { bySize, large } from "@naru/harness/test-size";
 import { ShareReader } from "../../../packages/client/src/share/share-reader.ts";
 import { FailureBackpressure } from "../../../packages/listener/src/share/failure-backpressure.ts";
 import { GroupLimits } from "../../../packages/listener/src/share/group-limits.ts";
@@ -26,7 +26,7 @@ async function assertFound(context: TestContext, expected: RegExp, firstSeed = 1
   assert.fail(`${SEED_COUNT_MAX} seeds did not find it.`);
 }
 
-describe("the job ledger detects an injected bug", () => {
+describe("the job ledger detects an injected bug", large, () => {
   test("closing releases the records of an open fetch", (context) => {
     context.mock.getter(ShareReader.prototype, "isFetching", () => false);
     return assertFound(context, /wasted delivery/, 11);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
+import { large } from "@naru/harness/test-size";
 import { ConsumerGroup } from "../../../packages/broker/src/coordinator/group/consumer/consumer-group.ts";
 import type { LogConfig } from "../../../packages/broker/src/log/log-config.ts";
 import { Log } from "../../../packages/broker/src/log/log.ts";
@@ -44,7 +45,7 @@ function plantInCleaner(
   });
 }
 
-describe("the retention model detects an injected bug", () => {
+describe("the retention model detects an injected bug", large, () => {
   test("prepareRetention ignores cleanup.policy", (context) => {
     plant(context, [Log.prototype, "prepareRetention"], (log, prepare) => (nowMs) => {
       const { config } = log;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bySize } from "@naru/harness/test-size";
+import { bySize, large } from "@naru/harness/test-size";
 import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
 import { Subscriber } from "../../../packages/streams/src/processors/foreign-key-join.ts";
 import { RecordQueue } from "../../../packages/streams/src/task/record-queue.ts";
@@ -57,14 +57,18 @@ test("lookups and foreign-key joins match their ledger under faults", async () =
     );
 });
 
-test("injected bugs are detected: a commit passes a call in flight, and a stale deletion is dropped", async (context) => {
-  context.mock.method(RecordQueue.prototype, "markInFlight", () => {});
-  context.mock.method(Subscriber.prototype, "resubscribe", () => true);
-  let undetected = ["result visit", "result row inner"];
-  for (let seed = 2; seed <= 40 && undetected.length > 0; seed += 1) {
-    context.diagnostic(`seed ${seed}`);
-    const { findings } = await simulateStreams({ seed, application: enrichment });
-    undetected = undetected.filter((start) => !findings.some((each) => each.startsWith(start)));
-  }
-  assert.deepEqual(undetected, []);
-});
+test(
+  "injected bugs are detected: a commit passes a call in flight, and a stale deletion is dropped",
+  large,
+  async (context) => {
+    context.mock.method(RecordQueue.prototype, "markInFlight", () => {});
+    context.mock.method(Subscriber.prototype, "resubscribe", () => true);
+    let undetected = ["result visit", "result row inner"];
+    for (let seed = 2; seed <= 40 && undetected.length > 0; seed += 1) {
+      context.diagnostic(`seed ${seed}`);
+      const { findings } = await simulateStreams({ seed, application: enrichment });
+      undetected = undetected.filter((start) => !findings.some((each) => each.startsWith(start)));
+    }
+    assert.deepEqual(undetected, []);
+  },
+);

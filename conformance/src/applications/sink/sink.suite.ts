@@ -72,7 +72,8 @@ export const postgresSink: Suite = {
       for (const printed of await Promise.all(runs)) assert.match(printed, EXAMPLE_OUTPUT);
     });
 
-    for (const target of new Set([context.target, kafkaTarget]))
+    if (!context.isLong) context.note("--all adds: the same steps on Apache Kafka");
+    for (const target of new Set([context.target, ...(context.isLong ? [kafkaTarget] : [])]))
       await runSteps(context, target, server);
   },
 };

@@ -93,11 +93,12 @@ async function compareUnverified(pair: BrokerPair, { check }: SuiteContext): Pro
   });
 }
 
-async function compareRestarts({ check, directory }: SuiteContext): Promise<void> {
+async function compareRestarts({ check, directory, isLong }: SuiteContext): Promise<void> {
   for (const [seed, end] of [
     [1, "kill"],
     [2, "stop"],
   ] as const) {
+    if (end === "stop" && !isLong) continue;
     await check(`the state is the same after ${end}, and after swapping directories`, async () => {
       const directories = {
         naru: path.join(directory, `naru-${end}`),
