@@ -88,7 +88,7 @@ expiryTest(
   async (kafka, expire) => {
     const template = new KafkaTemplate(kafka);
     let callCount = 0;
-    const send = () => template.executeInTransaction(() => template.send("t", (callCount += 1)));
+    const send = () => template.inTransaction((tx) => tx.send("t", (callCount += 1)));
     await Promise.all([send(), send()]);
     await expire();
     await kafka.runtime.clock.after(40_000);

@@ -197,7 +197,7 @@ idleTest(
   async ({ kafka, idle }) => {
     const template = new KafkaTemplate(kafka);
     const idsAfterSend = async (): Promise<string[]> => {
-      await template.executeInTransaction(() => template.send("t", "v"));
+      await template.inTransaction((tx) => tx.send("t", "v"));
       const listed = await kafka.admin().listTransactions();
       return listed.map((each) => each.transactionalId).filter((id) => id !== "billing");
     };

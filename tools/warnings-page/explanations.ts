@@ -45,25 +45,13 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "The broker's partitions bring it near its file descriptor limit.",
     "Raise the limit.",
   ],
-  NARU_FOREIGN_TEMPLATE: [
-    "A transactional handler used the template of another `Kafka`, whose sends are not in its transaction.",
-    "Create the template from the listener's `Kafka`.",
-  ],
   NARU_FUTURE_TIMESTAMP: [
     "A timestamp in the future keeps retention from deleting segments.",
     "Lower `message.timestamp.after.max.ms`.",
   ],
-  NARU_GROUP_ID_UNDEFINED: [
-    "A listener has `groupId: undefined`, often from an unset environment variable.",
-    "Set the group, or omit the option.",
-  ],
   NARU_HANDLER_WITHOUT_HEARTBEAT: [
     "A handler has been running for longer than `sessionTimeout` without calling `heartbeat()`.",
     "Set timeouts on the calls that it awaits. If long jobs are normal, disable the warning.",
-  ],
-  NARU_HOLD_OR_REJECT_RETURNED: [
-    "A handler returned a `Hold` or a `Reject`, so its records counted as processed.",
-    "Throw the error instead.",
   ],
   NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],
   NARU_INSECURE_LISTENER: [
@@ -127,10 +115,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A parameter that needs a parsed message received a string, or a field of a string.",
     "Set [`json: true`](../guides/nestjs.md#json-messages). In a `@DltHandler`, parse the string.",
   ],
-  NARU_NO_DEAD_LETTER_TOPIC: [
-    "A listener in a share group starts without a dead-letter topic.",
-    "Set `retryableTopic`.",
-  ],
   NARU_NO_WORKER_THREADS: [
     "Naru was bundled without its worker thread modules.",
     "Mark Naru as external in the bundler.",
@@ -143,11 +127,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     'A listener has `ordering: "key"` or `"none"` and no `concurrency`, so it processes one record at a time. ' +
       "Batch listeners and share groups get no warning.",
     "Set `concurrency`. If one record at a time is intended, set it to 1.",
-  ],
-  NARU_OVERLAPPING_TRANSACTIONS: [
-    "A template relied on the async context while transactions overlapped. " +
-      "Directly awaited sends are safe, but Naru cannot distinguish them from sends through a shared queue.",
-    "Send with [the bound template](../guides/kafka-template.md#transactions).",
   ],
   NARU_PRODUCER_LIMIT_NEAR: [
     "The broker is near its limit of producer entries.",

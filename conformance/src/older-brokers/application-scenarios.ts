@@ -56,7 +56,9 @@ async function transactionalListener(context: ScenarioContext): Promise<void> {
   const template = new KafkaTemplate(kafka);
   await using listeners = new KafkaListeners(kafka);
   const options = { groupId: name, transactional: true, consumer: QUICK_CONSUMER };
-  listeners.listen(input, options, async (value) => void (await template.send(output, value)));
+  listeners.listen(input, options, (value, record) =>
+    template.inTransactionOf(record).send(output, value),
+  );
   await listeners.start();
 
   await context.untilCommitted([2, 2]);

@@ -27,7 +27,7 @@ export interface ListenerEvents {
     readonly topic: string | undefined;
   };
   /**
-   * No attempts remain. The record was dead-lettered, or dropped if there is no dead-letter topic.
+   * No attempts remain. The record was dead-lettered, or discarded with `dltStrategy: "NO_DLT"`.
    */
   readonly dead: {
     readonly record: RawRecord;

@@ -4,9 +4,6 @@ import { reasonOf } from "@naru/runtime";
 import type { Failure } from "./delivery/delivery.ts";
 import { isHold, isReject } from "./hold-and-reject.ts";
 
-const TIMEOUT_NOTICE =
-  " If the handler ignores its signal, it can still overwrite the result of a newer record.";
-
 const handlerTimeouts = new WeakSet<object>();
 
 /** Creates the error of `handlerTimeoutMs`, which the log distinguishes from a handler's own. */
@@ -18,14 +15,10 @@ export function handlerTimeoutError(timeoutMs: number): Error {
 
 /** Returns the failure's message with its causes. */
 export function failureText({ message }: Failure, thrown: unknown): string {
-  return reasonOf(thrown, message) + (isHandlerTimeout(thrown) ? TIMEOUT_NOTICE : "");
+  return reasonOf(thrown, message);
 }
 
 /** Returns whether an error may be a bug in the application, which a stack trace would locate. */
 export function isUnexpected(thrown: unknown): boolean {
-  return !isHold(thrown) && !isReject(thrown) && !isHandlerTimeout(thrown);
-}
-
-function isHandlerTimeout(thrown: unknown): boolean {
-  return handlerTimeouts.has(thrown as object);
+  return !isHold(thrown) && !isReject(thrown) && !handlerTimeouts.has(thrown as object);
 }

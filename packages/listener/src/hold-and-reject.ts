@@ -68,6 +68,11 @@ export function isReject(error: unknown): boolean {
   return hasBrand(error, REJECT);
 }
 
+/** Makes a `Hold` or a `Reject` that a handler has returned count as thrown. */
+export function throwIfFailure(result: unknown): void {
+  if (result !== undefined && (isHold(result) || isReject(result))) throw result as Error;
+}
+
 function hasBrand(error: unknown, brand: symbol): boolean {
   try {
     return isError(error) && brand in error;

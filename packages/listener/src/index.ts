@@ -28,7 +28,6 @@ export type {
   StuckPartition,
 } from "./listener-state.ts";
 export type {
-  AcceptedHandler,
   BatchHandler,
   TopicBatchHandler,
   TopicBatchListenerOptions,
@@ -38,7 +37,7 @@ export type {
   ListenerTopics,
   RetryOptions,
 } from "./listener-options.ts";
-export type { Attempt, ListenerRecord, MessageOf } from "./listener-record.ts";
+export type { Attempt, ListenerRecord, MessageOf, RecordPosition } from "./listener-record.ts";
 export type { OrderingKey } from "./ordering-key.ts";
 export { RecordStream, type OpenRecord } from "./node/record-stream.ts";
 export type { RecordStreamOptions } from "./stream/stream-options.ts";

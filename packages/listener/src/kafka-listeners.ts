@@ -1,9 +1,8 @@
 import type { Kafka, Topic } from "@naru/client";
-import { advise } from "@naru/runtime";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./handler-scope.ts";
 import type { BatchOptions } from "./listener-batch.ts";
-import type { AcceptedHandler, ListenerOptions, ListenerTopics } from "./listener-options.ts";
+import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
 import { checkKafka } from "./settings/check-kafka.ts";
@@ -11,6 +10,7 @@ import { adviseOnDefaultConcurrency } from "./settings/concurrency-advice.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
+import { markTransactional } from "./transactions/handler-transaction.ts";
 
 /**
  * A set of listeners that are started and closed together.
@@ -48,7 +48,7 @@ export class KafkaListeners implements AsyncDisposable {
   listen<const T extends string | Topic, const Batch extends boolean | BatchOptions = false>(
     topics: ListenerTopics<T>,
     options: Omit<ListenerOptions, "batch"> & { readonly batch?: Batch | undefined },
-    handler: AcceptedHandler<T, Batch> | URL,
+    handler: HandlerFor<T, Batch> | URL,
   ): Listener {
     const settings = resolveListenerSettings({
       kafka: this.#kafka,
@@ -59,19 +59,10 @@ export class KafkaListeners implements AsyncDisposable {
       others: Array.from(this.#listeners.values(), (each) => each.settings),
     });
 
-    if ("groupId" in options && settings.groupId === undefined) {
-      advise(
-        this.#kafka,
-        "NARU_GROUP_ID_UNDEFINED",
-        `listener '${settings.id}': groupId is undefined, so the listener commits no offsets ` +
-          "and by default rereads its topics at every start. If groupId comes from an " +
-          "environment variable, load the variable before the listener's file is imported. " +
-          "To read without a group, omit groupId.",
-      );
-    }
-
     if ((options.concurrency ?? this.#springOptions.concurrency) === undefined)
       adviseOnDefaultConcurrency(this.#kafka, settings);
+
+    if (settings.transactional === true) markTransactional(this.#kafka);
 
     const scope = new HandlerScope();
     const listener = new Listener(this.#kafka, settings, handler, scope);
@@ -109,7 +100,10 @@ export class KafkaListeners implements AsyncDisposable {
     await Promise.all(listeners.map((listener) => listener.start()));
   }
 
-  /** Shuts down gracefully: waits for running handlers, commits offsets and leaves the groups. */
+  /**
+   * Shuts down gracefully: waits for running handlers, commits offsets and leaves the groups.
+   * `kafka.close()` does this too.
+   */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     await Promise.all(Array.from(this.#listeners.values(), (each) => each.stop(options)));
   }

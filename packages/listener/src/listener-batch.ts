@@ -16,6 +16,11 @@ export interface ListenerBatch<T extends string | Topic = string> extends TopicP
    * Later messages may be delivered again, which `willRedeliver` reports.
    */
   fail(index: number, error: unknown): void;
+  /**
+   * Returns whether this message will be delivered again, because `fail` was called for an earlier
+   * one of its partition, or of its key with key order. The handler must skip such a message.
+   */
+  willRedeliver(index: number): boolean;
 }
 
 /** The options of batches that fill from all partitions of a topic. */
@@ -30,14 +35,4 @@ export interface BatchOptions {
  * The second argument of any batch handler. With `batch: { maxRecords, maxWaitMs }`, its records
  * can be from several partitions of the topic, and each partition's are in offset order.
  */
-export interface TopicBatch<T extends string | Topic = string> extends Omit<
-  ListenerBatch<T>,
-  "partition"
-> {
-  /**
-   * Returns whether this message will be delivered again, because `fail` was called for an earlier
-   * one of its key, or with partition order of its partition. The handler must skip such a message.
-   * Always false for `batch: true` with partition order, which commits the later messages.
-   */
-  willRedeliver(index: number): boolean;
-}
+export type TopicBatch<T extends string | Topic = string> = Omit<ListenerBatch<T>, "partition">;

@@ -33,21 +33,12 @@ export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOp
     ? TopicBatchHandler<T>
     : Handler<T>;
 
-/** Like `HandlerFor`, but a handler for `batch: true` may also call `willRedeliver`. */
-export type AcceptedHandler<T extends string | Topic, Batch extends boolean | BatchOptions> = [
-  Batch,
-] extends [true]
-  ? (messages: readonly MessageOf<T>[], batch: ListenerBatch<T> & TopicBatch<T>) => unknown
-  : [Batch] extends [BatchOptions]
-    ? TopicBatchHandler<T>
-    : Handler<T>;
-
 /** The topics to consume: one topic, a list, or a RegExp. */
 export type ListenerTopics<T extends string | Topic> = T | readonly T[] | RegExp;
 
 /** Blocking retries. A failing record blocks its key or partition until it is finished. */
 export interface RetryOptions {
-  /** Maximum attempts, including the first. Default: unlimited, so no record is skipped. */
+  /** Maximum attempts, including the first. The record is then dead-lettered. Default: no limit. */
   readonly attempts?: number | undefined;
   /** Default: 100 ms, doubling up to 30 s. */
   readonly backoff?: Backoff | undefined;
@@ -80,15 +71,17 @@ export interface ListenerOptions {
   /** Non-blocking retries. Failed records go to retry topics while the partition continues. */
   readonly retryableTopic?: RetryableTopicOptions | undefined;
   /**
-   * Writes a record to a dead-letter topic instead of skipping it or stopping its partition.
-   * Retries stay in place, so the other records keep their order.
+   * Writes a rejected record to a dead-letter topic instead of stopping its partition. Retries stay
+   * in place, so the other records keep their order. `retry.attempts`, `reply` and a share group
+   * imply such a topic, which is then created at its first record instead of by `start`.
    */
   readonly deadLetterTopic?: boolean | DeadLetterTopicOptions | undefined;
   /** Called for each dead-lettered record. The message is a string, which may be empty. */
   readonly dltHandler?: Handler | undefined;
   /**
    * Replies to requests (from `sendAndReceive`, Spring or NestJS) with the handler's result. Each
-   * request is attempted once, and an error is rethrown at the caller.
+   * request is attempted once. The caller gets the message of a `Reject` or an `RpcException`, and
+   * a generic error otherwise.
    */
   readonly reply?: boolean | undefined;
   /** Writes replies as `JSON.stringify` does, even if that loses information. Requires `reply`. */
@@ -100,16 +93,19 @@ export interface ListenerOptions {
    */
   readonly batch?: boolean | undefined;
   /**
-   * Enables exactly-once processing. Records that the handler sends through a KafkaTemplate are
-   * committed in one transaction with the consumed offsets. The transaction aborts if the handler
-   * fails.
+   * Enables exactly-once processing. Records that the handler sends through
+   * `template.inTransactionOf(record)` are committed in one transaction with the consumed offsets.
+   * The transaction aborts if the handler fails.
    */
   readonly transactional?: boolean | undefined;
   /** Prefix of the transactional ids, for use with prefixed ACLs. Default: `groupId`. */
   readonly transactionIdPrefix?: string | undefined;
   /** Interval between offset commits in ms. Default: 1,000. */
   readonly commitIntervalMs?: number | undefined;
-  /** Aborts the record's signal and ends the attempt, even if the handler ignores it. */
+  /**
+   * Aborts the record's signal and fails the attempt. Unless `ordering` is "none", the retry and
+   * the later records still wait until the handler has ended.
+   */
   readonly handlerTimeoutMs?: number | undefined;
   /** Maximum bytes buffered for the handler, divided among the partitions. Default: 16 MiB. */
   readonly maxBufferedBytes?: number | undefined;

@@ -1,5 +1,10 @@
-import type { RecordOf, ShareDelivery, Topic } from "@naru/client";
+import type { RecordOf, ShareDelivery, Topic, TopicPartition } from "@naru/client";
 import type { Failure, RawRecord } from "./delivery/delivery.ts";
+
+/** The position of a record in a topic. */
+export interface RecordPosition extends TopicPartition {
+  readonly offset: number;
+}
 
 /** The fields that a listener adds to a consumed record. */
 export interface Attempt {
@@ -9,6 +14,11 @@ export interface Attempt {
   readonly deliveryCount?: number | undefined;
   /** The error of the previous attempt, or undefined on the first attempt. */
   readonly failure: Failure | undefined;
+  /**
+   * The position in the retry topic, if this attempt comes from one. The record's own `topic`,
+   * `partition` and `offset` always name the original record.
+   */
+  readonly retryPosition?: RecordPosition | undefined;
   /**
    * Aborted after `handlerTimeoutMs`, or when `close` or a rebalance stops waiting for the handler.
    */

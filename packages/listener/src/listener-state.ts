@@ -51,7 +51,10 @@ export interface ListenerLoad {
 /** A snapshot of a listener, including the consumers of its retry and dead-letter topics. */
 export interface ListenerState extends Partial<ListenerLoad> {
   readonly id: string;
-  /** "failed" means that an error stopped the listener. Call `start` to restart it. */
+  /**
+   * "failed" means that an error stopped the listener, which `start` restarts, or that handlers
+   * that have timed out block all its work.
+   */
   readonly status: "stopped" | "starting" | "running" | "failed";
   /** The error message of a failed listener. */
   readonly error: string | undefined;

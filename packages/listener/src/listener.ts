@@ -1,15 +1,15 @@
-import type { Kafka, Topic, TopicPartition } from "@naru/client";
+import type { Kafka, TopicPartition } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
-import type { Call, FailurePolicy } from "./attempts/attempts.ts";
+import type { Call } from "./attempts/attempts.ts";
 import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
-import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
-import { RejectHint } from "./attempts/reject-hint.ts";
-import { RetryInPlace } from "./attempts/retry-in-place.ts";
+import { HandlerTimeout } from "./attempts/handler-timeout.ts";
 import { BatchCall } from "./batches/batch-call.ts";
+import { blockageError, stoppedPartitionsOf } from "./blocked-work.ts";
 import { checkDelay } from "./delay.ts";
 import type { Delivery } from "./delivery/delivery.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
+import { failurePolicyOf } from "./failure-policy.ts";
 import type { HandlerScope } from "./handler-scope.ts";
 import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
 import type { ListenerLoad, ListenerState, PartitionLag } from "./listener-state.ts";
@@ -19,7 +19,6 @@ import { nameOf } from "./membership/partition-workers.ts";
 import { withOrderingKeyErrors } from "./ordering-key.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-containers.ts";
-import { topicChain } from "./retry-topics/topic-chain.ts";
 import { Completions } from "./delivery/completions.ts";
 import {
   chainOptionsOf,
@@ -31,7 +30,6 @@ import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
 import { LoadMetrics } from "./telemetry/load-metrics.ts";
 import { withTracing } from "./telemetry/traced-call.ts";
-import type { PayloadOptions } from "./template/payload.ts";
 import { Replier } from "./template/replier.ts";
 import { TimedPause } from "./timed-pause.ts";
 import { ModuleHandler } from "./workers/module-handler.ts";
@@ -50,9 +48,11 @@ export class Listener {
   readonly #source: ListenerContainer | ShareContainer;
   readonly #processing: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
-  readonly #typedTopics: Map<string, Topic>;
+  readonly #timeout: HandlerTimeout;
   readonly #scope: HandlerScope;
   readonly #timedPause: TimedPause;
+  /** The entry that `Kafka.close` closes. */
+  readonly #closable = { close: this.stop.bind(this) };
   #startCount = 0;
   #stopCount = 0;
   #status: ListenerState["status"] = "stopped";
@@ -97,10 +97,12 @@ export class Listener {
       events,
     };
 
-    this.#typedTopics = typedTopics(settings);
+    this.#timeout = new HandlerTimeout(settings.handlerTimeoutMs, clock, logger);
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
-    const instrument = (call: Call): Call => this.#instrument(call);
-    const call = instrument(this.#createCall(this.#module?.handle ?? (handler as AnyHandler)));
+    const call = this.#instrument(
+      this.#createCall(this.#module?.handle ?? (handler as AnyHandler)),
+      { isOrdered: settings.ordering !== "none" },
+    );
 
     this.#retries =
       chainOptionsOf(settings) === undefined
@@ -109,7 +111,7 @@ export class Listener {
             container,
             settings,
             call,
-            instrument,
+            instrument: (dltCall) => this.#instrument(dltCall, { isOrdered: false }),
             processing: this.#processing,
           });
 
@@ -129,8 +131,7 @@ export class Listener {
   /** Returns the current state for a health check. It sends no request to a broker. */
   state(): ListenerState {
     const containers = this.#status === "stopped" ? [] : this.#containers;
-    const failure =
-      this.#status === "running" ? containers.find((each) => each.failure)?.failure : undefined;
+    const failure = this.#status === "running" ? this.#failure() : undefined;
     const workers = containers
       .flatMap((each) => [...each.workers])
       .filter((each) => !each.isClosed);
@@ -149,17 +150,16 @@ export class Listener {
       pausedPartitions: workers
         .filter((each) => each.isPaused && !each.stoppedBy)
         .map(topicPartitionOf),
-      stoppedPartitions: workers
-        .flatMap(({ topic, partition, position, stoppedBy, fetchError }) => {
-          if (stoppedBy !== undefined) return { topic, partition, ...stoppedBy };
-          return fetchError === undefined
-            ? []
-            : { topic, partition, offset: position, reason: fetchError };
-        })
-        .concat(containers.flatMap((each) => each.blockedPartitions ?? [])),
+      stoppedPartitions: containers.flatMap(stoppedPartitionsOf),
       stuckPartitions: this.#monitor.stuckPartitions().filter((each) => !paused.has(nameOf(each))),
       ...this.#load(),
     };
+  }
+
+  #failure(): Error | undefined {
+    const overdueCalls = this.#timeout.overdueFor(this.settings.stuckAfterMs);
+    const failed = this.#containers.find((each) => each.failure);
+    return failed?.failure ?? blockageError(this.#source, overdueCalls, this.settings);
   }
 
   /**
@@ -194,6 +194,7 @@ export class Listener {
   async start(): Promise<void> {
     this.#scope.freeze();
     this.#startCount += 1;
+    clusterBehind(this.#kafka).listeners.add(this.#closable);
 
     const stopCount = this.#stopCount;
     if (this.state().status !== "running") this.#status = "starting";
@@ -251,6 +252,8 @@ export class Listener {
     this.#metrics.stop();
     this.#logger.flush();
     await Promise.all([this.#module?.close(), this.#processing.close()]);
+    if (this.#startCount === startCount)
+      clusterBehind(this.#kafka).listeners.delete(this.#closable);
   }
 
   /**
@@ -287,11 +290,11 @@ export class Listener {
     this.#retries?.groupOf(topic) ?? this.settings.groupId;
 
   /** Wraps a handler call with the listener's timeout, tracing, async context and monitoring. */
-  #instrument(call: Call): Call {
-    const { handlerTimeoutMs, observationEnabled } = this.settings;
+  #instrument(call: Call, order: { readonly isOrdered: boolean }): Call {
+    const { observationEnabled } = this.settings;
     const { clock } = this.#kafka.runtime;
 
-    const limited = withHandlerTimeout(call, clock, handlerTimeoutMs);
+    const limited = this.#timeout.wrap(call, order);
     const traced = withTracing(limited, { observationEnabled, groupOf: this.#groupOf }, clock);
     return this.#monitor.trackCalls(this.#scope.wrap(traced));
   }
@@ -311,15 +314,14 @@ export class Listener {
   }
 
   #loadModule(url: URL): ModuleHandler {
-    const { concurrency, reply } = this.settings;
+    const { concurrency, reply, topics } = this.settings;
     const { workers } = this.#kafka.runtime;
-    return new ModuleHandler({ url, concurrency, workers, reply, topics: this.#typedTopics });
+    return new ModuleHandler({ url, concurrency, workers, reply, topics: topics.serdes });
   }
 
   #createCall(handler: AnyHandler): Call {
-    const { batch, topicBatches, orderingKey } = this.settings;
-    const { checkResult } = this.#processing;
-    const options = { handler, topics: this.#typedTopics, checkResult };
+    const { batch, topicBatches, orderingKey, topics } = this.settings;
+    const options = { handler, topics: topics.serdes };
     const target = batch
       ? new BatchCall({ ...options, hasPartition: topicBatches === undefined }, this.#logger)
       : new HandlerCall(options);
@@ -332,11 +334,20 @@ export class Listener {
     container: Omit<ContainerOptions, "process">,
     handlerSpec: HandlerSpec,
   ): ListenerContainer | ShareContainer {
-    const { groupType, groupId = "", retryableTopic, stuckAfterMs } = this.settings;
+    const {
+      groupType,
+      groupId = "",
+      retryableTopic,
+      deadLetterTopic,
+      stuckAfterMs,
+    } = this.settings;
     if (groupType !== "share")
       return new ListenerContainer({ ...container, ...this.#processing.create(handlerSpec) });
 
-    const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
+    const hasDeadLetters =
+      retryableTopic === undefined
+        ? deadLetterTopic !== false
+        : retryableTopic.dltStrategy !== "NO_DLT";
     const limits = new GroupLimits(this.#kafka, groupId, { hasDeadLetters });
     const call = hasDeadLetters ? limits.rejectOnLastDelivery(handlerSpec.call) : handlerSpec.call;
     return new ShareContainer({
@@ -372,10 +383,7 @@ export class Listener {
 
   async #prepareRetries(): Promise<void> {
     await this.#retries?.prepare();
-    await this.#retries?.addObsoleteTopics(({ source, suffix }, container) => {
-      const typed = this.#typedTopics.get(source);
-      if (typed !== undefined) this.#typedTopics.set(source + suffix, typed);
-
+    await this.#retries?.addObsoleteTopics((container) => {
       if (this.#source instanceof ListenerContainer) container.copyPausesOf(this.#source);
       else if (this.#source.isPaused) container.pause();
     });
@@ -393,30 +401,6 @@ export class Listener {
 
 function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };
-}
-
-/** `forwarding` gets every failure with retry topics, and only the last with `deadLetterTopic`. */
-function failurePolicyOf(
-  { kafka, logger, events, completions }: Omit<ContainerOptions, "process">,
-  { retry, retryableTopic, groupType }: ListenerSettings,
-  forwarding: FailurePolicy | undefined,
-): FailurePolicy {
-  if (retryableTopic !== undefined) return forwarding!;
-
-  const { clock, random } = kafka.runtime;
-  // A share group cannot stop a partition at a rejected record. Any limit makes it skip one.
-  const attempts = groupType === "share" ? (retry?.attempts ?? Infinity) : retry?.attempts;
-  const needsReject = forwarding !== undefined && attempts === undefined;
-  return new RetryInPlace({
-    attempts,
-    backoff: retry?.backoff,
-    clock,
-    random,
-    logger,
-    events,
-    deadLetters: forwarding,
-    rejectHint: needsReject ? new RejectHint(logger, clock, completions!) : undefined,
-  });
 }
 
 type Limit =
@@ -443,21 +427,13 @@ function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
   };
 }
 
-/** Returns the topics that have serdes, by name. Retry topics use the serdes of their source. */
-function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, Topic> {
-  const retries = retryableTopic === undefined ? [] : topicChain(retryableTopic).retries;
-  const suffixes = ["", ...retries.map(({ suffix }) => suffix)];
-  const typed = [...topics.serdes.values()];
-  return new Map(typed.flatMap((topic) => suffixes.map((suffix) => [topic.name + suffix, topic])));
-}
-
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */
 function withReplies(
   { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
   handlerSpec: HandlerSpec,
-  options: PayloadOptions,
+  options: ListenerSettings,
 ): HandlerSpec {
-  const replier = new Replier(kafka, logger, events);
+  const replier = new Replier({ kafka, logger, events, noReplyPolicy: handlerSpec.policy });
   return {
     call: replier.withReply(handlerSpec.call, options),
     isBatch: handlerSpec.isBatch,

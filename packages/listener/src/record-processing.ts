@@ -8,10 +8,10 @@ import {
 import { BatchFailures } from "./attempts/batch-failures.ts";
 import type { RecordsCall } from "./attempts/failed-records.ts";
 import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
-import { returnedErrorCheck, type ResultCheck } from "./attempts/returned-errors.ts";
 import { withSerdeOutages } from "./attempts/serde-outages.ts";
 import { createBatchProcessor, createRunningBatchProcessor } from "./batches/batch-attempts.ts";
 import type { PlainProcess, ProcessBatch } from "./delivery/outcome.ts";
+import { throwIfFailure } from "./hold-and-reject.ts";
 import type { ListenerLogger } from "./listener-logger.ts";
 import type { Processors } from "./scheduling/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
@@ -30,7 +30,6 @@ export interface HandlerSpec {
 export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
-  readonly checkResult: ResultCheck;
   readonly #kafka: Kafka;
   readonly #logger: ListenerLogger;
   readonly #forwarder: ForwardingWriter;
@@ -41,7 +40,6 @@ export class RecordProcessing {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
     this.#logger = logger;
-    this.checkResult = returnedErrorCheck(logger);
     this.#isShareGroup = settings.groupType === "share";
     this.transactions =
       transactional === true
@@ -60,7 +58,7 @@ export class RecordProcessing {
     if (transactions === undefined) return this.createNonTransactional(spec);
 
     const { call: handle, policy } = this.#withAttempts(spec);
-    const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle, this.checkResult);
+    const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
     const { process } = new TransactionalAttempts({
       kafka: this.#kafka,
       logger: this.#logger,
@@ -77,10 +75,8 @@ export class RecordProcessing {
     processBatch?: ProcessBatch;
   } {
     const { call, policy } = this.#withAttempts(spec);
-    const { checkResult } = this;
     const forwarder = this.#forwarder;
-    if (!spec.isBatch)
-      return { process: createRecordProcessor(call, policy, { forwarder, checkResult }) };
+    if (!spec.isBatch) return { process: createRecordProcessor(call, policy, forwarder) };
 
     const handling = {
       call: call as RecordsCall,
@@ -112,9 +108,9 @@ export class RecordProcessing {
   }
 }
 
-function asRecordsCall(call: Call, checkResult: ResultCheck): RecordsCall {
+function asRecordsCall(call: Call): RecordsCall {
   return async (work) => {
-    checkResult(await call(work));
+    throwIfFailure(await call(work));
     return [];
   };
 }

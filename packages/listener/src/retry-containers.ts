@@ -12,7 +12,7 @@ import {
 import { DeadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
 import { ForwardRecord } from "./retry-topics/forward-record.ts";
 import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
-import { findObsoleteTopics, type ObsoleteTopic } from "./retry-topics/obsolete-topics.ts";
+import { findObsoleteTopics } from "./retry-topics/obsolete-topics.ts";
 import { prepareTopics } from "./retry-topics/prepare-topics.ts";
 import { RetryTopics } from "./retry-topics/retry-topics.ts";
 import type { RetryTopic } from "./retry-topics/topic-chain.ts";
@@ -24,7 +24,7 @@ export interface RetryContainersOptions {
   readonly settings: ListenerSettings;
   /** The listener's handler. */
   readonly call: Call;
-  /** Wraps a handler call with the listener's timeout, tracing and monitoring. */
+  /** Wraps the call of a `dltHandler` with the listener's timeout, tracing and monitoring. */
   readonly instrument: (call: Call) => Call;
   readonly processing: RecordProcessing;
 }
@@ -122,9 +122,7 @@ export class RetryContainers {
   }
 
   /** Adds a container for each retry topic of an earlier backoff that needs draining. */
-  async addObsoleteTopics(
-    onAdded: (topic: ObsoleteTopic, container: ListenerContainer) => void,
-  ): Promise<void> {
+  async addObsoleteTopics(onAdded: (container: ListenerContainer) => void): Promise<void> {
     const { kafka, name: listener } = this.#container;
     const { chain } = this.#topics;
     const search = { kafka, groupId: this.#groupId, sources: this.#sources, chain };
@@ -138,7 +136,7 @@ export class RetryContainers {
       );
       const container = this.#createRetryContainer(topic, [topic.source]);
       this.#obsoleteContainers.set(name, container);
-      onAdded(topic, container);
+      onAdded(container);
     }
   }
 
@@ -172,6 +170,7 @@ export class RetryContainers {
     const process = retryTopicProcessor({
       clock: kafka.runtime.clock,
       groupId: this.#groupId,
+      suffix: topic.suffix,
       delayMs: topic.delayMs,
       process: this.#processing.create({ call: this.#call, isBatch, policy }).process,
     });

@@ -1,4 +1,4 @@
-// Goal: a batch that has timed out waits for its backoff, because the call may still be running.
+// Goal: a batch that has timed out waits for its call to end, and then for its backoff.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
@@ -36,7 +36,7 @@ async function run(options: object) {
     await clock.after(15_000);
   });
 
-  return { values: [...table.values()], delayMs: startsMs[1]! - startsMs[0]! - TIMEOUT_MS };
+  return { values: [...table.values()], delayMs: startsMs[1]! - startsMs[0]! - SLOW_CALL_MS };
 }
 
 function assertNear(delayMs: number, expectedMs: number): void {
@@ -54,7 +54,7 @@ const kinds = {
 };
 
 for (const [kind, options] of Object.entries(kinds)) {
-  test(`with ${kind}, a late write within the backoff leaves no stale row`, async () => {
+  test(`with ${kind}, a late write leaves no stale row`, async () => {
     const { values, delayMs } = await run({ ...options, retry });
 
     assert.deepEqual(values, ["new", "new", "new", "new"]);

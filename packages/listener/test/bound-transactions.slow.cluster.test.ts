@@ -5,7 +5,6 @@ import { test } from "node:test";
 import { serdes, topic, type Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type TransactionTemplate } from "@naru/listener";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { withQueue } from "./share-cluster.ts";
 
 const consumer = { autoOffsetReset: "earliest", isolationLevel: "read_committed" } as const;
 
@@ -33,7 +32,7 @@ for (const kind of ["record", "typed record", "batch"]) {
         if (attempt === 1) throw new Error("deadlock");
       });
 
-      await template.send("t", "1");
+      await kafka.producer().send({ topic: "t", value: "1" });
       await listeners.start();
 
       assert.deepEqual(await committed(kafka), ["attempt 2"]);
@@ -60,34 +59,6 @@ test("a bound send does not join the transaction of its async context", () =>
       return first;
     });
 
-    await assert.rejects(ended.send("out", "late"), /not awaited, or a shared queue/);
+    await assert.rejects(ended.send("out", "late"), /had already returned/);
     assert.deepEqual(await committed(kafka), ["kept"]);
   }));
-
-for (const risk of ["concurrent transactions", "a send outside the transaction"]) {
-  test(`only unbound sends cause a warning about ${risk}`, () =>
-    withQueue(async ({ kafka }, _cluster, logs) => {
-      const template = new KafkaTemplate(kafka);
-      const outside = AsyncLocalStorage.snapshot();
-      const warningCount = (): number =>
-        logs.filter((line) => line.includes("wrong transaction")).length;
-      const send = async (sender: TransactionTemplate): Promise<void> => {
-        await sender.send("out", "a");
-        await kafka.runtime.clock.after(2_000);
-      };
-      const overlap = async (sender: TransactionTemplate, other: typeof send): Promise<void> => {
-        await send(sender);
-        await outside(() =>
-          risk === "concurrent transactions" ? template.inTransaction(other) : send(template),
-        );
-      };
-
-      for (const _ of [1, 2]) await template.executeInTransaction(() => send(template));
-      await template.inTransaction((bound) => overlap(bound, send));
-      assert.equal(warningCount(), 0);
-
-      for (const _ of [1, 2])
-        await template.executeInTransaction(() => overlap(template, () => send(template)));
-      assert.equal(warningCount(), 1);
-    }));
-}

@@ -20,23 +20,22 @@ for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
       assert.deepEqual(service.linesWith("fetchPrice ("), failures.slice(0, 1));
     }));
 
-  test(`with ${kind}, a returned Reject or Hold gets one warning`, () =>
+  test(`with ${kind}, a returned Reject or Hold counts as thrown`, () =>
     LoggedService.run(async (service) => {
-      let result: unknown = new Error("an ordinary result");
-      await service.listen(options, () =>
-        result instanceof Hold ? Promise.resolve(result) : result,
-      );
+      const results = [
+        new Error("an ordinary result"),
+        new Hold("later"),
+        Promise.resolve(new Reject("bad")),
+      ];
+      const listener = await service.listen(options, () => results.shift());
+      const failures: string[] = [];
+      listener.on("failed", ({ error }) => failures.push(error.name));
 
-      const counts: number[] = [];
-      for (const next of [new Reject("bad"), new Hold("later"), undefined]) {
-        await service.send(keysOf(3));
+      for (const key of keysOf(2)) {
+        await service.send([key]);
         await service.sleep(5_000);
-        counts.push(service.linesWith("[NARU_HOLD_OR_REJECT_RETURNED]").length);
-        result = next;
       }
-
-      assert.deepEqual(counts, [0, 1, 2]);
-      assert.match(service.linesWith("RETURNED")[0]!, /Write "throw new Reject/);
+      assert.deepEqual(failures, ["Hold", "Reject"]);
     }));
 }
 
@@ -128,14 +127,13 @@ test("a call that fails just after the end of an outage gets no hint", () =>
     assert.deepEqual(service.linesWith("KEEPS_FAILING"), []);
   }));
 
-test("rebalance callbacks in the consumer option get a warning, and are not called", () =>
+test("rebalance callbacks in the consumer option are rejected", () =>
   LoggedService.run(async (service) => {
     const consumer = { onPartitionsAssigned: assert.fail, onPartitionsRevoked: assert.fail };
-    const listener = await service.listen({ consumer }, () => {});
-    await listener.stop();
-
-    assert.equal(service.lines.length, 1);
-    assert.match(service.lines[0]!, /never calls onPartitionsAssigned or onPartitionsRevoked/);
+    await assert.rejects(
+      service.listen({ consumer }, () => {}),
+      /onPartitionsAssigned cannot be used[^]*onPartitionsRevoked cannot be used/,
+    );
   }));
 
 test("options in the place of a client are rejected with the right call", () => {

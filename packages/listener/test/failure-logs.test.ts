@@ -75,7 +75,7 @@ test("errors that differ in IDs or quote their records do not flood the log", as
 });
 
 for (const [text, options] of [
-  ["is skipped", { retry: { attempts: 3 } }],
+  ["was sent to dead-letter topic t-dlt", { retry: { attempts: 3 } }],
   ["was sent to dead-letter topic", { retryableTopic: { attempts: 3 } }],
 ] as const) {
   test(`every record that ${text} is logged`, async () => {
@@ -111,19 +111,3 @@ test("stuck records and failures of a dltHandler are summarized", async () => {
   assert.equal(countOf(lines, "is still being processed"), RECORD_COUNT);
   assert.equal(lines.length, RECORD_COUNT + 21 + 2 * 21);
 });
-
-for (const options of [{}, { batch: true }, { retryableTopic: {} }, { retry: { attempts: 1 } }]) {
-  test(`a timeout's log line warns of overwritten results with ${JSON.stringify(options)}`, async () => {
-    let isFirst = true;
-    const { lines } = await run({ ...options, handlerTimeoutMs: 1_000 }, () => {
-      if (!isFirst) return undefined;
-      isFirst = false;
-      return new Promise(() => {});
-    });
-
-    assert.match(
-      lines[0]!,
-      /\(handlerTimeoutMs\)\. If the handler ignores its signal, it can still overwrite/,
-    );
-  });
-}

@@ -73,7 +73,7 @@ test("a timeout aborts the batch's signal, also if the handler reads it late", a
     await sim.clock.after(10_000);
   });
 
-  assert.deepEqual(aborted, [false, false, true]);
+  assert.deepEqual(aborted, [true, false, false]);
 });
 
 test("no record overtakes one of its key that cannot be deserialized", () =>

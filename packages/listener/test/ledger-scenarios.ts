@@ -1,4 +1,4 @@
-// Goal: record streams and bound-only templates neither lose nor repeat a record.
+// Goal: record streams and transactional listeners neither lose nor repeat a record.
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
@@ -69,7 +69,7 @@ export const ledgerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "a bound-only template copies each record once despite failures, a rebalance and a crash",
+    name: "a bound template copies each record once despite failures, a rebalance and a crash",
     async run(context) {
       const topic = await context.topic("numbers", PARTITIONS.length);
       const copies = await context.topic("copies", PARTITIONS.length);
@@ -165,7 +165,7 @@ async function startCopier(
   plan: { topic: string; copies: string; callCount: number; crashes: boolean },
 ): Promise<void> {
   const kafka = context.connect();
-  const template = new KafkaTemplate(kafka, { boundSendsOnly: true });
+  const template = new KafkaTemplate(kafka);
   const options = context.listenerOptions({
     transactional: true,
     concurrency: 2,

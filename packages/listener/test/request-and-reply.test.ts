@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, type Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
-import { KafkaListeners, KafkaTemplate, type Handler, type Listener } from "@naru/listener";
+import { KafkaListeners, KafkaTemplate, type Handler, type Listener, Reject } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { incompressibleBytes } from "@naru/harness/simulation/arbitrary-failures";
 import {
@@ -53,23 +53,29 @@ test("concurrent requests from two processes each receive their own reply", slow
   }),
 );
 
-test("a handler's error is rethrown at the caller with its name, and the request is not retried", () =>
+class RpcException extends Error {}
+
+test("the caller gets the message of only a Reject or an RpcException, and the request is not retried", () =>
   withSimulatedBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
     const listener = await startResponder(kafka, async (message) => {
       seen.push(message);
       if (message === "map") return new Map();
-      throw Object.assign(new Error("only 3 are left"), { name: "OutOfStock" });
+      if (message === "rpc") throw new (class extends RpcException {})("no such item");
+      if (message === "returned") return new Reject("closed today");
+      throw new Reject("only 3 are left");
     });
     const failed: string[] = [];
     listener.on("failed", ({ error }) => failed.push(error.name));
-    const template = new KafkaTemplate(kafka);
-    const expected = { name: "OutOfStock", message: "only 3 are left" };
-    await assert.rejects(template.sendAndReceive("t", null, "order"), expected);
-    const wrong = { name: "TypeError", message: /of type Map, which cannot be serialized as JSON/ };
-    await assert.rejects(template.sendAndReceive("t", null, "map"), wrong);
-    assert.deepEqual(seen, ["order", "map"]);
-    assert.deepEqual(failed, ["OutOfStock", "TypeError"]);
+    const request = (message: string) =>
+      new KafkaTemplate(kafka).sendAndReceive("t", null, message);
+
+    await assert.rejects(request("order"), { name: "Reject", message: "only 3 are left" });
+    await assert.rejects(request("returned"), { name: "Reject", message: "closed today" });
+    await assert.rejects(request("rpc"), { message: "no such item" });
+    await assert.rejects(request("map"), { name: "Error", message: /^the request failed in/ });
+    assert.deepEqual(seen, ["order", "returned", "rpc", "map"]);
+    assert.equal(failed.length, 4);
   }));
 
 test("a request times out, and a late reply is ignored", () =>
@@ -200,7 +206,7 @@ test("a request that cannot be sent rejects with the producer's error", () =>
 test("an error is replied without the request's key if the key makes the reply too large", () =>
   withSimulatedBroker(1, async (_sim, kafka) => {
     await kafka.admin().createTopic({ name: "t.reply", configs: { "max.message.bytes": "2000" } });
-    await startResponder(kafka, () => Promise.reject(new Error("out of stock")));
+    await startResponder(kafka, () => Promise.reject(new Reject("out of stock")));
     const key = incompressibleBytes(3_000).toString("base64");
     await assert.rejects(new KafkaTemplate(kafka).sendAndReceive("t", key, "a"), /out of stock/);
   }));

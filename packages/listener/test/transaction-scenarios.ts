@@ -43,9 +43,11 @@ async function startCopier(
     retry: { backoff: { delay: 10 } },
   });
   let calls = 0;
-  listeners.listen(topic, options, async (message, { partition }) => {
+  listeners.listen(topic, options, async (message, record) => {
     calls += 1;
-    void template.send({ topic: copies, partition, value: message });
+    void template
+      .inTransactionOf(record)
+      .send({ topic: copies, partition: record.partition, value: message });
     await context.after(1);
     if (calls % FAILS_EVERY === 0) throw new Error("on purpose");
   });

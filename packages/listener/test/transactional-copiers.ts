@@ -72,18 +72,19 @@ async function runCopier(
       maxPollRecords: 5,
     },
   } as const;
-  const send = async (message: string): Promise<void> => {
+  const send = async (message: string, input: { signal: AbortSignal }): Promise<void> => {
+    const sender = options.transactional ? template.inTransactionOf(input) : template;
     // The handler exceeds its timeout, and sends after its transaction has ended.
     if (random.next() < 0.01) await kafka.runtime.clock.after(1_000 + random.integer(1_000));
-    const sent = template.send(recordOf("copies", Number(message)));
+    const sent = sender.send(recordOf("copies", Number(message)));
     if (random.next() < 0.1) throw new Error("on purpose");
     if (random.next() < 0.5) await sent;
   };
   if (copyOptions.batch) {
-    listeners.listen("numbers", { ...options, batch: true }, async (messages) => {
-      for (const message of messages) await send(message);
+    listeners.listen("numbers", { ...options, batch: true }, async (messages, batch) => {
+      for (const message of messages) await send(message, batch);
     });
-  } else listeners.listen("numbers", options, (message) => send(message));
+  } else listeners.listen("numbers", options, send);
   await listeners.start();
   while (!(await isDone(world.kafka))) await kafka.runtime.clock.after(500);
   await listeners.close();

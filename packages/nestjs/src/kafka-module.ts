@@ -30,8 +30,6 @@ export interface KafkaModuleExtras {
   readonly inheritAppConfig?: boolean | undefined;
   /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */
   readonly lossyJson?: boolean | undefined;
-  /** Whether the `KafkaTemplate` rejects sends not bound to a transaction. Default: false. */
-  readonly boundSendsOnly?: boolean | undefined;
 }
 
 const KAFKA_OPTIONS = Symbol("KafkaOptions");
@@ -51,7 +49,6 @@ const ConfigurableModuleClass = new ConfigurableModuleBuilder<KafkaModuleOptions
       commitOnReturnedError: false,
       inheritAppConfig: undefined,
       lossyJson: false,
-      boundSendsOnly: false,
     },
     withProviders,
   )
@@ -80,7 +77,7 @@ Inject(Kafka)(KafkaModule, undefined, 0);
 
 function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): DynamicModule {
   const inject = [Kafka];
-  const { lossyJson, boundSendsOnly } = extras;
+  const { lossyJson } = extras;
 
   return {
     ...definition,
@@ -96,7 +93,7 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
       { provide: Kafka, useFactory: createKafka, inject: [KAFKA_OPTIONS] },
       {
         provide: KafkaTemplate,
-        useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson, boundSendsOnly }),
+        useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson }),
         inject,
       },
       { provide: KafkaListeners, useFactory: (kafka: Kafka) => new KafkaListeners(kafka), inject },

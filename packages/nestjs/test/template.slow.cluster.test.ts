@@ -37,11 +37,3 @@ test("the error for an object key suggests String(key) before a serde", () =>
       /String\(key\).*serdes\.json.*different partition/,
     );
   }));
-
-test("the module passes boundSendsOnly to its template", () =>
-  withSimulatedBroker(1, async (sim) => {
-    const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
-    const module = KafkaModule.forRoot({ ...options, boundSendsOnly: true });
-
-    await assert.rejects(sendNaN(module), /has boundSendsOnly/);
-  }));

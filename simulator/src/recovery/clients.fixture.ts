@@ -56,7 +56,7 @@ export const clients: Readonly<Record<string, Client>> = {
 
   "template-tx"({ kafka, name }) {
     const template = new KafkaTemplate(kafka);
-    return (value) => template.executeInTransaction(() => template.send(OUTPUT, name, value));
+    return (value) => template.inTransaction((tx) => tx.send(OUTPUT, name, value));
   },
 
   "template-request"(app) {
@@ -77,8 +77,8 @@ export const clients: Readonly<Record<string, Client>> = {
 
   "listener-tx"(app) {
     const template = new KafkaTemplate(app.kafka);
-    return listening(app, { transactional: true }, async (value) => {
-      await template.send(OUTPUT, app.name, value);
+    return listening(app, { transactional: true }, async (value, record) => {
+      await template.inTransactionOf(record).send(OUTPUT, app.name, value);
     });
   },
 

@@ -1,4 +1,4 @@
-import { Kafka, type KafkaOptions } from "@naru/client";
+import { Kafka, type KafkaOptions, type Producer } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type Listener, type ListenerOptions } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 
@@ -19,7 +19,7 @@ export class Shop implements AsyncDisposable {
   readonly orderIds: string[] = [];
   readonly emailedOrderIds = new Set<string>();
 
-  readonly #template: KafkaTemplate;
+  readonly #producer: Producer;
   readonly #listeners: KafkaListeners;
   /** A client that does not log, because the tour prints the mailer's failures itself. */
   readonly #mailerKafka: Kafka;
@@ -27,7 +27,7 @@ export class Shop implements AsyncDisposable {
 
   constructor(options: KafkaOptions) {
     this.kafka = new Kafka(options);
-    this.#template = new KafkaTemplate(this.kafka);
+    this.#producer = this.kafka.producer();
     this.#listeners = new KafkaListeners(this.kafka);
     this.#mailerKafka = new Kafka({ ...options, logger: silentLogger });
   }
@@ -47,9 +47,9 @@ export class Shop implements AsyncDisposable {
     const orderId = `order-${this.orderIds.length + 1}`;
     this.orderIds.push(orderId);
 
-    await Promise.all([
-      this.#template.send("orders", orderId, { status: "placed" }),
-      this.#template.send("emails", orderId, address),
+    await this.#producer.send([
+      { topic: "orders", key: orderId, value: JSON.stringify({ status: "placed" }) },
+      { topic: "emails", key: orderId, value: address },
     ]);
   }
 
@@ -72,7 +72,6 @@ export class Shop implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([this.#listeners.close(), this.#mailer?.close()]);
     await Promise.all([this.kafka.close(), this.#mailerKafka.close()]);
   }
 
@@ -82,7 +81,7 @@ export class Shop implements AsyncDisposable {
     { from, to, status }: Record<"from" | "to" | "status", string>,
   ): void {
     const options = { groupId, batch: true, transactional: true, consumer } as const;
-    const template = new KafkaTemplate(this.kafka, { boundSendsOnly: true });
+    const template = new KafkaTemplate(this.kafka);
 
     this.#listeners.listen(from, options, async (_, batch) => {
       const transaction = template.inTransactionOf(batch);

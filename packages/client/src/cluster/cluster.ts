@@ -101,6 +101,8 @@ export class Cluster {
   readonly coordinators: Coordinators = new Coordinators(this);
   /** Producers and consumers that are still open. They are closed with their `Kafka`. */
   readonly clients = new Set<Closable>();
+  /** Running listeners. They are closed before the clients, which their handlers may use. */
+  readonly listeners: Set<Closable> = new Set();
   readonly testHooks: TestHooks;
   /** Shared by all admin calls, so that they log an outage once. */
   readonly adminOutages: ErrorReporter;

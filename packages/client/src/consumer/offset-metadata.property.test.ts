@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import {
+  isOfDeletedTopic,
+  withTopicIds,
   decodeOffsetMetadata,
   encodeOffsetMetadata,
   leaderEpochOfRanges,
@@ -147,4 +149,29 @@ test("decoding ignores an empty, incomplete or oversized range, and a newer form
   assert.deepEqual(decoded("naru1r", 1, ...Array<number>(8).fill(0xff), 1), []);
   assert.deepEqual(decoded("naru2r", 1, 1), []);
   assert.deepEqual(decodeOffsetMetadata(0, undefined), []);
+});
+
+test("topic IDs keep the ranges readable, and reject only another topic of the same cluster", () => {
+  const ids = { clusterId: "cluster", topicId: "old" };
+  for (const [ranges, epoch] of [
+    [[], -1],
+    [[{ from: 9, to: 11 }], -1],
+    [[{ from: 9, to: 11 }], 3],
+  ] as const) {
+    const plain = encodeOffsetMetadata(7, ranges, undefined, epoch);
+    const metadata = withTopicIds({ offset: 7, metadata: plain }, ids);
+    const isIgnored = (offset: number, other: object) =>
+      isOfDeletedTopic({ offset, metadata }, { ...ids, ...other });
+
+    assert.deepEqual(
+      [decodeOffsetMetadata(7, metadata), leaderEpochOfRanges(metadata)],
+      [ranges, epoch],
+    );
+    assert.equal(isIgnored(7, { topicId: "new" }), true);
+    assert.equal(isIgnored(7, {}), false);
+    assert.equal(isIgnored(7, { clusterId: "mirror", topicId: "new" }), false);
+    assert.equal(isIgnored(8, { topicId: "new" }), false);
+    assert.equal(isOfDeletedTopic({ offset: 7, metadata: plain }, ids), false);
+    assert.equal(withTopicIds({ offset: 7, metadata: plain }, ids, plain.length), plain);
+  }
 });

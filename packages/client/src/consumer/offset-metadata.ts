@@ -11,16 +11,28 @@
 // of a later epoch has replaced one that the log lost, and is not processed. Release 0.8.0 ignores
 // the epoch. It is omitted if it is unknown or does not fit.
 //
+// A transactional listener adds a third "=" with the CRC-32C of the cluster ID and of the topic ID, in
+// base 36: naru1r=1000==1x3k9a.qz04e1. A transaction commits by topic name, so the offset of a deleted
+// topic can reach its successor, and is then ignored. On another cluster it is kept, because it may
+// have been mirrored. Release 0.10.0 ignores this field. It is omitted if it does not fit.
+//
 // Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
 // offset is also omitted if only the ranges fit. Such metadata is not protected against a move.
 //
 // Metadata in any other format is ignored. A consumer that ignores the metadata processes some
 // records again, but never skips an unprocessed one.
 
+import { crc32c } from "@naru/protocol";
+
 /** The offsets from `from` (inclusive) to `to` (exclusive). */
 export interface OffsetRange {
   readonly from: number;
   readonly to: number;
+}
+
+interface TopicIds {
+  readonly clusterId: string | null | undefined;
+  readonly topicId: string | undefined;
 }
 
 /** The broker's default `offset.metadata.max.bytes`, which counts characters. */
@@ -84,6 +96,35 @@ export function decodeOffsetMetadata(
 export function leaderEpochOfRanges(metadata: string | null | undefined): number {
   const epoch = metadata?.split("=")[2] ?? "";
   return /^\d{1,10}$/.test(epoch) ? Number(epoch) : -1;
+}
+
+/** Adds the IDs of the offset's topic to metadata from `encodeOffsetMetadata`. */
+export function withTopicIds(
+  { offset, metadata }: { readonly offset: number; readonly metadata: string },
+  { clusterId, topicId }: TopicIds,
+  lengthMax = METADATA_LENGTH_MAX,
+): string {
+  if (!clusterId || topicId === undefined) return metadata;
+
+  const [ranges, , epoch = ""] = (metadata || RUN_LENGTH_PREFIX).split("=");
+  const extended = [ranges, offset, epoch, `${hashOf(clusterId)}.${hashOf(topicId)}`].join("=");
+  return extended.length <= lengthMax ? extended : metadata;
+}
+
+/** Returns whether an offset was committed for another topic of the same name and cluster. */
+export function isOfDeletedTopic(
+  { offset, metadata }: { readonly offset: number; readonly metadata?: string | null | undefined },
+  { clusterId, topicId }: TopicIds,
+): boolean {
+  if (!metadata?.startsWith("naru1") || !clusterId || topicId === undefined) return false;
+
+  const [, base, , hashes = ""] = metadata.split("=");
+  const [cluster, topic] = hashes.split(".");
+  return base === String(offset) && cluster === hashOf(clusterId) && topic !== hashOf(topicId);
+}
+
+function hashOf(id: string): string {
+  return (crc32c(Buffer.from(id)) >>> 0).toString(36);
 }
 
 export function varintBytes(value: number): number {

@@ -5,6 +5,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { ErrorReporter, GRACE_MS } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
+import { isOfDeletedTopic } from "./offset-metadata.ts";
 import { withPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
 import {
@@ -68,6 +69,11 @@ export class Positions {
       for (const { topic, partition, offset, leaderEpoch, metadata } of committed) {
         const found = findUnpositioned({ topic, partition });
         if (found === undefined || found.hasPosition) continue;
+        if (isOfDeletedTopic({ offset, metadata }, found)) {
+          this.#ignoreOffset(found, offset);
+          continue;
+        }
+
         found.seek(offset, leaderEpoch);
         found.committed = offset;
         found.lastCommit = { leaderEpoch, metadata, atMs };
@@ -115,6 +121,14 @@ export class Positions {
   close(): void {
     this.#isClosed = true;
     this.#skippedStart?.close();
+  }
+
+  #ignoreOffset(partition: AssignedPartition, offset: number): void {
+    partition.startsAtLogStart = true;
+    loggerOf(this.#options).warn(
+      `${partition.name}: offset ${offset} was committed for a deleted topic of the same name. ` +
+        "Consuming from the start.",
+    );
   }
 
   /** A stale leader rejects the offsets that its successor has written. */

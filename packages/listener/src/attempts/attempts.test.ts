@@ -21,7 +21,7 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
     },
   };
   const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }), scene.logger);
-  const process = createRecordProcessor(call, policy, { forwarder: copies, checkResult() {} });
+  const process = createRecordProcessor(call, policy, copies);
   return {
     seen,
     delivery: deliveryOf(recordOf()),

@@ -1,13 +1,13 @@
 import { isCopy, type ForwardedCopy, type Delivery } from "../delivery/delivery.ts";
 import { RunningAttempt, type PlainProcess, type Verdict } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
+import { throwIfFailure } from "../hold-and-reject.ts";
 import type { ForwardingWriter } from "./forwarding-writer.ts";
-import type { ResultCheck } from "./returned-errors.ts";
 
 /** Calls the handler once. An exception or a rejection is a failed attempt. */
 export type Call = (work: Work) => unknown;
 
-/** The outcome of a failed attempt: retry in place, forward, stop or skip. */
+/** The outcome of a failed attempt: retry in place, forward or stop. */
 export type FailureOutcome = Verdict | ForwardedCopy;
 
 /**
@@ -35,13 +35,8 @@ export function usingAttempts(policy: FailurePolicy): FailurePolicy {
 export function createRecordProcessor(
   call: Call,
   policy: FailurePolicy,
-  { forwarder, checkResult }: { forwarder: ForwardingWriter; checkResult: ResultCheck },
+  forwarder: ForwardingWriter,
 ): PlainProcess {
-  const handleResult = (result: unknown): "done" => {
-    if (result !== undefined) checkResult(result);
-    return "done";
-  };
-
   const handleFailure = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     // Mark: a handler fails after its partition was lost
@@ -62,6 +57,11 @@ export function createRecordProcessor(
       return handleFailure(delivery, error);
     }
   };
+}
+
+function handleResult(result: unknown): "done" {
+  throwIfFailure(result);
+  return "done";
 }
 
 function isPromise(value: unknown): value is PromiseLike<unknown> {

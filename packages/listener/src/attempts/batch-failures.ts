@@ -62,7 +62,12 @@ export class BatchFailures {
   }
 
   decide({ delivery, thrown, redelivery }: FailedRecord): FailureOutcome | Promise<FailureOutcome> {
-    return redelivery ?? this.#policy.failed(delivery, thrown);
+    if (redelivery === undefined) return this.#policy.failed(delivery, thrown);
+
+    // A record that is held behind an earlier failure still waits for its delay.
+    const heldMs = redelivery === "redeliver" ? holdDelayOf(thrown) : undefined;
+    if (heldMs === undefined) return redelivery;
+    return { retryAtMs: this.#options.clock.monotonicMs() + heldMs, isRequested: true };
   }
 
   /**
@@ -101,7 +106,6 @@ export class BatchFailures {
     return parts.map((delivery) => ({ delivery, thrown, redelivery: "redeliver" }));
   }
 
-  /** A call that has timed out may still be running. The delay lets it end first. */
   #retrySingly(batch: Work, thrown: unknown, delayMs: number): readonly FailedRecord[] {
     this.#log(batch, thrown, `one record at a time${delayMs > 0 ? `, in ${delayMs} ms` : ""}`);
 

@@ -38,6 +38,6 @@ function withRequestedDelay<Kind extends Verdict>(
   verdict: Kind | Retry,
   other: Kind | Retry,
 ): Kind | Retry {
-  if (typeof verdict !== "object" || typeof other !== "object") return verdict;
-  return other.isRequested === true && other.retryAtMs > verdict.retryAtMs ? other : verdict;
+  if (verdict === "stop" || typeof other !== "object" || other.isRequested !== true) return verdict;
+  return typeof verdict === "object" && verdict.retryAtMs >= other.retryAtMs ? verdict : other;
 }

@@ -33,6 +33,12 @@ export class ForwardingWriter {
    * Returns "done" once all in-sync replicas have the copy. The handler is not called meanwhile.
    */
   async write(delivery: Delivery, copy: ForwardedCopy): Promise<Verdict> {
+    if (copy.prepare !== undefined) {
+      delivery.failureOutcome = copy;
+      const prepared = await copy.prepare();
+      return delivery.isAbandoned ? "stop" : this.verdictOn(delivery, prepared);
+    }
+
     const { runtime } = this.#kafka;
     const { topic } = copy.record;
     const subject = `listener: writing to ${topic}`;

@@ -2,13 +2,14 @@ import type { Topic } from "@naru/client";
 import { RecordData, type RecordParts } from "@naru/client/parts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import type { WorkItem } from "../delivery/work-item.ts";
-import { deliveryCountOf, type Attempt } from "../listener-record.ts";
+import { deliveryCountOf, type Attempt, type RecordPosition } from "../listener-record.ts";
 
 /** The record for one call of a handler. */
 export class HandledRecord extends RecordData implements Attempt {
   readonly attempt: number;
   readonly deliveryCount: number | undefined;
   readonly failure: Failure | undefined;
+  declare readonly retryPosition?: RecordPosition;
   declare readonly signal: AbortSignal;
   readonly #timestamp: number;
   readonly #work: WorkItem;
@@ -28,7 +29,7 @@ export class HandledRecord extends RecordData implements Attempt {
   static async of(work: WorkItem, record: RawRecord, topic: Topic): Promise<HandledRecord> {
     const { attempt, failure, callCount } = work;
     const read = (part: "key" | "value"): unknown => {
-      const context = { topic: record.topic, headers: record.headers, isKey: part === "key" };
+      const context = { topic: topic.name, headers: record.headers, isKey: part === "key" };
       return record[part] === null ? null : topic[part].deserialize(record[part], context);
     };
     const isKeyAsync = topic.key.async === true;
@@ -56,6 +57,15 @@ export class HandledRecord extends RecordData implements Attempt {
     this.#callCount = work.callCount;
     // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
     this.__defineGetter__("signal", HandledRecord.#signal);
+
+    if (work.origin === undefined) return;
+    const { topic, partition, offset } = record;
+    const retryPosition = { topic, partition, offset };
+    Object.assign(this, { topic: work.origin.topic, offset: work.origin.offset, retryPosition });
+  }
+
+  override get partition(): number {
+    return this.#work.origin?.partition ?? super.partition;
   }
 
   get timestamp(): number {
@@ -63,7 +73,8 @@ export class HandledRecord extends RecordData implements Attempt {
   }
 
   override toJSON(): object {
-    const { attempt, deliveryCount, failure } = this;
-    return { ...super.toJSON(), attempt, deliveryCount, failure };
+    const { attempt, deliveryCount, failure, retryPosition } = this;
+    const retry = retryPosition && { retryPosition };
+    return { ...super.toJSON(), attempt, deliveryCount, failure, ...retry };
   }
 }

@@ -28,7 +28,7 @@ export class HandlerCall {
   /** Throws what the handler throws, or the `serdeFailure` of a value that cannot be read. */
   call(work: WorkItem): unknown {
     const { record } = work;
-    const topic = this.#options.topics.get(record.topic);
+    const topic = this.#options.topics.get(work.sourceTopic);
     if (topic !== undefined) return this.#decodeAndCall(work, topic);
 
     const handled = new HandledRecord(work, record);

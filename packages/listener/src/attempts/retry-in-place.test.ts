@@ -41,20 +41,6 @@ test("a record whose handler throws Hold is retried without a log message", () =
     assert.deepEqual([verdict, logs], [{ retryAtMs: 1_100 }, []]);
   }));
 
-test("with an attempts limit, a record is skipped after its last attempt or a Reject", () =>
-  ListenerScene.run((scene) => {
-    for (const [attempt, thrown] of [
-      [3, error],
-      [2, new Reject("why")],
-    ] as const) {
-      assert.deepEqual(fail(scene, { attempts: 3 }, attempt, thrown), [
-        "done",
-        [{ dead: 7, error: "why", topic: undefined }],
-        [`error ${location} is skipped after ${attempt} attempts: why`],
-      ]);
-    }
-  }));
-
 test("without an attempts limit, a Reject stops the record's partition", () =>
   ListenerScene.run((scene) => {
     assert.deepEqual(fail(scene, {}, 1, new Reject("why")), [

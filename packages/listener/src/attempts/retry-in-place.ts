@@ -18,15 +18,15 @@ export interface RetryInPlaceOptions extends RetryOptions {
   readonly random: Random;
   readonly logger: ListenerLogger;
   readonly events: Emitter<ListenerEvents>;
-  /** Takes over the records that would be skipped, or would stop their partition. */
+  /** Takes over the records that are rejected or have no attempts left. `attempts` requires it. */
   readonly deadLetters?: FailurePolicy | undefined;
   /** Set if only a `Reject` moves a record to the dead-letter topic. */
   readonly rejectHint?: RejectHint | undefined;
 }
 
 /**
- * Retries a failed record in place, indefinitely unless `attempts` sets a limit. A poison pill (a
- * rejected record) is skipped only if `attempts` is set. Otherwise it stops its partition.
+ * Retries a failed record in place, indefinitely unless `attempts` sets a limit. Without
+ * `deadLetters`, a poison pill (a rejected record) stops its partition.
  */
 export class RetryInPlace implements FailurePolicy {
   readonly #options: RetryInPlaceOptions;
@@ -49,7 +49,7 @@ export class RetryInPlace implements FailurePolicy {
   };
 
   #verdictOn(delivery: Delivery, thrown: unknown): Verdict {
-    const { attempts, clock, logger, events, rejectHint } = this.#options;
+    const { clock, logger, events, rejectHint } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
     const message = failureText(error, thrown);
@@ -58,16 +58,6 @@ export class RetryInPlace implements FailurePolicy {
     events.emit("failed", { record, attempt, error });
 
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
-      logger.failed(
-        "error",
-        `${location} is skipped after ${attempt} attempts: ${message}`,
-        thrown,
-      );
-      events.emit("dead", { record, error, topic: undefined });
-      return "done";
-    }
-
     if (isReject(thrown)) {
       logger.error(`listener: ${location} was rejected, and its partition stops there: ${message}`);
       return "stop";

@@ -3,16 +3,16 @@ import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import type { FailedRecord } from "../attempts/failed-records.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
-import type { ResultCheck } from "../attempts/returned-errors.ts";
 import {
   recordsOf,
+  splitAt,
   splitByRecord,
   type Delivery,
   type Lane,
   type RawRecord,
 } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
-import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
+import { holdDelayOf, isHold, isSerdeUnavailable, throwIfFailure } from "../hold-and-reject.ts";
 import type { TopicBatch } from "../listener-batch.ts";
 import { HandledBatch } from "./handled-batch.ts";
 
@@ -21,7 +21,6 @@ type AnyBatchHandler = (messages: readonly unknown[], batch: TopicBatch) => unkn
 export interface BatchCallOptions extends HandlerCallOptions {
   /** Whether every batch is of one partition, and names it. */
   readonly hasPartition: boolean;
-  readonly checkResult: ResultCheck;
 }
 
 type RecordFailure = readonly [record: RawRecord, thrown: unknown];
@@ -42,10 +41,8 @@ export class BatchCall {
   readonly #handler: AnyBatchHandler;
   readonly #warnings: WarningOwner;
   readonly #hasPartition: boolean;
-  readonly #checkResult: ResultCheck;
 
-  constructor({ handler, topics, hasPartition, checkResult }: BatchCallOptions, logger: Logger) {
-    this.#checkResult = checkResult;
+  constructor({ handler, topics, hasPartition }: BatchCallOptions, logger: Logger) {
     this.#hasPartition = hasPartition;
     this.#warnings = { logger };
     this.#topics = topics;
@@ -58,7 +55,7 @@ export class BatchCall {
    */
   async call(work: Work): Promise<readonly FailedRecord[]> {
     const { transaction } = work;
-    const topic = this.#topics.get(work.record.topic);
+    const topic = this.#topics.get(work.sourceTopic);
     const { raws, members, records, messages, serdeFailures } =
       topic === undefined ? readAsText(work) : await deserialize(work, topic);
 
@@ -67,7 +64,7 @@ export class BatchCall {
     const batch = new HandledBatch(work, { records, messages, members }, this.#hasPartition);
     for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
-    if (messages.length > 0) this.#checkResult(await this.#handler(messages, batch));
+    if (messages.length > 0) throwIfFailure(await this.#handler(messages, batch));
     batch.end();
     if (batch.hasAmbiguousFailures) this.#failAll(batch);
 
@@ -75,7 +72,13 @@ export class BatchCall {
       batch.failures,
       ([index, thrown]) => [raws[index]!, thrown] as const,
     );
-    return failedRecords(work, [...serdeFailures, ...failures]);
+    const thrown = new Map([...serdeFailures, ...failures]);
+    if (thrown.size === 0) return [];
+    if (work.members !== undefined || work.lane === undefined) return failedRecords(work, thrown);
+
+    // The output for a record that is delivered again must not be committed now.
+    const mustAbort = transaction !== undefined && batch.hasUnskippedRecords;
+    return failedInOrder(work, thrown, { mustAbort });
   }
 
   /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
@@ -112,8 +115,8 @@ async function deserialize(work: Work, topic: Topic): Promise<BatchContents> {
   const failedLanes = new Set<Lane>();
 
   for (const [index, raw] of recordsOf(work).entries()) {
-    // In a key-ordered batch, a record must not overtake one that cannot be deserialized.
-    const lane = members?.[index]!.lane;
+    // A record must not overtake one that cannot be deserialized.
+    const { lane } = work.members === undefined ? work : work.members[index]!;
     if (lane !== undefined && failedLanes.has(lane)) continue;
 
     try {
@@ -147,10 +150,36 @@ function adoptFailures(records: readonly HandledRecord[], members: readonly Deli
     Object.assign(record, { failure: members[index]!.failure });
 }
 
-function failedRecords(work: Work, failures: readonly RecordFailure[]): readonly FailedRecord[] {
-  if (failures.length === 0) return [];
-  const thrown = new Map(failures);
+function failedRecords(work: Work, thrown: ReadonlyMap<RawRecord, unknown>): FailedRecord[] {
   return splitByRecord(work)
     .filter(({ record }) => thrown.has(record))
     .map((single) => ({ delivery: single, thrown: thrown.get(single.record) }));
+}
+
+/**
+ * Divides a polled batch around its first failed record. The later records are delivered again.
+ * With `mustAbort`, no record is complete, so the failed one must first fail on its own.
+ */
+function failedInOrder(
+  batch: Delivery,
+  errors: ReadonlyMap<RawRecord, unknown>,
+  { mustAbort }: { readonly mustAbort: boolean },
+): FailedRecord[] {
+  const records = recordsOf(batch);
+  const index = records.findIndex((each) => errors.has(each));
+  const bounds = [index, index + 1].filter((each) => each > 0 && each < records.length);
+  const parts = bounds.length === 0 ? [batch] : splitAt(batch, bounds);
+
+  const redelivered = (delivery: Delivery): FailedRecord => {
+    const thrown = recordsOf(delivery).map((each) => errors.get(each));
+    return { delivery, thrown: thrown.reduce(longerHold), redelivery: "redeliver" };
+  };
+  if (mustAbort && index > 0) return parts.map(redelivered);
+
+  const [failed, ...later] = index > 0 ? parts.slice(1) : parts;
+  return [{ delivery: failed!, thrown: errors.get(failed!.record) }, ...later.map(redelivered)];
+}
+
+function longerHold(one: unknown, other: unknown): unknown {
+  return (holdDelayOf(other) ?? -1) > (holdDelayOf(one) ?? -1) ? other : one;
 }

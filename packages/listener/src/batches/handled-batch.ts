@@ -1,6 +1,6 @@
 import type { HandledRecord } from "../attempts/handled-record.ts";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
-import type { WorkItem } from "../delivery/work-item.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import type { TopicBatch } from "../listener-batch.ts";
 
 interface Contents {
@@ -24,19 +24,25 @@ export class HandledBatch implements TopicBatch {
   readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
   readonly #members: Contents["members"];
+  /** The lane of all records, if the batch has no members. A share group has none. */
+  readonly #lane: Lane | undefined;
+  /** The indexes for which `willRedeliver` has returned true. */
+  #skipped: Set<number> | undefined;
   /** The lowest failed index of each lane. */
   #firstFailures: Map<Lane | undefined, number> | undefined;
   #lowestIndex = Infinity;
   #isModified = false;
   #hasEnded = false;
 
-  constructor(work: WorkItem, { records, messages, members }: Contents, hasPartition: boolean) {
-    this.topic = work.record.topic;
-    if (hasPartition) this.partition = work.record.partition;
+  constructor(work: Work, { records, messages, members }: Contents, hasPartition: boolean) {
+    const { topic, partition } = work.origin ?? work.record;
+    this.topic = topic;
+    if (hasPartition) this.partition = partition;
     this.records = [...records] as unknown as TopicBatch["records"];
     this.#signalOwner = records[0] ?? work;
     this.#recordCount = records.length;
     this.#members = members;
+    this.#lane = work.members === undefined ? work.lane : undefined;
     this.#arrays = [
       { exposed: messages, original: [...messages] },
       { exposed: this.records, original: records },
@@ -68,7 +74,7 @@ export class HandledBatch implements TopicBatch {
     );
     this.failures.set(index, error);
 
-    const lane = this.#members?.[index]!.lane;
+    const lane = this.#laneOf(index);
     if (lane === undefined) return;
     this.#firstFailures ??= new Map();
     this.#firstFailures.set(lane, Math.min(index, this.#firstFailures.get(lane) ?? index));
@@ -76,7 +82,17 @@ export class HandledBatch implements TopicBatch {
 
   willRedeliver(index: number): boolean {
     this.#checkIndex("willRedeliver", index);
-    return index > (this.#firstFailures?.get(this.#members![index]!.lane) ?? Infinity);
+    if (index <= (this.#firstFailures?.get(this.#laneOf(index)) ?? Infinity)) return false;
+
+    (this.#skipped ??= new Set()).add(index);
+    return true;
+  }
+
+  /** Whether the handler may have processed a record behind the first failure of a polled batch. */
+  get hasUnskippedRecords(): boolean {
+    for (let index = this.#lowestIndex + 1; index < this.#recordCount; index += 1)
+      if (!this.#skipped?.has(index) && !this.failures.has(index)) return true;
+    return false;
   }
 
   /** Called when the handler has returned. Later calls to `fail` throw. */
@@ -87,6 +103,10 @@ export class HandledBatch implements TopicBatch {
   /** Whether an index passed to `fail` may refer to either the original or a modified array. */
   get hasAmbiguousFailures(): boolean {
     return this.#isModified && this.#recordCount > 1;
+  }
+
+  #laneOf(index: number): Lane | undefined {
+    return this.#members?.[index]!.lane ?? this.#lane;
   }
 
   #checkIndex(method: string, index: number): void {

@@ -1,7 +1,7 @@
 import type { Topic } from "@naru/client";
 import type { AnyHandler } from "../attempts/handler-call.ts";
 import type { BatchOptions } from "../listener-batch.ts";
-import type { Handler, AcceptedHandler } from "../listener-options.ts";
+import type { Handler, HandlerFor } from "../listener-options.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
@@ -12,7 +12,7 @@ export function KafkaListener<
   const Batch extends boolean | BatchOptions = false,
 >(
   options: Omit<KafkaListenerOptions<T>, "batch"> & { readonly batch?: Batch | undefined },
-): ListenerDecorator<AcceptedHandler<T, Batch>> {
+): ListenerDecorator<HandlerFor<T, Batch>> {
   return methodDecorator({ KafkaListener: options });
 }
 

@@ -23,6 +23,11 @@ export interface ForwardedCopy {
   readonly smaller?: readonly CopyForm[] | undefined;
   /** Called after the copy is written. */
   readonly written: (metadata: RecordMetadata) => void;
+  /**
+   * Set if the topic may be missing. Resolves to the copy to write instead of this one, or to the
+   * time of the next try. Never rejects.
+   */
+  readonly prepare?: (() => Promise<ForwardedCopy | { readonly retryAtMs: number }>) | undefined;
 }
 
 export function isCopy(outcome: unknown): outcome is ForwardedCopy {
@@ -61,6 +66,8 @@ export class Delivery extends WorkItem {
   readonly nextOffset: number;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   failureOutcome: ForwardedCopy | "done" | undefined;
+  /** Why its dead letter cannot be written until an operator acts. */
+  declare stopReason?: string | undefined;
   /** With transactions: how many forms of its copy were rejected. */
   rejectedFormCount = 0;
   /** Whether its records are in the metric of consumed records. */

@@ -38,6 +38,7 @@ export type Outcome = Verdict | PartlyDone | KeyBatchOutcome;
 export class RunningAttempt {
   /** The delivery is done when this resolves. */
   readonly result: PromiseLike<unknown>;
+  /** Throws if the value is a failure. `onRejected` then applies. */
   readonly onResolved: (value: unknown) => "done";
   readonly onRejected: (error: unknown) => Promise<Verdict>;
 
@@ -56,7 +57,7 @@ export type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
 
 export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
   if (!(attempt instanceof RunningAttempt)) return attempt;
-  return Promise.resolve(attempt.result).then(attempt.onResolved, attempt.onRejected);
+  return Promise.resolve(attempt.result).then(attempt.onResolved).catch(attempt.onRejected);
 }
 
 /** Processes a delivery without transactions, which needs no partition. */

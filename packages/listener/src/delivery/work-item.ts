@@ -1,4 +1,4 @@
-import type { ConsumerRecord } from "@naru/client";
+import type { ConsumerRecord, ProducerRecord } from "@naru/client";
 
 /** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;
@@ -12,8 +12,9 @@ export interface Failure {
 
 /** The transaction of one attempt. */
 export interface AttemptTransaction {
-  /** Runs `work` in the transaction's async context. */
-  run<Result>(work: () => Result): Result;
+  send(record: ProducerRecord): Promise<unknown>;
+  /** Begins to abort the transaction, although its handler may still be running. */
+  abort(): void;
   /** Associates the transaction with the handler's record or batch. */
   attachTo(input: object): void;
 }
@@ -22,6 +23,8 @@ export interface AttemptTransaction {
 export abstract class WorkItem {
   /** The record, or the first record of a batch. */
   readonly record: RawRecord;
+  /** The position of the original record. Set only for a record of a retry topic. */
+  declare origin?: Pick<RawRecord, "topic" | "partition" | "offset">;
   /** The number of failures that have counted against its limit of attempts. */
   usedAttempts = 0;
   /** The number of the running attempt, or of the last one. */
@@ -45,6 +48,11 @@ export abstract class WorkItem {
 
   constructor(record: RawRecord) {
     this.record = record;
+  }
+
+  /** The topic that the handler sees, which is the source of a retry topic. */
+  get sourceTopic(): string {
+    return (this.origin ?? this.record).topic;
   }
 
   /** The abort signal of the current attempt. Created on first access. */

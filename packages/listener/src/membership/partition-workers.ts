@@ -33,6 +33,7 @@ export interface PartitionWorkersOptions {
   /** Whether each Kafka key has a lane. Only then can a previous owner's isolated keys continue. */
   readonly hasKafkaKeyLanes: boolean;
   readonly isolatedKeysMax: number;
+  readonly isTransactional: boolean;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -247,8 +248,8 @@ export class PartitionWorkers {
   }
 
   /**
-   * Restarts a truncated partition at its oldest unprocessed record that is still in the log. As in
-   * a rebalance, the records in progress end first, so that they do not overlap with later ones.
+   * Restarts a truncated partition at its oldest unprocessed record that is still in the log. The
+   * records in progress end first, so that they do not overlap with later ones.
    */
   async #restartAfterTruncation(old: PartitionWorker, offset: number): Promise<void> {
     const assigned = this.#assigned.get(old);
@@ -256,7 +257,8 @@ export class PartitionWorkers {
 
     old.offsets.truncate(offset);
     this.commits?.commitSoon();
-    const drained = this.#drain([old], this.#options.revokeTimeoutMs);
+    const { ordering, revokeTimeoutMs } = this.#options;
+    const drained = ordering === "none" ? this.#drain([old], revokeTimeoutMs) : old.close();
     this.#applyPause(old);
     await drained;
     if (!this.#assigned.has(old) || assigned.isRevoked || this.#isClosing) return;
@@ -285,6 +287,7 @@ export class PartitionWorkers {
       },
     });
 
+    if (this.#options.isTransactional) worker.offsets.topicIds = assigned;
     worker.isPaused = isPaused(partition);
     // Mark: a partition is assigned to a closing listener
     if (this.#isClosing) void worker.close();

@@ -150,6 +150,7 @@ test("a forwarded record is retried after its due time, with its attempt number 
     const process = retryTopicProcessor({
       clock,
       groupId: "g",
+      suffix: "-retry",
       delayMs: 500,
       process: handling(calls),
     });
@@ -171,6 +172,7 @@ test("a retry topic's delay caps the due time, and a record without a due time i
     const process = retryTopicProcessor({
       clock,
       groupId: "g",
+      suffix: "-retry",
       delayMs: 30,
       process: handling([]),
     });
@@ -184,7 +186,13 @@ test("records forwarded by another group are skipped, and a dead letter's attemp
     const calls: unknown[] = [];
     const process = handling(calls);
     const verdicts = [
-      retryTopicProcessor({ clock: scene.clock, groupId: "other", delayMs: 0, process }),
+      retryTopicProcessor({
+        clock: scene.clock,
+        groupId: "other",
+        suffix: "-retry",
+        delayMs: 0,
+        process,
+      }),
       deadLetterProcessor("other", process),
       deadLetterProcessor("g", process),
     ].map((each) => each(deliveryOf(consumed(fail(recordOf(), 3))), worker));

@@ -4,7 +4,7 @@ import type { CopyForm, ForwardedCopy, Delivery } from "../delivery/delivery.ts"
 import type { Retry } from "../delivery/outcome.ts";
 import { holdDelayOf } from "../hold-and-reject.ts";
 import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
-import type { RetryTopics } from "./retry-topics.ts";
+import type { RetryTopics, RoutingDecision } from "./retry-topics.ts";
 import type { RetryTopic } from "./topic-chain.ts";
 
 /**
@@ -32,12 +32,9 @@ export class ForwardRecord implements FailurePolicy {
       return this.#holdInPlace(delivery, heldMs);
     }
 
-    const written = (): void => this.#topics.report(decision, thrown);
-    if (decision.copy !== undefined) {
-      return { record: decision.copy, smaller: smallerForms(decision.copy), written };
-    }
+    if (decision.copy !== undefined) return copyOf(this.#topics, decision, thrown);
 
-    written();
+    this.#topics.report(decision, thrown);
     return "done";
   }
 
@@ -47,6 +44,16 @@ export class ForwardRecord implements FailurePolicy {
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return { retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs, isRequested: true };
   }
+}
+
+/** Returns the copy of a decision that has one. Writing it reports the decision. */
+export function copyOf(
+  topics: RetryTopics,
+  decision: RoutingDecision,
+  thrown: unknown,
+): ForwardedCopy {
+  const record = decision.copy!;
+  return { record, smaller: smallerForms(record), written: () => topics.report(decision, thrown) };
 }
 
 /** Returns smaller fallbacks: compressed, then without diagnostic headers. User data is kept. */

@@ -1,12 +1,15 @@
 import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
 import type { Clock } from "@naru/runtime";
 import type { Delivery, RawRecord } from "../delivery/delivery.ts";
+import type { RecordPosition } from "../listener-record.ts";
 import type { Process } from "../scheduling/work-queue.ts";
 import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
 
 export interface RetryProcessorOptions {
   readonly clock: Clock;
   readonly groupId: string;
+  /** The suffix that the retry topic adds to the name of its source. */
+  readonly suffix: string;
   /** The maximum delay of a record in this topic, counted from the forwarded record's timestamp. */
   readonly delayMs: number;
   readonly process: Process;
@@ -16,6 +19,7 @@ export interface RetryProcessorOptions {
 export function retryTopicProcessor({
   clock,
   groupId,
+  suffix,
   delayMs,
   process,
 }: RetryProcessorOptions): Process {
@@ -28,6 +32,7 @@ export function retryTopicProcessor({
     if (waitMs > 0) return { retryAtMs: clock.monotonicMs() + waitMs };
     if (delivery.usedAttempts === 0) {
       delivery.usedAttempts = attemptOf(record) - 1;
+      delivery.origin = originOf(record, suffix);
       readFailure(delivery);
     }
     return process(delivery, worker);
@@ -46,6 +51,14 @@ export function deadLetterProcessor(groupId: string, process: Process): Process 
 /** Returns the due time. Any producer can write the header, so the topic's delay caps it. */
 function dueMs(record: RawRecord, delayMs: number): number {
   return Math.min(dueMsOf(record) ?? 0, record.timestamp + delayMs);
+}
+
+/** Any producer can write the headers, so they cannot name the topic. -1 is an unknown number. */
+function originOf(record: RawRecord, suffix: string): RecordPosition {
+  const topic = record.topic.slice(0, -suffix.length);
+  const { origin } = new DeadLetterHeaders(record.headers);
+  const { partition = -1, offset = -1 } = origin?.topic === topic ? origin : {};
+  return { topic, partition, offset };
 }
 
 function readFailure(delivery: Delivery): void {

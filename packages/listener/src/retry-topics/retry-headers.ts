@@ -32,6 +32,7 @@ export type Header = readonly [name: string, value: Buffer | null];
 
 /** The details of forwarding a record to the next topic. */
 export interface Hop {
+  /** Empty for a listener without a group. */
   readonly groupId: string;
   /** The destination topic. */
   readonly topic: string;
@@ -136,7 +137,7 @@ function originHeadersOf(record: RawRecord, groupId: string): Header[] {
     ["kafka_original-offset", int64(offset)],
     ["kafka_original-timestamp", int64(timestamp)],
     textHeader("kafka_original-timestamp-type", timestampType),
-    textHeader(ORIGINAL_GROUP, groupId),
+    ...(groupId === "" ? [] : [textHeader(ORIGINAL_GROUP, groupId)]),
   ];
 }
 

@@ -85,7 +85,7 @@ export class RetryTopics {
     thrown: unknown,
   ): void {
     const { events, logger } = this.options;
-    const level = isHold(thrown) ? "info" : isDead ? "error" : "warn";
+    const level = isDead ? "error" : isHold(thrown) ? "info" : "warn";
     const action = isDead
       ? copy === undefined
         ? "is dropped because there is no dead-letter topic"

@@ -2,6 +2,7 @@ import {
   encodeIsolatedProgress,
   encodeOffsetMetadata,
   METADATA_SPAN,
+  withTopicIds,
   type KeyPosition,
 } from "@naru/client/parts";
 import { assert } from "@naru/runtime";
@@ -32,6 +33,8 @@ export class PartitionOffsets {
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
   /** Returns the positions of the isolated keys, whose records count as processed here. */
   keyPositions = (): readonly KeyPosition[] => [];
+  /** Set if transactions commit the progress, because they identify a topic only by its name. */
+  topicIds: Parameters<typeof withTopicIds>[1] | undefined;
   readonly #limitsMetadata: boolean;
   #metadataBudget: MetadataBudget | undefined;
   #inherited = new InheritedRanges();
@@ -208,7 +211,8 @@ export class PartitionOffsets {
 
   /** Returns the progress. The position may be past the last record, after markers or aborts. */
   progress(position = this.#position, metadataLengthMax?: number, topicId?: string): Progress {
-    return progressAt(this.restartPosition(position), metadataLengthMax, topicId);
+    const progress = progressAt(this.restartPosition(position), metadataLengthMax, topicId);
+    return this.#withTopicIds(progress, metadataLengthMax);
   }
 
   /** Returns the progress once only `remaining` of this delivery is unprocessed. */
@@ -216,7 +220,12 @@ export class PartitionOffsets {
     const unprocessed = [...this.unprocessed()].flatMap((each) =>
       each === delivery ? remaining : [each],
     );
-    return progressAt(this.#restartOf(unprocessed, this.#position));
+    return this.#withTopicIds(progressAt(this.#restartOf(unprocessed, this.#position)));
+  }
+
+  #withTopicIds(progress: Progress, metadataLengthMax?: number): Progress {
+    if (this.topicIds === undefined) return progress;
+    return { ...progress, metadata: withTopicIds(progress, this.topicIds, metadataLengthMax) };
   }
 
   /** Returns where another worker continues, given the consumer's position. */

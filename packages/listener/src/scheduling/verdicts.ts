@@ -13,6 +13,8 @@ export interface VerdictsOptions {
   /** Set if retries get only some of the slots. */
   readonly dueRetries: DueRetries | undefined;
   readonly onDone: (worker: PartitionWorker) => void;
+  /** Called when a delivery cannot continue until an operator acts. */
+  readonly onStopped?: ((delivery: Delivery, reason: string) => void) | undefined;
   /** Called when a delivery becomes ready later than the end of its call. */
   readonly fillSlots: () => void;
 }
@@ -107,6 +109,9 @@ export class Verdicts {
       else if (verdict !== "redeliver") this.#retryAt(worker, delivery, verdict.retryAtMs);
       else if (mayRejoinBatch(worker, delivery)) worker.redeliver(delivery);
       else this.#retryAt(worker, delivery, 0);
+
+      const reason = verdict === "stop" ? worker.stoppedBy!.reason : delivery.stopReason;
+      if (reason !== undefined) this.#options.onStopped?.(delivery, reason);
     }
 
     this.#options.ready.add(worker);

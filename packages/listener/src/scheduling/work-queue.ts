@@ -14,7 +14,7 @@ import type { PartitionWorker } from "./partition-worker.ts";
 import { PollPacer } from "./poll-pacer.ts";
 import { ReadyPartitions, type SlotSource } from "./ready-partitions.ts";
 import { TopicBatches } from "./topic-batches.ts";
-import { Verdicts } from "./verdicts.ts";
+import { Verdicts, type VerdictsOptions } from "./verdicts.ts";
 
 /** Processes a delivery. An exception is an internal error, and stops the partition. */
 export type Process = (delivery: Delivery, worker: PartitionWorker) => ProcessResult;
@@ -25,7 +25,7 @@ export interface Processors {
   readonly processBatch?: ProcessBatch | undefined;
 }
 
-export interface WorkQueueOptions extends Processors {
+export interface WorkQueueOptions extends Processors, Pick<VerdictsOptions, "onStopped"> {
   readonly clock: Clock;
   /** Maximum deliveries in progress, across all partitions. */
   readonly concurrency: number;
@@ -76,6 +76,7 @@ export class WorkQueue {
       ready: this.#ready,
       dueRetries: this.#dueRetries,
       onDone: options.onDone,
+      onStopped: options.onStopped,
       fillSlots: () => this.#fillSlots(),
     });
   }

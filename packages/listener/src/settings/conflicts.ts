@@ -87,7 +87,7 @@ const conflictChecks: readonly ConflictCheck[] = [
     if (retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT") return undefined;
     const reason =
       retryableTopic === undefined
-        ? "without retryableTopic there is no dead-letter topic. Set it, or deadLetterTopic."
+        ? "it requires deadLetterTopic or retryableTopic. Set one of them."
         : "with dltStrategy NO_DLT there is no dead-letter topic.";
     return { key: "dltHandler", problem: `dltHandler is never called: ${reason}` };
   },
@@ -170,11 +170,10 @@ export function noRetryTopicsReason({
 }
 
 function noDeadLetterTopicReason(listener: ListenerSettings): string | undefined {
-  const { topics, groupId, groupType, reply, retryableTopic } = listener;
+  const { topics, groupId, reply, retryableTopic } = listener;
   if (retryableTopic !== undefined) return "retryableTopic has its own dead-letter topic.";
   if (topics.pattern !== undefined) return "the topics are a RegExp, and it requires topic names.";
   if (groupId === undefined) return "it requires a groupId.";
-  if (groupType === "share") return "in a share group, use retryableTopic for dead letters.";
   if (reply === true) return "reply is set, and an error is returned to the caller.";
   return undefined;
 }
@@ -204,7 +203,7 @@ export function findShareConflicts(
       "acknowledgements cannot be part of a transaction. Use a consumer group.",
     commitIntervalMs:
       userOptions.commitIntervalMs !== undefined &&
-      settings.retryableTopic === undefined &&
+      (settings.retryableTopic ?? settings.dltHandler) === undefined &&
       "each record is acknowledged as soon as it is processed. Remove the option.",
   };
 

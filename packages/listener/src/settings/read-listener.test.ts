@@ -128,7 +128,7 @@ test("retryableTopic is rejected when it conflicts with other options or gives a
     "retryableTopic cannot be used: retry is also set. Use only one of the two options.",
   ]);
   assert.deepEqual(refused("x", { groupId: "g", dltHandler: handler }), [
-    "dltHandler is never called: without retryableTopic there is no dead-letter topic. Set it, or deadLetterTopic.",
+    "dltHandler is never called: it requires deadLetterTopic or retryableTopic. Set one of them.",
   ]);
 });
 
@@ -216,12 +216,14 @@ test("Spring's transaction-id-prefix makes every eligible listener transactional
   assert.equal(byKey.settings.transactional, undefined);
 });
 
-test("an explicitly undefined groupId logs a warning, unless a default group applies", () => {
+test("an explicitly undefined groupId is rejected, unless a default group applies", () => {
   const { listeners, log } = listenersOf();
   listeners.listen("cache", {}, handler);
-  listeners.listen("orders", { groupId: undefined }, handler);
-  assert.equal(log.length, 1);
-  assert.match(log[0]!, /'orders': groupId is undefined/);
+  assert.throws(
+    () => listeners.listen("orders", { groupId: undefined }, handler),
+    /'orders': groupId is undefined/,
+  );
+  assert.deepEqual(log, []);
 
   const withDefault = listenersOf({ consumer: { groupId: "g" } });
   withDefault.listeners.listen("orders", { groupId: undefined }, handler);
@@ -235,7 +237,6 @@ for (const [options, problem] of [
     /deadLetterTopic cannot be used: the topics are a RegExp/,
   ],
   [{ deadLetterTopic: true, reply: true }, /deadLetterTopic cannot be used: reply is set/],
-  [{ deadLetterTopic: true, groupType: "share" }, /deadLetterTopic cannot be used: in a share/],
   [
     { deadLetterTopic: true, groupId: undefined },
     /deadLetterTopic cannot be used: it requires a gr/,

@@ -1,6 +1,6 @@
 import type { Kafka, Topic } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
-import { advise, isErrorNamed } from "@naru/runtime";
+import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
@@ -47,6 +47,8 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
 
   const problems = [
     ...validateOptions(options, listenerRules, { hintFor: listenerOptionHint }),
+    ...validateGroupId(options, settings),
+    ...validateRebalanceCallbacks(settings),
     ...validateHandler(handler, settings),
     ...findConflicts(settings, others),
     ...findShareConflicts(settings, userOptions),
@@ -55,22 +57,28 @@ export function resolveListenerSettings(call: ListenCall): ListenerSettings {
   if (problems.length > 0)
     throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
 
-  adviseOnRebalanceCallbacks(kafka, settings);
   return settings;
 }
 
-/** A listener has its own rebalance callbacks. Earlier releases accepted the application's. */
-function adviseOnRebalanceCallbacks(kafka: Kafka, { id, consumer = {} }: ListenerSettings): void {
-  const ignored = REBALANCE_CALLBACKS.filter((name) => Reflect.get(consumer, name) !== undefined);
-  if (ignored.length === 0) return;
+/** Without a group, every start would repeat all records, so that must be a deliberate choice. */
+function validateGroupId(options: object, { groupId }: ListenerSettings): ConfigProblem[] {
+  if (groupId !== undefined || !("groupId" in options)) return [];
 
-  advise(
-    kafka,
-    "NARU_CONFIGURATION",
-    `listener '${id}': the listener never calls ${ignored.join(" or ")} of its consumer option. ` +
-      'To observe rebalances, use its "assigned" and "revoked" events, which are not awaited. ' +
-      "If records must wait for a callback, use kafka.consumer().",
-  );
+  const problem =
+    "groupId is undefined. If it comes from an environment variable, load the variable before " +
+    "the listener's file is imported. To read all records at every start, omit groupId.";
+  return [{ key: "groupId", problem }];
+}
+
+function validateRebalanceCallbacks({ consumer }: ListenerSettings): ConfigProblem[] {
+  const found = REBALANCE_CALLBACKS.filter((key) => Reflect.get(Object(consumer), key));
+  return found.map((key) => ({
+    key,
+    problem:
+      `consumer: ${key} cannot be used, because the listener handles rebalances itself. To ` +
+      'observe them, use its "assigned" and "revoked" events, which are not awaited. If records ' +
+      "must wait for a callback, use kafka.consumer().",
+  }));
 }
 
 /** Returns a listener's defaults, without the shared options that it cannot support. */

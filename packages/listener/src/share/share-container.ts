@@ -1,5 +1,4 @@
 import type { TopicPartition } from "@naru/client";
-import { advise } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ListenerLoad, PartitionLag, StoppedPartition } from "../listener-state.ts";
 import {
@@ -62,14 +61,6 @@ export class ShareContainer implements Container {
     if (closeCount !== this.#closeCount)
       throw new Error(`listener ${name}: closed before it had started.`);
     if (this.failure !== undefined) throw this.failure;
-
-    if (limits.hasDeadLetters) return;
-    advise(
-      kafka,
-      "NARU_NO_DEAD_LETTER_TOPIC",
-      `listener ${name}: there is no dead-letter topic, so a record is given up if crashes or restarts ` +
-        `interrupt it ${limits.deliveryCountLimit} times. Configure one with retryableTopic.`,
-    );
   }
 
   pause(partitions?: readonly TopicPartition[]): void {

@@ -3,7 +3,7 @@ import { describeThrown, type Clock } from "@naru/runtime";
 import type { Call } from "../attempts/attempts.ts";
 import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
-import { isHold } from "../hold-and-reject.ts";
+import { isHold, throwIfFailure } from "../hold-and-reject.ts";
 import {
   durationOptions,
   messagingAttributes,
@@ -79,6 +79,7 @@ function withSpans(
     return api.context.with(trace.setSpan(parent, span), async () => {
       try {
         const result = await call(work);
+        throwIfFailure(result);
         end();
         return result;
       } catch (thrown) {

@@ -2,7 +2,11 @@ import type { Kafka, Producer, RecordMetadata, SendOptions, Serde, Topic } from 
 import type { Attempt } from "../listener-record.ts";
 import { checkKafka } from "../settings/check-kafka.ts";
 import { traceSends } from "../telemetry/traced-sends.ts";
-import { transactionOf, type HandlerTransaction } from "../transactions/handler-transaction.ts";
+import {
+  transactionOf,
+  usesTransactions,
+  type HandlerTransaction,
+} from "../transactions/handler-transaction.ts";
 import { errorOf } from "./reply-headers.ts";
 import { Requests, type RequestOptions } from "./requests.ts";
 import { templateOptions, type KafkaTemplateOptions } from "./template-options.ts";
@@ -21,9 +25,8 @@ export type TransactionTemplate = Pick<KafkaTemplate, "send" | "sendDefault">;
 
 /**
  * Sends records, like Spring's `KafkaTemplate`. It creates its own producer on the first send, and
- * closes with its `Kafka`. A send joins the transaction of its async context, which queues and
- * callback APIs do not preserve. In a transactional handler, use `inTransactionOf`, and set
- * `boundSendsOnly` to enforce that.
+ * closes with its `Kafka`. Once that `Kafka` uses transactions, every send must name its
+ * transaction through `inTransaction` or `inTransactionOf`.
  *
  * @example
  * ```ts
@@ -70,8 +73,8 @@ export class KafkaTemplate {
     options?: SendOptions,
   ): Promise<RecordMetadata>;
   send(recordOrTopic: RecordOrTopic, ...args: readonly unknown[]): Promise<RecordMetadata> {
-    if (this.#options.boundSendsOnly) return rejectUnbound("send");
-    return this.#send(recordOrTopic, args, this.#transactions.ambientTransaction());
+    if (usesTransactions(this.#kafka)) return rejectUnbound("send");
+    return this.#send(recordOrTopic, args, undefined);
   }
 
   /** Sends to the topic set by the `defaultTopic` option or by `spring.kafka.template`. */
@@ -83,27 +86,18 @@ export class KafkaTemplate {
     value: ValueFor<string>,
   ): Promise<RecordMetadata>;
   async sendDefault(...args: readonly unknown[]): Promise<RecordMetadata> {
-    if (this.#options.boundSendsOnly) return rejectUnbound("sendDefault");
-    return this.#send(this.#defaultTopic, args, this.#transactions.ambientTransaction());
+    if (usesTransactions(this.#kafka)) return rejectUnbound("sendDefault");
+    return this.#send(this.#defaultTopic, args, undefined);
   }
 
   /**
-   * Runs `callback` in a transaction and commits all its template sends atomically. If `callback`
-   * throws, read_committed consumers see none of them. A nested call joins the enclosing
-   * transaction. The sends depend on the async context, so prefer `inTransaction`.
+   * Runs `callback` in a new transaction, and commits the sends of its argument atomically. If
+   * `callback` throws, read_committed consumers see none of them.
    */
-  executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
-    if (this.#options.boundSendsOnly) return rejectUnbound("executeInTransaction");
-    return this.#transactions.run(() => callback(), { isAmbient: true });
-  }
-
-  /** Like `executeInTransaction`, but passes a template that is bound to the transaction. */
   inTransaction<Result>(
     callback: (transaction: TransactionTemplate) => Promise<Result> | Result,
   ): Promise<Result> {
-    return this.#transactions.run((transaction) => callback(this.#boundTo(transaction)), {
-      isAmbient: false,
-    });
+    return this.#transactions.run((transaction) => callback(this.#boundTo(transaction)));
   }
 
   /**
@@ -151,8 +145,6 @@ export class KafkaTemplate {
     request: unknown,
     options: RequestOptions & { readonly serde?: Serde<never, unknown> } = {},
   ): Promise<unknown> {
-    if (this.#options.boundSendsOnly) return rejectUnbound("sendAndReceive");
-
     this.#requests ??= new Requests(this.#kafka);
     const record = recordOf(topic, [key, request], this.#options);
     const reply = await this.#requests.request(record, this.#lazyProducer, options);
@@ -209,8 +201,8 @@ export class KafkaTemplate {
 
 async function rejectUnbound(method: string): Promise<never> {
   throw new TypeError(
-    `${method} was rejected, because the template has boundSendsOnly. Send with ` +
-      "template.inTransactionOf(record) or the argument of the inTransaction callback. Outside " +
-      "transactions, use a producer or another template.",
+    `${method} was rejected, because the template's Kafka instance uses transactions, and this ` +
+      "call names none. Send with template.inTransactionOf(record) or the argument of the " +
+      "inTransaction callback. To send outside a transaction, use kafka.producer().",
   );
 }

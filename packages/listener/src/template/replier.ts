@@ -1,15 +1,30 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
-import { messageOf, type Logger } from "@naru/runtime";
+import { describeThrown, messageOf } from "@naru/runtime";
 import { clusterBehind, isTooLarge } from "@naru/client/parts";
 import type { Call, FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
-import { RetryInPlace } from "../attempts/retry-in-place.ts";
-import type { Delivery } from "../delivery/delivery.ts";
+import type { Delivery, Failure } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
+import type { AttemptTransaction } from "../delivery/work-item.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import { failureText } from "../failure-text.ts";
+import { isReject, throwIfFailure } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
-import { currentTransaction } from "../transactions/handler-transaction.ts";
 import { payloadOf, type PayloadOptions } from "./payload.ts";
 import { replyHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
+
+/** Replaces an error that was not written for the caller, and so may contain secrets. */
+const GENERIC_ERROR = {
+  name: "Error",
+  message: "the request failed in the service that handles it. That service has logged the cause.",
+};
+
+interface ReplierOptions {
+  readonly kafka: Kafka;
+  readonly logger: ListenerLogger;
+  readonly events: Emitter<ListenerEvents>;
+  /** The failure policy for records without a reply address. */
+  readonly noReplyPolicy: FailurePolicy;
+}
 
 /** Limits how long an undeliverable reply blocks its partition. The requester has timed out. */
 const REPLY_TIMEOUT_MS = 10_000;
@@ -21,39 +36,38 @@ const REPLY_TIMEOUT_MS = 10_000;
  */
 export class Replier implements FailurePolicy {
   readonly #kafka: Kafka;
-  readonly #logger: Logger;
+  readonly #logger: ListenerLogger;
   readonly #events: Emitter<ListenerEvents>;
-  /** The failure policy for records without a reply address. */
   readonly #noReplyPolicy: FailurePolicy;
+  /** The errors of replies that were too large. */
+  readonly #sizeErrors = new WeakSet<object>();
   #producer: Producer | undefined;
 
-  constructor(kafka: Kafka, logger: ListenerLogger, events: Emitter<ListenerEvents>) {
-    const { clock, random } = kafka.runtime;
+  constructor({ kafka, logger, events, noReplyPolicy }: ReplierOptions) {
     this.#kafka = kafka;
     this.#logger = logger;
     this.#events = events;
-    this.#noReplyPolicy = new RetryInPlace({
-      attempts: 1,
-      clock,
-      random,
-      logger,
-      events,
-    });
+    this.#noReplyPolicy = noReplyPolicy;
   }
 
   /** Wraps a handler call so that its result is sent as the reply. */
   withReply(call: Call, options: PayloadOptions): Call {
     return async (delivery) => {
+      const { transaction } = delivery;
       const result = await call(delivery);
+      throwIfFailure(result);
+
       const address = replyAddressOf(delivery.record.headers);
       if (address === undefined) return result;
       // An undefined result is also sent, because the requester is waiting for completion.
       const value = result === undefined ? null : payloadOf(address.topic, result, options);
       const reply = { key: delivery.record.key, value, headers: replyHeaders(address) };
-      const error = await this.#send(delivery, address, reply);
+      const error = await this.#send(delivery, address, reply, transaction);
+      if (!isTooLarge(error)) return result;
+
       // The error is small enough to reach the caller in place of the reply.
-      if (isTooLarge(error)) throw error;
-      return result;
+      this.#sizeErrors.add(error as object);
+      throw error;
     };
   }
 
@@ -62,10 +76,23 @@ export class Replier implements FailurePolicy {
     const address = replyAddressOf(record.headers);
     if (address === undefined) return this.#noReplyPolicy.failed(delivery, thrown);
     this.#events.emit("failed", { record, attempt, error: failureOf(thrown) });
-    const reply = { value: null, headers: errorHeaders(address, thrown) };
+    const reply = { value: null, headers: errorHeaders(address, this.#errorFor(delivery, thrown)) };
     const error = await this.#send(delivery, address, { ...reply, key: record.key });
     if (isTooLarge(error)) await this.#send(delivery, address, reply);
     return "done";
+  }
+
+  /** Returns the error that the caller gets. Any error that it does not get is logged. */
+  #errorFor({ record }: Delivery, thrown: unknown): Failure {
+    if (isReject(thrown) || isRpcException(thrown) || this.#sizeErrors.has(thrown as object))
+      return describeThrown(thrown);
+
+    const failure = failureOf(thrown);
+    const text =
+      `the request in ${record.topic}-${record.partition} at offset ${record.offset} failed, ` +
+      `and its caller gets a generic error: ${failureText(failure, thrown)}`;
+    this.#logger.summarized("error", `request with ${failure.name}`, text, thrown);
+    return GENERIC_ERROR;
   }
 
   /** Logs and returns the error of a reply that was not delivered. */
@@ -73,6 +100,7 @@ export class Replier implements FailurePolicy {
     { record }: Pick<Delivery, "record">,
     { topic, partition }: ReplyAddress,
     reply: Pick<ProducerRecord, "key" | "value" | "headers">,
+    transaction?: AttemptTransaction,
   ): Promise<unknown> {
     this.#producer ??= this.#kafka.producer({
       lingerMs: 0,
@@ -82,8 +110,7 @@ export class Replier implements FailurePolicy {
     });
 
     try {
-      const sender = currentTransaction(this.#kafka) ?? this.#producer;
-      await sender.send({ topic, partition, ...reply });
+      await (transaction ?? this.#producer).send({ topic, partition, ...reply });
       return undefined;
     } catch (error) {
       const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
@@ -93,4 +120,15 @@ export class Replier implements FailurePolicy {
       return error;
     }
   }
+}
+
+/** Recognizes NestJS's class by its name, because this package does not depend on NestJS. */
+function isRpcException(thrown: unknown): boolean {
+  try {
+    for (let each = Object(thrown) as object | null; each; each = Reflect.getPrototypeOf(each))
+      if (each.constructor?.name === "RpcException") return true;
+  } catch {
+    // A handler can throw any value, including a revoked proxy.
+  }
+  return false;
 }

@@ -7,7 +7,6 @@
 //             kafka_nest-is-disposed   marks the last reply, which NestJS waits for
 //             kafka_nest-err           an error instead of a result: text or a JSON object
 import type { Payload, RecordHeaders } from "@naru/client";
-import { describeThrown } from "@naru/runtime";
 
 const CORRELATION_ID = "kafka_correlationId";
 const REPLY_TOPIC = "kafka_replyTopic";
@@ -48,8 +47,10 @@ export function replyHeaders({ correlationId }: ReplyAddress): HeaderPairs {
   ];
 }
 
-export function errorHeaders(address: ReplyAddress, thrown: unknown): HeaderPairs {
-  const { name, message } = describeThrown(thrown);
+export function errorHeaders(
+  address: ReplyAddress,
+  { name, message }: Pick<Error, "name" | "message">,
+): HeaderPairs {
   return [...replyHeaders(address), [ERROR, JSON.stringify({ name, message })]];
 }
 

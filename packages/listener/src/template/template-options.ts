@@ -6,7 +6,7 @@ export interface KafkaTemplateOptions {
   /** The topic for `sendDefault`. */
   readonly defaultTopic?: string | undefined;
   /**
-   * Prefix of the transactional ids of `executeInTransaction`, for use with prefixed ACLs. Default:
+   * Prefix of the transactional ids of `inTransaction`, for use with prefixed ACLs. Default:
    * `kafka-template`.
    */
   readonly transactionIdPrefix?: string | undefined;
@@ -15,12 +15,6 @@ export interface KafkaTemplateOptions {
    * becomes `null`, and a `Map` becomes `{}`. Default: false.
    */
   readonly lossyJson?: boolean | undefined;
-  /**
-   * Rejects every send that is not made through `inTransaction` or `inTransactionOf`. The template
-   * never reads the async context, so each `inTransaction` call is a separate transaction.
-   * Default: false.
-   */
-  readonly boundSendsOnly?: boolean | undefined;
 }
 
 const templateKeys: SpringKeys<KafkaTemplateOptions> = {
@@ -45,6 +39,5 @@ export function templateOptions(
     defaultTopic: userOptions.defaultTopic ?? common.defaultTopic,
     transactionIdPrefix: userOptions.transactionIdPrefix ?? common.transactionIdPrefix,
     lossyJson: userOptions.lossyJson,
-    boundSendsOnly: userOptions.boundSendsOnly,
   };
 }

@@ -7,37 +7,7 @@ import type {
   Transaction,
 } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { advise, isErrorNamed, messageOf, toError, type Logger } from "@naru/runtime";
-import { asyncContext } from "@naru/runtime/node";
-
-const transactionContext = asyncContext<HandlerTransaction | undefined>("listener.transaction");
-
-/**
- * Returns the transaction of the calling handler, or undefined outside of a transaction. Also
- * returns undefined, with a warning, for a different `Kafka` instance, which may connect to another
- * cluster.
- */
-export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined {
-  const found = transactionContext.get();
-  if (found === undefined || found.kafka === kafka) return found;
-
-  advise(
-    kafka,
-    "NARU_FOREIGN_TEMPLATE",
-    "listener: a transactional handler used a template of a different Kafka instance, so " +
-      "the send is not part of its transaction. Create the template from the listener's " +
-      "Kafka instance.",
-  );
-  return undefined;
-}
-
-/** Runs `work` without the caller's transaction. */
-export function outsideTransaction<Result>(work: () => Result): Result {
-  return transactionContext.get() === undefined ? work() : transactionContext.run(undefined, work);
-}
-
-/** The transactions whose handlers or callbacks are running. */
-const running = new WeakMap<Kafka, Set<HandlerTransaction>>();
+import { isErrorNamed, messageOf, toError, type Logger } from "@naru/runtime";
 
 /** A registered symbol, because the template may come from another copy of this package. */
 const TRANSACTION = Symbol.for("naru.listener.transaction");
@@ -46,6 +16,18 @@ const TRANSACTION = Symbol.for("naru.listener.transaction");
 export function transactionOf(input: object | undefined): HandlerTransaction | undefined {
   const attached: { readonly [TRANSACTION]?: HandlerTransaction } | undefined = input;
   return attached?.[TRANSACTION];
+}
+
+/** Also a registered symbol, for the same reason. */
+const USES_TRANSACTIONS = Symbol.for("naru.listener.usesTransactions");
+
+/** Makes the templates of a `Kafka` reject the sends that name no transaction. */
+export function markTransactional(kafka: Kafka): void {
+  Object.defineProperty(kafka, USES_TRANSACTIONS, { value: true });
+}
+
+export function usesTransactions(kafka: Kafka): boolean {
+  return USES_TRANSACTIONS in kafka;
 }
 
 export interface HandlerTransactionOptions {
@@ -63,31 +45,19 @@ export interface HandlerTransactionOptions {
  */
 export class HandlerTransaction implements AsyncDisposable {
   readonly #options: HandlerTransactionOptions;
-  readonly #running: Set<HandlerTransaction>;
   /** The error of the first failed send. */
   #failure: Error | undefined;
   #isHandlerDone = false;
   #isEnding = false;
+  /** Set when the transaction is aborted or disposed. */
+  #ending: { readonly ended: Promise<void>; readonly externalError: Error | undefined } | undefined;
 
   constructor(options: HandlerTransactionOptions) {
     this.#options = options;
-    this.#running = running.get(options.kafka) ?? new Set();
-    running.set(options.kafka, this.#running);
   }
 
   get kafka(): Kafka {
     return this.#options.kafka;
-  }
-
-  /** Runs `work` in this transaction's async context, so that all its template sends join it. */
-  run<Result>(work: () => Result): Result {
-    if (!this.#isHandlerDone) this.#running.add(this);
-    return transactionContext.run(this, work);
-  }
-
-  /** Whether another handler of the same `Kafka` is running in a transaction too. */
-  get isConcurrent(): boolean {
-    return this.#running.size > 1;
   }
 
   /** Makes `transactionOf` return this transaction for a handler's record or batch. */
@@ -125,6 +95,7 @@ export class HandlerTransaction implements AsyncDisposable {
    * The error that prevents the commit, if the handler did not cause it. The record is redelivered.
    */
   get externalError(): Error | undefined {
+    if (this.#ending !== undefined) return this.#ending.externalError;
     return this.failure === undefined ? this.#options.transaction.error : undefined;
   }
 
@@ -134,7 +105,6 @@ export class HandlerTransaction implements AsyncDisposable {
   async commit(offsets: readonly OffsetToCommit[] = [], group?: GroupMetadata): Promise<void> {
     const { transaction, producer } = this.#options;
     this.#isHandlerDone = true;
-    this.#running.delete(this);
     const offsetsSent = group === undefined ? undefined : transaction.sendOffsets(offsets, group);
     await Promise.all([offsetsSent, producer.flush()]);
     if (this.#failure !== undefined) throw this.#failure;
@@ -142,11 +112,20 @@ export class HandlerTransaction implements AsyncDisposable {
     await this.#commit();
   }
 
+  /** Begins to abort the transaction, unless it is committed. Later sends are rejected. */
+  abort(): void {
+    this.#ending ??= { externalError: this.externalError, ended: this.#end() };
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
+    this.abort();
+    await this.#ending!.ended;
+  }
+
+  async #end(): Promise<void> {
     const { transaction, onEnd } = this.#options;
     this.#isHandlerDone = true;
     this.#isEnding = true;
-    this.#running.delete(this);
     await transaction[Symbol.asyncDispose]();
     onEnd(transaction.error);
   }
@@ -173,9 +152,7 @@ export class HandlerTransaction implements AsyncDisposable {
   #rejectLateSend(): Promise<never> {
     const error = new TypeError(
       "a record was not sent because the handler of its transaction had already returned or " +
-        "timed out. Either the send was not awaited, or a shared queue or callback ran it in " +
-        "another handler's async context. Await every send, and use " +
-        "template.inTransactionOf(record) or the argument of the inTransaction callback.",
+        "timed out. Await every send, and stop when the signal aborts.",
     );
     // Before the commit starts, the error fails the attempt and needs no separate log line.
     if (this.#isEnding) this.#options.logger.error(`listener: ${error.message}`);

@@ -1,6 +1,7 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
+import type { FailureOutcome } from "../attempts/attempts.ts";
 import type { BatchFailures } from "../attempts/batch-failures.ts";
 import {
   combinedOutcome,
@@ -50,7 +51,7 @@ interface DecidedRecord {
  *   1. Records that the handler sends are committed with the offset of its input. That offset
  *      excludes the failed records of a batch.
  *   2. If all records fail, the transaction is aborted.
- *   3. The outcome of failed records (forwarded to the next topic, or skipped) is committed with
+ *   3. The outcome of failed records (forwarded to the next topic, or discarded) is committed with
  *      their offset, in a separate transaction.
  *
  * If a transaction is aborted for a reason other than the handler, its records are redelivered and
@@ -70,7 +71,7 @@ export class TransactionalAttempts {
     const inProgress = { delivery, worker };
     // Mark: the transaction of a skipped or forwarded record is repeated
     if (delivery.failureOutcome !== undefined)
-      return this.#settle(inProgress, [{ delivery, verdict: "done" }]);
+      return this.#settle(inProgress, [await prepared(delivery, delivery.failureOutcome)]);
     delivery.beginAttempt();
     let failed: readonly FailedRecord[];
     try {
@@ -91,7 +92,7 @@ export class TransactionalAttempts {
       throw new Error(`${worker.topic}-${worker.partition} may be assigned to another member.`);
 
     delivery.transaction = transaction;
-    const failed = await transaction.run(() => failures.collect(call, delivery));
+    const failed = await failures.collect(call, delivery);
     delivery.transaction = undefined;
 
     const failedRecords = failed.flatMap((each) => recordsOf(each.delivery));
@@ -110,12 +111,7 @@ export class TransactionalAttempts {
   }
 
   async #decide(failed: FailedRecord): Promise<DecidedRecord> {
-    const { delivery } = failed;
-    const failureOutcome = await this.#options.failures.decide(failed);
-    if (failureOutcome !== "done" && !isCopy(failureOutcome))
-      return { delivery, verdict: failureOutcome };
-    delivery.failureOutcome = failureOutcome;
-    return { delivery, verdict: "done" };
+    return prepared(failed.delivery, await this.#options.failures.decide(failed));
   }
 
   /** Commits the final outcomes. The remaining records are retried. */
@@ -201,6 +197,15 @@ export class TransactionalAttempts {
     }
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
+}
+
+/** Stores a final outcome in its delivery. The verdict is "done" if it can be committed now. */
+async function prepared(delivery: Delivery, outcome: FailureOutcome): Promise<DecidedRecord> {
+  if (outcome !== "done" && !isCopy(outcome)) return { delivery, verdict: outcome };
+
+  delivery.failureOutcome = outcome;
+  if (outcome === "done" || outcome.prepare === undefined) return { delivery, verdict: "done" };
+  return prepared(delivery, await outcome.prepare());
 }
 
 function outageSubjectOf({ topic, partition }: PartitionWorker): string {

@@ -1,5 +1,5 @@
 import { causesOf, describeThrown, jobUrl, type Job } from "@naru/runtime";
-import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
+import { holdDelayOf, isHold, isReject, throwIfFailure } from "../hold-and-reject.ts";
 import type { Attempt, ListenerRecord } from "../listener-record.ts";
 
 type Bytes = Uint8Array<ArrayBuffer> | null;
@@ -27,11 +27,7 @@ export interface HandlerInput {
 }
 
 /** The handler's result or error. */
-export type HandlerOutcome =
-  | { readonly answer: unknown }
-  | { readonly thrown: SerializedError }
-  /** A `Hold` or a `Reject` that was not thrown. */
-  | { readonly returned: SerializedError };
+export type HandlerOutcome = { readonly answer: unknown } | { readonly thrown: SerializedError };
 
 /** The handler's error, with the fields that structured clone would lose. */
 export interface SerializedError {
@@ -62,7 +58,7 @@ export async function callHandler(
 
   try {
     const result = await handler(asBuffer(message), handled);
-    if (isHold(result) || isReject(result)) return { returned: serializeError(result) };
+    throwIfFailure(result);
     return { answer: isAnswer ? result : undefined };
   } catch (error) {
     return { thrown: serializeError(error) };

@@ -50,7 +50,7 @@ export class ModuleHandler {
     const input = this.#inputOf(message, record, transfer);
     const outcome = await this.#threads.run(callHandlerJob, input, transfer, record.signal);
     if ("thrown" in outcome) throw deserializeError(outcome.thrown);
-    return "returned" in outcome ? deserializeError(outcome.returned) : outcome.answer;
+    return outcome.answer;
   };
 
   /** Stops the threads. The next record restarts them. */
@@ -85,6 +85,7 @@ export class ModuleHandler {
         attempt: record.attempt,
         deliveryCount: record.deliveryCount,
         failure: record.failure,
+        ...(record.retryPosition && { retryPosition: record.retryPosition }),
         headers: record.headers.map(([name, value]) => [name, copyForTransfer(value)]),
         raw: { key: copyForTransfer(raw.key), value: copyForTransfer(raw.value) },
       },

@@ -16,7 +16,7 @@ export type Outcome =
   | "failed"
   /** Like "failed", with an error that must not be retried. */
   | "rejected"
-  /** Like "rejected", in a listener that cannot skip or forward the record. */
+  /** Like "rejected", in a listener that cannot forward the record. */
   | "stopped"
   /** The record was one of several in a call that threw or timed out. */
   | "batch failed"
@@ -55,11 +55,15 @@ export interface HandlerCall {
   ended: Moment | undefined;
   /** When its signal was aborted. From then on, another member may process its records. */
   aborted: Moment | undefined;
+  /** Set when an ordered call times out. It continues until its handler ends. */
+  timeout?: { readonly at: Moment; readonly error: Error };
 }
 
 /** One record in one handler call, and the state of its partition when the call began. */
 export interface HandledRecord extends WrittenRecord, PartitionState {
   readonly call: HandlerCall;
+  /** The name of the record according to its own topic, partition and offset. */
+  readonly origin: string;
   readonly attempt: number;
   /** The number of calls with this message so far, across all processes. */
   readonly callCount: number;
@@ -102,13 +106,16 @@ export class HandlerLog {
     };
 
     for (const each of delivered) {
-      const record = writtenRecordOf(each);
+      // The checks follow each copy of a record through the retry topics.
+      const position = each.retryPosition ?? each;
+      const record = { ...writtenRecordOf(each), ...each.retryPosition };
       const callCount = (this.#callCounts.get(record.message) ?? 0) + 1;
       this.#callCounts.set(record.message, callCount);
       records.push(
-        Object.assign(record, caller.stateOf(each), {
+        Object.assign(record, caller.stateOf(position), {
           call,
           callCount,
+          origin: nameOf(writtenRecordOf(each)),
           attempt: each.attempt,
           lastFailure: each.failure?.message,
           outcome: "running" as const,

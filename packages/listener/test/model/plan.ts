@@ -128,9 +128,6 @@ export const conflicts: readonly Partial<Plan>[] = [
   ...(["retries forever", "one attempt", "three attempts"] as const).map(
     (policy): Partial<Plan> => ({ policy, rejected: "forwarded records" }),
   ),
-  // A transaction commits an offset by topic name, so a process can commit one for the new topic
-  // and exit before it finds the new ID.
-  { faults: "new topic", transactional: true },
   { faults: "new topic", autoOffsetReset: "latest" },
 ];
 
@@ -177,6 +174,11 @@ export function hasRetryTopics(plan: Plan): boolean {
 }
 
 export function hasDeadLetters(plan: Plan): boolean {
+  return hasDltHandler(plan) || policyOf(plan).attempts < Infinity;
+}
+
+/** An implied dead-letter topic cannot have a `dltHandler`. */
+export function hasDltHandler(plan: Plan): boolean {
   return hasRetryTopics(plan) || policyOf(plan).options.deadLetterTopic === true;
 }
 
@@ -186,7 +188,7 @@ export function retrySlotCountOf({ concurrency, ordering }: Plan): number {
 
 /** Whether a rejected record stops its partition. */
 export function stopsPartitions(plan: Plan): boolean {
-  return policyOf(plan).attempts === Infinity && !hasDeadLetters(plan);
+  return !hasDeadLetters(plan);
 }
 
 /** Whether processes, networks and brokers work without interruption. */

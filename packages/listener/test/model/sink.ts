@@ -23,6 +23,8 @@ import { isColliding } from "./writer.ts";
 /** A transactional handler also sends the name of each record that it writes to this topic. */
 export const OUTPUT_TOPIC = "saved";
 
+/** An ordered listener waits for every call, so one that hangs must end. */
+const HANG_MS = 25_000;
 const LOCKED = { error: new TemporaryError("locked") };
 
 export interface Process extends Caller {
@@ -60,9 +62,12 @@ export class Sink {
   handle(process: Process, input: ListenerRecord | TopicBatch): Promise<void> | undefined {
     const call = this.#log.begin(process, "records" in input ? input.records : [input]);
     const { signal } = input;
+    const isOrdered = this.#plan.ordering !== "none";
     signal.addEventListener("abort", () => {
-      if ((signal.reason as Error).name === "TimeoutError") this.#failCall(call, signal.reason);
-      else this.#log.abort(call);
+      const error = signal.reason as Error;
+      if (error.name !== "TimeoutError") this.#log.abort(call);
+      else if (isOrdered) call.timeout = { at: this.#log.now(), error };
+      else this.#failCall(call, error);
     });
 
     const { durationMs, result } = this.#predict(call);
@@ -70,9 +75,9 @@ export class Sink {
       this.#finish(call, input, result);
       return undefined;
     }
-    if (durationMs === Infinity) return new Promise(() => {});
+    if (durationMs === Infinity && !isOrdered) return new Promise(() => {});
 
-    return process.clock.after(durationMs ?? 0).then(async () => {
+    return process.clock.after(Math.min(durationMs ?? 0, HANG_MS)).then(async () => {
       const thrown = result.thrown ?? (await this.#send(process, input, result.saved));
       this.#finish(call, input, { ...result, thrown });
     });
@@ -95,10 +100,9 @@ export class Sink {
       if (ownMs !== undefined) durationMs = Math.max(ownMs, durationMs ?? 0);
 
       const lane = this.#laneOf(record);
-      if (failedLanes.has(lane)) {
-        // The other kinds of batch deliver the record again by themselves.
-        if (this.#commitsLaterRecords) failed.set(record, new TemporaryError("behind"));
-      } else if (error === undefined) saved.push(record);
+      if (failedLanes.has(lane)) continue;
+
+      if (error === undefined) saved.push(record);
       else if (throwsBatch || !this.#plan.batch) thrown ??= error;
       else {
         failed.set(record, error);
@@ -108,14 +112,9 @@ export class Sink {
     return { durationMs, result: { thrown, failed, saved } };
   }
 
-  get #commitsLaterRecords(): boolean {
-    return this.#plan.batch === true && this.#plan.ordering === "partition";
-  }
-
   /** Returns the group of records that must not overtake a failed one. */
   #laneOf(record: HandledRecord): string | number {
-    const { batch, ordering } = this.#plan;
-    return batch === "fills" && ordering === "partition" ? record.partition : rowOf(record);
+    return this.#plan.ordering === "partition" ? record.partition : rowOf(record);
   }
 
   /** Returns the error of a failed send. */
@@ -133,6 +132,7 @@ export class Sink {
 
   #finish(call: HandlerCall, input: ListenerRecord | TopicBatch, result: Result): void {
     const { thrown, failed } = result;
+    if (call.timeout !== undefined) return this.#finishLate(call, result);
     if (input.signal.aborted) this.#log.end(call, () => ({ outcome: "not written" }));
     if (thrown !== undefined) {
       this.#failCall(call, thrown);
@@ -151,6 +151,16 @@ export class Sink {
         return this.#resultOf(failed.get(record)!);
       return { outcome: saved.includes(record) ? "done" : "not written" };
     });
+  }
+
+  /** The handler has ignored its signal, and writes its first record if it still owns it. */
+  #finishLate(call: HandlerCall, { thrown, saved: [first] }: Result): void {
+    const isOwned = call.records.every(({ assignment }) => assignment?.ended === undefined);
+    if (isOwned) this.#failCall(call, call.timeout!.error);
+    else this.#log.end(call, () => ({ outcome: "not written" }));
+
+    if (thrown !== undefined) throw thrown;
+    if (isOwned && first !== undefined) this.#write(first);
   }
 
   /** Returns the records to write. */

@@ -74,8 +74,8 @@ export const listeners: readonly Program[] = [
     run: (testbed) =>
       runProcess(testbed, (app, kafka) => {
         const template = new testbed.naru.listener.KafkaTemplate(kafka);
-        app.listen(INPUT, { ...GROUP, transactional: true }, async (value, { key }) => {
-          await template.send(OUTPUT, String(key), value);
+        app.listen(INPUT, { ...GROUP, transactional: true }, async (value, record) => {
+          await template.inTransactionOf(record).send(OUTPUT, String(record.key), value);
           await testbed.handle([value], 5);
         });
       }),

@@ -64,10 +64,7 @@ export function callsWhilePaused({ log, plan }: History): string[] {
 
 /** Checks that no call begins in a stopped partition until it is resumed or reassigned. */
 export function callsWhileStopped({ log, plan, firstLossMs }: History): string[] {
-  // A batch with partition order retries its failed records in order, so only the first counts.
-  const isFirstFailure = (record: HandledRecord): boolean =>
-    plan.ordering !== "partition" || record === record.call.records.find(({ error }) => error);
-  const stops = log.handled.filter((each) => each.outcome === "stopped" && isFirstFailure(each));
+  const stops = log.handled.filter(({ outcome }) => outcome === "stopped");
 
   return stops.flatMap((stop) => {
     const next = log.handled.find(
@@ -87,7 +84,7 @@ export function wrongSignals({ log, plan }: History): string[] {
 
   return log.handled.flatMap((record) => {
     const { call, assignment } = record;
-    const durationMs = (call.ended ?? call.began).ms - call.began.ms;
+    const durationMs = (call.timeout?.at ?? call.ended ?? call.began).ms - call.began.ms;
 
     const problems = {
       "was not aborted when its partition was revoked": isRunningAt(

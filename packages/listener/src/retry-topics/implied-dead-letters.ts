@@ -1,0 +1,141 @@
+import type { PartialFailureError } from "@naru/client";
+import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
+import type { FailurePolicy } from "../attempts/attempts.ts";
+import type { Delivery, ForwardedCopy } from "../delivery/delivery.ts";
+import type { Retry } from "../delivery/outcome.ts";
+import { failureText } from "../failure-text.ts";
+import type { ListenerSettings } from "../settings/listener-settings.ts";
+import { isSubscribed } from "../settings/subscription.ts";
+import { copyOf } from "./forward-record.ts";
+import { prepareTopics } from "./prepare-topics.ts";
+import { RetryTopics, type RetryTopicsOptions, type RoutingDecision } from "./retry-topics.ts";
+
+/** The interval between attempts to create a topic, or to find one that an operator has created. */
+const RETRY_BACKOFF_MS = 10_000;
+
+interface Problem {
+  readonly text: string;
+  /** Whether it ends without an operator, as an outage does. */
+  readonly isTemporary: boolean;
+}
+
+interface Creation {
+  readonly result: Promise<Problem | undefined>;
+  /** Infinity until the creation has failed. */
+  retryAtMs: number;
+}
+
+/**
+ * Dead-letters the records of a listener that has not configured a dead-letter topic. The topic is
+ * created at its first record, so that `start` needs no ACL for it. While it is missing, the record
+ * stays unfinished, and its handler is not called again.
+ */
+export class ImpliedDeadLetters implements FailurePolicy {
+  readonly #settings: ListenerSettings;
+  readonly #topics: RetryTopics;
+  /** By dead-letter topic. */
+  readonly #creations = new Map<string, Creation>();
+
+  constructor(
+    settings: ListenerSettings,
+    { kafka, logger, events }: Pick<RetryTopicsOptions, "kafka" | "logger" | "events">,
+  ) {
+    const { groupId = "" } = settings;
+    const retryableTopic = { attempts: 1 };
+    this.#settings = settings;
+    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
+  }
+
+  failed(delivery: Delivery, thrown: unknown): ForwardedCopy {
+    const { record, attempt } = delivery;
+    const decide = (): RoutingDecision =>
+      this.#topics.decide(record, { from: undefined, attempt, thrown });
+
+    const decision = decide();
+    const copy = copyOf(this.#topics, decision, thrown);
+    const { topic } = decision.copy as { readonly topic: string };
+    this.#topics.options.events.emit("failed", { record, attempt, error: decision.failure });
+    if (this.#topics.partitionCounts.has(topic)) return copy;
+
+    let loggedText: string | undefined;
+    const prepare = async (): Promise<ForwardedCopy | Retry> => {
+      const creation = this.#creationOf(record.topic, topic);
+      const problem = await creation.result;
+      delivery.stopReason = problem?.isTemporary === false ? problem.text : undefined;
+      // The partition of the copy depends on the topic's partition count.
+      if (problem === undefined) return copyOf(this.#topics, decide(), thrown);
+
+      if (problem.text !== loggedText) this.#log(decision, thrown, problem);
+      loggedText = problem.text;
+      return { retryAtMs: creation.retryAtMs };
+    };
+    return { ...copy, prepare };
+  }
+
+  /** Returns the topic's current creation, which all of its waiting records share. */
+  #creationOf(source: string, topic: string): Creation {
+    const { clock } = this.#topics.options.kafka.runtime;
+    const last = this.#creations.get(topic);
+    if (last !== undefined && clock.monotonicMs() < last.retryAtMs) return last;
+
+    const creation: Creation = {
+      retryAtMs: Infinity,
+      result: this.#create(source, topic).then((problem) => {
+        if (problem !== undefined) creation.retryAtMs = clock.monotonicMs() + RETRY_BACKOFF_MS;
+        return problem;
+      }),
+    };
+    this.#creations.set(topic, creation);
+    return creation;
+  }
+
+  async #create(source: string, topic: string): Promise<Problem | undefined> {
+    const conflict = this.#conflictOf(topic);
+    if (conflict !== undefined) return { text: conflict, isTemporary: false };
+
+    try {
+      const counts = await prepareTopics({
+        kafka: this.#topics.options.kafka,
+        listener: this.#settings.id,
+        sources: [source],
+        suffixes: [{ suffix: topic.slice(source.length), configs: undefined }],
+        options: {},
+        sourceOptions: {},
+      });
+      this.#topics.partitionCounts.set(topic, counts.get(topic) ?? 0);
+      return undefined;
+    } catch (error) {
+      const { cause = error } = error as Error;
+      const failure = isErrorNamed(cause, "PartialFailureError")
+        ? [...(cause as PartialFailureError).failures.values()][0]
+        : cause;
+      const text = `the dead-letter topic ${topic} could not be created. ${messageOf(failure)}`;
+      if (isMarkedRetriable(failure) || isErrorNamed(failure, "TimeoutError"))
+        return { text, isTemporary: true };
+
+      const remedy =
+        " Create the topic, and allow the listener to write to it. The listener then continues " +
+        `by itself: kafka-topics.sh --bootstrap-server ... --create --topic ${topic}`;
+      return { text: text + remedy, isTemporary: false };
+    }
+  }
+
+  #conflictOf(topic: string): string | undefined {
+    const { deadLetterTopic, topics } = this.#settings;
+    if (deadLetterTopic === false)
+      return "deadLetterTopic is false, and a listener skips no record. Remove that option.";
+    if (topics.pattern === undefined || !isSubscribed(topic, topics)) return undefined;
+
+    return (
+      `the listener's RegExp matches its dead-letter topic ${topic}, so it would receive its own ` +
+      "dead letters. Change the RegExp to exclude that topic."
+    );
+  }
+
+  #log({ record, attempt, failure }: RoutingDecision, thrown: unknown, problem: Problem): void {
+    const text =
+      `${record.topic}-${record.partition} at offset ${record.offset} failed on attempt ` +
+      `${attempt}: ${failureText(failure, thrown)}\nThe record stays unfinished, because ${problem.text}`;
+    this.#topics.options.logger.summarized("error", "missing dead-letter topic", text, thrown);
+  }
+}
