@@ -44,7 +44,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
     },
   },
   "--report --key-separator": { shapeOf: withoutCloseReason },
-  "--partitioner roundRobin": { shapeOf: withoutCloseReason },
+  "--partitioner roundRobin": { shapeOf: withoutPartitions },
   "--partitioner sticky": { shapeOf: withoutPartitions },
   "--partitioner random": {
     shapeOf: (output) => output.replace(/ in .*/s, ""),

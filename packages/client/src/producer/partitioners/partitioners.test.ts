@@ -65,7 +65,14 @@ describe("partitioners", () => {
   });
 
   test("roundRobin moves to the next partition for each record", () => {
-    assert.deepEqual(choices("roundRobin", 7, 2), [0, 1, 2, 0, 1, 2, 0]);
+    assert.deepEqual(choices("roundRobin", 7, 2), [1, 2, 0, 1, 2, 0, 1]);
+  });
+
+  test("roundRobin starts at a random partition", () => {
+    const random = new SimulatedRandom(3);
+    const first = (): number =>
+      partitionerNamed("roundRobin")!(random, settings).partition(record(null), topic());
+    assert.deepEqual(new Set(Array.from({ length: 30 }, first)), new Set([0, 1, 2]));
   });
 
   test("sticky switches to a different partition for each batch", () => {

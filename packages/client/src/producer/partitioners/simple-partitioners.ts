@@ -5,9 +5,17 @@ import { randomPartition, type Partitioner, type PartitionerTopic } from "./part
 /** Cycles through the available partitions, one record each. Keys are ignored. */
 export class RoundRobinPartitioner implements Partitioner {
   readonly ignoresKeys = true;
-  #count = 0;
+  readonly #random: Random;
+  #count: number | undefined;
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
 
   partition(_: unknown, { available }: PartitionerTopic): number {
+    // Short-lived producers would otherwise all write to the first partition.
+    this.#count ??= this.#random.integer(available.length);
+
     const partition = available[this.#count % available.length] ?? 0;
     this.#count += 1;
     return partition;
