@@ -333,6 +333,11 @@ test("a missing topic, a missing partition and an oversized record are rejected"
   });
   await assert.rejects(producer.send({ topic: "t", value: new Uint8Array(1_048_576) }), {
     code: "MESSAGE_TOO_LARGE",
+    message: /\(max\.request\.size\)\.$/,
+  });
+  const compressing = new Producer(cluster.client(), { compressionType: "gzip" });
+  await assert.rejects(compressing.send({ topic: "t", value: new Uint8Array(1_048_576) }), {
+    message: /max\.request\.size.* before compression/,
   });
 });
 

@@ -27,6 +27,10 @@ import type { AnyRecords, SendOptions } from "./send-records.ts";
 import { sendWithTimeout } from "./send-timeout.ts";
 import { failWaitingRecord, WaitingRecords, type WaitingRecord } from "./waiting-records.ts";
 
+const BEFORE_COMPRESSION =
+  " This limit applies before compression, so raise it for such records. The topic's " +
+  "max.message.bytes applies after compression.";
+
 export interface RecordIntakeOptions {
   readonly cluster: Cluster;
   readonly settings: ProducerSettings;
@@ -271,7 +275,7 @@ export class RecordIntake {
   }
 
   #checkSize(topic: string, record: OutgoingRecord): void {
-    const { maxRequestSize, bufferMemory } = this.#options.settings;
+    const { maxRequestSize, bufferMemory, compressionType } = this.#options.settings;
     if (recordBytesAtMost(record) <= Math.min(maxRequestSize, bufferMemory)) return;
 
     const bytes = recordBytes(record);
@@ -284,7 +288,7 @@ export class RecordIntake {
     throw new ProtocolError(
       "MESSAGE_TOO_LARGE",
       `topic ${topic}: a record of up to ${bytes} bytes is too large, expected at most ` +
-        `${limitBytes} (${configKey}).`,
+        `${limitBytes} (${configKey}).${compressionType === "none" ? "" : BEFORE_COMPRESSION}`,
       { topic },
     );
   }
