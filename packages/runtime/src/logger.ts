@@ -11,8 +11,11 @@ export interface Logger {
   info(message: string): void;
   /** Logs detail for diagnosis. */
   debug(message: string): void;
-  /** The minimum severity to log. Operators can change it while a broker is running. */
-  level?: LogLevel;
+  /**
+   * The minimum severity to log. Operators can change it while a broker is running. A logging
+   * library may have further levels, such as pino's "trace".
+   */
+  level?: LogLevel | (string & {});
   /** Returns a logger that attributes its messages to a component, and shares this one's level. */
   forComponent?(component: string): Logger;
 }

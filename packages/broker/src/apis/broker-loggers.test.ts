@@ -6,7 +6,7 @@ import { loggerInto } from "../network/network.fixture.ts";
 import { alterLoggers, describeLoggers } from "./broker-loggers.ts";
 import { RootLogger } from "./root-logger.ts";
 
-function rig(level?: "info") {
+function rig(level?: string) {
   const lines: string[] = [];
   const written: Logger = loggerInto(lines);
   if (level !== undefined) written.level = level;
@@ -36,6 +36,13 @@ test("a level change takes effect immediately, whether or not the wrapped logger
   assert.equal(own.logger.kafkaLevel, "INFO");
   own.set("TRACE");
   assert.equal(own.written.level, "debug");
+});
+
+test("a logger with a level that Kafka lacks, such as pino's, filters its own messages", () => {
+  const { lines, logger } = rig("silent");
+  logger.warn("one");
+
+  assert.deepEqual([logger.kafkaLevel, lines.length], ["DEBUG", 1]);
 });
 
 test("DescribeConfigs lists one logger, root, with the level that was set", () => {

@@ -31,12 +31,13 @@ export class RootLogger implements Logger {
 
   constructor(logger: Logger) {
     this.#logger = logger;
-    const initialLevel = logger.level ?? "debug";
-    this.#shared = { level: initialLevel.toUpperCase() as Uppercase<LogLevel> };
+    // A logger with a level that Kafka lacks, such as "silent", filters the messages itself.
+    const initialLevel = logger.level?.toUpperCase() ?? "";
+    this.#shared = { level: isLogLevel(initialLevel) ? initialLevel : "DEBUG" };
   }
 
   /** Requests are logged only at "debug", so a logger without a level does not receive them. */
-  get level(): LogLevel {
+  get level(): string {
     return this.#logger.level ?? "info";
   }
 
