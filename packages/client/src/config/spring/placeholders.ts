@@ -1,3 +1,4 @@
+import { javaSystemProperty } from "@naru/runtime/node";
 import { invalidProperty, type Sources, type SpringProperty } from "./property-source.ts";
 import { randomValue } from "./random-values.ts";
 
@@ -50,7 +51,8 @@ function lookUp(name: string, sources: Sources): string | undefined {
     const found = isCanonical ? source.find(name) : source.findExact(name);
     if (found !== undefined) return found.value;
   }
-  return name.startsWith("random.") ? randomValue(name.slice("random.".length)) : undefined;
+  if (name.startsWith("random.")) return randomValue(name.slice("random.".length));
+  return javaSystemProperty(name);
 }
 
 function missingValueMessage(name: string): string {
