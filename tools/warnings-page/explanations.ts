@@ -70,7 +70,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Other machines or containers can reach a listener that has no authentication or encryption.",
     "Secure the listener, or use it only on a trusted network.",
   ],
-  NARU_JSON_INTEGER_ROUNDED: ["`serdes.json` read an integer beyond 2^53.", "Set `largeIntegers`."],
+  NARU_JSON_FIELD_DROPPED: [
+    "`serdes.json` did not send a field, because its schema does not keep it.",
+    "Declare the field, or set [`stripUnknown`](serdes.md#unknown-fields).",
+  ],
   NARU_JSON_RECORDS_AS_TEXT: [
     "`naru produce` reads the output of `naru consume --json` as plain text.",
     "To copy the records, add `--input-format json`.",
@@ -108,20 +111,8 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Rethrow the error to retry the record.",
   ],
   NARU_NEST_GLOBAL_ENHANCER_FAILED: [
-    "A global guard, interceptor, pipe or filter failed a record, or could not be constructed for it.",
+    "A request-scoped global guard, interceptor, pipe or filter could not be constructed for a record.",
     "If it is meant only for HTTP, set `inheritAppConfig: false`.",
-  ],
-  NARU_NEST_GLOBAL_FILTER_HANDLED: [
-    "A global exception filter returned a value, so a failed record was committed.",
-    "Rethrow the error to retry the record. If the commit is intended, attach the filter with `@UseFilters`.",
-  ],
-  NARU_NEST_LAZY_MODULE: [
-    "A lazily loaded module has listeners, which are not started.",
-    "Import the module at startup.",
-  ],
-  NARU_NEST_SCOPED_FACTORY: [
-    "A scoped factory created an object whose listeners are not started.",
-    "Use the object's class as the factory's token.",
   ],
   NARU_NEST_UNPARSED_MESSAGE: [
     "A parameter that needs a parsed message received a string, or a field of a string.",

@@ -11,7 +11,7 @@ const order = z.object({
 /** Keyed by customer. Fields that the schema does not declare are not published. */
 export const orders = topic("orders", {
   key: serdes.string,
-  value: serdes.json(order, { stripUnknown: true }),
+  value: serdes.json(order),
 });
 
 export const invoices = topic("invoices", {

@@ -76,6 +76,7 @@ export { ShareReader } from "./share/share-reader.ts";
 export { clusterBehind } from "./kafka.ts";
 export { testHooksChannel, type TestHooks } from "./cluster/test-hooks.ts";
 export { ConsumedRecord, RecordData, type RecordParts } from "./records/record-data.ts";
+export { parseExact, parseStored, stringifyJson } from "./serdes/json/exact-json.ts";
 export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts";
 export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";
 export { abortable } from "./abortable.ts";

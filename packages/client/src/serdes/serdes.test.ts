@@ -71,8 +71,8 @@ describe("JSON with integers beyond 2^53", () => {
     '"bigint1":"\\" 1234567890123456789"}';
   const bytes = Buffer.from(text);
 
-  test("is exact with largeIntegers: bigint", () => {
-    const serde = serdes.json({ largeIntegers: "bigint" });
+  test("is exact by default", () => {
+    const serde = serdes.json();
     const value = serde.deserialize(bytes, context);
     assert.deepEqual(value, {
       id: 1234567890123456789n,
@@ -82,17 +82,24 @@ describe("JSON with integers beyond 2^53", () => {
     assert.equal(serde.serialize(value, context), text);
   });
 
-  test("causes one warning by default, and only if a value was rounded", (t) => {
-    // oxlint-disable-next-line no-restricted-globals -- the warning goes to the process
-    const warn = t.mock.method(process, "emitWarning", () => {});
-    serdes.json({ largeIntegers: "number" }).deserialize(bytes, context);
-    serdes
-      .json()
-      .deserialize(Buffer.from('["1234567890123456789",100000000000000000000]'), context);
-    assert.equal(warn.mock.callCount(), 0);
-    serdes.json().deserialize(bytes, context);
-    serdes.json().deserialize(bytes, context);
-    assert.equal(warn.mock.callCount(), 1);
-    assert.match(String(warn.mock.calls[0]?.arguments[0]), /topic orders.*largeIntegers/);
+  test("is rounded with largeIntegers: number", () => {
+    const serde = serdes.json({ largeIntegers: "number" });
+    assert.deepEqual(serde.deserialize(bytes, context), JSON.parse(text));
   });
+});
+
+test("an error does not quote the value", () => {
+  const card = "4111111111111111111111";
+  const calls = [
+    () => serdes.json().deserialize(Buffer.from(`{"card":'${card}'}`), context),
+    () => serdes.long.serialize(Number(card), context),
+    () => serdes.long.deserialize(Buffer.from("390d0b4a4b0e71c7", "hex"), context),
+    () => serdes.integer.serialize(4111111111, context),
+    () => serdes.bigint.serialize(BigInt(card), context),
+    () => serdes.bigint.serialize(`x${card}` as never, context),
+  ];
+  for (const call of calls)
+    assert.throws(call, (error: Error) => !/\d[._]?\d\d/.test(error.message) && !error.cause);
+
+  assert.throws(() => serdes.json().deserialize(Buffer.from("[1 2]"), context), /at position 3$/);
 });

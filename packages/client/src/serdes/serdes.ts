@@ -15,7 +15,11 @@ const bytes: Raw = {
 const bigint: Serde<bigint | number, bigint> = {
   serialize: (value) => {
     const buffer = Buffer.allocUnsafe(8);
-    buffer.writeBigInt64BE(BigInt(value));
+    try {
+      buffer.writeBigInt64BE(BigInt(value));
+    } catch {
+      throw outOfRangeError(value, "a 64-bit integer");
+    }
     return buffer;
   },
   deserialize: (buffer) => {
@@ -26,7 +30,7 @@ const bigint: Serde<bigint | number, bigint> = {
 
 const long: Serde<number> = {
   serialize: (value) => {
-    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(value);
+    if (!Number.isSafeInteger(value)) throw unsafeIntegerError();
     const buffer = Buffer.allocUnsafe(8);
     buffer.writeInt32BE(Math.floor(value / 2 ** 32));
     buffer.writeUInt32BE(value >>> 0, 4);
@@ -35,16 +39,21 @@ const long: Serde<number> = {
   deserialize: (buffer) => {
     checkLength(buffer, 8);
     const value = buffer.readInt32BE() * 2 ** 32 + buffer.readUInt32BE(4);
-    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(buffer.readBigInt64BE());
+    if (!Number.isSafeInteger(value)) throw unsafeIntegerError();
     return value;
   },
 };
 
-function unsafeIntegerError(found: number | bigint): RangeError {
+function unsafeIntegerError(): RangeError {
   return new RangeError(
-    `serdes.long: found ${found}, expected an integer within 2^53 of zero. Use ` +
-      "serdes.bigint for the full 64-bit range.",
+    "serdes.long: expected an integer within 2^53 of zero. Use serdes.bigint for the full " +
+      "64-bit range.",
   );
+}
+
+/** Replaces the errors of `Buffer` and `BigInt`, which quote the value. */
+function outOfRangeError(value: unknown, expected: string): RangeError {
+  return new RangeError(`the ${typeof value} cannot be written as ${expected}.`);
 }
 
 /**
@@ -78,7 +87,11 @@ function fixedSizeSerde(size: number, write: Write, read: Read): Serde<number> {
   return {
     serialize: (value) => {
       const bytes = Buffer.allocUnsafe(size);
-      bytes[write](value);
+      try {
+        bytes[write](value);
+      } catch {
+        throw outOfRangeError(value, `a ${8 * size}-bit number`);
+      }
       return bytes;
     },
     deserialize: (bytes) => {

@@ -30,7 +30,6 @@ test("a value that JSON cannot represent is rejected with its type", () => {
     [() => 1, /of type Function/],
     [Number.NaN, /the value is NaN/],
     [{ toJSON: () => null }, /of type Object/],
-    [12n, /of type BigInt.*BigInt/],
     [
       circle,
       /^topic t: the value is of type Object, which .* circular structure to JSON\. Expected/,
@@ -52,6 +51,10 @@ test("an error names lossyJson exactly if that option makes the value acceptable
     assert.throws(() => payloadOf("t", value), /lossyJson: true/);
     assert.equal(payloadOf("t", value, lossy), JSON.stringify(value));
   }
-  for (const value of [undefined, 12n])
+  for (const value of [undefined, Symbol("s")])
     assert.throws(() => payloadOf("t", value, lossy), /^(?!.*lossyJson).*cannot be serialized/);
+});
+
+test("a bigint is written as a JSON number, as serdes.json reads it", () => {
+  assert.equal(payloadOf("t", { id: 1234567890123456789n }), '{"id":1234567890123456789}');
 });

@@ -1,5 +1,5 @@
 import type { Payload } from "@naru/client";
-import { corruptionError, corruptionIn } from "@naru/client/parts";
+import { corruptionError, corruptionIn, stringifyJson } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 
 const LOSSY_OPTION = "the option lossyJson: true";
@@ -28,7 +28,7 @@ export function payloadOf(topic: string, value: unknown, options?: PayloadOption
 function stringify(topic: string, value: unknown): string {
   let reason = "";
   try {
-    const text: string | undefined = JSON.stringify(value);
+    const text: string | undefined = stringifyJson(value);
     if (text !== undefined) return text;
   } catch (error) {
     // Keep only the first line. The others trace the path of a circular reference.

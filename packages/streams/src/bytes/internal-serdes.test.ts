@@ -99,7 +99,31 @@ test("large integers stay exact through a repartition topic and a store", () => 
   const validate = (value: unknown) => ({ value });
   const schema = { "~standard": { version: 1, vendor: "test", validate } } as const;
   const exact = { largeIntegers: "bigint" } as const;
-  for (const serde of [serdes.json(exact), serdes.json(schema, exact)]) {
-    assert.deepEqual(stored(serde, '{"id":1234567890123456789}'), { id: 1234567890123456789n });
+  const all = [serdes.json(), serdes.json(schema), serdes.json(exact), serdes.json(schema, exact)];
+  for (const serde of all) {
+    for (const id of [1234567890123456789n, 10n ** 18n])
+      assert.deepEqual(stored(serde, `{"id":${id},"mass":1e20}`), {
+        id,
+        mass: all.indexOf(serde) < 2 ? 1e20 : 10n ** 20n,
+      });
   }
+});
+
+test("a stored double stays a number, although it is written as a large integer", () => {
+  const value = { mass: 1.2345678901234568e20 };
+  const json = [serdes.json(), parsing((row) => row)];
+  const inherited = json.map((each) => inheritedSerdes({ key: each, value: each }).value);
+
+  for (const serde of [typedJson, ...inherited, ...json.map(adaptExplicitSerde)]) {
+    assert.equal(serde.serialize(value, context), JSON.stringify(value));
+    assert.deepEqual(serde.deserialize(Buffer.from(JSON.stringify(value)), context), value);
+  }
+});
+
+test("a stored key has the bytes of the topic's key, and state keeps undeclared fields", () => {
+  const key = adaptExplicitSerde(serdes.json());
+  assert.equal(key.serialize(10n ** 18n, { ...context, isKey: true }), "1000000000000000000");
+
+  const value = adaptExplicitSerde(parsing(({ a }: { a: number }) => ({ a })));
+  assert.equal(value.serialize({ a: 1, b: 2 }, context), '{"a":1,"b":2}');
 });

@@ -4,7 +4,7 @@
  * may only restore the type of a stored field (a Date from its string) or add a missing property (a
  * default added after the value was stored).
  */
-import { isPlainData, isPlainObject } from "@naru/client/parts";
+import { isPlainData, isPlainObject, parseStored, stringifyJson } from "@naru/client/parts";
 import { advise, type Logger } from "@naru/runtime";
 import type { AnySerde, Serdes } from "./codec.ts";
 import { describeJsonLoss } from "./json-loss.ts";
@@ -19,9 +19,11 @@ interface JsonSerdeInfo {
   readonly lossy?: boolean;
   /** `parse` and `stringify` preserve large integers if the serde does. */
   readonly parse?: (text: string) => unknown;
-  readonly stringify?: (value: unknown) => string;
+  readonly stringify?: (value: unknown, isKey: boolean) => string;
   /** The same serde without its round-trip checks, and without reviving dates. */
   readonly forState?: AnySerde;
+  /** Like `forState.deserialize`, but revives dates. */
+  readonly reviveState?: AnySerde["deserialize"];
 }
 
 type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonSerdeInfo };
@@ -43,9 +45,13 @@ function toInternalSerde(serde: MaybeJson, origin: "inherited" | "named"): Maybe
   const forState = serde[JSON_SERDE]?.forState ?? serde;
   if (serde[JSON_SERDE]?.hasSchema !== true) return forState;
 
+  const info = serde[JSON_SERDE];
+  const { parse = JSON.parse, stringify = (value) => JSON.stringify(value), lossy = false } = info;
   // Existing rows of a named `z.date()` serde are read as strings, which must not change.
-  const reader = origin === "named" ? forState : serde;
-  const { parse = JSON.parse, stringify = JSON.stringify, lossy = false } = serde[JSON_SERDE];
+  const reader =
+    origin === "named"
+      ? forState
+      : { deserialize: info.reviveState ?? serde.deserialize.bind(serde) };
   const deserialize: AnySerde["deserialize"] = (bytes, from) => {
     const stored: unknown = parse(bytes.toString());
     try {
@@ -58,7 +64,7 @@ function toInternalSerde(serde: MaybeJson, origin: "inherited" | "named"): Maybe
 
   const serialize: AnySerde["serialize"] = (value, to) => {
     if (origin === "named") return forState.serialize(value, to);
-    const text = stringify(value);
+    const text = stringify(value, to.isKey);
     if (isPlainData(value)) return text;
     const part = to.isKey ? "key" : "value";
     const loss = describeJsonLoss(value, deserialize(Buffer.from(text), to), part);
@@ -94,13 +100,11 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
   if (typeof parsed !== "object" || parsed === null) return stored;
 
   // A class instance may also have defaults for newer properties, so compare only the stored keys.
-  const json: unknown = JSON.parse(JSON.stringify(parsed));
+  const json = parseStored(stringifyJson(parsed));
   const isSame =
     isPlainObject(json) && isPlainObject(stored)
-      ? Object.keys(stored).every(
-          (key) => JSON.stringify(json[key]) === JSON.stringify(stored[key]),
-        )
-      : JSON.stringify(json) === JSON.stringify(stored);
+      ? Object.keys(stored).every((key) => stringifyJson(json[key]) === stringifyJson(stored[key]))
+      : stringifyJson(json) === stringifyJson(stored);
   return isSame ? parsed : stored;
 }
 

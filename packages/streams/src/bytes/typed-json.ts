@@ -10,8 +10,8 @@
  *
  * Instances of other classes are written as JSON writes them, and lose their prototypes.
  */
-import { serdes, type Serde } from "@naru/client";
-import { isPlainData, isPlainObject } from "@naru/client/parts";
+import type { Serde } from "@naru/client";
+import { isPlainData, isPlainObject, parseStored } from "@naru/client/parts";
 
 const TAGGED_PREFIX = " ";
 
@@ -32,16 +32,23 @@ const revivers = {
   number: Number,
 };
 
-const jsonSerde = serdes.json();
-
 /** JSON that also preserves Date, Set, Map, bytes, bigint, NaN and Infinity. */
 export const typedJson: Serde<unknown> = {
   serialize: (value) => (isPlainData(value) ? JSON.stringify(value) : stringify(value)),
-  deserialize: (bytes, from) =>
+  deserialize: (bytes) =>
     bytes[0] === TAGGED_PREFIX.charCodeAt(0)
-      ? (JSON.parse(bytes.toString(), revive) as unknown)
-      : jsonSerde.deserialize(bytes, from),
+      ? parseTagged(bytes.toString())
+      : parseStored(bytes.toString()),
 };
+
+function parseTagged(text: string): unknown {
+  try {
+    return JSON.parse(text, revive);
+  } catch {
+    // The original error would quote the data.
+    throw new SyntaxError("the data is not valid JSON with type tags");
+  }
+}
 
 function stringify(value: unknown): string {
   let hasTags = false;

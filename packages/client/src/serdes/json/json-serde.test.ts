@@ -1,8 +1,11 @@
 // oxlint-disable no-restricted-globals -- the dates here are data, not the clock
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { type } from "arktype";
 import * as fc from "fast-check";
+import * as v from "valibot";
 import { z } from "zod";
+import { z as z3 } from "zod/v3";
 import { NO_HEADERS } from "../../records/headers.ts";
 import type { Serde } from "../serde.ts";
 import { json } from "./json-serde.ts";
@@ -151,11 +154,14 @@ describe("JSON serialization", () => {
     const tags = Object.assign(new Set(["a"]), { toJSON: () => ["a"] });
     const value = { at, tags, point: new Point(), bytes: Buffer.of(1), none: undefined, call() {} };
     assert.equal(write(json(), value), JSON.stringify(value));
-    assert.equal(write(json(z.object({})), { cache: new Map() }), '{"cache":{}}');
+    assert.equal(
+      write(json(z.object({}), { stripUnknown: false }), { cache: new Map() }),
+      '{"cache":{}}',
+    );
   });
 
   test("round-trips a small bigint as a bigint where the schema requires one", () => {
-    const serde = json(z.object({ id: z.bigint(), count: z.int() }), { largeIntegers: "bigint" });
+    const serde = json(z.object({ id: z.bigint(), count: z.int() }));
     assert.deepEqual(roundTrip(serde, { id: 5n, count: 5 }), { id: 5n, count: 5 });
   });
 
@@ -183,7 +189,7 @@ describe("stripUnknown", () => {
       users: [{ at: iso }, { at: iso }],
       extra: { a: 1 },
     });
-    assert.match(write(json(schema), value), /passwordHash/);
+    assert.match(write(json(schema, { stripUnknown: false }), value), /passwordHash/);
   });
 
   test("publishes defaults, and leaves transforms to the consumer", () => {
@@ -198,9 +204,48 @@ describe("stripUnknown", () => {
     );
   });
 
-  test("throws without a schema, or if the schema renames fields", () => {
+  test("keeps the input of a renamed field, and requires a schema", () => {
     const renamed = z.object({ a: z.int().optional() }).transform(({ a }) => ({ b: a }));
-    assert.throws(() => published(renamed, { a: 1, token: "x" }), /renames or combines/);
+    assert.deepEqual(published(renamed, { a: 1, token: "x" }), { a: 1 });
     assert.throws(() => json({ stripUnknown: true }), /requires a schema/);
   });
+});
+
+describe("an integer beyond 2^53", () => {
+  test("is a number where the schema wants one, if JavaScript prints a double that way", () => {
+    const serde = json(z.object({ mass: z.number(), id: z.bigint(), any: z.any() }));
+    const value = { mass: 1.2345678901234568e20, id: 10n ** 18n, any: 10n ** 18n };
+    assert.deepEqual(roundTrip(serde, value), value);
+  });
+
+  test("is not rounded for a number, and the error names the option", () => {
+    const text = "1234567890123456789";
+    assert.throws(() => read(json(z.number()), text), /largeIntegers: "number"/);
+    assert.equal(read(json(z.number(), { largeIntegers: "number" }), text), Number(text));
+  });
+
+  test("does not exhaust the search for a date among the small integers of a union", () => {
+    const counts = Object.fromEntries(Array.from({ length: 9 }, (_, index) => [index, index]));
+    const page = z.object({ counts: z.record(z.string(), z.int()), at: z.date() });
+    assert.deepEqual(roundTrip(json(z.union([z.int(), page])), { counts, at }), { counts, at });
+  });
+});
+
+test("a validator's error names the field, and quotes no value", () => {
+  const schemas = [
+    z.object({ card: z.enum(["a"]) }),
+    z3.object({ card: z3.enum(["a"]) }),
+    v.object({ card: v.boolean() }),
+    v.object({ card: v.union([v.pipe(v.string(), v.email()), v.pipe(v.number(), v.maxValue(5))]) }),
+    type({ card: "'a' | 'b'" }),
+    type({ card: "string.email & string < 3 | number < 5" }),
+    type({ card: "true", a: "1" }).or({ card: "number < 5", b: "1" }),
+  ];
+  for (const schema of schemas) {
+    for (const card of ["4111) x\n4111", 4111])
+      assert.throws(
+        () => read(json(schema as never), JSON.stringify({ card })),
+        ({ message }: Error) => message.includes("card") && !message.includes("4111"),
+      );
+  }
 });

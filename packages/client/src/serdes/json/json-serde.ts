@@ -1,9 +1,7 @@
-import { advise, hasAdvised, thisProcess } from "@naru/runtime";
 import type { Serde, SerdeContext } from "../serde.ts";
-import { hasRoundedInteger, parseExact, stringifyExact } from "./exact-json.ts";
 import { corruptionError, corruptionIn, LOSSY_SERDE } from "./json-corruption.ts";
-import { reviveDate } from "./revive.ts";
-import { SchemaJson, type JsonFormat, type WriteOptions } from "./schema-json.ts";
+import { jsonFormats, type JsonFormats } from "./json-formats.ts";
+import { SchemaJson, type WriteOptions } from "./schema-json.ts";
 import { outputOf, validate, type StandardSchema } from "./standard-schema.ts";
 
 /** Marks `serdes.json` for Streams. Not enumerable, so that a spread copy is not marked. */
@@ -12,11 +10,14 @@ const JSON_SERDE = Symbol.for("naru.serdes.json");
 /** Options of `serdes.json`. */
 export interface JsonOptions {
   /**
-   * How to read integers beyond 2^53, such as Java's 64-bit IDs. "bigint" keeps them exact, and
-   * writes bigints as JSON numbers. "number" rounds them. The default rounds and warns once.
+   * How to read integers beyond 2^53, such as Java's 64-bit IDs. By default, they are bigints.
+   * "number" rounds them. "bigint" also reads the large doubles of streams state as bigints.
    */
   readonly largeIntegers?: "bigint" | "number" | undefined;
-  /** Publishes only the fields that the schema keeps, with its defaults. Default: false. */
+  /**
+   * By default, the fields that the schema does not keep are dropped, with a warning. `true` drops
+   * them silently, and also publishes the schema's defaults. `false` publishes them.
+   */
   readonly stripUnknown?: boolean | undefined;
   /**
    * Writes values as `JSON.stringify` does, even if that loses information: `NaN` becomes `null`,
@@ -35,19 +36,6 @@ export interface SchemaSerde<In, Out> extends Serde<Out> {
   readonly "~input"?: In;
 }
 
-const standardFormat: JsonFormat = {
-  parse: JSON.parse,
-  stringify: JSON.stringify,
-  revive: reviveDate,
-};
-
-const bigintFormat: JsonFormat = {
-  parse: parseExact,
-  stringify: stringifyExact,
-  // A small bigint is parsed as a number.
-  revive: (value) => (Number.isSafeInteger(value) ? BigInt(value as number) : reviveDate(value)),
-};
-
 /** Creates a JSON serde, which validates values if it has a schema. */
 export function json<Out, In>(
   schema: StandardSchema<Out, In>,
@@ -58,71 +46,72 @@ export function json<T>(options: JsonOptions): Serde<T>;
 export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions): Serde<unknown> {
   const schema = first !== undefined && "~standard" in first ? first : undefined;
   const options = second ?? (schema === undefined ? first : undefined);
-  const { largeIntegers, stripUnknown = false, lossy = false } = checkedOptions(options);
+  const { largeIntegers, stripUnknown, lossy = false } = checkedOptions(options);
   if (stripUnknown && schema === undefined)
     throw new TypeError("serdes.json: stripUnknown requires a schema.");
 
-  const format = largeIntegers === "bigint" ? bigintFormat : standardFormat;
-  const textOf = (bytes: Buffer, topic: string): string => {
-    const text = bytes.toString();
-    if (largeIntegers === undefined) warnOfRounding(text, topic);
-    return text;
-  };
-  const { serde, forState } =
+  const formats: JsonFormats = jsonFormats[largeIntegers ?? "default"];
+  const { serde, ...state } =
     schema === undefined
-      ? plainSerdes(format, textOf, { lossy })
-      : schemaSerdes(schema, format, textOf, { stripUnknown, lossy });
+      ? plainSerdes(formats, { lossy })
+      : schemaSerdes(schema, formats, { stripUnknown, lossy });
 
-  const markerProperty = { value: { hasSchema: schema !== undefined, lossy, ...format, forState } };
-  Object.defineProperty(forState, JSON_SERDE, markerProperty);
-  return Object.defineProperty(serde, JSON_SERDE, markerProperty);
+  const marker = { value: { hasSchema: schema !== undefined, lossy, ...formats.state, ...state } };
+  Object.defineProperty(state.forState, JSON_SERDE, marker);
+  return Object.defineProperty(serde, JSON_SERDE, marker);
 }
 
 interface JsonSerdes {
   readonly serde: Serde<unknown>;
   /** For streams state, which has its own rules for values that JSON changes. */
   readonly forState: Serde<unknown>;
+  /** Reads streams state, and revives the types that the schema requires. */
+  readonly reviveState?: Serde<unknown>["deserialize"];
 }
 
-type TextOf = (bytes: Buffer, topic: string) => string;
-
 function plainSerdes(
-  { parse, stringify }: JsonFormat,
-  textOf: TextOf,
+  { topic: format, state }: JsonFormats,
   { lossy }: Pick<WriteOptions, "lossy">,
 ): JsonSerdes {
-  const deserialize = (bytes: Buffer, { topic }: SerdeContext): unknown =>
-    parse(textOf(bytes, topic));
-  const serializeUnchecked = (value: unknown): string => stringify(value);
-  const serializeChecked = (value: unknown, { topic, isKey }: SerdeContext): string => {
-    const text = stringify(value);
-    const dataLoss = corruptionIn(value, isKey ? "key" : "value");
-    if (dataLoss !== undefined) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
-    return text;
-  };
   return {
-    serde: { serialize: lossy ? serializeUnchecked : serializeChecked, deserialize },
-    forState: { serialize: serializeUnchecked, deserialize },
+    serde: {
+      serialize(value, { topic, isKey }) {
+        const text = format.stringify(value);
+        const dataLoss = lossy ? undefined : corruptionIn(value, isKey ? "key" : "value");
+        if (dataLoss !== undefined) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
+        return text;
+      },
+      deserialize: (bytes) => format.parse(bytes.toString()),
+    },
+    forState: {
+      serialize: (value, { isKey }) => state.stringify(value, isKey),
+      deserialize: (bytes) => state.parse(bytes.toString()),
+    },
   };
 }
 
 function schemaSerdes(
   schema: StandardSchema,
-  format: JsonFormat,
-  textOf: TextOf,
+  { topic: format, state }: JsonFormats,
   options: WriteOptions,
 ): JsonSerdes {
   const codec = new SchemaJson(schema, format, options);
+  // State is not published, and an aggregate may need fields that the schema does not declare.
+  const stripUnknown = options.stripUnknown ?? false;
+  const stateCodec = new SchemaJson(schema, state, { ...options, stripUnknown });
+
   return {
     serde: {
       serialize: (value, to) => codec.write(value, to),
-      deserialize: (bytes, { topic }) => outputOf(codec.read(textOf(bytes, topic), topic), topic),
+      deserialize: (bytes, { topic }) => outputOf(codec.read(bytes.toString(), topic), topic),
     },
     forState: {
-      serialize: (value, { topic }) => format.stringify(codec.inputFor(value, topic)),
+      serialize: (value, { topic, isKey }) =>
+        state.stringify(stateCodec.inputFor(value, topic), isKey),
       deserialize: (bytes, { topic }) =>
-        outputOf(validate(schema, format.parse(textOf(bytes, topic)), topic), topic),
+        outputOf(validate(schema, state.parse(bytes.toString()), topic), topic),
     },
+    reviveState: (bytes, { topic }) => outputOf(stateCodec.read(bytes.toString(), topic), topic),
   };
 }
 
@@ -138,16 +127,5 @@ function checkedOptions(options: object = {}): JsonOptions {
   throw new TypeError(
     'serdes.json: expected a Standard Schema, or { largeIntegers: "bigint" | "number", ' +
       "stripUnknown: boolean, lossy: boolean }.",
-  );
-}
-
-function warnOfRounding(text: string, topic: string): void {
-  if (hasAdvised(thisProcess, "NARU_JSON_INTEGER_ROUNDED") || !hasRoundedInteger(text)) return;
-
-  advise(
-    thisProcess,
-    "NARU_JSON_INTEGER_ROUNDED",
-    `serdes.json rounded an integer beyond 2^53 in topic ${topic}. ` +
-      'Use serdes.json({ largeIntegers: "bigint" }) to keep such values exact, or "number" to accept rounding.',
   );
 }

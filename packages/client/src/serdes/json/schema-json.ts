@@ -1,9 +1,12 @@
+import { advise, hasAdvised, thisProcess } from "@naru/runtime";
 import { isDeepEqual } from "@naru/runtime/node";
 import type { SerdeContext } from "../serde.ts";
 import { declaredFields } from "./declared-fields.ts";
+import { hasRoundedInteger } from "./exact-json.ts";
 import { corruptionError, corruptionIn, LOSSY_SERDE } from "./json-corruption.ts";
+import type { JsonFormat } from "./json-formats.ts";
 import { isPlainData } from "./plain-data.ts";
-import { validateReviving, validateRevivingUrls, type Reviver } from "./revive.ts";
+import { validateReviving, validateRevivingUrls } from "./revive.ts";
 import {
   describeIssues,
   tryZodEncode,
@@ -12,17 +15,15 @@ import {
   type SchemaResult,
   type StandardSchema,
 } from "./standard-schema.ts";
+import { dropUnknownFields, keepsAllFields } from "./unknown-fields.ts";
 
-/** Converts between values and JSON text. */
-export interface JsonFormat {
-  readonly parse: (text: string) => unknown;
-  readonly stringify: (value: unknown) => string;
-  readonly revive: Reviver;
-}
+const LARGE_INTEGER_HINT =
+  "An integer beyond 2^53 is read as a bigint. Declare a bigint, or pass { largeIntegers: " +
+  '"number" } to serdes.json to round it.';
 
 /** The options of `serdes.json` that affect serialization. */
 export interface WriteOptions {
-  readonly stripUnknown: boolean;
+  readonly stripUnknown: boolean | undefined;
   readonly lossy: boolean;
 }
 
@@ -40,14 +41,26 @@ export class SchemaJson {
 
   /** Returns the schema's output for JSON text. */
   read(text: string, topic: string): SchemaResult {
-    const { parse, revive } = this.#format;
+    const { parse, revivers } = this.#format;
     const check = (value: unknown): SchemaResult => validate(this.#schema, value, topic);
-    const result = validateReviving(parse(text), check, revive);
-    if (result.issues === undefined) return result;
+    let closest = validateReviving(parse(text), check, revivers[0]!);
+    if (closest.issues === undefined) return closest;
 
-    // Many strings parse as URLs, and would use up the attempts of the first search.
-    const withUrls = validateRevivingUrls(parse(text), check, revive) ?? result;
-    return (withUrls.issues?.length ?? 0) < result.issues.length ? withUrls : result;
+    // Many strings parse as URLs, and would use up the attempts of the other searches.
+    const searches = [
+      ...revivers.slice(1).map((revive) => () => validateReviving(parse(text), check, revive)),
+      ...revivers.map((revive) => () => validateRevivingUrls(parse(text), check, revive)),
+    ];
+    for (const search of searches) {
+      const result: SchemaResult = search() ?? closest;
+      if (result.issues === undefined) return result;
+      if (result.issues.length < closest.issues.length) closest = result;
+    }
+
+    const acceptsRounded = hasRoundedInteger(text) && check(JSON.parse(text)).issues === undefined;
+    return acceptsRounded
+      ? { issues: [...closest.issues, { message: LARGE_INTEGER_HINT }] }
+      : closest;
   }
 
   /** Returns the JSON text for an input of the schema, or for an output that can be reversed. */
@@ -84,13 +97,27 @@ export class SchemaJson {
       if (input !== value) result = check(input);
     }
     const output = outputOf(result, topic);
-    if (!this.#options.stripUnknown) return input;
-    const declared = declaredFields(input, output, check);
+
+    const { stripUnknown } = this.#options;
+    if (stripUnknown === false) return input;
+    const declared = stripUnknown ? declaredFields(input, output, check) : undefined;
     if (declared !== undefined) return declared;
-    throw new TypeError(
-      `topic ${topic}: stripUnknown cannot determine the declared fields, because the schema's ` +
-        "transform renames or combines fields. Use a strict schema instead.",
-    );
+    return keepsAllFields(input, output) ? input : this.#withoutUnknown(input, output, topic);
+  }
+
+  #withoutUnknown(input: unknown, output: unknown, topic: string): unknown {
+    const stripped = dropUnknownFields(input, output, {
+      validate: (value) => validate(this.#schema, value, topic),
+      validateJson: (value) => this.read(this.#format.stringify(value), topic),
+    });
+    if (stripped === undefined)
+      throw new TypeError(
+        `topic ${topic}: cannot determine which fields the schema keeps. Pass { stripUnknown: ` +
+          "false } to serdes.json to publish all fields, and use a strict schema to reject unknown ones.",
+      );
+
+    if (this.#options.stripUnknown === undefined) warnOfDropped(stripped.dropped, topic);
+    return stripped.value;
   }
 
   /** Returns the JSON form of an output if that is its input, as with a string parsed to a Date. */
@@ -108,5 +135,21 @@ export class SchemaJson {
   #parsesTo(text: string, output: unknown, topic: string): boolean {
     const result = this.read(text, topic);
     return result.issues === undefined && isDeepEqual(result.value, output);
+  }
+}
+
+/** Logs each field once, also if it is below many keys of a map. */
+function warnOfDropped(paths: Iterable<string>, topic: string): void {
+  for (const path of paths) {
+    const subject = `${topic} ${path.slice(path.lastIndexOf(".") + 1)}`;
+    if (hasAdvised(thisProcess, "NARU_JSON_FIELD_DROPPED", subject)) continue;
+
+    advise(
+      thisProcess,
+      "NARU_JSON_FIELD_DROPPED",
+      `topic ${topic}: the field ${path.replace(/^\./, "")} is not sent, because the schema does ` +
+        "not keep it. Declare the field, or pass { stripUnknown: true } to serdes.json to drop it silently.",
+      { subject },
+    );
   }
 }

@@ -54,9 +54,34 @@ export function describeIssues(issues: readonly SchemaIssue[]): string {
     const field = pathOf(issue)
       .map((key) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`))
       .join("");
-    return field === "" ? issue.message : `${field.replace(/^\./, "")}: ${issue.message}`;
+    const message = issueMessage(issue);
+    return field === "" ? message : `${field.replace(/^\./, "")}: ${message}`;
   };
   return issues.map(describe).join("; ");
+}
+
+/** Returns an error's message without the value, which Valibot, ArkType and Zod 3 quote. */
+export function issueMessage(issue: SchemaIssue): string {
+  const { message, received, code, kind } = issue as SchemaIssue & Record<string, unknown>;
+  if (code === "invalid_enum_value") return message.replace(/, received '.*/s, "");
+
+  if (" arkKind" in issue)
+    return message
+      .replace(/\(.*\) (?=must be\.\.\.\n)/s, "")
+      .replace(/ \(was (?!(?:an? \w+|missing|null|undefined|boolean)\)$).*/s, "");
+
+  // Valibot reports a missing key as "undefined", and an object by the name of its class.
+  const { input } = issue as { input?: unknown };
+  const isQuoted = kind !== undefined && typeof received === "string" && input !== undefined;
+  const isDate = Object.prototype.toString.call(input) === "[object Date]";
+  if (!isQuoted || (typeof input === "object" && !isDate)) return message;
+
+  const type = isDate ? "Date" : typeof input;
+  if (received.startsWith('"')) return message.replaceAll(received, type);
+  // The length of a string is not its value.
+  return typeof input !== "string" && message.endsWith(` ${received}`)
+    ? message.slice(0, -received.length) + type
+    : message;
 }
 
 /** Returns the keys that lead to an error. A path segment is a key, or an object with `key`. */
