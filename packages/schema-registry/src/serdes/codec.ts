@@ -2,8 +2,6 @@ import { escapeControls, messageOf } from "@naru/runtime";
 import { SchemaRegistryError } from "../client/schema-registry-error.ts";
 import type { SchemaSource } from "../client/schema-source.ts";
 
-const QUOTED_LENGTH_MAX = 40;
-
 /** Serializes the values of one schema. */
 export interface Encoder {
   /** The name that the record name strategies use. */
@@ -41,7 +39,7 @@ export function compileOrReject<Result>(schemaLabel: string, compile: () => Resu
   }
 }
 
-/** Creates an error from a failure and its cause. Escapes the message, which may quote data. */
+/** Creates an error from a failure and its cause. Escapes the field names in its message. */
 export function serdeError(
   code: SchemaRegistryError["code"],
   failure: string,
@@ -51,7 +49,7 @@ export function serdeError(
   return new SchemaRegistryError(code, escapeControls(message), { cause });
 }
 
-/** Describes an invalid field, as in `lines[0].price is "ten", expected double`. */
+/** Describes an invalid field, as in `lines[0].price is a string, expected double`. */
 export function fieldProblem(path: readonly string[], value: unknown, expectation: string): string {
   return `${fieldName(path)} is ${describe(value)}, ${expectation}`;
 }
@@ -62,21 +60,14 @@ export function fieldName(path: readonly string[]): string {
   return field.replace(/^\./, "") || "the value";
 }
 
+/** Names only the type, because a message is logged and a value may be confidential. */
 function describe(value: unknown): string {
   if (value === undefined) return "missing";
-  if (typeof value === "string")
-    return JSON.stringify(
-      value.length > QUOTED_LENGTH_MAX ? `${value.slice(0, QUOTED_LENGTH_MAX)}...` : value,
-    );
+  if (value === null || (typeof value === "number" && !Number.isFinite(value)))
+    return String(value);
+  if (typeof value !== "object") return `a ${typeof value}`;
   if (Array.isArray(value)) return "an array";
   if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
-  if (
-    typeof value === "number" ||
-    typeof value === "bigint" ||
-    typeof value === "boolean" ||
-    value === null
-  )
-    return String(value);
   return tagOf(value) === "Object" ? "an object" : `a ${tagOf(value)}`;
 }
 

@@ -36,7 +36,7 @@ export function readSchemaId(bytes: Buffer): SchemaId {
   if (id !== undefined) return id;
   throw new SchemaRegistryError(
     "INVALID_RECORD",
-    `The data does not start with a magic byte and a schema ID (found 0x${bytes.toString("hex", 0, ID_END)}). ` +
+    "The data does not start with a magic byte and a schema ID. " +
       "It was not written by a schema registry serializer.",
   );
 }
@@ -53,7 +53,7 @@ export function readMessageIndexes(bytes: Buffer): { indexes: readonly number[];
   const cursor = new VarintCursor(bytes, start);
   const length = cursor.varint();
   if (length < 1 || length > INDEX_COUNT_MAX)
-    throw new RangeError(`found ${length} message indexes, expected 1 to ${INDEX_COUNT_MAX}`);
+    throw new RangeError(`expected 1 to ${INDEX_COUNT_MAX} message indexes`);
   return { indexes: Array.from({ length }, () => cursor.varint()), end: cursor.position };
 }
 

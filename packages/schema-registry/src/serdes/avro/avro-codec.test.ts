@@ -58,20 +58,20 @@ test("values encode to the bytes in the Avro specification, and round-trip throu
 
 test("an invalid value is rejected with its path, and never rounded", () => {
   const cases: [unknown, unknown, string][] = [
-    ["double", "ten", 'is "ten", expected double'],
+    ["double", "ten", "is a string, expected double"],
     ["string", undefined, "is missing, expected string"],
-    ["long", 2 ** 53, "is 9007199254740992, expected long"],
-    ["long", 2n ** 63n, "is 9223372036854775808, expected long"],
-    [money, "1.005", 'is "1.005", expected a decimal string with precision 4 and scale 2'],
-    [money, 100, "is 100, expected a decimal"],
-    [logical("int", "date"), "2026-02-30", 'is "2026-02-30", expected a date'],
+    ["long", 2 ** 53, "is a number, expected long"],
+    ["long", 2n ** 63n, "is a bigint, expected long"],
+    [money, "1.005", "is a string, expected a decimal string with precision 4 and scale 2"],
+    [money, 100, "is a number, expected a decimal"],
+    [logical("int", "date"), "2026-02-30", "is a string, expected a date"],
     [logical("long", "timestamp-millis"), new Date(NaN), "is a Date, expected"],
-    [logical("long", "timestamp-micros"), "2026-02-30T00:00:00Z", 'is "2026-02-30T.*, expected'],
-    ["float", 1e39, "is 1e.39, expected float"],
-    [kind, "constructor", 'is "constructor", expected one of A, B'],
-    [["int", "string"], true, "is true, expected int or string"],
+    [logical("long", "timestamp-micros"), "2026-02-30T00:00:00Z", "is a string, expected"],
+    ["float", 1e39, "is a number, expected float"],
+    [kind, "constructor", "is a string, expected one of A, B"],
+    [["int", "string"], true, "is a boolean, expected int or string"],
     [{ type: "map", values: "int" }, new Map([["a", 1]]), "is a Map, expected map"],
-    [record("Inner", { a: "int" }, { a: 1 }), "x", 'is "x", expected Inner'],
+    [record("Inner", { a: "int" }, { a: 1 }), "x", "is a string, expected Inner"],
   ];
   for (const [type, x, problem] of cases) {
     const { write } = rig(
@@ -182,7 +182,9 @@ test("a mismatch between reader and writer schemas fails only the records that u
   ];
   for (const [writer, reader, fitting, other, message] of cases) {
     const { write, read } = rig(record("R", { x: writer }));
-    assert.deepEqual(read(write({ x: fitting }), record("R", { x: reader })), { x: fitting });
+    const tag = writer === events && { $type: "a.Paid" };
+    const written = write({ x: tag ? { ...tag, id: 1 } : fitting });
+    assert.deepEqual(read(written, record("R", { x: reader })), { x: fitting });
     assert.throws(() => read(write({ x: other }), record("R", { x: reader })), message);
   }
 });

@@ -49,10 +49,9 @@ test("envelopes with the same fields are compared by their nested records", () =
   assert.throws(() => roundTrip(schema, { data: { id: "1", amount: "2" } }), /\$type/);
 });
 
-test("a record that lacks a required field, or would drop a kept one, does not compete", () => {
+test("a record that lacks a required field does not compete", () => {
   const refunded = record("shop.Refunded", { id: "string", amount: "double", reason: "string" });
-  const counted = record("shop.Counted", { amount: "double", row: "int" });
-  assert.deepEqual(roundTrip([cancelled, refunded, counted], { id: "1", amount: 2, row: 7 }), {
+  assert.deepEqual(roundTrip([cancelled, refunded], { id: "1", amount: 2, row: 7 }), {
     $type: "shop.Cancelled",
     id: "1",
   });
@@ -101,17 +100,27 @@ test("enums with a common symbol do not rule a record out", () => {
   assert.throws(() => roundTrip(schema, { channel: "APP", amount: 2 }), /not a valid B/);
 });
 
-test("of two envelopes that each keep more of one field, the first is written", () => {
-  const schema = [
-    record("A", { first: paid, second: cancelled }),
-    record("B", { first: "shop.Cancelled", second: "shop.Paid" }),
-  ];
+test("$type is required if several records could be meant", () => {
+  const arrayOf = (items: object) => ({ type: "array", items });
   const data = { id: "1", amount: 2 };
-  assert.deepEqual(roundTrip(schema, { first: data, second: data }), {
-    $type: "A",
-    first: data,
-    second: { id: "1" },
-  });
+  const cases: [a: object, b: object, value: object][] = [
+    [{ id: "string" }, { id: "string" }, { id: "1" }],
+    [{ id: "string" }, { id: "string" }, { id: "1", row: 7 }],
+    [{ id: "string" }, { id: "string", note: ["null", "string"] }, { id: "1" }],
+    [{ id: "string" }, { amount: "double" }, data],
+    [
+      { x: paid, y: cancelled },
+      { x: "shop.Cancelled", y: "shop.Paid" },
+      { x: data, y: data },
+    ],
+    [{ x: arrayOf(cancelled) }, { x: arrayOf(paid) }, { x: [{ id: "1", amount: "2" }] }],
+  ];
+
+  for (const [a, b, value] of cases) {
+    const schema = [record("A", a), record("B", b)];
+    assert.throws(() => roundTrip(schema, value), /could be A or B\. Set \$type/);
+    assert.equal((roundTrip(schema, { ...value, $type: "A" }) as { $type: string }).$type, "A");
+  }
 });
 
 test("a wrapped value fails instead of becoming a record of defaults", () => {

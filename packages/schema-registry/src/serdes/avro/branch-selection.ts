@@ -65,14 +65,20 @@ function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType 
   );
   if (candidates.length === 1) return candidates[0];
 
-  const exact = candidates.find((type) => fits(type, value, { isExact: true }));
-  if (exact !== undefined) return exact;
-  if (!isRecord(value)) return candidates.find((type) => fits(type, value));
+  const isExact = (type: AvroType): boolean => fits(type, value, { isExact: true });
+  if (!isRecord(value))
+    return candidates.find(isExact) ?? candidates.find((type) => fits(type, value));
+
+  const exact = candidates.filter(isExact);
+  if (exact.length > 0) return soleBranch(exact, value);
 
   const branch = candidates.find(
     (type) => fits(type, value) && !closerRecord(type, branches, value),
   );
-  if (branch !== undefined) return branch;
+  if (branch !== undefined) {
+    const rivals = candidates.filter((other) => mayBeMeant({ other, type: branch }, value));
+    return soleBranch([branch, ...rivals], value);
+  }
 
   const wrapped = unwrap(branches, value);
   if (wrapped !== undefined) throw wrapperError(value, wrapped.branch);
@@ -84,6 +90,44 @@ function bestCandidate(branches: readonly AvroType[], value: unknown): AvroType 
     value,
     `but it is not a valid ${labelOf(closer)}, and ${labelOf(inexact)} would ` +
       "drop some of its fields. Correct the value, or set $type to the record's full name",
+  );
+}
+
+/** Returns the first of the branches that a value may be meant for, unless several are records. */
+function soleBranch(branches: readonly AvroType[], value: unknown): AvroType {
+  const records = branches.filter(({ kind }) => kind === "record");
+  if (records.length < 2) return branches[0]!;
+
+  throw new InvalidValue(
+    value,
+    `but it could be ${records.map(labelOf).join(" or ")}. Set $type to the record's full name`,
+  );
+}
+
+/** Returns whether a value that `type` fits, with some properties dropped, may be an `other`. */
+function mayBeMeant({ other, type }: TypePair, value: Record<string, unknown>): boolean {
+  if (other === type || other.kind !== "record" || type.kind !== "record") return false;
+  if (!hasRequiredFields(other, value) || excludesOther({ other, type }, value)) return false;
+  if (keepsMore({ other: type, type: other }, value) && !keepsMore({ other, type }, value))
+    return false;
+
+  const mayBeMistyped = (name: string): boolean =>
+    other.fields.has(name) &&
+    dropsFieldOf({ other: fieldType(other, name), type: fieldType(type, name) }, value[name]);
+  return fits(other, value) || keptProperties(type, value).some(mayBeMistyped);
+}
+
+/** Returns whether `type` drops a nested property that may be a mistyped field of `other`. */
+function dropsFieldOf({ other, type }: TypePair, value: unknown): boolean {
+  if (other === type || typeof value !== "object" || value === null) return false;
+  if ("element" in other && "element" in type) {
+    const elements = { other: other.element, type: type.element };
+    return Object.values(value).some((item) => dropsFieldOf(elements, item));
+  }
+  if (other.kind === "union" || type.kind === "union") return !fits(type, value, { isExact: true });
+
+  return (
+    isRecord(value) && (keepsMore({ other, type }, value) || mayBeMeant({ other, type }, value))
   );
 }
 

@@ -31,12 +31,12 @@ test("the serde's own schema selects the union branch, by name or by an alias in
 });
 
 test("a record type that the target lacks is rejected, not written as a different record type", () => {
-  for (const [own, target] of [
+  for (const [own, target, value = { id: 1 }] of [
     [event("Lost"), events],
     [events[1], [events[0]]],
-    [events.toReversed(), events[0]],
+    [events.toReversed(), events[0], declined],
   ])
-    assert.throws(() => convert({ id: 1 }, own, target), /items\[0\] .* no type or alias for/);
+    assert.throws(() => convert(value, own, target), /items\[0\] .* no type or alias for/);
 });
 
 test("a renamed field keeps its value instead of getting the default", () => {

@@ -29,7 +29,7 @@ test("a union wrapper selects its branch", () => {
   ];
   for (const [schema, json, hex] of cases) assert.equal(write(schema, json), hex);
 
-  assert.throws(() => write(["int", "string"], { int: "a" }), /is "a", expected int/);
+  assert.throws(() => write(["int", "string"], { int: "a" }), /is a string, expected int/);
 });
 
 test("plain JSON that resembles a wrapper keeps its meaning", () => {

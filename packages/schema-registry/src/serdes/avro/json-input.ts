@@ -104,7 +104,7 @@ function fromString(type: AvroType, text: string, encoding: Encoding): unknown {
 function fromByteString(type: AvroType, text: string): unknown {
   if (logicalTypeOf(type) === "decimal" && /^-?\d+\.\d+$/.test(text))
     throw new TypeError(
-      `the decimal "${text}" is ambiguous, because JSON with union wrappers holds a decimal's bytes. ` +
+      "a quoted decimal is ambiguous, because JSON with union wrappers holds a decimal's bytes. " +
         "Remove its quotes, or the wrappers",
     );
 

@@ -44,9 +44,9 @@ test("a validation error names the field, even if the field is in a referenced s
       { ...base, items: { $ref: "order.json" } },
       { references: [{ name: "order.json", schema: order }] },
     );
-    assert.throws(() => write([{ id: "1" }]), /\[0\].id is "1", but must be integer/);
+    assert.throws(() => write([{ id: "1" }]), /\[0\].id is a string, but must be integer/);
     assert.throws(() => write([{}]), /\[0\].id is missing/);
-    assert.throws(() => write([{ id: 1, x: 2 }]), /\[0\].x is 2, but is not in the schema/);
+    assert.throws(() => write([{ id: 1, x: 2 }]), /\[0\].x is a number, but is not in the schema/);
     assert.throws(() => write([{ id: 1, price: NaN }]), /price is null/);
   }
 });

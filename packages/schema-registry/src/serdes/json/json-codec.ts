@@ -1,4 +1,9 @@
-import { parseExact, restoreLargeIntegers, stringifyExact } from "@naru/client/tools";
+import {
+  parseExact,
+  parseJsonText,
+  restoreLargeIntegers,
+  stringifyExact,
+} from "@naru/client/tools";
 import { parseJson, printJson } from "../../formats/exact-json.ts";
 import { JsonSchema } from "../../formats/json-schema/json-schema.ts";
 import { documentUri, SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
@@ -111,7 +116,7 @@ function encoder(documents: SchemaDocuments, validate: Validate | undefined): En
 function decoder(validate: Validate | undefined): Decode {
   return (bytes, header) => {
     const text = jsonPayload(bytes, header);
-    const parsedValue: unknown = JSON.parse(text);
+    const parsedValue = parseJsonText(text);
     check(validate?.(parsedValue));
     return restoreLargeIntegers(parsedValue, text);
   };

@@ -6,6 +6,10 @@ import type { SchemaBundle } from "./schema-bundle.ts";
 /** Allows for the rounding errors of arithmetic, as in 0.1 + 0.2. */
 const MULTIPLE_TOLERANCE = 1e-6;
 
+const TOO_WIDE =
+  "the schema is too wide for the validator, which supports about 1,000 properties in one " +
+  "object. Split the object with $ref, or set jsonFailInvalidSchema to false";
+
 /** Returns the first problem of a JSON value. */
 export type Validate = (value: unknown) => string | undefined;
 
@@ -26,7 +30,7 @@ export function jsonValidator({ schema }: SchemaBundle, { useDefaults = false } 
   const ownProperties = Object.getOwnPropertyNames(Object.prototype).some((name) =>
     text.includes(`"${name}"`),
   );
-  const validate = new Ajv2020({ ...options, ownProperties, useDefaults })
+  const ajv = new Ajv2020({ ...options, ownProperties, useDefaults })
     .removeKeyword("multipleOf")
     .addKeyword({
       keyword: "multipleOf",
@@ -35,9 +39,26 @@ export function jsonValidator({ schema }: SchemaBundle, { useDefaults = false } 
       errors: false,
       compile: multipleTest,
       error: { message: ({ schema: step }) => `must be multiple of ${step}` },
-    })
-    .compile(schema);
-  return (value) => (validate(value) ? undefined : problemOf(validate.errors!));
+    });
+
+  try {
+    const validate = ajv.compile(schema);
+    return (value) => {
+      try {
+        return validate(value) ? undefined : problemOf(validate.errors!);
+      } catch (error) {
+        // The engine compiles the generated code at its first call.
+        throw explainOverflow(error, `the value is nested too deeply, or ${TOO_WIDE}`);
+      }
+    };
+  } catch (error) {
+    throw explainOverflow(error, TOO_WIDE);
+  }
+}
+
+/** Ajv nests the code for each property in that of the previous one, and overflows the stack. */
+function explainOverflow(cause: unknown, problem: string): unknown {
+  return (cause as Error).name === "RangeError" ? new RangeError(problem, { cause }) : cause;
 }
 
 /** Replaces Ajv's `multipleOf`, whose floating-point error grows with the value. */

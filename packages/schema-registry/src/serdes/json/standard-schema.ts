@@ -1,4 +1,5 @@
 import type { StandardSchema } from "@naru/client";
+import { issueMessage } from "@naru/client/tools";
 import type { SchemaType } from "../../client/schema-source.ts";
 import { fieldName } from "../codec.ts";
 import type { SchemaInput } from "../serde-options.ts";
@@ -37,9 +38,10 @@ export function parseWith(validator: StandardSchema, value: unknown): unknown {
     throw new TypeError("the schema validates asynchronously. Remove its asynchronous checks");
   }
   if (result.issues === undefined) return result.value;
-  const { message, path = [] } = result.issues[0]!;
+  const issue = result.issues[0]!;
+  const { path = [] } = issue;
   const steps = Array.from(path as (PropertyKey | { key: PropertyKey })[], (step) =>
     String(typeof step === "object" ? step.key : step),
   );
-  throw new TypeError(`${fieldName(steps)} is invalid. ${message}`);
+  throw new TypeError(`${fieldName(steps)} is invalid. ${issueMessage(issue)}`);
 }

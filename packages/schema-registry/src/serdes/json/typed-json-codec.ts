@@ -4,7 +4,7 @@
 // matches the schema is therefore returned as it is. Any other record, such as one of another
 // version, is adapted by the validator or by the schema's defaults, or else rejected.
 import type { StandardSchema } from "@naru/client";
-import { hasRoundedInteger } from "@naru/client/tools";
+import { hasRoundedInteger, parseJsonText } from "@naru/client/tools";
 import { SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
 import type { Decode } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
@@ -54,7 +54,7 @@ export function typedJsonFormat(schema: object, use: "topic" | "state"): SerdeFo
 function decoder(validate: Validate | undefined, adapt: Convert): Decode {
   return (bytes, header) => {
     const text = jsonPayload(bytes, header);
-    const value: unknown = JSON.parse(text);
+    const value = parseJsonText(text);
     if (hasRoundedInteger(text))
       throw new RangeError(
         "an integer beyond 2^53 would be rounded. Use jsonSchema, which reads it as a bigint",

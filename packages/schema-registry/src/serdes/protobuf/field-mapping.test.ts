@@ -55,13 +55,13 @@ test("a value is converted to the selected type if nothing is lost", () => {
 
 test("a value that cannot be mapped to the selected schema is rejected", () => {
   const cases: [string, string, object, RegExp][] = [
-    ["int64 a = 1;", a, { a: 2n ** 40n }, /a is 1099511627776, expected int32/],
-    [a, "bool a = 1;", { a: 2 }, /a is 2, expected bool/],
+    ["int64 a = 1;", a, { a: 2n ** 40n }, /a is a bigint, expected int32/],
+    [a, "bool a = 1;", { a: 2 }, /a is a number, expected bool/],
     ["bytes a = 1;", "string a = 1;", { a: Buffer.of(255) }, /expected string/],
     [`repeated ${a}`, a, { a: [1, 2] }, /expected at most one item/],
-    [ab, `oneof o { ${ab} }`, { a: 5, b: 6 }, /b is 6, .* a sets the same field or oneof/],
+    [ab, `oneof o { ${ab} }`, { a: 5, b: 6 }, /b is a number, .* a sets the same field or oneof/],
     [a, "int32 x = 1;", { a: 5, x: 6 }, /sets the same field/],
-    [a, "double x = 1;", { a: 5 }, /a is 5, expected only the fields x/],
+    [a, "double x = 1;", { a: 5 }, /a is a number, expected only the fields x/],
   ];
   for (const [own, selected, value, error] of cases)
     assert.throws(() => write(own, selected, value), error);

@@ -35,8 +35,9 @@ test("message indexes follow the order in which the schema text declares its mes
     ["00", "0202", "040200"],
   );
   assert.equal(rig().readJson("0200 0a0161"), '{"city_name":"a","kind":"NEW","prices":[]}');
-  assert.throws(() => rig().read("0208"), /no message has the indexes \[4\]/);
-  assert.throws(() => rig().read("feffffff07"), /expected 1 to 100/);
+  for (const withoutIndexes of ["0208", "0a024142", "0805", ""])
+    assert.throws(() => rig().read(withoutIndexes), /message indexes .* are missing or invalid/);
+  assert.throws(() => rig().read("feffffff07"), /missing or invalid/);
   assert.throws(() => rig().read("0202", schema), /is a.Second, expected a.First/);
   assert.throws(() => rig("Third"), /Choose from a.First, a.Second, a.Second.Inner/);
 });
@@ -65,13 +66,16 @@ test("JSON text can have a timestamp as databases export it, and other strings a
 
 test("an invalid or misspelled field is rejected with its path", () => {
   const cases: [unknown, RegExp][] = [
-    [{ city_name: "a" }, /city_name is "a", expected only the fields cityName, kind, prices, by/],
-    [{ cityName: 5 }, /cityName is 5, expected string/],
-    [{ kind: "NOW" }, /kind is "NOW", expected one of NEW, OLD/],
-    [{ prices: [{ cents: 2 ** 53 }] }, /prices\[0\].cents is 9007199254740992, expected int64/],
-    [{ by: { case: "card", value: -1n } }, /by.value is -1, expected uint64/],
+    [
+      { city_name: "a" },
+      /city_name is a string, expected only the fields cityName, kind, prices, by/,
+    ],
+    [{ cityName: 5 }, /cityName is a number, expected string/],
+    [{ kind: "NOW" }, /kind is a string, expected one of NEW, OLD/],
+    [{ prices: [{ cents: 2 ** 53 }] }, /prices\[0\].cents is a number, expected int64/],
+    [{ by: { case: "card", value: -1n } }, /by.value is a bigint, expected uint64/],
     [{ by: { card: 1n } }, /by is an object, expected \{ case, value \}/],
-    ["text", /the value is "text", expected a.First/],
+    ["text", /the value is a string, expected a.First/],
   ];
   for (const [value, problem] of cases) assert.throws(() => rig().write(value), problem);
 });

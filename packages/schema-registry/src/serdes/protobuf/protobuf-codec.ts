@@ -1,5 +1,6 @@
 import { fromJsonString, type DescMessage } from "@bufbuild/protobuf";
 import { parseExact } from "@naru/client/tools";
+import { messageOf } from "@naru/runtime";
 import { serdeConfigs } from "../../client/registry-configs.ts";
 import type { SchemaSource } from "../../client/schema-source.ts";
 import { protoImportPaths } from "../../formats/protobuf/parse-proto.ts";
@@ -13,6 +14,12 @@ import { MessageReader } from "./message-reader.ts";
 import { MessageWriter } from "./message-writer.ts";
 import { ProtoFile } from "./proto-file.ts";
 import { protobufJson } from "./protobuf-json.ts";
+
+/** The start of an error of the runtime's JSON parser, up to the value that it quotes. */
+const JSON_PROBLEM = new RegExp(
+  String.raw`^.*? from JSON(?:: key ".*" is unknown$|` +
+    String.raw`: (?:list item #\d+: )?[a-z][^":]*?(?=,? (?:but )?got | ?[":]|$))?`,
+);
 
 /** Returns Protobuf's binary encoding for one message type. */
 export function protobufFormat(message: string | undefined): SerdeFormat {
@@ -65,11 +72,7 @@ function encoder(
   return {
     recordName: type.typeName,
     messageIndexes: indexes,
-    // Large integers are quoted first, because the runtime's parser would round them.
-    parseJson: (text) =>
-      fromJsonString(type, jsonOf(withRfcTimestamps(type, parseExact(text))), {
-        registry: file.registry,
-      }),
+    parseJson: (text) => parseMessage(type, text, file),
     encode(value, prefix) {
       try {
         return mappingWriter.encode(value, prefix);
@@ -90,7 +93,34 @@ function decoder<Value>(
   read: (type: DescMessage, bytes: Buffer, start: number) => Value,
 ): Decode<Value> {
   return (bytes, header) => {
-    const { indexes, end } = readMessageIndexes(header ?? bytes);
-    return read(file.messageAt(indexes), bytes, header === undefined ? end : 0);
+    const { type, end } = messageTypeIn(file, header ?? bytes);
+    return read(type, bytes, header === undefined ? end : 0);
   };
+}
+
+/** Without indexes, the first bytes of the message are read as indexes, so none are quoted. */
+function messageTypeIn(file: ProtoFile, prefix: Buffer): { type: DescMessage; end: number } {
+  try {
+    const { indexes, end } = readMessageIndexes(prefix);
+    return { type: file.messageAt(indexes), end };
+  } catch (cause) {
+    throw new RangeError(
+      "the message indexes after the schema ID are missing or invalid. Some serializers, such as " +
+        "@kafkajs/confluent-schema-registry, omit them. Write the record with another serializer",
+      { cause },
+    );
+  }
+}
+
+function parseMessage(type: DescMessage, text: string, { registry }: ProtoFile): unknown {
+  // Large integers are quoted first, because the runtime's parser would round them.
+  const json = jsonOf(withRfcTimestamps(type, parseExact(text)));
+  try {
+    return fromJsonString(type, json, { registry });
+  } catch (error) {
+    const [problem = "the JSON does not match the message"] =
+      JSON_PROBLEM.exec(messageOf(error)) ?? [];
+    // oxlint-disable-next-line preserve-caught-error -- the cause would quote the value
+    throw new TypeError(problem);
+  }
 }
