@@ -6,7 +6,7 @@ const events = require("node:events");
 const { test } = require("node:test");
 const { setTimeout } = require("node:timers/promises");
 const { Scope } = require("@nestjs/common");
-const { APP_GUARD, NestFactory } = require("@nestjs/core");
+const { APP_GUARD, LazyModuleLoader, NestFactory } = require("@nestjs/core");
 const { KafkaListener, KafkaModule, KafkaTemplate } = require("naru/nestjs");
 
 const [bootstrapServers] = process.argv.slice(2);
@@ -29,8 +29,8 @@ function create(metadata, logger = false) {
 /** Returns the providers of a listener, and of a global guard that rejects every record. */
 function guardedListener(topic, handler) {
   class Orders {
-    save() {
-      return handler();
+    save(message) {
+      return handler(message);
     }
   }
   const options = { topics: topic, groupId: topic, consumer: { autoOffsetReset: "earliest" } };
@@ -81,37 +81,40 @@ void test("handlers finish before the shutdown hooks, and the last hook can send
   await assert.rejects(template.send("shutdown", "late"), /closed/);
 });
 
-void test("a global guard that rejects a record is named", async () => {
-  const { promise: named, resolve } = Promise.withResolvers();
-  const warn = (line) => line.includes("global guard HttpGuard") && resolve();
-  const imports = [KafkaModule.forRoot({ bootstrapServers })];
+void test("a global guard requires inheritAppConfig, and applies with true", async () => {
   const providers = guardedListener("guarded", assert.fail);
-  const app = await create({ imports, providers }, { log() {}, error() {}, warn });
+  await assert.rejects(
+    create({ imports: [KafkaModule.forRoot({ bootstrapServers })], providers }),
+    /guard HttpGuard.*inheritAppConfig/,
+  );
+
+  const { promise: rejected, resolve } = Promise.withResolvers();
+  const log = (line) => line.includes("Forbidden resource") && resolve();
+  const imports = [KafkaModule.forRoot({ bootstrapServers, inheritAppConfig: true })];
+  const app = await create({ imports, providers }, { log() {}, error: log, warn: log });
 
   await app.get(KafkaTemplate).send("guarded", "book");
-  await named;
+  await rejected;
   await app.close();
 });
 
-void test("an unparsed message and the listener of a scoped factory are reported", async () => {
-  const warnings = new events.EventEmitter();
-  const warn = (line) => warnings.emit(/NARU_NEST_(\w+)/.exec(line)?.[1]);
-  const reported = ["UNPARSED_MESSAGE", "SCOPED_FACTORY"].map((code) =>
-    events.once(warnings, code),
-  );
-  const [Orders] = guardedListener("unparsed", () => {});
-  Reflect.defineMetadata("design:paramtypes", [Array], Orders.prototype, "save");
+void test("a class gets parsed JSON, and a scoped factory or lazy module with a listener fails", async () => {
+  const { promise: order, resolve } = Promise.withResolvers();
+  const [Orders] = guardedListener("parsed", resolve);
+  Reflect.defineMetadata("design:paramtypes", [HttpGuard], Orders.prototype, "save");
   const [Hidden] = guardedListener("hidden", assert.fail);
   const factory = { provide: "hidden", useFactory: () => new Hidden(), scope: Scope.REQUEST };
   const imports = [KafkaModule.forRoot({ bootstrapServers })];
-  const app = await create(
-    { imports, providers: [Orders, factory] },
-    { log() {}, error() {}, warn },
-  );
+  const app = await create({ imports, providers: [Orders, factory] });
 
-  await app.get(KafkaTemplate).send("unparsed", [1]);
-  assert.ok((await app.resolve("hidden")) instanceof Hidden);
-  await Promise.all(reported);
+  await app.get(KafkaTemplate).send("parsed", { id: 1 });
+  assert.deepEqual(await order, { id: 1 });
+  await assert.rejects(app.resolve("hidden"), /scoped factory hidden/);
+  const lazy = moduleOf({ providers: [Hidden] });
+  await assert.rejects(
+    app.get(LazyModuleLoader).load(() => lazy),
+    /lazily/,
+  );
   await app.close();
 });
 

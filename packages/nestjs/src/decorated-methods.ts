@@ -13,6 +13,14 @@ export function isDltHandler(object: object, method: string): boolean {
   return decoratorMetadataOf(object).get(method)?.DltHandler === true;
 }
 
+/** Returns the options of a method's `@KafkaListener`, if it has one. */
+export function listenerDeclaration(
+  object: object,
+  method: string,
+): KafkaListenerOptions | undefined {
+  return decoratorMetadataOf(object).get(method)?.KafkaListener;
+}
+
 /** Returns the options of each `@KafkaListener`. A subclass inherits the identical objects. */
 export function listenerDeclarations(object: object): KafkaListenerOptions[] {
   return [...decoratorMetadataOf(object).values()].flatMap(

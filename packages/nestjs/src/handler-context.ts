@@ -2,13 +2,13 @@ import { advise } from "@naru/client/parts";
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
 import { pipeFailureWarning } from "./dead-letter-pipes.ts";
-import { isDltHandler } from "./decorated-methods.ts";
+import { isDltHandler, listenerDeclaration } from "./decorated-methods.ts";
 import {
-  globallyFiltered,
   listenerContextCreators,
   type ContextCreators,
   type GlobalEnhancerOptions,
 } from "./global-enhancers.ts";
+import { parsingHandler, takesDto } from "./dto-messages.ts";
 import { resultOf } from "./observe.ts";
 import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-errors.ts";
 import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
@@ -24,10 +24,6 @@ const PAYLOAD = 3;
 const CONTEXT = 4;
 /** The context type that guards and interceptors for microservices expect. */
 const CONTEXT_TYPE = "rpc";
-
-const FILTER_HANDLED_WARNING =
-  "An exception filter returned a value, so a failed Kafka record is committed without a retry " +
-  "or a dead letter. To retry such records, rethrow the error. This is logged once.";
 
 const SET_JSON_HINT =
   "To parse messages, set json: true in @KafkaListener, or use a serde or a pipe. " +
@@ -117,7 +113,16 @@ export class HandlerContext {
     const creator = isDltHandler(instance, method)
       ? this.#withUnparsedWarning(this.#deadLetterCreator(name), { name, remedy: DEAD_LETTER_HINT })
       : this.#withUnparsedWarning(this.#creator, { name, remedy: SET_JSON_HINT });
-    return creator.create(
+
+    let isDto = false;
+    const createPipesFn: Creator["createPipesFn"] = (pipes, all) => {
+      isDto = all.some((each) => each.type === PAYLOAD && takesDto(each, pipes));
+      return (creator as unknown as Creator).createPipesFn(pipes, all);
+    };
+
+    const handler = (
+      Object.assign(Object.create(creator), { createPipesFn }) as ExternalContextCreator
+    ).create(
       instance,
       (instance as Record<string, AnyMethod>)[method]!,
       method,
@@ -128,6 +133,9 @@ export class HandlerContext {
       { guards: true, interceptors: true, filters: true },
       CONTEXT_TYPE,
     );
+
+    const declaration = listenerDeclaration(instance, method);
+    return isDto && declaration !== undefined ? parsingHandler(handler, declaration) : handler;
   }
 
   /** Warns if the pipes leave a message unparsed for a parameter that needs it parsed. */
@@ -191,10 +199,6 @@ function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorP
         // Filters written for GraphQL pass an error on by returning it.
         const isFailure = result === error || isError(result);
         if (isFailure && options.commitOnReturnedError !== true) throw result;
-
-        // A global filter may have been written to return the body of an HTTP response.
-        if (globallyFiltered.has(host as object))
-          advise(options, "NARU_NEST_GLOBAL_FILTER_HANDLED", FILTER_HANDLED_WARNING);
         return result;
       };
       return nest.createProxy(target, { next }, type);

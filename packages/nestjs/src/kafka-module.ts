@@ -24,8 +24,8 @@ export interface KafkaModuleExtras {
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
   /**
-   * Whether global guards, interceptors, pipes and filters apply to listeners. By default they do,
-   * except for request-scoped filters.
+   * Whether global guards, interceptors, pipes and filters apply to listeners. Required if the
+   * application has a listener and any of them.
    */
   readonly inheritAppConfig?: boolean | undefined;
   /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */

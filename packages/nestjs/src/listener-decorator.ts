@@ -7,12 +7,18 @@ import {
 
 /** The options of `@KafkaListener` in NestJS. */
 export interface NestListenerOptions extends KafkaListenerOptions {
-  /** Parses the messages of each topic name with `serdes.json()`. Default: false. */
+  /**
+   * Whether to parse the messages of each topic name as JSON. By default, they are parsed for a
+   * parameter whose type is a class, unless a pipe other than `ValidationPipe` applies.
+   */
   readonly json?: boolean | undefined;
 }
 
 /** The name of every decorated method in this process, by the options of its decorator. */
 export const declaredMethods = new Map<object, string>();
+
+/** The options of the decorators that set `json`, which they no longer contain. */
+export const withJsonOption = new WeakSet<object>();
 
 /**
  * Makes the method the handler for these topics. Unlike the decorator in `@naru/listener`, it does
@@ -28,6 +34,8 @@ export function KafkaListener(
   if (typeof json !== "boolean") throw new TypeError("@KafkaListener: json must be true or false.");
 
   const declaration = json ? { ...rest, topics: jsonTopics(rest.topics) } : rest;
+  if (options.json !== undefined) withJsonOption.add(declaration);
+
   return (target, method, descriptor) => {
     (strict(declaration) as MethodDecorator)(target, method, descriptor);
     if (typeof method === "string")

@@ -10,7 +10,7 @@ import {
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
 import { ClientShutdown } from "./client-shutdown.ts";
 import type { HandlerOptions } from "./handler-context.ts";
-import { registerProviders, watchLazyModules } from "./register-providers.ts";
+import { registerProviders, rejectLazyListeners } from "./register-providers.ts";
 
 export const AUTO_STARTUP = Symbol("autoStartup");
 const OPTIONS = Symbol("ListenersOptions");
@@ -56,7 +56,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   async #start(): Promise<void> {
     const { logger } = this.#kafka;
     registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, logger });
-    watchLazyModules(this.#moduleRef, logger);
+    rejectLazyListeners(this.#moduleRef, logger);
 
     if (this.#moduleRef.get(AUTO_STARTUP, { strict: false })) await this.#listeners.start();
   }

@@ -1,15 +1,18 @@
 import type { KafkaListeners } from "@naru/listener";
 import { isDecorated } from "@naru/listener/parts";
-import { advise, type Logger } from "@naru/client/parts";
+import type { Logger } from "@naru/client/parts";
 import {
+  ApplicationConfig,
   ContextIdFactory,
   DiscoveryService,
   ExternalContextCreator,
   LazyModuleLoader,
   type ContextId,
-  type ModuleRef,
+  ModuleRef,
+  ModulesContainer,
 } from "@nestjs/core";
 import { listenerDeclarations } from "./decorated-methods.ts";
+import { requireNoGlobals } from "./global-enhancers.ts";
 import { HandlerContext, type AnyMethod, type HandlerOptions } from "./handler-context.ts";
 import { watchScopedFactories } from "./scoped-factories.ts";
 import { isStatic, ScopedGlobals, type Provider } from "./scoped-globals.ts";
@@ -23,6 +26,8 @@ export function registerProviders(
   const creator = moduleRef.get(ExternalContextCreator, { strict: false });
   const globals = new ScopedGlobals(moduleRef, options);
   const providers = listenerProviders(moduleRef);
+  if (providers.size > 0 && typeof options.inheritAppConfig !== "boolean")
+    requireNoGlobals(moduleRef.get(ApplicationConfig, { strict: false }));
 
   for (const [instance, provider] of withoutAliases(providers)) {
     globals.addTo(provider);
@@ -45,30 +50,42 @@ export function registerProviders(
   });
 }
 
-/** Warns about the listeners of lazy modules, for which Nest calls no lifecycle hooks. */
-export function watchLazyModules(moduleRef: ModuleRef, logger: Logger): void {
+/** Fails the load of a lazy module with listeners, because Nest calls no lifecycle hooks for it. */
+export function rejectLazyListeners(moduleRef: ModuleRef, logger: Logger): void {
   const loader = moduleRef.get(LazyModuleLoader, { strict: false });
   const load = loader.load.bind(loader);
-  const known = new Set(listenerProviders(moduleRef).keys());
+  const registered = [...listenerProviders(moduleRef).keys()];
+  const started = new Set(registered.map((each) => each.constructor));
   const checked = new WeakSet<ModuleRef>();
 
   loader.load = async (...args) => {
     const loaded = await load(...args);
     if (loaded === undefined || checked.has(loaded)) return loaded;
-    checked.add(loaded);
 
-    for (const [instance, { name }] of listenerProviders(moduleRef)) {
-      if (known.has(instance)) continue;
-
-      known.add(instance);
-      advise(
-        { logger },
-        "NARU_NEST_LAZY_MODULE",
-        `KafkaModule does not start the listeners of ${String(name)}, because its module was loaded lazily. Import that module at startup.`,
+    const modules = modulesOf(loaded, moduleRef.get(ModulesContainer, { strict: false }));
+    const names = [...listenerProviders(moduleRef)]
+      .filter(([instance, { host }]) => modules.has(host) && !started.has(instance.constructor))
+      .map(([, { name }]) => String(name));
+    if (names.length > 0)
+      throw new Error(
+        `KafkaModule cannot start the listeners of ${names.join(", ")}, because their module is ` +
+          "loaded lazily. Import that module at startup.",
       );
-    }
+
+    checked.add(loaded);
+    const providers = [...modules].flatMap((each) => [...each!.providers.values()]);
+    watchScopedFactories(providers, { registered, logger });
     return loaded;
   };
+}
+
+/** Returns a loaded module, and the modules that it imports at any depth. */
+function modulesOf(loaded: ModuleRef, container: ModulesContainer): Set<Provider["host"]> {
+  const modules = new Set(
+    container.values().filter((each) => each.getProviderByKey(ModuleRef)?.instance === loaded),
+  );
+  for (const { imports } of modules) for (const each of imports) modules.add(each);
+  return modules;
 }
 
 /** Returns the providers with listeners, by their instance or, if they are scoped, prototype. */

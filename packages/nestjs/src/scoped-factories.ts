@@ -1,4 +1,4 @@
-import { advise, type Logger } from "@naru/client/parts";
+import type { Logger } from "@naru/client/parts";
 import { INQUIRER, REQUEST } from "@nestjs/core";
 import { listenerDeclarations } from "./decorated-methods.ts";
 import { declaredMethods } from "./listener-decorator.ts";
@@ -7,8 +7,8 @@ import { isStatic, type Provider } from "./scoped-globals.ts";
 const REMEDY = "use the listener's class as the factory's token.";
 
 /**
- * Reports the listeners that scoped factories hide. Calling a factory without a request could have
- * side effects, so a listener is only a candidate until the application calls its factory.
+ * Makes a scoped factory fail if it creates a listener that was not started. Calling a factory
+ * without a request could have side effects, so its class is unknown until the application does.
  */
 export function watchScopedFactories(
   providers: readonly Provider[],
@@ -29,13 +29,11 @@ export function watchScopedFactories(
     observeResults(factory, (result) => {
       for (const declaration of listenerDeclarations(Object.getPrototypeOf(result ?? {}))) {
         const method = unregistered.get(declaration);
-        if (!unregistered.delete(declaration)) continue;
+        if (method === undefined) continue;
 
-        advise(
-          { logger },
-          "NARU_NEST_SCOPED_FACTORY",
-          `KafkaModule has not started the listener ${method}, which the scoped factory ` +
-            `${String(factory.name)} creates. To start it, ${REMEDY}`,
+        throw new Error(
+          `KafkaModule cannot start the listener ${method}, because the scoped factory ` +
+            `${String(factory.name)} creates it. To start it, ${REMEDY}`,
         );
       }
     });

@@ -6,7 +6,7 @@ import {
   type ModuleRef,
 } from "@nestjs/core";
 import { describeError } from "./describe-error.ts";
-import type { GlobalEnhancerOptions } from "./global-enhancers.ts";
+import { enhancerKinds, type GlobalEnhancerOptions } from "./global-enhancers.ts";
 
 export type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
 
@@ -22,43 +22,30 @@ export class ScopedGlobals {
 
   constructor(moduleRef: ModuleRef, options: GlobalEnhancerOptions) {
     const config = moduleRef.get(ApplicationConfig, { strict: false });
-    const byKind: Record<string, Provider[]> = {
-      guard: config.getGlobalRequestGuards(),
-      interceptor: config.getGlobalRequestInterceptors(),
-      pipe: config.getGlobalRequestPipes(),
-      "exception filter": config.getGlobalRequestFilters(),
-    };
 
     this.#moduleRef = moduleRef;
     this.#options = options;
-    this.#enhancers = Object.entries(byKind).flatMap(([kind, enhancers]) =>
-      enhancers.map((enhancer) => ({ kind, enhancer })),
+    this.#enhancers = enhancerKinds.flatMap(({ name: kind, plural }) =>
+      config[`getGlobalRequest${plural}`]().map((enhancer) => ({ kind, enhancer })),
     );
   }
 
   /** Makes Nest create the enhancers with a provider, and logs those that do not apply to it. */
   addTo(provider: Provider): void {
     const { inheritAppConfig, logger } = this.#options;
-    if (inheritAppConfig === false) return;
+    if (inheritAppConfig !== true) return;
 
     for (const { kind, enhancer } of this.#enhancers) {
       if (hasEnhancer(provider, enhancer)) continue;
 
-      // A filter that returns the body of an HTTP response would commit failed records.
-      const remedies = [
-        ...(isStatic(provider) ? ["make that provider request-scoped"] : []),
-        ...(kind === "exception filter" && inheritAppConfig !== true
-          ? ["set inheritAppConfig: true"]
-          : []),
-      ];
-      if (remedies.length === 0) {
+      if (!isStatic(provider)) {
         provider.addEnhancerMetadata(enhancer);
         continue;
       }
 
       const message =
         `The request-scoped global ${enhancer.metatype?.name} does not apply to the listeners of ` +
-        `${String(provider.name)}. To apply it, ${remedies.join(" and ")}.`;
+        `${String(provider.name)}. To apply it, make that provider request-scoped.`;
       if (kind === "guard" || kind === "pipe")
         advise(this.#options, "NARU_NEST_ENHANCER_SKIPPED", message);
       else logger.info(message);

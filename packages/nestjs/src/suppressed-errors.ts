@@ -25,8 +25,7 @@ export function watchSuppressedErrors(
       owner,
       "NARU_NEST_ERROR_SUPPRESSED",
       `An interceptor suppressed an error of ${name}, so a failed Kafka record is committed ` +
-        "without a retry or a dead letter. To retry such records, rethrow the error. To skip " +
-        "global interceptors, set inheritAppConfig: false in KafkaModule.forRoot(). " +
+        "without a retry or a dead letter. To retry such records, rethrow the error. " +
         `This is logged once. Cause: ${describeError(error)}`,
       { subject: name },
     );

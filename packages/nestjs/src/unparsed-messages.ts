@@ -4,12 +4,22 @@ export interface Parameter {
   readonly type: unknown;
   readonly data?: unknown;
   readonly metatype?: unknown;
+  readonly pipes?: readonly unknown[];
 }
 
 /** TypeScript emits `Object` for an interface, but also for `unknown`, so that type is excluded. */
 export function needsParsedMessage({ data, metatype }: Parameter): boolean {
-  if (typeof data === "string" || metatype === Array) return true;
-  return typeof metatype === "function" && /^class\b/.test(Function.toString.call(metatype));
+  return typeof data === "string" || metatype === Array || isUserClass(metatype);
+}
+
+/** Returns whether a type is a class, but not a global one such as `URL`. */
+export function isUserClass(type: unknown): boolean {
+  return (
+    typeof type === "function" &&
+    /^class\b/.test(Function.toString.call(type)) &&
+    // oxlint-disable-next-line no-restricted-globals -- compares classes, and does no I/O
+    Reflect.get(globalThis, type.name) !== type
+  );
 }
 
 /** Returns the problem if a parameter's value, after the pipes, comes from an unparsed string. */

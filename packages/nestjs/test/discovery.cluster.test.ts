@@ -1,11 +1,17 @@
-// Goal: a listener runs with its guards however it is provided or wrapped, or else is reported.
+// Goal: a listener runs with its guards however it is provided or wrapped, or else fails to load.
 // oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
-import { Scope, UseGuards, type Provider, type Type } from "@nestjs/common";
+import {
+  Scope,
+  UseGuards,
+  type INestApplicationContext,
+  type Provider,
+  type Type,
+} from "@nestjs/common";
 import {
   APP_FILTER,
   APP_GUARD,
@@ -26,6 +32,15 @@ const decorators: Record<string, MethodDecorator> = {
   },
 };
 
+class ForHttp {
+  canActivate(): void {}
+  intercept(): void {}
+  transform(): void {}
+  catch(): object {
+    return { statusCode: 500 };
+  }
+}
+
 function ordersWith(names: string) {
   const saved: string[] = [];
   class Orders {
@@ -42,7 +57,7 @@ function ordersWith(names: string) {
 }
 
 /** Sends one record to an application, and returns its log. */
-async function run(providers: Provider[], lazy: Provider[] = [], extras = {}): Promise<string> {
+async function run(providers: Provider[], extras = {}): Promise<string> {
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
 
@@ -62,7 +77,6 @@ async function run(providers: Provider[], lazy: Provider[] = [], extras = {}): P
       },
       { logger: false, abortOnError: false },
     );
-    await app.get(LazyModuleLoader).load(() => ({ module: class Lazy {}, providers: lazy }));
 
     await app.get(KafkaTemplate).send("t", "book");
     await sim.clock.after(2_000);
@@ -94,8 +108,58 @@ test("a request-scoped factory provides a listener", async () => {
   assert.deepEqual(saved, ["book"]);
 });
 
-test("a listener in a lazy module is reported", async () => {
-  assert.match(await run([], [ordersWith("listener").Orders]), /listeners of Orders.* lazily/);
+function offline(providers: Provider[]): Promise<INestApplicationContext> {
+  const imports = [KafkaModule.forRoot({ logger: silentLogger, autoStartup: false })];
+  const options = { logger: false, abortOnError: false } as const;
+  return NestFactory.createApplicationContext({ module: class {}, imports, providers }, options);
+}
+
+test("each load of a lazy module with a listener fails, and other modules load", async (t) => {
+  const app = await offline([]);
+  t.after(() => app.close());
+  const loader = app.get(LazyModuleLoader);
+  const inner = { module: class {}, providers: [ordersWith("listener").Orders] };
+  const lazy = { module: class {}, imports: [inner] };
+
+  await assert.rejects(
+    loader.load(() => lazy),
+    /listeners of Orders.* lazily/,
+  );
+  await loader.load(() => ({ module: class {} }));
+  await assert.rejects(
+    loader.load(() => lazy),
+    /listeners of Orders.* lazily/,
+  );
+});
+
+test("a scoped factory fails if it creates a listener that was not started", async (t) => {
+  const { Orders } = ordersWith("listener");
+  const factory = (provide: string, useFactory: () => object): Provider => ({
+    provide,
+    useFactory,
+    scope: Scope.REQUEST,
+  });
+  const app = await offline([factory("hidden", () => new Orders()), factory("other", () => ({}))]);
+  t.after(() => app.close());
+  const providers = [factory("lazy", () => new Orders())];
+  const lazy = await app.get(LazyModuleLoader).load(() => ({ module: class {}, providers }));
+
+  await app.resolve("other");
+  await assert.rejects(app.resolve("hidden"), /Orders.save.* factory hidden/);
+  await assert.rejects(lazy.resolve("lazy"), /Orders.save.* factory lazy/);
+});
+
+test("a global enhancer requires inheritAppConfig, but only beside a listener", async () => {
+  const { Orders } = ordersWith("listener");
+  for (const provide of [APP_GUARD, APP_INTERCEPTOR, APP_PIPE, APP_FILTER]) {
+    for (const scope of [Scope.DEFAULT, Scope.REQUEST])
+      await assert.rejects(
+        offline([Orders, { provide, useClass: ForHttp, scope }]),
+        /ForHttp\..*inheritAppConfig: false.*inheritAppConfig: true/,
+      );
+  }
+
+  await (await offline([{ provide: APP_FILTER, useClass: ForHttp }])).close();
 });
 
 for (const [listener, token] of [
@@ -138,21 +202,15 @@ function scoped(provide: string | Type, useClass: Type): Provider {
   return { provide, useClass, scope: Scope.REQUEST };
 }
 
-class ForHttp {
-  catch(): object {
-    return { statusCode: 500 };
-  }
-}
-
 for (const [inheritAppConfig, expected] of [
-  [undefined, /^INFO .*ForHttp does not apply.*inheritAppConfig: true\.\n.*will be retried/],
-  [true, /^An exception filter returned a value.*$/],
+  [false, /will be retried/],
+  [true, /^$/],
 ] as const) {
   test(`a request-scoped global filter requires inheritAppConfig: true (${inheritAppConfig})`, async () => {
     const { Orders } = ordersWith("listener deny");
     const providers = [scoped(Orders, Orders), scoped(APP_FILTER, ForHttp)];
 
-    assert.match(await run(providers, [], { inheritAppConfig }), expected);
+    assert.match(await run(providers, { inheritAppConfig }), expected);
   });
 }
 
@@ -161,7 +219,7 @@ test("of the request-scoped globals that a singleton skips, only guards and pipe
     scoped(each, ForHttp),
   );
 
-  const log = await run([ordersWith("listener").Orders, ...globals]);
+  const log = await run([ordersWith("listener").Orders, ...globals], { inheritAppConfig: true });
 
   assert.deepEqual(log.match(/^INFO|SKIPPED/gm), ["SKIPPED", "INFO", "SKIPPED", "INFO"]);
 });
@@ -172,11 +230,10 @@ test("a request-scoped global whose constructor fails is named once", async () =
     readonly user = assert.fail("no cookies");
   }
 
-  const log = await run([
-    scoped(Orders, Orders),
-    scoped(APP_GUARD, Session),
-    scoped(APP_PIPE, ForHttp),
-  ]);
+  const log = await run(
+    [scoped(Orders, Orders), scoped(APP_GUARD, Session), scoped(APP_PIPE, ForHttp)],
+    { inheritAppConfig: true },
+  );
 
   assert.deepEqual(log.match(/The global \w+ \w+/g), ["The global guard Session"]);
   assert.deepEqual(saved, []);

@@ -1,13 +1,13 @@
-// Goal: a global enhancer that fails a record is named, and `inheritAppConfig: false` skips it.
+// Goal: `inheritAppConfig: true` applies a global enhancer, and `false` skips it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
-import { Catch, Injectable, Scope, UseGuards } from "@nestjs/common";
+import { Injectable, Scope, UseGuards } from "@nestjs/common";
 import type { CallHandler, Provider } from "@nestjs/common";
 import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, APP_PIPE, NestFactory } from "@nestjs/core";
-import { catchError, map, of } from "rxjs";
+import { map, of } from "rxjs";
 
 interface Setup {
   readonly inheritAppConfig?: boolean;
@@ -19,13 +19,16 @@ interface Setup {
 interface Outcome {
   isCommitted: boolean;
   readonly logs: string[];
-  /** The log lines that name the option. */
-  readonly hints: string[];
 }
 
 /** Sends one record to an application with a global enhancer, and allows several retries. */
 async function run(enhancer: Provider, setup: Setup = {}): Promise<Outcome> {
-  const { inheritAppConfig, handler, localGuard = () => true, scope = Scope.DEFAULT } = setup;
+  const {
+    inheritAppConfig = true,
+    handler,
+    localGuard = () => true,
+    scope = Scope.DEFAULT,
+  } = setup;
   class Orders {
     save(): void {
       handler?.();
@@ -36,9 +39,8 @@ async function run(enhancer: Provider, setup: Setup = {}): Promise<Outcome> {
   UseGuards({ canActivate: localGuard })(Orders);
   Injectable({ scope })(Orders);
 
-  const outcome: Outcome = { isCommitted: false, logs: [], hints: [] };
-  const log = (line: string): void =>
-    void (line.includes("inheritAppConfig: false") ? outcome.hints : outcome.logs).push(line);
+  const outcome: Outcome = { isCommitted: false, logs: [] };
+  const log = (line: string): void => void outcome.logs.push(line);
   const logger = { ...silentLogger, level: "warn", warn: log, error: log } as const;
 
   await withSimulatedBroker(1, async (sim, kafka) => {
@@ -94,52 +96,28 @@ for (const [kind, behavior, enhancer] of [
   ],
   ["pipe", "throws", httpOnly(APP_PIPE, fail)],
 ] as const) {
-  test(`a global ${kind} that ${behavior} is named once, and can be skipped`, async () => {
-    const { isCommitted, hints, logs } = await run(enhancer);
-    assert.deepEqual([isCommitted, hints.length], [false, 1]);
-    assert.match(hints[0]!, new RegExp(`global ${kind} HttpOnly failed`));
+  test(`a global ${kind} that ${behavior} fails the record, and can be skipped`, async () => {
+    const { isCommitted, logs } = await run(enhancer);
+    assert.equal(isCommitted, false);
     assert.match(logs[0]!, /no request|Forbidden resource/);
 
     const skipped = await run(enhancer, { inheritAppConfig: false });
-    assert.deepEqual(skipped, { isCommitted: true, hints: [], logs: [] });
+    assert.deepEqual(skipped, { isCommitted: true, logs: [] });
   });
 }
 
-test("a global filter that throws its own error is named, and can be skipped", async () => {
+test("a global filter that throws its own error fails the record, and can be skipped", async () => {
   const filter = httpOnly(APP_FILTER, fail);
-  assert.match((await run(filter, { handler })).hints.join(), /exception filter HttpOnly/);
+  assert.match((await run(filter, { handler })).logs.join(), /no request/);
 
   const { logs } = await run(filter, { handler, inheritAppConfig: false });
   assert.match(logs[0]!, /database down/);
 });
 
-test("a request-scoped listener logs the warning once", async () => {
-  const { hints } = await run(httpOnly(APP_GUARD, fail), { scope: Scope.REQUEST });
-  assert.equal(hints.length, 1);
-});
-
-test("a global enhancer is not named for a handler's error", async () => {
-  class RangeFilter {
-    readonly catch = fail;
-  }
-  Catch(RangeError)(RangeFilter);
-
-  for (const enhancer of [
-    httpOnly(APP_GUARD, () => of(false, true)),
-    httpOnly(APP_INTERCEPTOR, (next) => next.handle().pipe(catchError(fail))),
-    { provide: APP_FILTER, useValue: { catch: (caught: Error) => Promise.reject(caught) } },
-    { provide: APP_FILTER, useClass: RangeFilter },
-  ]) {
-    const { isCommitted, hints } = await run(enhancer, { handler });
-    assert.deepEqual([isCommitted, hints], [false, []]);
-  }
-});
-
 test("a listener's own guard still applies with inheritAppConfig: false", async () => {
   const setup = { inheritAppConfig: false, localGuard: () => false };
-  const { logs, hints } = await run(httpOnly(APP_GUARD, fail), setup);
+  const { logs } = await run(httpOnly(APP_GUARD, fail), setup);
   assert.match(logs[0]!, /Forbidden resource/);
-  assert.deepEqual(hints, []);
 });
 
 test("a request-scoped global guard is created for each record, or reported as skipped", async () => {
@@ -155,7 +133,6 @@ test("a request-scoped global guard is created for each record, or reported as s
   assert.deepEqual(await run(guard, { scope: Scope.REQUEST }), {
     isCommitted: true,
     logs: [],
-    hints: [],
   });
   assert.match(
     (await run(guard)).logs.join(),

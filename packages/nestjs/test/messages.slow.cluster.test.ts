@@ -117,7 +117,7 @@ test("json must be a boolean, and requires topic names", () => {
 
 test("an unparsed message is reported once per method", async () => {
   const cases: [Plan, RegExp][] = [
-    [{}, /Orders.save received a string .* OrderDto.*json: true/],
+    [{ options: { json: false } }, /Orders.save received a string .* OrderDto.*json: true/],
     [{ type: Array, pipe: String }, /type Array/],
     [{ type: Number, field: "id" }, /undefined for @Payload\("id"\)/],
     [{ deadType: OrderDto, pipe: () => assert.fail() }, /Orders.dead .* in the @DltHandler/],
@@ -153,4 +153,11 @@ test("the log and the dead letter name the fields that failed validation", async
 
   assert.deepEqual(dead, ["{}: Bad Request Exception: id is missing; total is negative"]);
   assert.match(lines.join(), /id is missing/);
+});
+
+test("a class gets parsed JSON, and invalid JSON is dead-lettered", async () => {
+  const { saved, dead } = await run({}, ['{"id":1}', "x", null]);
+
+  assert.deepEqual(saved, [{ id: 1 }, null]);
+  assert.match(dead.join("\n"), /^x: .*cannot be deserialized.*$/);
 });

@@ -55,7 +55,7 @@ test("a repeated bootstrap hook registers the listeners once", () =>
 const factory = { provide: "orders", useFactory: async () => new Orders(), scope: Scope.REQUEST };
 
 for (const [name, providers, expected] of [
-  ["is reported", [factory], /^INFO .*Orders\.save.*\n.*Orders\.save, which .* orders creates.*$/],
+  ["is rejected", [factory], /^INFO .*Orders\.save.*(\n.*Orders\.save, .* orders creates.*){2}$/],
   ["is not reported if another provider runs it", [factory, Orders], /^$/],
   ["is not suspected without such a factory", [{ provide: "orders", useValue: 1 }], /^$/],
 ] as const) {
@@ -67,7 +67,7 @@ for (const [name, providers, expected] of [
       const module = KafkaModule.forRoot({ bootstrapServers, runtime: sim.node("app"), logger });
       const app = await create(module, [...providers]);
 
-      for (const _ of [1, 2]) assert.ok(await app.resolve("orders"));
+      for (const _ of [1, 2]) await app.resolve("orders").catch((error) => warn(String(error)));
 
       assert.match(lines.join("\n"), expected);
       await app.close();

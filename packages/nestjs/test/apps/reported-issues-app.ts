@@ -132,6 +132,8 @@ export function reportedIssuesModule(
 ): DynamicModule {
   return {
     module: ReportedIssuesModule,
-    imports: [KafkaModule.forRootAsync({ useFactory: async () => options })],
+    imports: [
+      KafkaModule.forRootAsync({ useFactory: async () => options, inheritAppConfig: true }),
+    ],
   };
 }
