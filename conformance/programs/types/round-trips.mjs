@@ -25,7 +25,7 @@ function roundTrip(serde, sent) {
 }
 
 for (const schema of [z, z3, v].map(eventsOf)) {
-  roundTrip(serdes.json(schema), withSecrets);
+  roundTrip(serdes.json(schema), value);
   roundTrip(serdes.json(schema, { stripUnknown: true }), withSecrets);
 }
 roundTrip(serdes.json(arktype), value);

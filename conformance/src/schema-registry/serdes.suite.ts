@@ -149,7 +149,7 @@ export const schemaSerdes: Suite = {
       );
       assert.match(
         printed,
-        /9007199254740993: 19.99 USD.*9007199254740994: 25000.00 KRW.*total is "free".*customer/s,
+        /9007199254740993: 19.99 USD.*9007199254740994: 25000.00 KRW.*total is a string.*customer/s,
       );
     });
   },

@@ -110,7 +110,7 @@ for (const type of ["AVRO", "JSON"] as const) {
         const bytes = (await writer.serialize(value, context)) as Buffer;
         for (const reader of serdes)
           assert.deepEqual(await reader.deserialize(bytes, context), value, `seed ${seed}`);
-        assert.throws(() => writer.serialize(invalid, context), /f0\.shared\.n is "x"/);
+        assert.throws(() => writer.serialize(invalid, context), /f0\.shared\.n is a string/);
       }
     }
   });

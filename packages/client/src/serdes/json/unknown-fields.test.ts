@@ -1,6 +1,8 @@
 // oxlint-disable no-restricted-globals -- the dates are data, and the warning goes to the process
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
+import { type } from "arktype";
+import * as v from "valibot";
 import { z } from "zod";
 import { NO_HEADERS } from "../../records/headers.ts";
 import { json, type JsonOptions } from "./json-serde.ts";
@@ -77,4 +79,11 @@ test("the error for too many renamed fields names stripUnknown: false", () => {
 
   assert.throws(() => write(schema, value), /stripUnknown: false/);
   assert.equal(write(schema, value, { stripUnknown: false }), JSON.stringify(value));
+});
+
+test("Valibot drops unknown fields, and ArkType does if its schema deletes them", () => {
+  const value = { a: 1, hash: "x" };
+  for (const schema of [v.object({ a: v.number() }), type({ "+": "delete", a: "number" })])
+    assert.equal(write(schema as never, value), '{"a":1}');
+  assert.equal(write(type({ a: "number" }) as never, value), JSON.stringify(value));
 });
