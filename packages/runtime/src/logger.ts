@@ -17,12 +17,13 @@ export interface Logger {
    */
   level?: LogLevel | (string & {});
   /** Returns a logger that attributes its messages to a component, and shares this one's level. */
-  forComponent?(component: string): Logger;
+  // With `logger: pino()`, TypeScript infers a custom level of this name, which returns void.
+  forComponent?(component: string): Logger | void;
 }
 
 /** Returns the logger of a component, or `logger` itself if it does not record components. */
 export function componentLogger(logger: Logger, component: string): Logger {
-  return logger.forComponent?.(component) ?? logger;
+  return (logger.forComponent?.(component) as Logger | undefined) ?? logger;
 }
 
 /** A logger that discards all messages. It is the default in tests. */
