@@ -97,10 +97,12 @@ export class GuideReader implements AsyncDisposable {
     const transcript = this.block("sh");
     const commands = transcript.match(/(?<=^\$ ).*/gm)!.join(" 2>&1\n");
     // On a busy machine, linger.ms can close a batch before the input ends.
-    const withoutReason = (text: string): string => text.replace(/closed by .*/, "");
+    // The first partition of roundRobin is random.
+    const shapeOf = (text: string): string =>
+      text.replace(/closed by .*/, "").replaceAll(/(?<=^batch \d+ +partition )\d+/gm, "");
 
     const printed = await this.run(`${commands} 2>&1`);
-    assert.equal(withoutReason(printed), withoutReason(transcript.replaceAll(/^\$ .*\n/gm, "")));
+    assert.equal(shapeOf(printed), shapeOf(transcript.replaceAll(/^\$ .*\n/gm, "")));
   }
 
   /** Runs a program that must exit by itself, by default the guide's first. */

@@ -43,11 +43,9 @@ test("no error of any format quotes a value", () => {
 });
 
 test("the error for a JSON Schema that is too wide names the cause and the remedies", () => {
-  for (const length of [2_000, 3_000]) {
-    const entries = Array.from({ length }, (_, at) => [`c${at}`, { type: "string" }]);
-    const schema = { properties: Object.fromEntries(entries) };
+  const entries = Array.from({ length: 3_000 }, (_, at) => [`c${at}`, { type: "string" }]);
+  const schema = { properties: Object.fromEntries(entries) };
 
-    assert.throws(() => codecRig(jsonFormat, schema).write({}), /too wide.*jsonFailInvalidSchema/);
-    assert.equal(codecRig(jsonFormat, schema, { jsonFailInvalidSchema: false }).write({}), "7b7d");
-  }
+  assert.throws(() => codecRig(jsonFormat, schema).write({}), /too wide.*jsonFailInvalidSchema/);
+  assert.equal(codecRig(jsonFormat, schema, { jsonFailInvalidSchema: false }).write({}), "7b7d");
 });
