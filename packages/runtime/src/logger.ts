@@ -11,15 +11,19 @@ export interface Logger {
   info(message: string): void;
   /** Logs detail for diagnosis. */
   debug(message: string): void;
-  /** The minimum severity to log. Operators can change it while a broker is running. */
-  level?: LogLevel;
+  /**
+   * The minimum severity to log. Operators can change it while a broker is running. A logging
+   * library may have further levels, such as pino's "trace".
+   */
+  level?: LogLevel | (string & {});
   /** Returns a logger that attributes its messages to a component, and shares this one's level. */
-  forComponent?(component: string): Logger;
+  // With `logger: pino()`, TypeScript infers a custom level of this name, which returns void.
+  forComponent?(component: string): Logger | void;
 }
 
 /** Returns the logger of a component, or `logger` itself if it does not record components. */
 export function componentLogger(logger: Logger, component: string): Logger {
-  return logger.forComponent?.(component) ?? logger;
+  return (logger.forComponent?.(component) as Logger | undefined) ?? logger;
 }
 
 /** A logger that discards all messages. It is the default in tests. */
