@@ -6,7 +6,8 @@ import type { History } from "./history.ts";
 const RECORD_BYTES = 400;
 
 /** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
-const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
+const EXPECTED_WARNINGS =
+  /will be retried|still being processed|still running after|the join has not completed/;
 /** The broker rejects the offsets of a transaction that overlaps a cooperative rebalance. */
 const REBALANCE_ABORT = /ILLEGAL_GENERATION|transactions of .*: recovered/;
 const REJECTIONS = {
