@@ -87,10 +87,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A reloaded key store has a certificate with another subject, so brokers may see another principal.",
     "Check the ACLs of the new subject. Give each client identity its own file.",
   ],
-  NARU_LAZY_RECORD_COPIED: [
-    "A spread copy of a lazy record was sent without its key and headers.",
-    "Pass them explicitly, or consume with `lazy: false`.",
-  ],
   NARU_MONITOR_INCOMPLETE: [
     "The lag monitor lacks a permission or `node:sqlite`, or has reached its group limit.",
     "Grant the permission, upgrade Node.js, or raise the limit.",

@@ -10,8 +10,8 @@ import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const kinds = {
   "without a group": {},
-  "with a classic group": { groupId: "g" },
-  "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" },
+  "with a classic group": { groupId: "g", enableAutoCommit: true },
+  "with the consumer protocol": { groupId: "g", enableAutoCommit: true, groupProtocol: "consumer" },
 } as const;
 
 test("a paused partition does not block others, and resumes at its position", async () => {
@@ -173,8 +173,16 @@ for (const [kind, options] of Object.entries(kinds)) {
 }
 
 for (const [kind, options] of Object.entries({
-  "with cooperative members": { groupId: "g", partitionAssignmentStrategy: "cooperative-sticky" },
-  "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" as const },
+  "with cooperative members": {
+    groupId: "g",
+    enableAutoCommit: true,
+    partitionAssignmentStrategy: "cooperative-sticky",
+  },
+  "with the consumer protocol": {
+    groupId: "g",
+    enableAutoCommit: true,
+    groupProtocol: "consumer" as const,
+  },
 })) {
   test(`a loop with until: "end" waits for a newly subscribed topic, ${kind}`, async () => {
     await withSimulatedBroker(1, async (_, kafka) => {
@@ -205,7 +213,11 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
     await write(kafka, { partitions: 1, count: 2 });
     const logged: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
-    const consumer = clientOn(sim.node("reader"), logger).consumer({ ...earliest, groupId: "g" });
+    const consumer = clientOn(sim.node("reader"), logger).consumer({
+      ...earliest,
+      groupId: "g",
+      enableAutoCommit: true,
+    });
     const read: number[] = [];
     for await (const { offset } of consumer) {
       read.push(offset);
@@ -214,17 +226,17 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
     assert.deepEqual(read, [0]);
     assert.match(
       logged.join("\n"),
-      /^consumer: closed after 1000 ms .* Use break or stop\(\) there\.$/,
+      /^consumer: closed after 1000 ms .* Use stop\(\) there\.$/,
     );
   });
 });
 
-test('outOfRange: "nearest" resumes at the closest valid offset and skips no record', async () => {
+test("with latest, an offset below the log start skips no remaining record", async () => {
   await withSimulatedBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 10 });
     await kafka.admin().deleteRecords([{ topic: "t", partition: 0, beforeOffset: 4 }]);
     const topicPartition = { topic: "t", partition: 0 };
-    const options = { ...earliest, autoOffsetReset: "latest", outOfRange: "nearest" } as const;
+    const options = { ...earliest, autoOffsetReset: "latest" } as const;
     const consumer = kafka.consumer(options);
     const read: number[] = [];
     await consumer.poll({ timeoutMs: 1_000 });
@@ -326,7 +338,7 @@ test("startingPositions returns the starting offsets and the committed metadata"
     const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
     const committed = { ...partitions[0]!, offset: 3, metadata: "a note" };
     await kafka.admin().alterConsumerGroupOffsets("g", [committed]);
-    const consumer = kafka.consumer({ groupId: "g" });
+    const consumer = kafka.consumer({ groupId: "g", autoOffsetReset: "latest" });
     await consumer.assign(partitions);
     assert.deepEqual(await consumer.startingPositions(partitions), [
       committed,

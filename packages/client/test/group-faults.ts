@@ -93,6 +93,7 @@ export class GroupUnderFaults {
     const uninitialized = new Set<number>();
     const consumer = clientOn(machine).consumer({
       groupId: GROUP,
+      enableAutoCommit: true,
       topics: ["numbers"],
       autoOffsetReset: "earliest",
       autoCommitIntervalMs: 500,

@@ -124,7 +124,12 @@ for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
 }
 
 function member(sim: SimulatedRuntime, machine: string, options: ConsumerOptions): Consumer {
-  const common = { groupId: "g", topics: ["t"], autoOffsetReset: "earliest" } as const;
+  const common = {
+    groupId: "g",
+    enableAutoCommit: true,
+    topics: ["t"],
+    autoOffsetReset: "earliest",
+  } as const;
   return clientOn(sim.node(machine)).consumer({ ...common, ...options });
 }
 

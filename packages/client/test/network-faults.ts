@@ -119,6 +119,7 @@ class NetworkFaultRun {
       const kafka = this.#createClient(machine);
       const consumer = kafka.consumer({
         groupId: "readers",
+        enableAutoCommit: true,
         groupProtocol: this.#sim.random.integer(2) === 0 ? "classic" : "consumer",
         topics: ["numbers"],
         autoOffsetReset: "earliest",

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import type { ConsumerRecord } from "@naru/client";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
-const options = { groupId: "g", topics: ["t"], autoOffsetReset: "earliest" } as const;
+const options = { groupId: "g", topics: ["t"], enableAutoCommit: true } as const;
 
 test("return() ends a pending read of an idle topic", () =>
   withSimulatedBroker(1, async ({ clock }, kafka) => {

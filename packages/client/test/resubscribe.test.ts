@@ -11,11 +11,9 @@ for (const [name, group, isWoken] of [
   test(`a waiting loop ${name} continues after unsubscribe and subscribe`, () =>
     withSimulatedBroker(1, async (sim, kafka) => {
       await kafka.producer().send(["a", "b"].map((topic) => ({ topic, value: topic })));
-      const consumer = kafka.consumer({ ...group, topics: ["a"], autoOffsetReset: "earliest" });
+      const consumer = kafka.consumer({ ...group, topics: ["a"] });
       const values: string[] = [];
-      const loop = (async () => {
-        for await (const { value } of consumer) values.push(String(value));
-      })();
+      const loop = consumer.forEach(({ value }) => values.push(String(value)));
       await sim.clock.after(10_000);
 
       await consumer.unsubscribe();
@@ -32,7 +30,12 @@ for (const [name, group, isWoken] of [
 test("subscribe does not join the group for a loop that has just been aborted", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
     await kafka.producer().send({ topic: "a", value: "a" });
-    const consumer = kafka.consumer({ groupId: "g", topics: ["a"] });
+    const consumer = kafka.consumer({
+      groupId: "g",
+      topics: ["a"],
+      enableAutoCommit: true,
+      autoOffsetReset: "latest",
+    });
     const controller = new AbortController();
     const next = consumer.records({ signal: controller.signal }).next();
     await sim.clock.after(10_000);

@@ -149,7 +149,11 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
       deserialize: async (bytes: Uint8Array) => JSON.parse(Buffer.from(bytes).toString()) as number,
     };
     const topics = [topic(queue.name, { value })];
-    const consumer = queue.kafka.shareConsumer({ groupId: queue.name, topics });
+    const consumer = queue.kafka.shareConsumer({
+      groupId: queue.name,
+      topics,
+      shareAcknowledgementMode: "implicit",
+    });
     const values: (number | null)[] = [];
     for await (const record of consumer) {
       if (record.offset === 1) {

@@ -111,7 +111,7 @@ test("a fenced broker keeps serving its sole replicas, and clients leave its oth
     await cluster.createTopic("sole", { replicasAssignments: [[1]] });
     const kafka = stale.connect("app");
     const producer = kafka.producer();
-    const consumer = kafka.consumer({ topics: ["t", "sole"] });
+    const consumer = kafka.consumer({ topics: ["t", "sole"], autoOffsetReset: "latest" });
     await producer.send({ topic: "sole", value: "x" });
     await valuesOf(consumer);
 

@@ -195,6 +195,7 @@ test("a member that reaches no broker abandons its leave request after 5 s", () 
     const { clock } = cluster.runtime("app");
     const consumer = members.classic(stale.connect("app"));
     await valuesOf(consumer);
+    await consumer.commit();
 
     cluster.disconnect(["clients"], [1, 2, 3]);
     const startMs = clock.monotonicMs();

@@ -36,7 +36,6 @@ export const warningCodes = {
   NARU_KEYS_BLOCK_PARTITION: { oncePer: "stall" },
   NARU_KEYS_IGNORED: { oncePer: "producer" },
   NARU_KEY_STORE_SUBJECT_CHANGED: {},
-  NARU_LAZY_RECORD_COPIED: { oncePer: "process" },
   NARU_MONITOR_INCOMPLETE: { oncePer: "monitor and message" },
   NARU_NEST_DLT_PIPE_FAILED: {},
   NARU_NEST_ENHANCER_SKIPPED: {},

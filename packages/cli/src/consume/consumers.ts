@@ -22,7 +22,8 @@ export function consumerFor(cluster: Cluster, context: ConsumeContext): Promise<
   const settings: ConsumerSettings = {
     ...fileSettings,
     groupId: options.group,
-    isolationLevel: options.isolation ?? fileSettings?.isolationLevel,
+    isolationLevel: options.isolation ?? fileSettings?.isolationLevel ?? "read_uncommitted",
+    autoOffsetReset: fileSettings?.autoOffsetReset ?? "latest",
     maxPollRecords: fileSettings?.maxPollRecords ?? BATCH_RECORDS_MAX,
   };
   return options.group === undefined

@@ -38,17 +38,20 @@ export async function readRecords(
   let timer = startIdleTimer(firstIdleMs);
 
   try {
-    for await (const batch of consumer.batches({ until, signal: stop.signal })) {
-      timer?.cancel();
-      const processedCount = await handleRecords(batch.records.slice(0, remainingCount));
-      remainingCount -= processedCount;
-      const next = batch.records[processedCount];
-      // Rewind so that unprocessed records are redelivered, here or to the partition's next owner.
-      if (next !== undefined && batch.origin.isOwned()) consumer.seek(next);
+    await consumer.forEachBatch(
+      async (batch) => {
+        timer?.cancel();
+        const processedCount = await handleRecords(batch.records.slice(0, remainingCount));
+        remainingCount -= processedCount;
+        const next = batch.records[processedCount];
+        // Rewind so that unprocessed records are redelivered, here or to the next owner.
+        if (next !== undefined && batch.origin.isOwned()) consumer.seek(next);
 
-      if (remainingCount === 0) consumer.stop();
-      timer = startIdleTimer(idleMs);
-    }
+        if (remainingCount === 0) consumer.stop();
+        timer = startIdleTimer(idleMs);
+      },
+      { until, signal: stop.signal },
+    );
   } finally {
     stop.unlink();
     timer?.cancel();

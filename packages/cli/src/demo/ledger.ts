@@ -5,11 +5,7 @@ export type Ledger = Readonly<Record<"once" | "missing" | "duplicated", number>>
 
 /** Reads all committed shipments, and compares them with the orders. */
 export async function readLedger(kafka: Kafka, orderIds: readonly string[]): Promise<Ledger> {
-  await using consumer = kafka.consumer({
-    topics: ["shipments"],
-    autoOffsetReset: "earliest",
-    isolationLevel: "read_committed",
-  });
+  await using consumer = kafka.consumer({ topics: ["shipments"] });
   const shipments = new Map<string, number>();
   for await (const { key } of consumer.records({ until: "end" })) {
     shipments.set(String(key), (shipments.get(String(key)) ?? 0) + 1);

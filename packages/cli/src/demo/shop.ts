@@ -6,8 +6,6 @@ export const PARTITION_COUNT = 3;
 export const EMAIL_MS = 100;
 export const FAILING_ADDRESS = "full-mailbox@example.com";
 
-const consumer = { autoOffsetReset: "earliest", isolationLevel: "read_committed" } as const;
-
 /**
  * The application that the demo runs. Every topic is keyed by order ID.
  *
@@ -59,7 +57,7 @@ export class Shop implements AsyncDisposable {
     this.#mailer = new KafkaListeners(this.#mailerKafka);
 
     // A static member restarts without a rebalance.
-    const member = { ...consumer, groupInstanceId: "mailer-1" };
+    const member = { groupInstanceId: "mailer-1" };
     const options = { ...settings, groupId: "mailer", consumer: member };
     const listener = this.#mailer.listen("emails", options, async (address, { key }) => {
       await this.kafka.runtime.clock.after(EMAIL_MS);
@@ -81,7 +79,7 @@ export class Shop implements AsyncDisposable {
     groupId: string,
     { from, to, status }: Record<"from" | "to" | "status", string>,
   ): void {
-    const options = { groupId, batch: true, transactional: true, consumer } as const;
+    const options = { groupId, batch: true, transactional: true } as const;
     const template = new KafkaTemplate(this.kafka, { boundSendsOnly: true });
 
     this.#listeners.listen(from, options, async (_, batch) => {

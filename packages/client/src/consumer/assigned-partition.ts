@@ -8,6 +8,8 @@ import type { TopicPartition } from "./topic-partition.ts";
 /** Maximum buffered fetches per partition: one being consumed, and one prefetched. */
 const BUFFERED_COUNT_MAX = 2;
 
+type IsolationLevel = "read_committed" | "read_uncommitted";
+
 interface LastCommit {
   readonly leaderEpoch: number | undefined;
   readonly metadata: string | null | undefined;
@@ -84,6 +86,8 @@ export class AssignedPartition implements TopicPartition {
   isStartUncommitted = false;
   /** The offset at which "latest" started the partition. -1 after a seek. */
   skippedUpTo = -1;
+  /** The offset at which "earliest" started the partition. -1 after the application's seek. */
+  earliestStart = -1;
   /** Whether records wait for the automatic commit of the starting offset. */
   awaitsStartCommit = false;
   /** Orders the partitions of an assignment from the least recently read. */
@@ -192,6 +196,13 @@ export class AssignedPartition implements TopicPartition {
 
   get hasPosition(): boolean {
     return this.position >= 0;
+  }
+
+  /** Returns the lag in records as of the last fetch, or undefined before the first fetch. */
+  lag(isolationLevel: IsolationLevel): number | undefined {
+    const isCommittedOnly = isolationLevel === "read_committed";
+    const endOffset = isCommittedOnly ? this.lastStableOffset : this.highWatermark;
+    return this.hasPosition && endOffset >= 0 ? Math.max(0, endOffset - this.position) : undefined;
   }
 
   /** The leader epoch of the last record before `done`; -1 when it is not known. */

@@ -284,7 +284,7 @@ test("offsets are committed with the leader epoch of the last processed record",
   const log = Buffer.concat([batch(0, 3, 1), batch(3, 3, 4)]);
   broker.respond = (offset) => (offset < 6 ? { records: log } : undefined);
   for (const last of [3, 4]) {
-    const consumer = broker.consumer({ groupId: "g" });
+    const consumer = broker.consumer({ groupId: "g", enableAutoCommit: true });
     const loop = async (): Promise<void> => {
       for await (const { offset } of consumer) if (offset === last) break;
     };
@@ -314,7 +314,12 @@ test('a loop with until: "end" waits for the cooperative rebalance that adds a n
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const partitionAssignmentStrategy = "cooperative-sticky";
   broker.cluster.topics.set("u", { leaders: [] });
-  const consumer = broker.consumer({ topics: ["u"], groupId: "g", partitionAssignmentStrategy });
+  const consumer = broker.consumer({
+    topics: ["u"],
+    groupId: "g",
+    enableAutoCommit: true,
+    partitionAssignmentStrategy,
+  });
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 0);
   broker.end = 3;
   broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -329,7 +334,7 @@ test('a loop with until: "end" waits to join the group after an earlier manual a
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.end = 3;
   broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
-  const consumer = new Consumer(broker.cluster.client(), { groupId: "g" });
+  const consumer = new Consumer(broker.cluster.client(), { groupId: "g", enableAutoCommit: true });
   await broker.cluster.run(consumer.assign([]));
   await broker.cluster.run(consumer.unsubscribe());
   consumer.subscribe(["t"]);

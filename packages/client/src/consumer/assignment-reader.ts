@@ -235,7 +235,7 @@ export class AssignmentReader implements MetadataFollower {
 
   metrics(): ConsumerMetrics {
     const partitions = [...this.assignment.partitions];
-    const lags = partitions.map(({ position, highWatermark }) => highWatermark - position);
+    const lags = partitions.map((partition) => partition.lag(this.settings.isolationLevel) ?? 0);
     return this.#fetcher.counts.metrics({
       "records-consumed-total": this.assignment.takenCount,
       "assigned-partitions": partitions.length,
@@ -260,6 +260,7 @@ export class AssignmentReader implements MetadataFollower {
       error.partition === partition.partition;
     if (!partition.hasPosition) this.#errors = this.#errors.filter((each) => !isObsolete(each));
 
+    partition.earliestStart = -1;
     partition.seek(offset);
   }
 

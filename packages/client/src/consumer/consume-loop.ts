@@ -132,3 +132,18 @@ export class ConsumeLoop<Buffered, Item> implements AsyncIterableIterator<Item> 
     return { value: undefined, done: true };
   }
 }
+
+/** Runs `handler` on each item of a new loop, and requests an item only after it has finished. */
+export async function forEachItem<Item>(
+  handler: (item: Item) => unknown,
+  startLoop: () => AsyncIterable<Item>,
+): Promise<void> {
+  if (typeof handler !== "function")
+    throw new TypeError(`the handler is of type ${typeof handler}, expected a function.`);
+
+  for await (const item of startLoop()) {
+    const result = handler(item);
+    // Awaiting a synchronous handler would cost a microtask for each record.
+    if (result !== undefined) await (result as PromiseLike<unknown>);
+  }
+}

@@ -8,7 +8,7 @@ export interface ConsumerMetrics {
   readonly "fetch-latency-avg": number;
   readonly "fetch-latency-max": number;
   readonly "assigned-partitions": number;
-  /** The highest lag of any partition, in records. */
+  /** The highest lag of any partition, in records. `read_committed` omits open transactions. */
   readonly "records-lag-max": number;
 }
 

@@ -25,20 +25,14 @@ export interface ConsumerKeys extends Omit<
    */
   readonly groupId?: string | null | undefined;
   /**
-   * Where to resume when the offset is out of range. `reset`, the default and Kafka's behavior,
-   * follows `autoOffsetReset`. `nearest` resumes at the closest valid offset, so that no available
-   * record is skipped or delivered twice.
-   */
-  readonly outOfRange?: "reset" | "nearest" | undefined;
-  /**
    * Maximum size of one record batch after decompression. Reading a larger batch throws
    * MESSAGE_TOO_LARGE. Default: 67,108,864 (64 MiB).
    */
   readonly maxDecompressedBatchBytes?: number | undefined;
   /**
    * Delivers no records while the group may have reassigned their partitions, because no heartbeat
-   * has succeeded within the session timeout. Default: false, as in Java. In a listener, the
-   * default is true unless `ordering` is "none".
+   * has succeeded within the session timeout. Default: true, except in a listener whose
+   * `ordering` is "none".
    */
   readonly pauseWithoutSession?: boolean | undefined;
   /**
@@ -64,7 +58,10 @@ export interface ConsumerSettings extends Omit<
   "autoOffsetReset" | "partitionAssignmentStrategy"
 > {
   readonly autoOffsetReset: OffsetReset;
-  readonly outOfRange: "reset" | "nearest";
+  /** Whether the application has set `autoOffsetReset`. */
+  readonly isResetExplicit: boolean;
+  /** Whether the application has set `enableAutoCommit`. */
+  readonly isAutoCommitExplicit: boolean;
   readonly maxDecompressedBatchBytes: number;
   /** Assignors for the classic protocol, in order of preference. */
   readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
@@ -76,7 +73,7 @@ export interface ConsumerSettings extends Omit<
   readonly growsFetches?: boolean;
   /** If false, a classic member never heartbeats early to share a timer with other members. */
   readonly alignsHeartbeats?: boolean;
-  readonly pauseWithoutSession?: boolean | undefined;
+  readonly pauseWithoutSession: boolean;
   readonly assumedSessionTimeoutMs?: number | undefined;
   /** The id of an interrupted member, whose session the first join continues. */
   readonly previousMemberId?: string | undefined;
@@ -99,9 +96,8 @@ export function consumerSettings(
 ): ConsumerSettings {
   const {
     partitionAssignmentStrategy: strategy,
-    outOfRange,
     maxDecompressedBatchBytes,
-    pauseWithoutSession,
+    pauseWithoutSession = true,
     assumedSessionTimeoutMs,
     groupId,
     flowControl,
@@ -136,8 +132,9 @@ export function consumerSettings(
     ...values,
     pauseWithoutSession,
     assumedSessionTimeoutMs,
-    autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
-    outOfRange: checkedOutOfRange(outOfRange ?? "reset"),
+    autoOffsetReset: parseOffsetReset(values.autoOffsetReset)!,
+    isResetExplicit: keys.autoOffsetReset !== undefined,
+    isAutoCommitExplicit: keys.enableAutoCommit !== undefined,
     flowControl,
     listenerLogger,
     growsFetches: keys.maxPartitionFetchBytes === undefined,
@@ -154,14 +151,8 @@ const resetCheck: ConfigCheck<Values> = {
       : undefined,
 };
 
-function checkedOutOfRange(value: string): ConsumerSettings["outOfRange"] {
-  if (value === "reset" || value === "nearest") return value;
-
-  throw optionError("outOfRange", `is ${value}, expected reset or nearest.`);
-}
-
 function checkSessionOptions(options: ConsumerKeys): void {
-  const { pauseWithoutSession: pauses = false, assumedSessionTimeoutMs: timeoutMs } = options;
+  const { pauseWithoutSession: pauses = true, assumedSessionTimeoutMs: timeoutMs } = options;
   if (typeof pauses !== "boolean")
     throw optionError("pauseWithoutSession", `is ${JSON.stringify(pauses)}, expected a boolean.`);
   if (timeoutMs === undefined) return;

@@ -1,4 +1,4 @@
-import { toError, type Clock, type Timer } from "@naru/runtime";
+import { toError } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
 import type { Topic } from "../serdes/topic.ts";
@@ -18,6 +18,7 @@ import { memberFor } from "./group/create-member.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 import { AssignmentReader } from "./assignment-reader.ts";
 import type { Lease } from "./group/lease.ts";
+import { PollTimer } from "./poll-timer.ts";
 import { StartingOffsets } from "./starting-offsets.ts";
 
 type Callbacks = Pick<
@@ -50,14 +51,18 @@ export class Membership implements PartitionOwner {
   readonly startingOffsets: StartingOffsets;
   readonly #options: MembershipOptions;
   readonly #member: GroupMember;
+  readonly #pollTimer: PollTimer;
   #isAssigned = false;
   #isStarted = false;
   #topicNames: readonly string[] = [];
   /** Whether partitions come from a subscription or from a manual assignment. */
   #assignmentMode: "subscribe" | "assign" | undefined;
   #hasPolled = false;
-  #polledMs = 0;
-  #pollTimer: Timer | undefined;
+  /** Set while `unsubscribe` is in progress. */
+  #unsubscribed: Promise<void> | undefined;
+  #unsubscribeCount = 0;
+  /** The subscription that waits for the end of `unsubscribe`. */
+  #nextSubscription: Subscription | undefined;
   /** Whether the member is leaving after a poll timeout. It can rejoin once it has left. */
   #isLeavingAfterTimeout = false;
   /** The number of rebalance steps in progress. */
@@ -83,7 +88,6 @@ export class Membership implements PartitionOwner {
         if (this.#hasPolled) this.startingOffsets.commit();
       },
       onStartByTime: (partition) => this.startingOffsets.add(partition),
-      onSkippedStart: (message) => loggerOf(options).info(message),
       committed: (partitions) => this.committed(partitions),
     });
     this.lease = this.reader.lease;
@@ -97,6 +101,12 @@ export class Membership implements PartitionOwner {
     });
     const { reader, commits } = this;
     this.startingOffsets = new StartingOffsets({ cluster, settings, reader, commits });
+    this.#pollTimer = new PollTimer({
+      clock: cluster.runtime.clock,
+      maxPollIntervalMs: settings.maxPollIntervalMs,
+      isAwaited: () => reader.isAwaited,
+      onTimeout: () => void this.#onPollTimeout(),
+    });
   }
 
   get metadata(): GroupMetadata {
@@ -105,6 +115,7 @@ export class Membership implements PartitionOwner {
 
   /** Whether there is a current assignment, which may be empty. False during a rebalance. */
   get isAssigned(): boolean {
+    if (this.#unsubscribed !== undefined) return false;
     return this.#isAssigned && !this.#isBusy && this.#uninitialized.length === 0;
   }
 
@@ -140,6 +151,11 @@ export class Membership implements PartitionOwner {
       );
     }
     this.#setAssignmentMode("subscribe");
+    if (this.#unsubscribed !== undefined) {
+      this.#nextSubscription = subscription;
+      return;
+    }
+
     // Only the topics of the previous subscription can have grown while they were consumed.
     this.reader.addedPartitions.retain((topic) => this.#topicNames.includes(topic));
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
@@ -162,15 +178,20 @@ export class Membership implements PartitionOwner {
     this.#isStarted = true;
 
     const { cluster, settings } = this.#options;
+    const unsubscribeCount = this.#unsubscribeCount;
+    if (this.#unsubscribed !== undefined) await this.#unsubscribed;
     await cluster.updates.update(
       partitions.map(({ topic }) => topic),
       { allowAutoTopicCreation: settings.allowAutoCreateTopics },
     );
+    if (unsubscribeCount !== this.#unsubscribeCount) return;
 
     this.#isAssigned = true;
     const kept = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
     const unassigned = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
     await this.commits.autoCommitBeforeRevoke(unassigned);
+    if (unsubscribeCount !== this.#unsubscribeCount) return;
+
     this.reader.assignment.remove(unassigned);
     this.reader.addedPartitions.retain(() => false);
     this.reader.recreatedTopics.retain(() => false);
@@ -178,33 +199,49 @@ export class Membership implements PartitionOwner {
     this.reader.changed();
   }
 
-  async unsubscribe(): Promise<void> {
-    this.startingOffsets.retain([]);
-    await this.#member.leave({ timeoutMs: LEAVE_TIMEOUT_MS, reason: "the consumer unsubscribed" });
-    const partitions = [...this.reader.assignment.partitions];
-    // Partitions assigned by the group were already committed when they were revoked.
-    if (this.#assignmentMode === "assign") await this.commits.autoCommitBeforeRevoke(partitions);
-    this.reader.assignment.remove(partitions);
-    this.reader.assignment.forgetRevoked();
-    this.reader.recreatedTopics.retain(() => false);
-    this.#topicNames = [];
-    this.#pollTimer?.cancel();
-    this.#isStarted = false;
-    this.#isAssigned = false;
+  /** A `subscribe` or `assign` that follows this call takes effect when the member has left. */
+  unsubscribe(): Promise<void> {
+    const { isAssignedManually } = this;
     this.#assignmentMode = undefined;
+    this.#nextSubscription = undefined;
+    this.#unsubscribeCount += 1;
+    return (this.#unsubscribed ??= this.#unsubscribe({ isAssignedManually }));
+  }
+
+  async #unsubscribe({ isAssignedManually }: { isAssignedManually: boolean }): Promise<void> {
+    const { assignment } = this.reader;
+    this.startingOffsets.retain([]);
+    for (const partition of assignment.partitions) partition.isRevoked = true;
+
+    await this.#member.leave({ timeoutMs: LEAVE_TIMEOUT_MS, reason: "the consumer unsubscribed" });
+    const partitions = [...assignment.partitions];
+    // Partitions assigned by the group were already committed when they were revoked.
+    if (isAssignedManually) await this.commits.autoCommitBeforeRevoke(partitions);
+    this.commits.abandon(partitions);
+    assignment.remove(partitions);
+    assignment.forgetRevoked();
+    this.reader.recreatedTopics.retain(() => false);
+
+    this.#topicNames = [];
+    this.#pollTimer.cancel();
+    this.#isStarted = this.isAssignedManually;
+    this.#isAssigned = false;
+    this.#unsubscribed = undefined;
+    if (this.#nextSubscription !== undefined && this.#leavePromise === undefined)
+      this.subscribe(this.#nextSubscription);
   }
 
   /** Called on each poll. Joins the group on the first poll, and rejoins after leaving. */
   onPoll(): void {
     if (this.#leavePromise !== undefined) return;
     this.#hasPolled = true;
-    this.#polledMs = this.#clock.monotonicMs();
+    this.#pollTimer.recordPoll();
     this.startingOffsets.commit();
 
     const { updates } = this.#options.cluster;
     // Refresh the metadata, so that a poll after a fatal error shows whether the error persists.
     if (updates.refusal !== undefined) void updates.update();
-    if (this.#isStarted || this.#isLeavingAfterTimeout) return;
+    if (this.#isStarted || this.#isLeavingAfterTimeout || this.#unsubscribed !== undefined) return;
     if (this.#assignmentMode === undefined) {
       this.reader.fail(
         new TypeError(
@@ -215,7 +252,7 @@ export class Membership implements PartitionOwner {
     }
     this.#isStarted = true;
     this.#member.start();
-    if (this.#options.settings.groupId !== null) this.#watchPolls();
+    if (this.#options.settings.groupId !== null) this.#pollTimer.start();
   }
 
   async committed(partitions: readonly TopicPartition[]): Promise<readonly CommittedOffset[]> {
@@ -278,7 +315,7 @@ export class Membership implements PartitionOwner {
     if (this.#uninitialized.length === 0 || this.#isBusy) return;
 
     const retry = async (): Promise<void> => {
-      await this.#clock.after(INITIALIZATION_BACKOFF_MS);
+      await this.#options.cluster.runtime.clock.after(INITIALIZATION_BACKOFF_MS);
       const held = this.#uninitialized.splice(0).filter(({ isGone }) => !isGone);
       if (held.length > 0 && this.#leavePromise === undefined)
         await this.#initialize(held, held.map(topicPartitionOf));
@@ -334,10 +371,12 @@ export class Membership implements PartitionOwner {
 
     await this.commits.autoCommitBeforeRevoke(revoked);
     await this.commits.restartRecreated();
+    if ((this.#leavePromise ?? this.#unsubscribed) !== undefined) this.commits.abandon(revoked);
     this.#relinquish(partitions);
   }
 
   async #lose(partitions: readonly TopicPartition[]): Promise<void> {
+    this.commits.abandon(partitions);
     this.#relinquish(partitions);
     await this.#runCallback("onPartitionsLost", partitions);
   }
@@ -375,12 +414,12 @@ export class Membership implements PartitionOwner {
     if (!this.reader.assignment.unprocessed.isEmpty) {
       loggerOf(this.#options).warn(
         `consumer: closed after ${timeoutMs} ms while a record was still being processed. ` +
-          "The record will be redelivered. Awaiting close() inside the consume loop blocks " +
-          "until this timeout. Use break or stop() there.",
+          "The record will be redelivered. Awaiting close() in a handler or loop blocks " +
+          "until this timeout. Use stop() there.",
       );
     }
 
-    this.#pollTimer?.cancel();
+    this.#pollTimer.cancel();
     this.commits.stop();
     this.reader.close();
   }
@@ -393,28 +432,8 @@ export class Membership implements PartitionOwner {
     }
     this.#assignmentMode = mode;
 
-    const { groupId, pauseWithoutSession = false } = this.#options.settings;
+    const { groupId, pauseWithoutSession } = this.#options.settings;
     this.lease.isEnforced = pauseWithoutSession && groupId !== null && mode === "subscribe";
-  }
-
-  get #clock(): Clock {
-    return this.#options.cluster.runtime.clock;
-  }
-
-  /** Schedules a check for when `max.poll.interval.ms` would expire. */
-  #watchPolls(): void {
-    const { maxPollIntervalMs } = this.#options.settings;
-    // Compare against the deadline itself, because the remaining time may be lost to rounding.
-    const isExpired = (): boolean =>
-      this.#clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs;
-    const leftMs = this.#polledMs + maxPollIntervalMs - this.#clock.monotonicMs();
-    this.#pollTimer?.cancel();
-    this.#pollTimer = this.#clock.schedule(leftMs, () => {
-      // A caller that is waiting for records counts as polling.
-      if (this.reader.isAwaited) this.#polledMs = this.#clock.monotonicMs();
-      if (isExpired()) void this.#onPollTimeout();
-      else this.#watchPolls();
-    });
   }
 
   /**
@@ -429,6 +448,7 @@ export class Membership implements PartitionOwner {
     );
     const partitions = [...this.reader.assignment.partitions];
     this.#isAssigned = false;
+    this.commits.abandon(partitions);
     this.#relinquish(partitions);
     this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;

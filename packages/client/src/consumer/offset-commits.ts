@@ -42,6 +42,8 @@ export class OffsetCommits {
   #lastRestart: Promise<void> = Promise.resolve();
   /** Starting offsets that no later commit has confirmed, even by skipping them as unchanged. */
   #provisional = new WeakMap<AssignedPartition, number>();
+  /** A partition that the member has left with uncommitted records, since the last read. */
+  #abandoned: AssignedPartition | undefined;
 
   constructor(options: OffsetCommitsOptions) {
     const { runtime } = options.cluster;
@@ -72,8 +74,32 @@ export class OffsetCommits {
     return partition?.lastDelivered === -1 && this.#provisional.get(partition) === committed.offset;
   }
 
-  /** Marks all delivered records as processed, and commits their offsets. */
-  commitDelivered(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
+  /** Called before partitions are removed because the membership has ended. */
+  abandon(partitions: readonly TopicPartition[]): void {
+    const { assignment, settings } = this.#options;
+    if (settings.groupId === null) return;
+
+    this.#abandoned ??= partitions
+      .flatMap((each) => assignment.find(each) ?? [])
+      .find((each) => !each.isRecreated && each.lastDelivered >= Math.max(0, each.committed));
+  }
+
+  /** Called when the application requests records. A later commit refers to those. */
+  onRead(): void {
+    this.#abandoned = undefined;
+  }
+
+  /**
+   * Marks all delivered records as processed, and commits their offsets. Rejects if the member has
+   * left a partition with such records, after it has committed the other partitions.
+   */
+  async commitDelivered(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
+    const abandoned = this.#abandoned;
+    await this.#commitAssigned(options);
+    if (abandoned !== undefined) throw memberLeftError(abandoned);
+  }
+
+  #commitAssigned(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
     const { assignment, cluster } = this.#options;
     for (const partition of this.#uncommitted) partition.done = partition.position;
     this.#provisional = new WeakMap();
@@ -324,6 +350,15 @@ function topicDeletedError({ topic, partition }: TopicPartition): ProtocolError 
   return new ProtocolError(
     "UNKNOWN_TOPIC_OR_PARTITION",
     `${topic}-${partition}: the offset was not committed because the topic was deleted.`,
+    { topic, partition },
+  );
+}
+
+function memberLeftError({ topic, partition }: TopicPartition): ProtocolError {
+  return new ProtocolError(
+    "ILLEGAL_GENERATION",
+    `${topic}-${partition}: the offset was not committed because the consumer had left its ` +
+      "group, as after maxPollIntervalMs or a lost session. Uncommitted records are redelivered.",
     { topic, partition },
   );
 }

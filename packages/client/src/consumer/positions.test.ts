@@ -25,7 +25,7 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
   const offsetAt = (timestamp: number, partition: number, isolationLevel: number): number => {
     if (timestamp === -2) return 10;
     if (timestamp === -1) return isolationLevel === 1 ? 40 : 50;
-    return timestamp === hourAgoMs && partition === 0 ? 30 : -1;
+    return timestamp <= hourAgoMs + 100 && partition === 0 ? 30 : -1;
   };
   cluster.on(
     apis.ListOffsets,
@@ -55,7 +55,10 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
   const events = { changeCount: 0 };
   const positions = new Positions({
     cluster: client,
-    settings: { ...consumerSettings({}), ...settings },
+    settings: {
+      ...consumerSettings({ autoOffsetReset: "latest", isolationLevel: "read_uncommitted" }),
+      ...settings,
+    },
     async committed() {
       group.fetchesMs.push(cluster.nowMs);
       await Promise.resolve();
@@ -158,23 +161,22 @@ test("a permanent failure is reported, and suspends only the partitions without 
   assert.deepEqual([b.position, b.retryAtMs], [50, 0]);
 });
 
-test("an offset out of range is reset or moved to the nearest offset, with a warning", async () => {
+test("an offset below the log start resumes there, and any other follows auto.offset.reset", async () => {
   for (const [settings, offset, expected] of [
     [{ autoOffsetReset: "earliest" }, 60, 10],
     [{ autoOffsetReset: "earliest" }, 10, 10],
-    [{ autoOffsetReset: "latest" }, 5, 50],
-    [{ autoOffsetReset: { agoMs: HOUR_MS } }, 5, 30],
-    [{ autoOffsetReset: { agoMs: 1 } }, 5, 50],
-    [{ outOfRange: "nearest", autoOffsetReset: "none" }, 9, 10],
-    [{ outOfRange: "nearest" }, 10, 50],
-    [{ outOfRange: "nearest" }, 60, 50],
-    [{ outOfRange: "nearest", isolationLevel: "read_committed" }, 60, 40],
+    [{ autoOffsetReset: "latest" }, 5, 10],
+    [{ autoOffsetReset: { agoMs: 1 } }, 5, 10],
+    [{ autoOffsetReset: { agoMs: HOUR_MS } }, 60, 30],
+    [{ autoOffsetReset: { agoMs: 1 } }, 60, 50],
+    [{ autoOffsetReset: "latest" }, 60, 50],
+    [{ autoOffsetReset: "latest", isolationLevel: "read_committed" }, 60, 40],
   ] as const) {
     const { cluster, a, outOfRange } = await start(settings);
     await outOfRange(offset);
     assert.deepEqual([a.position, a.done, a.fetchEpoch], [expected, expected, 3]);
     const warning = `t-0: offset ${offset} is out of range. Resetting to offset ${expected}.`;
-    const isLatest = "autoOffsetReset" in settings && settings.autoOffsetReset === "latest";
+    const isLatest = settings.autoOffsetReset === "latest" && offset > expected;
     const skipped = " auto.offset.reset is latest, so any records before that offset are skipped.";
     assert.deepEqual(cluster.warnings, [isLatest ? warning + skipped : warning]);
   }
@@ -187,23 +189,20 @@ test("with auto.offset.reset none, an offset out of range is an error and not a 
   assert.match(errors[0]!.message, /^t-0: offset 5 is out of range, and autoOffsetReset is none/);
 });
 
-for (const outOfRange of ["reset", "nearest"] as const) {
-  test(`a seek takes precedence over an out-of-range lookup, which runs once: ${outOfRange}`, async () => {
-    const { cluster, positions, a } = await start({ outOfRange });
-    a.seek(5);
-    positions.resetOutOfRange(a);
-    positions.resetOutOfRange(a);
-    await cluster.pass(1);
-    a.seek(25);
-    await cluster.pass(100);
-    assert.deepEqual([a.position, cluster.countOf(apis.ListOffsets)], [25, 1]);
-    if (outOfRange === "nearest") assert.deepEqual(cluster.warnings, []);
-  });
+test("a seek takes precedence over an out-of-range lookup, which runs once", async () => {
+  const { cluster, positions, a } = await start({});
+  a.seek(5);
+  positions.resetOutOfRange(a);
+  positions.resetOutOfRange(a);
+  await cluster.pass(1);
+  a.seek(25);
+  await cluster.pass(100);
+  assert.deepEqual([a.position, cluster.countOf(apis.ListOffsets), cluster.warnings], [25, 1, []]);
+});
 
-  test(`the lookup for an out-of-range offset stops after default.api.timeout.ms: ${outOfRange}`, async () => {
-    const rig = await start({ outOfRange, defaultApiTimeoutMs: 1 });
-    rig.leader.error = "OFFSET_NOT_AVAILABLE";
-    await rig.outOfRange(5);
-    assert.deepEqual([rig.a.position, rig.events.changeCount, rig.errors], [5, 1, []]);
-  });
-}
+test("the lookup for an out-of-range offset stops after default.api.timeout.ms", async () => {
+  const rig = await start({ defaultApiTimeoutMs: 1 });
+  rig.leader.error = "OFFSET_NOT_AVAILABLE";
+  await rig.outOfRange(5);
+  assert.deepEqual([rig.a.position, rig.events.changeCount, rig.errors], [5, 1, []]);
+});

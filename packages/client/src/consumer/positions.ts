@@ -15,6 +15,7 @@ import {
   type OffsetAndTimestamp,
   type OffsetQuery,
 } from "./list-offsets.ts";
+import { ReplayedStart } from "./replayed-start.ts";
 import { SkippedStart } from "./skipped-start.ts";
 import { indexByPartition } from "./topic-partition.ts";
 
@@ -42,6 +43,7 @@ export class Positions {
   readonly #options: PositionsOptions;
   readonly #errorReporter: ErrorReporter;
   readonly #skippedStart: SkippedStart | undefined;
+  readonly #replayedStart: ReplayedStart | undefined;
   /** Partitions that are being looked up. */
   readonly #pending = new Set<AssignedPartition>();
   #isClosed = false;
@@ -55,6 +57,7 @@ export class Positions {
     const { groupId } = settings;
     if (groupId !== null && report !== undefined)
       this.#skippedStart = new SkippedStart({ cluster, groupId, report });
+    if (!settings.isResetExplicit) this.#replayedStart = new ReplayedStart({ cluster, settings });
   }
 
   /** Looks up the partitions that have no position. A concurrent seek takes precedence. */
@@ -78,36 +81,42 @@ export class Positions {
       const restarted = unpositioned.filter((each) => each.startsAtLogStart && !each.hasPosition);
       if (restarted.length > 0) await this.#moveToTime(restarted, EARLIEST);
 
-      await this.#reset(
-        unpositioned.filter(({ hasPosition }) => !hasPosition),
-        "has no committed offset",
-      );
+      const uncommitted = unpositioned.filter(({ hasPosition }) => !hasPosition);
+      await this.#reset(uncommitted, "has no committed offset");
+      void this.#replayedStart?.check(uncommitted);
     });
   }
 
-  /** Resets a partition whose position is before the log start or after the log end. */
+  /**
+   * Resets a partition whose position is outside the log. A position below the log start moves
+   * there, because `auto.offset.reset` could skip the records that remain.
+   */
   resetOutOfRange(partition: AssignedPartition): void {
     if (this.#markPending([partition]).length === 0) return;
 
     const { position } = partition;
-    const isNearest = this.#options.settings.outOfRange === "nearest";
+    const { autoOffsetReset } = this.#options.settings;
 
     void this.#run([partition], async () => {
       if (!(await this.#isStillOutOfRange(partition)) || this.#dropUnknownEpoch(partition)) return;
 
-      const isMoved = isNearest
-        ? await this.#moveToNearest(partition)
-        : await this.#reset([partition], `offset ${position} is out of range`);
-      if (isMoved) {
-        const isLatest = !isNearest && this.#options.settings.autoOffsetReset === "latest";
-        const consequence = isLatest
+      const logStart = autoOffsetReset === "none" ? undefined : await this.#logStartOf(partition);
+      // A concurrent seek takes precedence.
+      if (partition.position !== position) return;
+
+      const resumesAtLogStart =
+        logStart !== undefined && (logStart.offset > position || autoOffsetReset === "earliest");
+      if (resumesAtLogStart) partition.reset(logStart.offset, logStart.leaderEpoch);
+      else if (!(await this.#reset([partition], `offset ${position} is out of range`))) return;
+
+      const consequence =
+        !resumesAtLogStart && autoOffsetReset === "latest"
           ? " auto.offset.reset is latest, so any records before that offset are skipped."
           : "";
-        loggerOf(this.#options).warn(
-          `${partition.name}: offset ${position} is out of range. Resetting to offset ` +
-            `${partition.position}.${consequence}`,
-        );
-      }
+      loggerOf(this.#options).warn(
+        `${partition.name}: offset ${position} is out of range. Resetting to offset ` +
+          `${partition.position}.${consequence}`,
+      );
     });
   }
 
@@ -115,6 +124,7 @@ export class Positions {
   close(): void {
     this.#isClosed = true;
     this.#skippedStart?.close();
+    this.#replayedStart?.close();
   }
 
   /** A stale leader rejects the offsets that its successor has written. */
@@ -200,19 +210,9 @@ export class Positions {
     });
   }
 
-  /** Moves to the log start offset if the position is below it, and otherwise to the log end. */
-  async #moveToNearest(partition: AssignedPartition): Promise<boolean> {
-    const { topic, partition: index, position } = partition;
-    for (const timestamp of [EARLIEST, LATEST]) {
-      const [found] = await this.#listOffsets([{ topic, partition: index, timestamp }]);
-      const isNearest = found !== undefined && (timestamp === LATEST || found.offset > position);
-      if (!isNearest) continue;
-      // A concurrent seek takes precedence.
-      if (partition.position !== position) return false;
-      partition.reset(found.offset, found.leaderEpoch);
-      return true;
-    }
-    return false;
+  async #logStartOf({ topic, partition }: AssignedPartition): Promise<OffsetAndTimestamp> {
+    const [found] = await this.#listOffsets([{ topic, partition, timestamp: EARLIEST }]);
+    return found!;
   }
 
   /** Applies `auto.offset.reset`. Returns whether a reset took place. */
@@ -264,7 +264,7 @@ export class Positions {
         if (found.offset >= 0) {
           if (queried !== EARLIEST && position < 0) this.#options.onStartByTime?.(assigned);
           assigned.reset(found.offset, found.leaderEpoch);
-          if (queried === LATEST && position < 0) this.#reportLatestStart(assigned);
+          if (position < 0) this.#onStarted(assigned, queried);
           this.#onResolved(assigned);
         } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);
       }
@@ -276,8 +276,10 @@ export class Positions {
     await Promise.all(endLookups);
   }
 
-  #reportLatestStart(partition: AssignedPartition): void {
-    if (this.#options.settings.autoOffsetReset !== "latest") return;
+  /** Called when a lookup of this timestamp has set a partition's first position. */
+  #onStarted(partition: AssignedPartition, timestamp: number): void {
+    if (timestamp === EARLIEST) partition.earliestStart = partition.position;
+    if (timestamp !== LATEST || this.#options.settings.autoOffsetReset !== "latest") return;
 
     if (partition.isAddedToTopic) this.#warnIfAdded(partition);
     else this.#skippedStart?.add(partition);

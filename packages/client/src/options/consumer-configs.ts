@@ -1,6 +1,9 @@
 import type { ConfigTable } from "@naru/config";
 
-/** The keys of a consumer, with the defaults of Kafka 4.3. */
+/**
+ * The keys of a consumer, with the defaults of Kafka 4.3. `auto.offset.reset` and `isolation.level`
+ * differ, because Kafka's defaults skip records and deliver aborted ones.
+ */
 export const consumerConfigs = {
   "group.id": {
     type: "string",
@@ -52,19 +55,22 @@ export const consumerConfigs = {
   },
   "auto.offset.reset": {
     type: "string",
-    default: "latest",
+    default: "earliest",
     importance: "medium",
     state: "has-effect",
     doc:
-      "Where to start when there is no committed offset or the offset is out of range: " +
-      "earliest, latest, by_duration:PT1H (that long ago), or none, which throws an error.",
+      "Where to start without a committed offset, or with one beyond the log end: earliest, " +
+      "latest (Java's default), by_duration:PT1H (that long ago), or none, which throws an " +
+      "error. An offset below the log start resumes there, except with none.",
   },
   "enable.auto.commit": {
     type: "boolean",
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether the offsets of processed records are committed automatically.",
+    doc:
+      "Whether the offsets of processed records are committed automatically. A group's " +
+      "consumer can be iterated only if this is set explicitly. forEach does not need it.",
   },
   "auto.commit.interval.ms": {
     type: "int",
@@ -76,13 +82,14 @@ export const consumerConfigs = {
   },
   "isolation.level": {
     type: "string",
-    default: "read_uncommitted",
+    default: "read_committed",
     valid: { kind: "one-of", values: ["read_uncommitted", "read_committed"] },
     importance: "medium",
     state: "has-effect",
     doc:
       "Whether records of uncommitted transactions are returned. read_committed skips " +
-      "aborted records and waits for open transactions to finish.",
+      "aborted records and waits for open transactions to finish. Java's default is " +
+      "read_uncommitted.",
   },
   "max.poll.records": {
     type: "int",

@@ -8,8 +8,9 @@ export const shareConsumerConfigs = {
     ...consumerConfigs["share.acknowledgement.mode"],
     state: "has-effect",
     doc:
-      "With implicit, requesting the next record or batch accepts the previous one. With " +
-      "explicit, a record stays locked until the application accepts, releases or rejects it.",
+      "With implicit, a record is accepted when the handler of forEach has finished, or when " +
+      "the next record is requested. With explicit, a record stays locked until the " +
+      "application accepts, releases or rejects it. Iteration requires this option.",
   },
   "share.acquire.mode": {
     type: "string",

@@ -1,7 +1,8 @@
 import { ProtocolError, type HeaderToWrite } from "@naru/protocol";
 import type { SendMessage } from "../diagnostics.ts";
-import { forwardedKey, warnOfLazyCopy } from "../records/forwarded-record.ts";
+import { forwardedKey } from "../records/forwarded-record.ts";
 import { recordHeaders, type HeadersInit } from "../records/headers.ts";
+import { withLazyFields } from "../records/lazy-copy.ts";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Payload } from "../records/payload.ts";
 import type { Serde, SerdeContext } from "../serdes/serde.ts";
@@ -47,15 +48,15 @@ export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
 
 /** Converts a record to its serialized form. Throws if a field has the wrong type. */
 export function outgoingRecord(
-  input: ProducerRecord<string | Topic>,
+  sent: ProducerRecord<string | Topic>,
   { call, index, nowMs, headers: added }: SendContext,
 ): OutgoingRecord | PendingRecord {
+  const input = withLazyFields(sent);
   const { topic } = input;
   const timestamp = optionalInteger(input, "timestamp") ?? nowMs;
   const partition = optionalInteger(input, "partition") ?? -1;
   if (input.value === undefined) throw missingValueError(input);
 
-  warnOfLazyCopy(input);
   const originalKey = forwardedKey(input);
   const headers = headersOf(input, added);
   if (typeof topic === "string") {

@@ -1,18 +1,14 @@
 /** Lets the producer recognize `{ ...record, topic, value }`, so that the copy keeps its key. */
-import { advise, thisProcess } from "@naru/runtime";
 import type { Topic } from "../serdes/topic.ts";
 import type { ConsumerRecord } from "./consumer-record.ts";
 import type { ProducerRecord } from "./producer-record.ts";
 
-/** True on a lazy record, and on its copies, if it has a key or headers that a spread omits. */
-export const HAS_LAZY_FIELDS = Symbol.for("naru.record.hasLazyFields");
 const DESERIALIZED_KEY = Symbol.for("naru.record.deserializedKey");
 
 type RawParts = ConsumerRecord["raw"] & { readonly [DESERIALIZED_KEY]?: { key: unknown } };
 
 type MaybeCopy = ProducerRecord<string | Topic> & {
   readonly raw?: RawParts | null;
-  readonly [HAS_LAZY_FIELDS]?: boolean;
 };
 
 /** Stores the deserialized key on `raw`. `key` is undefined if the serde failed. */
@@ -33,16 +29,4 @@ export function forwardedKey(record: MaybeCopy): Buffer | undefined {
       ? !("key" in record)
       : typeof record.topic === "string" && Object.is(record.key, original.key);
   return isForwarded ? record.raw!.key! : undefined;
-}
-
-/** Warns once per process when a copy of a lazy record is sent without its key and headers. */
-export function warnOfLazyCopy(record: MaybeCopy): void {
-  if (record[HAS_LAZY_FIELDS] !== true || "key" in record) return;
-
-  advise(
-    thisProcess,
-    "NARU_LAZY_RECORD_COPIED",
-    "A spread copy of a lazy record was sent, which omits its key and headers. Pass key and " +
-      "headers explicitly, or consume with batches({ lazy: false }).",
-  );
 }

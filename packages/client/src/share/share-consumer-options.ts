@@ -25,6 +25,8 @@ export interface ShareConsumerOptions<
 export interface ShareSettings extends ConfigValues<typeof shareConsumerConfigs> {
   readonly groupId: string;
   readonly maxDecompressedBatchBytes: number;
+  /** Whether the application has set `shareAcknowledgementMode`. */
+  readonly isModeExplicit: boolean;
   readonly listenerLogger?: Logger | undefined;
 }
 
@@ -82,6 +84,7 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
   return {
     ...readOptions(shareConsumerConfigs, keys, { place: SOURCE, hintFor: shareOptionHint }).values,
     groupId: keys.groupId,
+    isModeExplicit: keys.shareAcknowledgementMode !== undefined,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
   };
 }

@@ -41,6 +41,8 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
   return {
     ...consumerSettings({
       groupProtocol,
+      // The default of `fromBeginning`. Other topics are listed in `earliestTopics`.
+      autoOffsetReset: "latest",
       assumedSessionTimeoutMs: config.assumedSessionTimeoutMs,
       maxDecompressedBatchBytes: numberOf(config.maxDecompressedBatchBytes, DECOMPRESSED_BYTES_MAX),
     }),

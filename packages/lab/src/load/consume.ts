@@ -16,10 +16,10 @@ export async function consume(
   const scheduleNextCommit = (): void => {
     commitAtMs = clock.monotonicMs() + MANUAL_COMMIT_MS;
   };
-  for await (const { records } of consumer.batches()) {
+  await consumer.forEachBatch(({ records }) => {
     onRecords(records);
-    if (clock.monotonicMs() < commitAtMs) continue;
+    if (clock.monotonicMs() < commitAtMs) return;
     commitAtMs = Infinity;
     consumer.commit().then(scheduleNextCommit, scheduleNextCommit);
-  }
+  });
 }

@@ -17,7 +17,6 @@ export function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
   const hasGroup = (explicit["groupId"] ?? defaults?.groupId) !== undefined;
 
   return {
-    outOfRange: "nearest",
     pauseWithoutSession: options.ordering !== "none",
     // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
     ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1

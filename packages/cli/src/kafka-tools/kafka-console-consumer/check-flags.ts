@@ -93,6 +93,7 @@ export function settingsOfConsumer(
   const all = new Map([
     ["client.id", "console-consumer"],
     ["auto.offset.reset", options.has("from-beginning") ? "earliest" : "latest"],
+    ["isolation.level", "read_uncommitted"],
     ...properties,
   ]);
   const isolation = options.text("isolation-level");

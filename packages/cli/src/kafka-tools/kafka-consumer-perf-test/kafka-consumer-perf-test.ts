@@ -75,6 +75,7 @@ function checkFlags(options: ToolOptions, io: Io): void {
 async function propertiesOf(options: ToolOptions, services: Services): Promise<Properties> {
   return new Map([
     ["client.id", "perf-consumer-client"],
+    ["isolation.level", "read_uncommitted"],
     ...(await clientFileProperties(
       options.text("command-config") ?? options.text("consumer.config"),
       services,

@@ -127,7 +127,12 @@ async function consumerAtEnd(kafka: Kafka, topic: string, io: Io): Promise<Consu
     );
     await admin.createTopic({ name: topic, numPartitions: 1, replicationFactor: 1 });
   }
-  const consumer = kafka.consumer({ enableAutoCommit: false, fetchMinBytes: 1 });
+  const consumer = kafka.consumer({
+    enableAutoCommit: false,
+    fetchMinBytes: 1,
+    autoOffsetReset: "latest",
+    isolationLevel: kafka.defaults.consumer?.isolationLevel ?? "read_uncommitted",
+  });
   await consumer.assign(await ledPartitions(admin, [topic]));
   await consumer.seekToEnd();
   return consumer;

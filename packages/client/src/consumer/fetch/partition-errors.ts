@@ -111,7 +111,7 @@ export class PartitionErrors {
     const description =
       `${partition.name}: the log was truncated to offset ${endOffset}, and this consumer ` +
       `had read up to ${partition.fetchOffset}`;
-    if (settings.autoOffsetReset === "none" && settings.outOfRange === "reset") {
+    if (settings.autoOffsetReset === "none") {
       partition.retryAtMs = Number.POSITIVE_INFINITY;
       const error = new ProtocolError(
         "OFFSET_OUT_OF_RANGE",

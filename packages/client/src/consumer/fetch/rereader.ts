@@ -110,7 +110,7 @@ export class Rereader {
   /** Returns the log start offset if it is later, and logs that records were deleted. */
   async #skipDeleted(assigned: AssignedPartition, offset: number): Promise<number> {
     const { cluster, settings } = this.#options;
-    if (settings.autoOffsetReset === "none" && settings.outOfRange === "reset") return offset;
+    if (settings.autoOffsetReset === "none") return offset;
 
     const { topic, partition, name } = assigned;
     const { found } = await queryLeaders(cluster, [{ topic, partition, timestamp: EARLIEST }]);

@@ -26,6 +26,7 @@ import { GroupLeader } from "./group-leader.ts";
 import { leaveGroup } from "./leave-group.ts";
 import { readAssignment, subscriptionBytes } from "./membership-codec.ts";
 import { RejoinBackoff } from "./rejoin-backoff.ts";
+import { mayHaveUnownedPartitions } from "./unowned-partitions.ts";
 
 export interface ClassicMemberOptions {
   readonly cluster: Cluster;
@@ -52,6 +53,8 @@ export class ClassicMember implements GroupMember {
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #pendingSync: AbortController | undefined;
   #leaveCount = 0;
+  /** Whether the next assignment may be that of an earlier member with this instance id. */
+  #isResuming = false;
   /** A former member id that could not leave. The next rebalance would wait for its session. */
   #staleMemberId: string | undefined;
 
@@ -218,6 +221,7 @@ export class ClassicMember implements GroupMember {
 
     if (owned.length === 0) this.#heartbeats.stop();
     if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
+    if (groupInstanceId !== null && memberId === "") this.#isResuming = true;
     this.#state.onJoinSent();
     this.#joinSentMs = this.#options.cluster.runtime.clock.monotonicMs();
     this.#options.owner.lease?.joining();
@@ -315,6 +319,19 @@ export class ClassicMember implements GroupMember {
     const assignor = assignors.find(({ name }) => name === joined.protocolName);
     if (assignor !== undefined && "onAssignment" in assignor) assignor.onAssignment(assignment);
     this.#state.onSynced(assignment.partitions);
+
+    if (this.#isResuming && assignor?.isCooperative === true) void this.#rejoinIfUnowned();
+    this.#isResuming = false;
+  }
+
+  /** Starts the second round of a cooperative rebalance, if the earlier member did not. */
+  async #rejoinIfUnowned(): Promise<void> {
+    const { cluster, settings } = this.#options;
+    const { generationId, topics } = this.#state;
+    const check = { cluster, coordinator: this.#coordinator, groupId: settings.groupId, topics };
+
+    if ((await mayHaveUnownedPartitions(check)) && generationId === this.#state.generationId)
+      this.enforceRebalance("partitions have no owner after the restart of a static member");
   }
 
   async #sendHeartbeat(): Promise<void> {

@@ -1,0 +1,41 @@
+import type { Clock, Timer } from "@naru/runtime";
+
+interface PollTimerOptions {
+  readonly clock: Clock;
+  readonly maxPollIntervalMs: number;
+  /** Returns whether a caller is waiting for records, which counts as polling. */
+  readonly isAwaited: () => boolean;
+  readonly onTimeout: () => void;
+}
+
+/** Detects that the application has not polled for `max.poll.interval.ms`. */
+export class PollTimer {
+  readonly #options: PollTimerOptions;
+  #polledMs = 0;
+  #timer: Timer | undefined;
+
+  constructor(options: PollTimerOptions) {
+    this.#options = options;
+  }
+
+  recordPoll(): void {
+    this.#polledMs = this.#options.clock.monotonicMs();
+  }
+
+  start(): void {
+    const { clock, maxPollIntervalMs, isAwaited, onTimeout } = this.#options;
+    const leftMs = this.#polledMs + maxPollIntervalMs - clock.monotonicMs();
+
+    this.cancel();
+    this.#timer = clock.schedule(leftMs, () => {
+      if (isAwaited()) this.recordPoll();
+      // Compare against the deadline itself, because the remaining time may be lost to rounding.
+      if (clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs) onTimeout();
+      else this.start();
+    });
+  }
+
+  cancel(): void {
+    this.#timer?.cancel();
+  }
+}
