@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners } from "@naru/listener";
 import { ProtocolError } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { awaitStartOffsets, setStartOffsets } from "../src/share/start-offsets.ts";
@@ -27,6 +28,27 @@ test("a share group starts before an open transaction, and its progress is never
     assert.deepEqual(await setStartOffsets(kafka, both, "latest"), []);
     assert.ok(sim.clock.monotonicMs() - beganMs < 700, "it waited for a topic that exists");
     assert.deepEqual(await startsOf(kafka), ["new-0@0", "t-0@0", "t-1@3"]);
+  }));
+
+test("only a new share group gets the defaults of a consumer", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    const record = { topic: "t", partition: 0 };
+    const transaction = await kafka.producer({ transactionalId: "p" }).beginTransaction();
+    await transaction.send({ ...record, value: "aborted" });
+    await transaction.abort();
+    await kafka.producer().send({ ...record, value: "queued" });
+    await kafka.admin().alterShareGroupOffsets("old", [{ ...record, startOffset: 0 }]);
+    const set = { "share.auto.offset.reset": "latest" };
+    await kafka.admin().incrementalAlterConfigs([{ type: "group", name: "configured", set }]);
+
+    const jobs = { new: [] as string[], old: [] as string[], configured: [] as string[] };
+    await using listeners = new KafkaListeners(kafka);
+    for (const [groupId, values] of Object.entries(jobs))
+      listeners.listen("t", { groupId, groupType: "share" }, (job) => void values.push(job));
+    await listeners.start();
+    await sim.clock.after(10_000);
+
+    assert.deepEqual(jobs, { new: ["queued"], old: ["aborted", "queued"], configured: [] });
   }));
 
 interface Wait {

@@ -54,8 +54,13 @@ for (const groupType of ["consumer", "share"] as const) {
       throw new Error("failed");
     });
 
-    await rig.sim.run(listener.start());
     await rig.line("produce jobs", "a\n");
+    if (groupType === "share") {
+      const setting = "--alter --group workers --add-config share.isolation.level=read_committed";
+      await assert.rejects(rig.sim.run(listener.start()), new RegExp(`${setting}$`));
+      await rig.kafkaTool("kafka-configs", `--bootstrap-server localhost:9092 ${setting}`);
+    }
+    await rig.sim.run(listener.start());
     await rig.sim.run(rig.sim.clock.after(10_000));
 
     assert.deepEqual(attempts, [1, 2]);
@@ -63,6 +68,15 @@ for (const groupType of ["consumer", "share"] as const) {
     assert.doesNotMatch(warnings.join(), /AUTHORIZATION|cannot read/);
   });
 }
+
+test("an existing share group starts without the ACL to set its isolation level", async () => {
+  const { rig, kafka } = await connectAs("worker", "jobs");
+  const start = { topic: "jobs", partition: 0, startOffset: 0 };
+  await rig.sim.run(kafka.admin().alterShareGroupOffsets("workers", [start]));
+
+  const options = { groupId: "workers", groupType: "share" } as const;
+  await rig.sim.run(new KafkaListeners(kafka).listen("jobs", options, () => {}).start());
+});
 
 test("an exactly-once streams application needs no other ACLs", async () => {
   const { rig, kafka, warnings } = await connectAs("app", "lines word-counts");

@@ -47,7 +47,7 @@ export class ShareContainer implements Container {
     const { kafka, consumer, limits, name } = this.#options;
     const closeCount = this.#closeCount;
     const [unstartedTopics] = await Promise.all([
-      prepareShareGroup(kafka, consumer),
+      prepareShareGroup(kafka, consumer, () => closeCount !== this.#closeCount),
       limits.refresh(),
       this.#consumer?.closed,
     ]);

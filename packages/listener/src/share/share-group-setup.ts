@@ -2,7 +2,16 @@ import type { ConsumerOptions, Kafka, ShareConsumerOptions } from "@naru/client"
 import { groupConfigOptions, shareDefaults } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
-import { setStartOffsets } from "./start-offsets.ts";
+import { autoCreate, isNewGroup, logExistingRecords, setStartOffsets } from "./start-offsets.ts";
+
+/** A key of the group's configuration. */
+interface GroupConfig {
+  readonly key: string;
+  /** Undefined if the listener may not read it. */
+  readonly value: string | undefined;
+  /** Whether an option or the group's own configuration sets the value. */
+  readonly isChosen: boolean;
+}
 
 /** Returns the options of a listener's share consumer. */
 export function shareConsumerOptions(
@@ -22,24 +31,68 @@ export function shareConsumerOptions(
 
 /**
  * Applies the listener's options to the group's configuration, and sets missing start offsets.
- * Returns the topics in which the group could still skip new records.
+ * A new group also gets a consumer's defaults. Returns the topics in which the group could still
+ * skip new records.
  */
 export async function prepareShareGroup(
   kafka: Kafka,
   consumer: ConsumerOptions,
+  isClosed: () => boolean,
 ): Promise<string[]> {
   const group = shareConsumerOptions(kafka, consumer);
-  const [reset] = await Promise.all([
-    ...groupConfigOptions.map(({ option, key }) => {
-      const value = consumer[option] ?? kafka.defaults.consumer?.[option];
-      return applyGroupConfig(kafka, group.groupId, { option, key, value });
-    }),
+  const { groupId } = group;
+  const [isNew] = await Promise.all([
+    isNewGroup(kafka, groupId, isClosed),
     ...group.topics.map((topic) => checkReadAccess(kafka, topic)),
   ]);
-  if (reset === undefined) return [...group.topics];
-  if (reset !== "earliest" && reset !== "latest") return [];
-  const unstarted = await setStartOffsets(kafka, group, reset);
-  return reset === "latest" ? unstarted : [];
+
+  const [reset, isolation] = await Promise.all(
+    groupConfigOptions.map(({ option, key }) => {
+      const value = consumer[option] ?? kafka.defaults.consumer?.[option];
+      return applyGroupConfig(kafka, groupId, { option, key, value });
+    }),
+  );
+  // The start offsets come last, because a group that has them is no longer new.
+  if (isNew && isolation?.isChosen === false) await readCommittedOnly(kafka, groupId, isolation);
+  if (isNew && reset?.isChosen === false) return startAtEarliest(kafka, group);
+
+  const spec = reset?.value;
+  if (spec === undefined) return [...group.topics];
+  if (spec !== "earliest" && spec !== "latest") return [];
+  const unstarted = await setStartOffsets(kafka, group, spec);
+  return spec === "latest" ? unstarted : [];
+}
+
+async function readCommittedOnly(kafka: Kafka, name: string, config: GroupConfig): Promise<void> {
+  const set = { [config.key]: "read_committed" };
+  try {
+    await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set }]);
+  } catch (cause) {
+    const access = config.value === undefined ? "the DescribeConfigs ACL on the group, and " : "";
+    throw new Error(
+      `share group ${name} is new, and would deliver aborted records, because ${config.key} ` +
+        `cannot be set. ${messageOf(cause)} The listener needs ${access}this command once: ` +
+        alterCommand(name, `${config.key}=read_committed`),
+      { cause },
+    );
+  }
+}
+
+/** Start offsets need only the Read ACL. The configuration also covers later partitions. */
+async function startAtEarliest(kafka: Kafka, group: ShareConsumerOptions): Promise<string[]> {
+  const set = { "share.auto.offset.reset": "earliest" };
+  const isConfigured = await kafka
+    .admin()
+    .incrementalAlterConfigs([{ type: "group", name: group.groupId, set }])
+    .then(
+      () => true,
+      () => false,
+    );
+
+  if (!isConfigured) await autoCreate(kafka, group);
+  const unstarted = await setStartOffsets(kafka, group, "earliest");
+  await logExistingRecords(kafka, group);
+  return isConfigured ? [] : unstarted;
 }
 
 /** Joining needs only the Describe ACL, so a missing Read ACL would show only after `start`. */
@@ -57,29 +110,37 @@ async function checkReadAccess(kafka: Kafka, topic: string): Promise<void> {
   }
 }
 
-/** Sets a key that the group has not set. Returns the key's value, if the listener may read it. */
+/** Sets a key that the group has not set. Returns undefined if the broker lacks the key. */
 async function applyGroupConfig(
   kafka: Kafka,
   name: string,
   { option, key, value }: { option: string; key: string; value: string | undefined },
-): Promise<string | undefined> {
+): Promise<GroupConfig | undefined> {
   try {
     const [config] = await kafka.admin().describeConfigs([{ type: "group", name }]);
     const entry = config?.entries.get(key);
     // A missing key means that share groups are unsupported. The consumer reports that on joining.
     if (entry === undefined) return undefined;
 
-    if (value === undefined || value === entry.value) return entry.value ?? undefined;
-    if (entry.source === "groupConfig") throw new Error(`The group has ${key}=${entry.value}.`);
+    const isSetOnGroup = entry.source === "groupConfig";
+    if (value === undefined)
+      return { key, value: entry.value ?? undefined, isChosen: isSetOnGroup };
 
-    await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
-    return value;
+    if (value !== entry.value) {
+      if (isSetOnGroup) throw new Error(`The group has ${key}=${entry.value}.`);
+      await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
+    }
+    return { key, value, isChosen: true };
   } catch (cause) {
-    if (value === undefined) return undefined;
+    if (value === undefined) return { key, value, isChosen: false };
     throw new Error(
       `share group ${name}: cannot apply ${option}. ${messageOf(cause)} Remove the option, or run: ` +
-        `kafka-configs.sh --bootstrap-server ... --alter --group ${name} --add-config ${key}=${value}`,
+        alterCommand(name, `${key}=${value}`),
       { cause },
     );
   }
+}
+
+function alterCommand(groupId: string, setting: string): string {
+  return `kafka-configs.sh --bootstrap-server ... --alter --group ${groupId} --add-config ${setting}`;
 }

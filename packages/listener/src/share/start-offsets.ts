@@ -1,5 +1,5 @@
 import type { Kafka, ShareConsumerOptions, ShareGroupOffset } from "@naru/client";
-import { clusterBehind } from "@naru/client/parts";
+import { clusterBehind, isRetriable } from "@naru/client/parts";
 import { advise, messageOf } from "@naru/runtime";
 import { hasCode } from "../attempts/forwarding-producer.ts";
 
@@ -9,29 +9,86 @@ const CREATION_ATTEMPTS_MAX = 10;
 const INITIALIZATION_TIMEOUT_MS = 60_000;
 
 type Group = Pick<ShareConsumerOptions, "groupId" | "topics" | "allowAutoCreateTopics">;
+type Spec = "earliest" | "latest";
+type StartOffset = Pick<ShareGroupOffset, "topic" | "partition" | "startOffset">;
 
 /**
  * Sets the start offsets of an empty group, and returns the topics for which that was not possible.
  * Kafka resolves "latest" at the first fetch, which would skip records sent after `start`.
  */
-export async function setStartOffsets(
-  kafka: Kafka,
-  group: Group,
-  spec: "earliest" | "latest",
-): Promise<string[]> {
-  const { groupId, topics, allowAutoCreateTopics = true } = group;
+export async function setStartOffsets(kafka: Kafka, group: Group, spec: Spec): Promise<string[]> {
+  const { groupId, topics } = group;
   const unstarted: string[] = [];
-  if (allowAutoCreateTopics && spec === "latest") await autoCreate(kafka, topics);
+  const starts: StartOffset[] = [];
+  const skip = (skipped: readonly string[], error: unknown): void => {
+    // The group has members, or a topic is missing. Joining reports any other problem.
+    kafka.logger.debug(
+      `listener: the broker sets the start of ${skipped.join()}. ${messageOf(error)}`,
+    );
+    unstarted.push(...skipped);
+  };
+
+  if (spec === "latest") await autoCreate(kafka, group);
   for (const topic of topics) {
     try {
-      if (await setTopicStartOffsets(kafka, { groupId, topic, spec })) continue;
+      const missing = await missingStartOffsets(kafka, { groupId, topic, spec });
+      if (missing === undefined) unstarted.push(topic);
+      else starts.push(...missing);
     } catch (error) {
-      // The group has members, or the topic is missing. Joining reports any other problem.
-      kafka.logger.debug(`listener: the broker sets the start of ${topic}. ${messageOf(error)}`);
+      skip([topic], error);
     }
-    unstarted.push(topic);
+  }
+
+  // One request, so that another process finds the group either new or with all of its topics.
+  try {
+    if (starts.length > 0) await kafka.admin().alterShareGroupOffsets(groupId, starts);
+  } catch (error) {
+    skip([...new Set(starts.map(({ topic }) => topic))], error);
   }
   return unstarted;
+}
+
+/**
+ * Returns whether no partition has been initialized for the group. Waits through an outage,
+ * because a new group that joined without this result would skip records.
+ */
+export async function isNewGroup(
+  kafka: Kafka,
+  groupId: string,
+  isClosed: () => boolean,
+): Promise<boolean> {
+  while (!isClosed()) {
+    try {
+      return (await kafka.admin().listShareGroupOffsets(groupId)).length === 0;
+    } catch (error) {
+      // Joining reports any other problem.
+      if (!isRetriable(error)) return hasCode(error, "GROUP_ID_NOT_FOUND");
+      kafka.logger.warn(
+        `share group ${groupId}: cannot read its offsets. Retrying. ${messageOf(error)}`,
+      );
+      await kafka.runtime.clock.after(RETRY_MS);
+    }
+  }
+  return false;
+}
+
+/** Logs that a new group starts on existing records, if its topics have any. */
+export async function logExistingRecords(kafka: Kafka, { groupId, topics }: Group): Promise<void> {
+  for (const topic of topics) {
+    const [starts, ends] = await Promise.all([
+      logOffsets(kafka, topic, "earliest"),
+      logOffsets(kafka, topic, "latest"),
+    ]).catch(() => [[], []] as const);
+    const sumOf = (offsets: readonly StartOffset[]): number =>
+      offsets.reduce((sum, { startOffset }) => sum + startOffset, 0);
+    if (sumOf(ends) <= sumOf(starts)) continue;
+
+    kafka.logger.info(
+      `listener: reading the existing records of topic ${topic}, because share group ${groupId} ` +
+        'is new. To start a new group at the end instead, set autoOffsetReset to "latest".',
+    );
+    return;
+  }
 }
 
 /** Waits until the coordinator has initialized the topics, and warns of a missing start offset. */
@@ -69,7 +126,11 @@ export async function awaitStartOffsets(
   await Promise.all(waits);
 }
 
-async function autoCreate(kafka: Kafka, topics: readonly string[]): Promise<void> {
+/** Lets the broker create missing topics, so that their start offsets can be set. */
+export async function autoCreate(kafka: Kafka, group: Group): Promise<void> {
+  const { topics, allowAutoCreateTopics = true } = group;
+  if (!allowAutoCreateTopics) return;
+
   const { updates, metadata } = clusterBehind(kafka);
   for (let attempt = 1; attempt <= CREATION_ATTEMPTS_MAX; attempt += 1) {
     await updates.update(topics, { allowAutoTopicCreation: true });
@@ -78,28 +139,28 @@ async function autoCreate(kafka: Kafka, topics: readonly string[]): Promise<void
   }
 }
 
-/** Returns whether every partition now has a start offset. */
-async function setTopicStartOffsets(
+/** Returns the start offsets that a topic needs, or undefined if they cannot be set. */
+async function missingStartOffsets(
   kafka: Kafka,
-  { groupId, topic, spec }: { groupId: string; topic: string; spec: "earliest" | "latest" },
-): Promise<boolean> {
+  { groupId, topic, spec }: { groupId: string; topic: string; spec: Spec },
+): Promise<StartOffset[] | undefined> {
+  // The log offsets are read first, so they cannot be ahead of a process that starts meanwhile.
+  const starts = await logOffsets(kafka, topic, spec);
+
+  const offsets = await offsetsOf(kafka, { groupId, topic });
+  if (offsets.length === 0) return starts;
+  // Altering discards progress, so even an unknown offset (-1) in this topic rules it out.
+  return countWithStartOffset(offsets) >= starts.length ? [] : undefined;
+}
+
+async function logOffsets(kafka: Kafka, topic: string, spec: Spec): Promise<StartOffset[]> {
   const admin = kafka.admin();
   const { partitions } = await admin.describeTopic(topic);
-  // The log offsets are read first, so they cannot be ahead of a process that starts meanwhile.
   const positions = await admin.listOffsets(
     partitions.map((_, partition) => ({ topic, partition, spec })),
     { isolationLevel: "read_committed" },
   );
-
-  const offsets = await offsetsOf(kafka, { groupId, topic });
-  // Altering discards progress, so even an unknown offset (-1) in this topic rules it out.
-  if (offsets.length > 0) return countWithStartOffset(offsets) >= partitions.length;
-
-  await admin.alterShareGroupOffsets(
-    groupId,
-    positions.map(({ partition, offset }) => ({ topic, partition, startOffset: offset })),
-  );
-  return true;
+  return positions.map(({ partition, offset }) => ({ topic, partition, startOffset: offset }));
 }
 
 async function offsetsOf(
