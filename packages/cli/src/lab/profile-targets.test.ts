@@ -43,11 +43,12 @@ for (const order of goalPairs) {
       await kafka.producer({ ...options.producer }).send({ topic: "in", key: "k", value: "v" });
       await new KafkaStreams(kafka, copier(), { applicationId: "s", ...options.streams }).start();
 
-      const consumer = { ...options.consumer, autoOffsetReset: "earliest" } as const;
-      for await (const record of kafka.consumer({ ...consumer, groupId: "c", topics: ["out"] })) {
-        assert.equal(record.value?.toString(), "v");
-        break;
-      }
+      const { consumer } = options;
+      const member = kafka.consumer({ ...consumer, groupId: "c", topics: ["out"] });
+      await member.forEach(() => member.stop());
+      await member.close();
+      const offsets = await kafka.admin().listConsumerGroupOffsets({ groupId: "c" });
+      assert.ok(offsets.some(({ offset }) => offset >= 1));
 
       const handled = Promise.withResolvers<unknown>();
       const listeners = new KafkaListeners(kafka);
@@ -76,7 +77,7 @@ test("clients and streams accept the Spring file of every profile without a warn
   }
 });
 
-test("properties and JSON have the settings of profile(), and standby replicas for Java", async () => {
+test("properties and JSON have the settings of profile(), and those for Java only", async () => {
   const rig = await CommandRig.start();
   const texts = (values: object = {}): string[] =>
     Object.entries(values).map(([key, value]) => `${camelCase(key)}=${value}`);
@@ -91,7 +92,7 @@ test("properties and JSON have the settings of profile(), and standby replicas f
     const standby = order.includes("availability") ? { numStandbyReplicas: 1 } : {};
     const expected = {
       producer,
-      consumer,
+      consumer: { ...consumer, ...(order.includes("durability") && { enableAutoCommit: false }) },
       topic: { ...configs, ...replicas },
       broker,
       streams: { ...streams, ...standby },
@@ -107,14 +108,14 @@ test("properties and JSON have the settings of profile(), and standby replicas f
   }
 });
 
-test("every output shows the commit that durability needs, and the limit of standby replicas", async () => {
+test("every output marks manual commits and standby replicas as Java only", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
 
   for (const flags of ["", " --format properties", " --format spring", " --format json"]) {
     const { out, err } = await rig.line(`lab profile durability,availability${flags}`);
-    assert.match(out + err, /await consumer\.commit\(record\)[^]*Only Kafka Streams in Java/);
+    assert.match(out + err, /Java only: call commitSync[^]*Only Kafka Streams in Java/);
   }
-  assert.match((await rig.line("lab profile durability --topic orders")).out, /consumer\.commit/);
+  assert.match((await rig.line("lab profile durability --topic orders")).out, /Omit it in Naru/);
   assert.match((await rig.line("lab profile durability")).out, /skips records with \S+=latest/);
 });

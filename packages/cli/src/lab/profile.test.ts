@@ -21,7 +21,8 @@ test("the default that a tuning goal lists for each setting matches the client o
   for (const { scope, key, default: value } of goals.flatMap(
     (goal) => combineGoals([goal]).settings,
   )) {
-    if (scope !== "streams" && key !== "replication.factor")
+    // The goals list Java's default, which differs for isolation.level.
+    if (scope !== "streams" && key !== "replication.factor" && key !== "isolation.level")
       assert.equal(tables[scope]![key]!.default ?? "", value, key);
   }
 });
@@ -50,9 +51,12 @@ test(
           (await rig.line(`lab profile ${first},${second} --format ${format}`)).out,
           options,
         );
+        // A properties file is also for Java.
+        const commitsManually = format === "properties" && [first, second].includes("durability");
+        const manualCommits = commitsManually ? { enableAutoCommit: false } : {};
         assert.deepEqual(
           [texts(file.producer), texts(file.consumer)],
-          [texts(producer), texts(consumer)],
+          [texts(producer), texts({ ...consumer, ...manualCommits })],
         );
       }
     }

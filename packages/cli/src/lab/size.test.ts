@@ -24,6 +24,7 @@ async function withTopic() {
     work: async (recordMs: number) => {
       const consumer = kafka.consumer({
         groupId: "g",
+        enableAutoCommit: true,
         topics: ["emails"],
         autoOffsetReset: "earliest",
       });

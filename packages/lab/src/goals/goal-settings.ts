@@ -31,7 +31,7 @@ export interface GoalSetting {
   readonly notMeasured?: string;
   /** A requirement that every output format prints with the setting. */
   readonly caution?: string;
-  /** Whether Naru rejects the setting. `profile` omits such settings. */
+  /** Whether the setting is wrong for Naru's client. `profile` omits such settings. */
   readonly isJavaOnly?: boolean;
 }
 
@@ -220,10 +220,11 @@ const durability = [
     reason: "The application commits an offset when the record has been processed.",
     price: { throughput: "Commits are more frequent than every five seconds." },
     dragsAlong:
-      "Without a committed offset, a restart skips records with auto.offset.reset=latest (the default), " +
+      "Without a committed offset, a restart skips records with auto.offset.reset=latest (Java's default), " +
       "and reprocesses them with earliest.",
     caution:
-      "Commit after processing: await consumer.commit(record) in Naru, or commitSync() in Java. Listeners commit automatically.",
+      "Java only: call commitSync() after processing. Omit it in Naru, where it stops forEach from committing.",
+    isJavaOnly: true,
     source: whitePaper,
   },
   {

@@ -4,7 +4,7 @@ import type { Goal, goalSettings, Scope } from "./goal-settings.ts";
 
 type SettingOf<G extends Goal, S extends Scope> = Exclude<
   Extract<(typeof goalSettings)[G][number], { readonly scope: S }>,
-  { readonly when: string }
+  { readonly when: string } | { readonly isJavaOnly: true }
 >;
 
 /** The settings of goals in one scope, as options in camel case. */
@@ -15,7 +15,6 @@ export type ProfileOptions<G extends Goal, S extends Scope> = {
 /** The settings of one or more goals, in the form that each component accepts. */
 export interface Profile<G extends Goal = Goal> {
   readonly producer: ProfileOptions<G, "producer">;
-  /** With `durability`, auto-commit is off. Call `consumer.commit(record)` after processing. */
   readonly consumer: ProfileOptions<G, "consumer">;
   /** For `new KafkaStreams`. */
   readonly streams: ProfileOptions<G, "streams">;
