@@ -264,14 +264,16 @@ export interface ConsumerKeyOptions {
    */
   readonly groupRemoteAssignor?: string | undefined;
   /**
-   * Where to start when there is no committed offset or the offset is out of range: earliest,
-   * latest, by_duration:PT1H (that long ago), or none, which throws an error.
+   * Where to start without a committed offset, or with one beyond the log end: earliest, latest
+   * (Java's default), by_duration:PT1H (that long ago), or none, which throws an error. An
+   * offset below the log start resumes there, except with none.
    *
-   * Kafka: `auto.offset.reset`. Default: `latest`.
+   * Kafka: `auto.offset.reset`. Default: `earliest`.
    */
   readonly autoOffsetReset?: string | undefined;
   /**
-   * Whether the offsets of processed records are committed automatically.
+   * Whether the offsets of processed records are committed automatically. A group's consumer can
+   * be iterated only if this is set explicitly. forEach does not need it.
    *
    * Kafka: `enable.auto.commit`. Default: `true`.
    */
@@ -284,9 +286,9 @@ export interface ConsumerKeyOptions {
   readonly autoCommitIntervalMs?: number | undefined;
   /**
    * Whether records of uncommitted transactions are returned. read_committed skips aborted
-   * records and waits for open transactions to finish.
+   * records and waits for open transactions to finish. Java's default is read_uncommitted.
    *
-   * Kafka: `isolation.level`. Default: `read_uncommitted`.
+   * Kafka: `isolation.level`. Default: `read_committed`.
    */
   readonly isolationLevel?: "read_uncommitted" | "read_committed" | undefined;
   /**
@@ -401,8 +403,9 @@ export interface ShareConsumerKeyOptions {
    */
   readonly groupId?: string | undefined;
   /**
-   * With implicit, requesting the next record or batch accepts the previous one. With explicit,
-   * a record stays locked until the application accepts, releases or rejects it.
+   * With implicit, a record is accepted when the handler of forEach has finished, or when the
+   * next record is requested. With explicit, a record stays locked until the application
+   * accepts, releases or rejects it. Iteration requires this option.
    *
    * Kafka: `share.acknowledgement.mode`. Default: `implicit`.
    */
