@@ -74,12 +74,8 @@ await Promise.all(instances.map((instance) => once(instance, "exit")));
 fs.rmSync(stateDir, { recursive: true });
 
 const shipped: string[] = [];
-const consumer = kafka.consumer({
-  topics: [shipments],
-  autoOffsetReset: "earliest",
-  isolationLevel: "read_committed",
-});
-for await (const { key } of consumer.records({ until: "end" })) shipped.push(key!);
+const consumer = kafka.consumer({ topics: [shipments] });
+await consumer.forEach(({ key }) => shipped.push(key!), { until: "end" });
 assert.deepEqual(shipped.sort(), paid.sort());
 console.log(`Each of ${paid.length} paid orders was shipped once.`);
 

@@ -30,7 +30,6 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
       concurrency: 3,
       retryableTopic: { attempts: 5, backoff: { delay: 200, multiplier: 2 } },
       consumer: {
-        autoOffsetReset: "earliest",
         sessionTimeoutMs,
         heartbeatIntervalMs: Math.floor(sessionTimeoutMs / 4),
       },

@@ -14,15 +14,12 @@ export class Warehouse {
 
   /** Returns the number of shipments per order. */
   async shipments(): Promise<ReadonlyMap<string, number>> {
-    await using consumer = this.#kafka.consumer({
-      topics: [SHIPMENTS],
-      autoOffsetReset: "earliest",
-      isolationLevel: "read_committed",
-    });
+    await using consumer = this.#kafka.consumer({ topics: [SHIPMENTS] });
     const counts = new Map<string, number>();
-    for await (const { key } of consumer.records({ until: "end" })) {
-      counts.set(String(key), (counts.get(String(key)) ?? 0) + 1);
-    }
+    await consumer.forEach(
+      ({ key }) => counts.set(String(key), (counts.get(String(key)) ?? 0) + 1),
+      { until: "end" },
+    );
     return counts;
   }
 

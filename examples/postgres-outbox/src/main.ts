@@ -35,8 +35,7 @@ const groupId = "billing";
 const billedAll = Promise.withResolvers<void>();
 await using _relay = startRelay(database, kafka);
 await using listeners = new KafkaListeners(kafka);
-const consumer = { autoOffsetReset: "earliest" } as const;
-listeners.listen("orders", { groupId, consumer }, async (item, { headers, attempt }) => {
+listeners.listen("orders", { groupId }, async (item, { headers, attempt }) => {
   console.log(`Received ${item}.`);
   await applyOnce(database, { groupId, headers }, (tx) =>
     tx.query("INSERT INTO invoices (item) VALUES ($1)", [item]),

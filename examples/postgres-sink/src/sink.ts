@@ -18,7 +18,6 @@ export const sinkOptions = {
   concurrency: 4,
   batch: { maxRecords: 500, maxWaitMs: 200 },
   deadLetterTopic: true,
-  consumer: { autoOffsetReset: "earliest" },
 } as const satisfies TopicBatchListenerOptions;
 
 /** Socket errors such as ECONNREFUSED, and a server that is disconnecting, stopping or full. */

@@ -40,10 +40,13 @@ await producer.send({
 });
 
 console.log("Version 2 reads both orders, and fills in the default currency:");
-const consumer = kafka.consumer({ topics: [v2], autoOffsetReset: "earliest" });
-for await (const { value } of consumer.records({ until: "end" })) {
-  if (value !== null) console.log(`  ${value.id}: ${value.total} ${value.currency}`);
-}
+const consumer = kafka.consumer({ topics: [v2] });
+await consumer.forEach(
+  ({ value }) => {
+    if (value !== null) console.log(`  ${value.id}: ${value.total} ${value.currency}`);
+  },
+  { until: "end" },
+);
 
 const print = (error: Error): void => console.log(`  ${error.message}`);
 console.log("The serde rejects an invalid order:");

@@ -58,9 +58,9 @@ await producer.send([
   { topic: orders, key: "c-1", value: { item: "cup", cents: 300, placedAt } },
 ]);
 
-const consumer = kafka.consumer({ topics: [totals], autoOffsetReset: "earliest" });
-for await (const { key, value, offset } of consumer) {
+const consumer = kafka.consumer({ topics: [totals] });
+await consumer.forEach(({ key, value, offset }) => {
   console.log(`Total of ${key}: ${value} cents`);
-  if (offset === 1) break;
-}
+  if (offset === 1) consumer.stop();
+});
 console.log(...(await firstAlert));

@@ -15,7 +15,6 @@ const kafka = new Kafka({ bootstrapServers, clientId: name });
 const listeners = new KafkaListeners(kafka);
 
 const consumer = {
-  ...sinkOptions.consumer,
   heartbeatIntervalMs: 250,
   // A static member replaces its killed predecessor without waiting for the session timeout.
   groupInstanceId: /^(static-\w+)-/.exec(name)?.[1],
