@@ -28,10 +28,8 @@ type Program = (
 
 const programs: Record<string, Program> = {
   async "a consumer that commits each record"(kafka, { topic, groupId }, onRecord) {
-    const consumer = kafka.consumer({ topics: [topic], groupId });
-    const loop = (async () => {
-      for await (const _ of consumer) await consumer.commit().then(onRecord);
-    })();
+    const consumer = kafka.consumer({ topics: [topic], groupId, autoOffsetReset: "latest" });
+    const loop = consumer.forEach(() => consumer.commit().then(onRecord));
     return { close: () => Promise.all([consumer.close(), loop]) };
   },
   async "a listener"(kafka, { topic, groupId }, onRecord) {

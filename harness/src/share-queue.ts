@@ -39,7 +39,12 @@ export class ShareQueue implements AsyncDisposable {
   }
 
   consumer(options: Partial<ShareConsumerOptions> = {}): ShareConsumer {
-    return this.kafka.shareConsumer({ groupId: this.name, topics: [this.name], ...options });
+    return this.kafka.shareConsumer({
+      groupId: this.name,
+      topics: [this.name],
+      shareAcknowledgementMode: "implicit",
+      ...options,
+    });
   }
 
   explicitConsumer(options: Partial<ShareConsumerOptions> = {}): ShareConsumer {

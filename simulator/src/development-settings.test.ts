@@ -46,7 +46,7 @@ function groupOn(
         groupProtocol === "share"
           ? client.shareConsumer(options)
           : client.consumer({ ...options, groupProtocol, ...own });
-      void consumer[Symbol.asyncIterator]().next();
+      void consumer.forEach(() => {});
       await sim.clock.after(waitMs);
       return consumer;
     },

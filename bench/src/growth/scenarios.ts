@@ -130,7 +130,11 @@ async function shareGroups(broker: GrowingBroker, size: number): Promise<void> {
   await admin.incrementalAlterConfigs(ids.map((name) => ({ type: "group", name, set })));
   await broker.step("join and consume", () =>
     onConnections(broker, size, async (_, index) => {
-      await using consumer = kafka.shareConsumer({ groupId: ids[index]!, topics: ["jobs"] });
+      await using consumer = kafka.shareConsumer({
+        groupId: ids[index]!,
+        topics: ["jobs"],
+        shareAcknowledgementMode: "implicit",
+      });
       const records = consumer[Symbol.asyncIterator]();
       await records.next();
       await records.return?.(undefined);

@@ -26,6 +26,7 @@ async function main() {
   const consumer = kafka.consumer({
     topics: ["orders"],
     groupId: "g",
+    enableAutoCommit: true,
     autoOffsetReset: "earliest",
   });
   const consumed = [];

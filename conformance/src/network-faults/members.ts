@@ -71,10 +71,7 @@ export function startConsumer(options: MemberOptions): Member {
   const kafka = connect(options);
   const consumer = kafka.consumer({ topics: [INPUT.topic], groupId, groupProtocol });
 
-  const consume = async (): Promise<void> => {
-    for await (const record of consumer) onRecord(deliveryOf(record));
-  };
-  const consuming = consume().catch(onError);
+  const consuming = consumer.forEach((record) => onRecord(deliveryOf(record))).catch(onError);
 
   const close = async (): Promise<void> => {
     consumer.stop();

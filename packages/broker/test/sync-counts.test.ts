@@ -48,7 +48,12 @@ test("the first consumer group needs two syncs per partition of the offsets topi
 
     await withSyncsMax(world, 2 * 50 + 18, async () => {
       const options = { groupId: "billing", autoOffsetReset: "earliest" } as const;
-      for await (const _ of kafka.consumer({ ...options, topics: ["orders"] })) break;
+      for await (const _ of kafka.consumer({
+        ...options,
+        topics: ["orders"],
+        enableAutoCommit: true,
+      }))
+        break;
       await kafka.close();
     });
     assert.notEqual(world.machine.disk.stat("/data/__consumer_offsets-49"), undefined);

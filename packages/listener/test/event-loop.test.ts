@@ -56,10 +56,12 @@ async function listen({ kafka }: BusyApplication, handler: () => unknown) {
 
 const loops: Record<string, (application: BusyApplication) => Promise<unknown>> = {
   async "for await"({ kafka, work }) {
-    for await (const _ of kafka.consumer(options)) if (work()) break;
+    for await (const _ of kafka.consumer({ ...options, enableAutoCommit: true })) if (work()) break;
   },
   async batches({ kafka, work }) {
-    for await (const { records } of kafka.consumer(options).batches())
+    for await (const { records } of kafka
+      .consumer({ ...options, enableAutoCommit: true })
+      .batches())
       if (records.some(work)) break;
   },
   async poll({ kafka, work }) {
@@ -67,7 +69,11 @@ const loops: Record<string, (application: BusyApplication) => Promise<unknown>> 
     while (!(await polled.poll()).some(work));
   },
   async "a share consumer"({ kafka, work }) {
-    const shared = kafka.shareConsumer({ groupId: "s", topics: ["t"] });
+    const shared = kafka.shareConsumer({
+      groupId: "s",
+      topics: ["t"],
+      shareAcknowledgementMode: "implicit",
+    });
     await shared.poll({ timeoutMs: 20_000 });
     await kafka.producer().send(Array.from({ length: COUNT }, () => record));
     for await (const _ of shared) if (work()) break;

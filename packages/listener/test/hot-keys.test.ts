@@ -336,7 +336,7 @@ for (const mayReset of [true, false]) {
       await partition.kafka
         .admin()
         .alterConsumerGroupOffsets("g", [{ topic: "t", partition: 0, offset: 0 }]);
-      const strict = { autoOffsetReset: "none", outOfRange: "reset" } as const;
+      const strict = { autoOffsetReset: "none" } as const;
       await partition.join(mayReset ? {} : { consumer: strict });
       await partition.sleep(5_000);
 

@@ -256,6 +256,8 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
           for await (const { value } of kafka.consumer({
             topics: ["t"],
             groupId: "g",
+            enableAutoCommit: true,
+            autoOffsetReset: "latest",
             groupProtocol,
           }))
             if (seen.add(String(value)).size === 1) await sleep(handlerMs);

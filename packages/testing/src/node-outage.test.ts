@@ -67,6 +67,7 @@ test("a cluster's first consumer group can start while a broker is down", () =>
     await order("book");
     const consumer = kafka.consumer({
       groupId: "g",
+      enableAutoCommit: true,
       topics: ["orders"],
       autoOffsetReset: "earliest",
     });

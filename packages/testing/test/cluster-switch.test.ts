@@ -12,6 +12,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const ADDRESS = "127.0.0.1:9092";
 const config = { "offsets.topic.num.partitions": 1, "group.initial.rebalance.delay.ms": 0 };
+const group = { groupId: "g", autoOffsetReset: "latest" } as const;
 const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
 
 type Program = (kafka: Kafka, handle: (value: unknown) => void) => Promise<void>;
@@ -20,16 +21,16 @@ const programs: Record<string, Program> = {
   "a listener": (kafka, handle) =>
     new KafkaListeners(kafka).listen("t", { groupId: "g" }, handle).start(),
   async "a consumer"(kafka, handle) {
-    for await (const { value } of kafka.consumer({ groupId: "g", topics: ["t"] })) handle(value);
+    await kafka.consumer({ ...group, topics: ["t"] }).forEach(({ value }) => handle(value));
   },
   async "a member with the consumer protocol"(kafka, handle) {
-    const consumer = kafka.consumer({ groupId: "g", topics: ["t"], groupProtocol: "consumer" });
-    for await (const { value } of consumer) handle(value);
+    const consumer = kafka.consumer({ ...group, topics: ["t"], groupProtocol: "consumer" });
+    await consumer.forEach(({ value }) => handle(value));
   },
   async "a consumer with a manual assignment"(kafka, handle) {
-    const consumer = kafka.consumer({ groupId: "g" });
+    const consumer = kafka.consumer(group);
     await consumer.assign(partitions);
-    for await (const { value } of consumer) handle(value);
+    await consumer.forEach(({ value }) => handle(value));
   },
   async "the drop-in"({ runtime }, handle) {
     const options = { brokers: [ADDRESS], runtime, logLevel: logLevel.NOTHING };

@@ -55,6 +55,9 @@ const withPlatformatic: StartService = async ({ bootstrapServers, groupId, from,
   );
 };
 
+/** Like the other clients, so that a test must wait for the group. */
+const fromEnd = { autoOffsetReset: "latest" } as const;
+
 const withConsumer =
   (options: ConsumerOptions | "share"): StartService =>
   async ({ bootstrapServers, groupId, from, to, handle }) => {
@@ -62,11 +65,12 @@ const withConsumer =
     const producer = kafka.producer();
     const group = { groupId, topics: [from] };
     const consumer =
-      options === "share" ? kafka.shareConsumer(group) : kafka.consumer({ ...options, ...group });
-    const loop = (async () => {
-      for await (const { key, value } of consumer)
-        await handle(() => producer.send({ topic: to, key, value }));
-    })();
+      options === "share"
+        ? kafka.shareConsumer(group)
+        : kafka.consumer({ ...options, ...group, ...fromEnd });
+    const loop = consumer.forEach(({ key, value }) =>
+      handle(() => producer.send({ topic: to, key, value })),
+    );
     return toDisposable(
       () => kafka.close(),
       () => loop,
@@ -79,7 +83,7 @@ const withListener =
     const kafka = new Kafka({ bootstrapServers, logger: silentLogger });
     const producer = kafka.producer();
     const listeners = new KafkaListeners(kafka);
-    listeners.listen(from, { groupId, ...options }, (value, { key }) =>
+    listeners.listen(from, { groupId, ...options, consumer: fromEnd }, (value, { key }) =>
       handle(() => producer.send({ topic: to, key, value })),
     );
     const started = listeners.start();

@@ -56,7 +56,6 @@ function startConsumer(options: DriverOptions): Driver {
     ...(plan.groupProtocol && { groupId: GROUP_ID }),
     topics: TOPICS,
     fetchMaxBytes: plan.bufferBytes,
-    pauseWithoutSession: plan.pauseWithoutSession,
     onPartitionsLost: release,
     onPartitionsRevoked: plan.groupProtocol === "classic" ? onRevoked : release,
     onPartitionsAssigned: (partitions) => {
@@ -71,9 +70,9 @@ function startConsumer(options: DriverOptions): Driver {
 
   const consume = async (): Promise<void> => {
     try {
-      if (!plan.isBatch) for await (const record of consumer) await handle([deliveryOf(record)]);
-      else
-        for await (const { records } of consumer.batches()) await handle(records.map(deliveryOf));
+      if (plan.isBatch)
+        await consumer.forEachBatch(({ records }) => handle(records.map(deliveryOf)));
+      else await consumer.forEach((record) => handle([deliveryOf(record)]));
     } catch (error) {
       onError(error);
       await runtime.clock.after(LOOP_BACKOFF_MS);

@@ -30,8 +30,6 @@ export type Plan = Variant & {
   readonly metadataMaxAgeMs: number;
   readonly rebalanceTimeoutMs?: number;
   readonly isCooperative?: boolean;
-  /** For a plain consumer. */
-  readonly pauseWithoutSession?: boolean;
   /** Whether the drop-in restarts after a crash. */
   readonly restartsItself?: boolean;
 };

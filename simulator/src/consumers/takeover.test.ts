@@ -18,8 +18,8 @@ const VARIANTS: readonly Partial<Plan>[] = [
   { api: "listener", groupProtocol: "consumer" },
   { api: "kafkajs", groupProtocol: "classic", restartsItself: true },
   { api: "kafkajs", groupProtocol: "consumer", restartsItself: true },
-  { api: "consumer", groupProtocol: "classic", pauseWithoutSession: true },
-  { api: "consumer", groupProtocol: "consumer", pauseWithoutSession: true },
+  { api: "consumer", groupProtocol: "classic" },
+  { api: "consumer", groupProtocol: "consumer" },
 ];
 const CONFIG = {
   "offsets.topic.num.partitions": 1,

@@ -1,4 +1,11 @@
-import { Kafka, serdes, topic, type KafkaOptions } from "@naru/client";
+import {
+  Kafka,
+  serdes,
+  topic,
+  type Consumer,
+  type KafkaOptions,
+  type ShareConsumer,
+} from "@naru/client";
 import { Kafka as KafkaJS, logLevel } from "@naru/kafkajs";
 import { KafkaListeners } from "@naru/listener";
 import type { Runtime } from "@naru/runtime";
@@ -141,9 +148,9 @@ function sender(kafka: Kafka, name: string): Send {
   return (value) => producer.send({ topic: name, key: "key", value });
 }
 
-function consume(context: ProgramContext, records: AsyncIterable<{ value: unknown }>): void {
+function consume(context: ProgramContext, consumer: Consumer | ShareConsumer): void {
   const loop = async (): Promise<never> => {
-    for await (const { value } of records) context.onValue(value);
+    await consumer.forEach(({ value }) => context.onValue(value));
     throw new Error("the consumer's loop ended");
   };
   loop().catch(context.onError);

@@ -37,8 +37,9 @@ export const shareGroup: Program = {
     const consumer = kafka.shareConsumer({ groupId: program, topics: [orders.name] });
     void stopRequested.then(() => consumer.stop());
 
-    for await (const { partition, deliveryCount } of consumer)
+    await consumer.forEach(({ partition, deliveryCount }) => {
       if (deliveryCount === 1) world.progress.onProgress(program, partition);
+    });
   },
 };
 
@@ -76,7 +77,7 @@ function consumerGroup(groupProtocol: "classic" | "consumer"): Program {
     });
 
     void process.stopRequested.then(() => consumer.stop());
-    for await (const record of consumer) deliver(process, record);
+    await consumer.forEach((record) => deliver(process, record));
   }
 
   const name = `${groupProtocol}-group`;

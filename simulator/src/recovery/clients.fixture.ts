@@ -1,5 +1,12 @@
 // One application for each kind of client. None of them creates a client again after an error.
-import { serdes, topic, type Kafka, type KafkaOptions } from "@naru/client";
+import {
+  serdes,
+  topic,
+  type Consumer,
+  type Kafka,
+  type KafkaOptions,
+  type ShareConsumer,
+} from "@naru/client";
 import { Kafka as KafkaJS, logLevel } from "@naru/kafkajs";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
@@ -137,10 +144,8 @@ function groupMember({ kafka, name }: Application, groupProtocol: "classic" | "c
 }
 
 /** Starts another loop on the same consumer after one has thrown. */
-function looping({ done }: Application, consumer: AsyncIterable<{ value: unknown }>) {
-  return untilSuccess(async () => {
-    for await (const { value } of consumer) done(value);
-  });
+function looping({ done }: Application, consumer: Consumer | ShareConsumer) {
+  return untilSuccess(() => consumer.forEach(({ value }) => done(value)));
 }
 
 function listening(

@@ -9,6 +9,7 @@ export const open: OpenClient = async (bootstrap, topic) => {
       groupId: `${topic}-${process.pid}`,
       topics: [topic],
       autoOffsetReset: "earliest",
+      enableAutoCommit: true,
     });
   return {
     send: (key, value) => producer.send({ topic, key, value }),

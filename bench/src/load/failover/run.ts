@@ -17,6 +17,9 @@ interface Client {
 const [name = "", bootstrapServers = "", groupId = "", victimGroupId = ""] = process.argv.slice(2);
 const brokers = bootstrapServers.split(",");
 
+/** KafkaJS starts there by default. */
+const fromEnd = { autoOffsetReset: "latest" } as const;
+
 const clients: Readonly<Record<string, Client>> = {
   naru: {
     async openProducer() {
@@ -25,14 +28,14 @@ const clients: Readonly<Record<string, Client>> = {
     },
     async consume(id, onValue) {
       const kafka = new Kafka({ bootstrapServers });
-      for await (const { value } of kafka.consumer({ topics: [READ_TOPIC], groupId: id }))
-        onValue(new TextDecoder().decode(value!));
+      const consumer = kafka.consumer({ topics: [READ_TOPIC], groupId: id, ...fromEnd });
+      await consumer.forEach(({ value }) => onValue(new TextDecoder().decode(value!)));
     },
   },
   listener: {
     async consume(id, onValue) {
       const listeners = new KafkaListeners(new Kafka({ bootstrapServers }));
-      listeners.listen(READ_TOPIC, { groupId: id }, (value) => onValue(value));
+      listeners.listen(READ_TOPIC, { groupId: id, consumer: fromEnd }, (value) => onValue(value));
       await listeners.start();
     },
   },

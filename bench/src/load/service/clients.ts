@@ -50,7 +50,7 @@ function naru(trial: Trial): ServiceClient {
     },
     async consume(handler) {
       const consumer = kafka.consumer({ groupId, topics: [topic], ...fromStart });
-      for await (const { value, headers } of consumer) handler(value, headers.get("event-type"));
+      await consumer.forEach(({ value, headers }) => handler(value, headers.get("event-type")));
     },
   };
 }

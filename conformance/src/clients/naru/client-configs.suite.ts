@@ -36,6 +36,9 @@ const keysWithDifferentDefault = new Set([
   // Kafka has no default.
   "bootstrap.servers",
   "client.id",
+  // Java's defaults skip records, and deliver aborted ones.
+  "auto.offset.reset",
+  "isolation.level",
   // Naru uses a short name instead of a Java class name.
   "partitioner.class",
   "partition.assignment.strategy",

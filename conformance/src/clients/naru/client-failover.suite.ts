@@ -191,7 +191,7 @@ async function readInGroup(
     await using consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
     const timer = setInterval(() => seen.size >= stopCount && consumer.stop(), 50);
     try {
-      for await (const record of consumer) seen.add(Number(record.value));
+      await consumer.forEach((record) => seen.add(Number(record.value)));
     } finally {
       clearInterval(timer);
     }

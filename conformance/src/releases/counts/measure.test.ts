@@ -41,7 +41,7 @@ test("a run that never ends is incorrect", async () => {
 test("fetched bytes are counted, and take the time that the bandwidth requires", slow, async () => {
   const workload = { recordCount: 200, backlog: {}, link: { bytesPerSecond: 50_000 } };
   const { handlerCalls, fetchedPerByte, elapsedMs } = await measured(async (testbed) => {
-    const options = { groupId: "g", topics: [INPUT], autoOffsetReset: "earliest" } as const;
+    const options = { groupId: "g", topics: [INPUT], enableAutoCommit: true } as const;
     for await (const { value, offset } of testbed.kafka().consumer(options)) {
       await testbed.handle([value]);
       if (offset === 199) break;

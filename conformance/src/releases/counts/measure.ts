@@ -72,6 +72,7 @@ async function outputIds(testbed: Testbed): Promise<number[]> {
   const consumer = testbed.unmetered.consumer({
     groupId: "checker",
     topics: [OUTPUT],
+    enableAutoCommit: true,
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });

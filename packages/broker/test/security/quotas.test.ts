@@ -72,7 +72,11 @@ test("a share consumer receives each record once, at the rate of its quota", slo
     ]);
     await using kafka = client("alice");
     const read = async (): Promise<void> => {
-      for await (const record of kafka.shareConsumer({ groupId: "g", topics: ["orders-a"] })) {
+      for await (const record of kafka.shareConsumer({
+        groupId: "g",
+        topics: ["orders-a"],
+        shareAcknowledgementMode: "implicit",
+      })) {
         assert.equal(record.deliveryCount, 1);
         if (record.offset === 49) break;
       }

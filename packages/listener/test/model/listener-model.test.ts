@@ -114,7 +114,7 @@ const plants: Readonly<Record<string, Plant>> = {
   },
   "aborted records reach handlers": {
     differs: { hasAbortedInput: true, faults: "none" },
-    planted: { options: { consumer: { autoOffsetReset: "earliest" } } },
+    planted: { options: { consumer: { isolationLevel: "read_uncommitted" } } },
     found: [/an aborted record/],
   },
   "batches are too large": {

@@ -62,7 +62,11 @@ const eventually = (what: string, condition: () => boolean | Promise<boolean>) =
   until(what, 60_000, async () => (await condition()) || undefined);
 
 async function read<T extends Topic>(from: T, count: number): Promise<RecordOf<T>[]> {
-  await using consumer = kafka.consumer({ topics: [from], groupId: `read-${from.name}` });
+  await using consumer = kafka.consumer({
+    topics: [from],
+    groupId: `read-${from.name}`,
+    enableAutoCommit: true,
+  });
   const records = [];
   for await (const each of consumer) if (records.push(each) === count) break;
   return records;

@@ -2,7 +2,12 @@ import { DEFAULT_BATCHES, JAVA_BATCHES, type Program } from "../program.ts";
 import { INPUT } from "../records.ts";
 import type { Testbed } from "../testbed.ts";
 
-const OPTIONS = { groupId: "readers", topics: [INPUT], autoOffsetReset: "earliest" } as const;
+const OPTIONS = {
+  groupId: "readers",
+  topics: [INPUT],
+  autoOffsetReset: "earliest",
+  enableAutoCommit: true,
+} as const;
 
 /** Programs that iterate over a consumer. */
 export const consumers: readonly Program[] = [
