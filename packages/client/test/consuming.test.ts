@@ -224,10 +224,7 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
       await consumer.close({ timeoutMs: 1_000 });
     }
     assert.deepEqual(read, [0]);
-    assert.match(
-      logged.join("\n"),
-      /^consumer: closed after 1000 ms .* Use stop\(\) there\.$/,
-    );
+    assert.match(logged.join("\n"), /^consumer: closed after 1000 ms .* Use stop\(\) there\.$/);
   });
 });
 
