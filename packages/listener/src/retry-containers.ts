@@ -110,7 +110,7 @@ export class RetryContainers {
       topics: new Map(sources.map((source) => [source + suffix, counts.get(source + suffix) ?? 0])),
     }));
     const { autoOffsetReset = kafka.defaults.consumer?.autoOffsetReset } = consumer;
-    const spec = autoOffsetReset === "earliest" ? "earliest" : "latest";
+    const spec = (autoOffsetReset ?? "earliest") === "earliest" ? "earliest" : "latest";
     const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
 
     // Members that start at the beginning skip nothing, and may commit much later.

@@ -1,6 +1,12 @@
+const FOR_EACH = "Replace `for await` over a group's consumer with `forEach`.";
+
 /**
  * The programs of the last release that fail on purpose. A key is the program's name in the output
  * of the `released-programs` suite. Its value is the bold text that starts the program's upgrade
  * step in the changelog. Empty this list after registering a release.
  */
-export const expectedBreaks: Readonly<Record<string, string>> = {};
+export const expectedBreaks: Readonly<Record<string, string>> = {
+  "docs/start/quick-start.md": FOR_EACH,
+  "docs/guides/consume.md": FOR_EACH,
+  "docs/guides/from-node-rdkafka.md": FOR_EACH,
+};
