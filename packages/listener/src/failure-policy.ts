@@ -21,7 +21,7 @@ export function failurePolicyOf(
   // These listeners do not stop a partition at a rejected record.
   const needsDeadLetters = attempts !== undefined || groupType === "share" || reply === true;
   const deadLetters =
-    forwarding ?? (needsDeadLetters ? new ImpliedDeadLetters(settings, container) : undefined);
+    forwarding ?? (needsDeadLetters ? impliedDeadLetters(container, settings) : undefined);
 
   const { clock, random } = kafka.runtime;
   const needsReject = forwarding !== undefined && !needsDeadLetters;
@@ -36,4 +36,12 @@ export function failurePolicyOf(
     deadLetters,
     rejectHint,
   });
+}
+
+function impliedDeadLetters(
+  { kafka, logger, events, name }: Omit<ContainerOptions, "process">,
+  { groupId = "", topics: { pattern }, deadLetterTopic }: ListenerSettings,
+): FailurePolicy {
+  const isDisabled = deadLetterTopic === false;
+  return new ImpliedDeadLetters({ kafka, logger, events, name, groupId, pattern, isDisabled });
 }

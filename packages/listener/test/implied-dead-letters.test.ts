@@ -15,7 +15,7 @@ const KINDS = {
   reply: { reply: true },
 };
 
-function rejectBad(message: string | string[]): void {
+function rejectBad(message: unknown): void {
   if ([message].flat().includes("bad")) throw new Reject("invalid");
 }
 

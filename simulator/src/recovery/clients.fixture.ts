@@ -151,7 +151,7 @@ function looping({ done }: Application, consumer: Consumer | ShareConsumer) {
 function listening(
   { kafka, name, stopped }: Application,
   options: object,
-  handler: (value: string, context: { attempt: number }) => unknown,
+  handler: (value: string, context: { attempt: number; signal: AbortSignal }) => unknown,
 ) {
   const listeners = new KafkaListeners(kafka);
   const listener = listeners.listen(name, { groupId: name, ...options }, handler);

@@ -11,10 +11,11 @@
 // of a later epoch has replaced one that the log lost, and is not processed. Release 0.8.0 ignores
 // the epoch. It is omitted if it is unknown or does not fit.
 //
-// A transactional listener adds a third "=" with the CRC-32C of the cluster ID and of the topic ID, in
-// base 36: naru1r=1000==1x3k9a.qz04e1. A transaction commits by topic name, so the offset of a deleted
-// topic can reach its successor, and is then ignored. On another cluster it is kept, because it may
-// have been mirrored. Release 0.10.0 ignores this field. It is omitted if it does not fit.
+// A transactional listener adds a third "=" with the CRC-32C of the cluster ID and of the topic ID,
+// in base 36: naru1r=1000==1x3k9a.qz04e1. A transaction commits by topic name, so the offset of a
+// deleted topic can reach its successor, and is then ignored. On another cluster it is kept,
+// because it may have been mirrored. Release 0.10.0 ignores this field. It is omitted if it does
+// not fit.
 //
 // Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
 // offset is also omitted if only the ranges fit. Such metadata is not protected against a move.

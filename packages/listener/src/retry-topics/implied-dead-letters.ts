@@ -4,14 +4,21 @@ import type { FailurePolicy } from "../attempts/attempts.ts";
 import type { Delivery, ForwardedCopy } from "../delivery/delivery.ts";
 import type { Retry } from "../delivery/outcome.ts";
 import { failureText } from "../failure-text.ts";
-import type { ListenerSettings } from "../settings/listener-settings.ts";
-import { isSubscribed } from "../settings/subscription.ts";
 import { copyOf } from "./forward-record.ts";
 import { prepareTopics } from "./prepare-topics.ts";
 import { RetryTopics, type RetryTopicsOptions, type RoutingDecision } from "./retry-topics.ts";
 
 /** The interval between attempts to create a topic, or to find one that an operator has created. */
 const RETRY_BACKOFF_MS = 10_000;
+
+interface ImpliedDeadLettersOptions extends Omit<RetryTopicsOptions, "retryableTopic"> {
+  /** The listener's ID. */
+  readonly name: string;
+  /** The listener's subscription, if it is a RegExp. */
+  readonly pattern: RegExp | undefined;
+  /** Whether `deadLetterTopic` is false. */
+  readonly isDisabled: boolean;
+}
 
 interface Problem {
   readonly text: string;
@@ -31,19 +38,14 @@ interface Creation {
  * stays unfinished, and its handler is not called again.
  */
 export class ImpliedDeadLetters implements FailurePolicy {
-  readonly #settings: ListenerSettings;
+  readonly #options: ImpliedDeadLettersOptions;
   readonly #topics: RetryTopics;
   /** By dead-letter topic. */
   readonly #creations = new Map<string, Creation>();
 
-  constructor(
-    settings: ListenerSettings,
-    { kafka, logger, events }: Pick<RetryTopicsOptions, "kafka" | "logger" | "events">,
-  ) {
-    const { groupId = "" } = settings;
-    const retryableTopic = { attempts: 1 };
-    this.#settings = settings;
-    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
+  constructor(options: ImpliedDeadLettersOptions) {
+    this.#options = options;
+    this.#topics = new RetryTopics({ ...options, retryableTopic: { attempts: 1 } });
   }
 
   failed(delivery: Delivery, thrown: unknown): ForwardedCopy {
@@ -54,7 +56,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
     const decision = decide();
     const copy = copyOf(this.#topics, decision, thrown);
     const { topic } = decision.copy as { readonly topic: string };
-    this.#topics.options.events.emit("failed", { record, attempt, error: decision.failure });
+    this.#options.events.emit("failed", { record, attempt, error: decision.failure });
     if (this.#topics.partitionCounts.has(topic)) return copy;
 
     let loggedText: string | undefined;
@@ -74,7 +76,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
 
   /** Returns the topic's current creation, which all of its waiting records share. */
   #creationOf(source: string, topic: string): Creation {
-    const { clock } = this.#topics.options.kafka.runtime;
+    const { clock } = this.#options.kafka.runtime;
     const last = this.#creations.get(topic);
     if (last !== undefined && clock.monotonicMs() < last.retryAtMs) return last;
 
@@ -95,8 +97,8 @@ export class ImpliedDeadLetters implements FailurePolicy {
 
     try {
       const counts = await prepareTopics({
-        kafka: this.#topics.options.kafka,
-        listener: this.#settings.id,
+        kafka: this.#options.kafka,
+        listener: this.#options.name,
         sources: [source],
         suffixes: [{ suffix: topic.slice(source.length), configs: undefined }],
         options: {},
@@ -121,10 +123,10 @@ export class ImpliedDeadLetters implements FailurePolicy {
   }
 
   #conflictOf(topic: string): string | undefined {
-    const { deadLetterTopic, topics } = this.#settings;
-    if (deadLetterTopic === false)
+    const { isDisabled, pattern } = this.#options;
+    if (isDisabled)
       return "deadLetterTopic is false, and a listener skips no record. Remove that option.";
-    if (topics.pattern === undefined || !isSubscribed(topic, topics)) return undefined;
+    if (pattern === undefined || topic.search(pattern) < 0) return undefined;
 
     return (
       `the listener's RegExp matches its dead-letter topic ${topic}, so it would receive its own ` +
@@ -136,6 +138,6 @@ export class ImpliedDeadLetters implements FailurePolicy {
     const text =
       `${record.topic}-${record.partition} at offset ${record.offset} failed on attempt ` +
       `${attempt}: ${failureText(failure, thrown)}\nThe record stays unfinished, because ${problem.text}`;
-    this.#topics.options.logger.summarized("error", "missing dead-letter topic", text, thrown);
+    this.#options.logger.summarized("error", "missing dead-letter topic", text, thrown);
   }
 }

@@ -26,12 +26,11 @@ export function isValidSubscription({ names, pattern }: Subscription): boolean {
   return names.length > 0 && names.every((name) => typeof name === "string" && name !== "");
 }
 
-export function isSubscribed(name: string, { names, pattern }: Subscription): boolean {
-  return names.includes(name) || (pattern !== undefined && name.search(pattern) >= 0);
-}
-
 /** Returns a topic or pattern that both subscriptions read, or undefined if none is known. */
 export function sharedTopic(subscription: Subscription, other: Subscription): string | undefined {
+  const isSubscribed = (name: string, candidate: Subscription): boolean =>
+    candidate.names.includes(name) ||
+    (candidate.pattern !== undefined && name.search(candidate.pattern) >= 0);
   const name =
     subscription.names.find((each) => isSubscribed(each, other)) ??
     other.names.find((each) => isSubscribed(each, subscription));

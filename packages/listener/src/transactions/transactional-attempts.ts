@@ -8,7 +8,7 @@ import {
   type FailedRecord,
   type RecordsCall,
 } from "../attempts/failed-records.ts";
-import { tooLargeAdvice } from "../attempts/forwarding-producer.ts";
+import { hasCode, tooLargeAdvice } from "../attempts/forwarding-producer.ts";
 import {
   isCopy,
   recordsOf,
@@ -61,6 +61,8 @@ export class TransactionalAttempts {
   readonly #options: TransactionalAttemptsOptions;
   readonly #outages: OutageLog;
   #consecutiveAborts = 0;
+  /** Set if the broker has a limit on offset metadata that leaves no room for the topic's ID. */
+  #omitsTopicIds = false;
 
   constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
@@ -175,8 +177,15 @@ export class TransactionalAttempts {
     if (worker.source.isTopicDeleted())
       throw new Error(`the metadata reports that ${topic}-${partition} does not exist.`);
 
+    if (this.#omitsTopicIds) worker.offsets.topicIds = undefined;
     const progress = worker.offsets.progressAfter(delivery, remaining);
-    await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
+    try {
+      await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
+    } catch (error) {
+      this.#omitsTopicIds ||= hasCode(error, "OFFSET_METADATA_TOO_LARGE");
+      throw error;
+    }
+
     worker.offsets.committed = progress;
     this.#consecutiveAborts = 0;
     this.#outages.recovered(outageSubjectOf(worker));

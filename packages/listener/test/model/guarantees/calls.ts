@@ -1,5 +1,5 @@
 // A handler is called only when it may run, and its signal is aborted when it must stop.
-import { partitionOf, type HandledRecord, type HandlerCall } from "../handler-log.ts";
+import { partitionOf, type HandlerCall } from "../handler-log.ts";
 import { BATCH_SIZE_MAX, isHealthy } from "../plan.ts";
 import { ABORTED } from "../writer.ts";
 import { describe, isRunningAt, isTimeout, NEVER, type History } from "./history.ts";
@@ -63,7 +63,7 @@ export function callsWhilePaused({ log, plan }: History): string[] {
 }
 
 /** Checks that no call begins in a stopped partition until it is resumed or reassigned. */
-export function callsWhileStopped({ log, plan, firstLossMs }: History): string[] {
+export function callsWhileStopped({ log, firstLossMs }: History): string[] {
   const stops = log.handled.filter(({ outcome }) => outcome === "stopped");
 
   return stops.flatMap((stop) => {

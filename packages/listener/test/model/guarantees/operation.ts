@@ -14,7 +14,7 @@ const REJECTIONS = {
   nothing: undefined,
   "forwarded records": /TOPIC_AUTHORIZATION_FAILED|recovered/,
   commits: /UNKNOWN_SERVER_ERROR|recovered/,
-  "long metadata": /characters of offset metadata/,
+  "long metadata": /characters of offset metadata|OFFSET_METADATA_TOO_LARGE/,
 };
 
 /** Checks that the waiting records fit `maxBufferedBytes`, apart from one poll per partition. */
