@@ -17,7 +17,7 @@ export class EmailConsumer {
   @RetryableTopic({ attempts: 5, backoff: { delay: 1000, multiplier: 2 }, dltTopicSuffix: ".dlt" })
   async consume(message: string, record: ListenerRecord): Promise<void> {
     const email = JSON.parse(message) as Email;
-    this.#deliveries.arrived(email, record.topic);
+    this.#deliveries.arrived(email, record.retryPosition?.topic ?? record.topic);
     await this.#server.send(email);
     this.#deliveries.ended(email, `sent at try ${record.attempt}`);
   }

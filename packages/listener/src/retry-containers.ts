@@ -113,10 +113,11 @@ export class RetryContainers {
     const spec = (autoOffsetReset ?? "earliest") === "earliest" ? "earliest" : "latest";
     const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
 
-    // Members that start at the beginning skip nothing, and may commit much later.
+    // Members that start at the beginning skip nothing, and may commit much later. Without the
+    // option, they may be Spring's, which start at the end.
     const autoStartedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
     this.#uncommittedGroups =
-      spec === "earliest"
+      autoOffsetReset === "earliest"
         ? []
         : groups.slice(0, autoStartedCount).filter((_, at) => !committed[at]);
   }

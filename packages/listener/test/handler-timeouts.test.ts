@@ -54,3 +54,15 @@ for (const [blocked, options, keys, partitionCount, status] of [
       assert.deepEqual(statuses, ["running", status, "running"]);
     }, partitionCount));
 }
+
+test("close waits for a call only until 30 seconds after its timeout", () =>
+  LoggedService.run(async (service) => {
+    const listener = await service.listen(limits, () => Promise.withResolvers().promise);
+    await service.send(["a"]);
+    await service.sleep(21_000);
+
+    const beganMs = service.nowMs;
+    await listener.stop({ timeoutMs: 300_000 });
+    assert.ok(Math.abs(service.nowMs - beganMs - 10_000) <= 1_100, `${service.nowMs - beganMs} ms`);
+    assert.equal((await service.operator.admin().listConsumerGroupOffsets("g"))[0]?.offset, 0);
+  }));

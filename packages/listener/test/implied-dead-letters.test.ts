@@ -19,10 +19,13 @@ function rejectBad(message: unknown): void {
   if ([message].flat().includes("bad")) throw new Reject("invalid");
 }
 
-/** Runs a test on a broker that denies topic creation while `acl.isDenied` is true. */
-function withAcl(acl: { isDenied: boolean }, program: Parameters<typeof withSimulatedBroker>[1]) {
+/** Runs a test on a broker that denies an API while `acl.isDenied` is true. */
+function withAcl(
+  acl: { isDenied: boolean; api?: string },
+  program: Parameters<typeof withSimulatedBroker>[1],
+) {
   const imitation: Imitation = (request) =>
-    acl.isDenied && request.api === "CreateTopics"
+    acl.isDenied && request.api === (acl.api ?? "CreateTopics")
       ? request.fail("TOPIC_AUTHORIZATION_FAILED")
       : request.handle();
   const config = {
@@ -64,6 +67,33 @@ for (const [kind, options] of Object.entries(KINDS)) {
         [[1, "bad"]],
       );
       assert.deepEqual([callCount, listener.state().stoppedPartitions], [1, []]);
+    });
+  });
+}
+
+for (const transactional of [false, true]) {
+  test(`a denied write is reported, and a deleted topic is recreated, transactional: ${transactional}`, () => {
+    const acl = { isDenied: false, api: "Produce" };
+    return withAcl(acl, async (sim, kafka) => {
+      const send = () => kafka.producer().send({ topic: "t", partition: 1, value: "bad" });
+      const listener = new KafkaListeners(kafka).listen(
+        "t",
+        { groupId: "g", retry, transactional },
+        rejectBad,
+      );
+      await send();
+      acl.isDenied = true;
+      await listener.start();
+      await sim.clock.after(10_000);
+      assert.match(listener.state().stoppedPartitions[0]!.reason, /Grant the Write ACL/);
+
+      acl.isDenied = false;
+      await sim.clock.after(10_000);
+      assert.deepEqual(listener.state().stoppedPartitions, []);
+      await kafka.admin().deleteTopics(["t-dlt"]);
+      await send();
+      await sim.clock.after(150_000);
+      assert.equal((await writtenRecords(kafka, "t-dlt")).length, 1);
     });
   });
 }

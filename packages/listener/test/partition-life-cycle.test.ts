@@ -73,7 +73,7 @@ for (const groupId of ["g", undefined]) {
       const seen: string[] = [];
       const listener = new KafkaListeners(kafka).listen(
         "t",
-        { groupId, consumer: earliest },
+        { ...(groupId && { groupId }), consumer: earliest },
         (value) => void seen.push(value),
       );
       const started = listener.start();

@@ -109,7 +109,8 @@ async function awaitRecovery({ application, kafka, partitionCounts }: Deployment
   const { clock, ledger, options } = application;
   const deadlineMs = clock.monotonicMs() + RECOVERY_MS_MAX;
   const topics = Array.from(partitionCounts.keys(), (topic) => `${topic}-dlt`);
-  const deadLetters = options.retryableTopic && kafka.consumer({ topics, ...consumer });
+  const hasDeadLetters = options.retryableTopic !== undefined || options.groupType === "share";
+  const deadLetters = hasDeadLetters ? kafka.consumer({ topics, ...consumer }) : undefined;
   while (ledger.unaccounted.length > 0 && clock.monotonicMs() < deadlineMs) {
     const records = await (deadLetters?.poll() ?? clock.after(1_000));
     for (const { value } of records ?? []) ledger.entries.get(String(value))!.isFinished = true;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Kafka, serdes } from "@naru/client";
-import { KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
 import { startNest } from "./nestjs-request-reply.ts";
 import { startSpring } from "./spring-request-reply.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
@@ -26,7 +26,7 @@ export const requestAndReply: Suite = {
     await using nest = await startNest(bootstrap);
     await using listeners = new KafkaListeners(kafka);
     listeners.listen("to-naru", { groupId: "naru", reply: true }, async (message) => {
-      if (message === "fail") throw new RangeError("no such question");
+      if (message === "fail") throw new Reject("no such question");
       return `${message}, says Naru`;
     });
     await listeners.start();
@@ -37,7 +37,7 @@ export const requestAndReply: Suite = {
       const replies = await Promise.all(["a", "b", "c"].map((each) => nest.sendRequest(each)));
       assert.deepEqual(replies, ["a, says Naru", "b, says Naru", "c, says Naru"]);
       await assert.rejects(nest.sendRequest("fail"), {
-        name: "RangeError",
+        name: "Reject",
         message: "no such question",
       });
     });
@@ -57,7 +57,7 @@ export const requestAndReply: Suite = {
     });
     await check("Spring's ReplyingKafkaTemplate receives replies and detects errors", async () => {
       assert.equal(await spring.sendRequest("one"), "one, says Naru");
-      const error = '{"name":"RangeError","message":"no such question"}';
+      const error = '{"name":"Reject","message":"no such question"}';
       assert.equal(await spring.sendRequest("fail"), `error: ${error}`);
     });
   },

@@ -83,8 +83,8 @@ export class SharedEmails implements AsyncDisposable {
         },
         dltHandler: (email, { topic }) => record("dead", email, topic),
       },
-      (email, { topic, attempt }) => {
-        record("tried", email, topic);
+      (email, { topic, retryPosition, attempt }) => {
+        record("tried", email, retryPosition?.topic ?? topic);
         if (attempt <= failuresOf(email)) throw new Error("not yet");
       },
     );

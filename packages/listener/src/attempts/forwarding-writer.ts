@@ -42,7 +42,7 @@ export class ForwardingWriter {
     const { runtime } = this.#kafka;
     const { topic } = copy.record;
     const subject = `listener: writing to ${topic}`;
-    const isRetry = delivery.failureOutcome === copy;
+    const isRetry = delivery.failureOutcome !== undefined;
     delivery.failureOutcome = copy;
 
     try {
@@ -52,6 +52,8 @@ export class ForwardingWriter {
       if (isRetry) this.#outages.recovered(subject);
       return "done";
     } catch (error) {
+      delivery.failureOutcome = copy.failed?.(error) ?? copy;
+
       const nowMs = runtime.clock.monotonicMs();
       if (!hasCode(error, "CLOSED") && this.#outages.isNew(subject, error)) {
         const advice = isTooLarge(error) ? tooLargeAdvice(topic) : "";

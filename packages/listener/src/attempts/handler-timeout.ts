@@ -54,7 +54,7 @@ export class HandlerTimeout {
         throw timeout ?? error;
       } finally {
         timer.cancel();
-        this.#overdue.delete(work);
+        if (this.#overdue.delete(work)) setTimedOutMs(work, undefined);
       }
     };
   }
@@ -69,7 +69,10 @@ export class HandlerTimeout {
   #markOverdue(work: Work): void {
     // An abandoned call may never end.
     for (const each of this.#overdue.keys()) if (each.isAbandoned) this.#overdue.delete(each);
-    this.#overdue.set(work, this.#clock.monotonicMs());
+
+    const nowMs = this.#clock.monotonicMs();
+    this.#overdue.set(work, nowMs);
+    setTimedOutMs(work, nowMs);
   }
 
   #warn({ record, isAbandoned }: Work): void {
@@ -81,4 +84,8 @@ export class HandlerTimeout {
       "the records behind it wait until it ends. Pass its signal to the calls that it awaits.";
     this.#logger.summarized("warn", "running after a timeout", text);
   }
+}
+
+function setTimedOutMs(work: Work, timedOutMs: number | undefined): void {
+  for (const delivery of work.members ?? [work]) delivery.timedOutMs = timedOutMs;
 }

@@ -16,6 +16,8 @@ import { holdDelayOf, isHold, isSerdeUnavailable, throwIfFailure } from "../hold
 import type { TopicBatch } from "../listener-batch.ts";
 import { HandledBatch } from "./handled-batch.ts";
 
+const REDELIVERED_SIZE_MIN = 16;
+
 type AnyBatchHandler = (messages: readonly unknown[], batch: TopicBatch) => unknown;
 
 export interface BatchCallOptions extends HandlerCallOptions {
@@ -157,7 +159,8 @@ function failedRecords(work: Work, thrown: ReadonlyMap<RawRecord, unknown>): Fai
 }
 
 /**
- * Divides a polled batch around its first failed record. The later records are delivered again.
+ * Divides a polled batch around its first failed record. The later records are delivered again,
+ * in parts of doubling size, so that many failures do not each repeat the whole rest of the batch.
  * With `mustAbort`, no record is complete, so the failed one must first fail on its own.
  */
 function failedInOrder(
@@ -167,7 +170,9 @@ function failedInOrder(
 ): FailedRecord[] {
   const records = recordsOf(batch);
   const index = records.findIndex((each) => errors.has(each));
-  const bounds = [index, index + 1].filter((each) => each > 0 && each < records.length);
+  const bounds = index > 0 ? [index] : [];
+  let size = Math.max(REDELIVERED_SIZE_MIN, 2 * index);
+  for (let start = index + 1; start < records.length; start += size, size *= 2) bounds.push(start);
   const parts = bounds.length === 0 ? [batch] : splitAt(batch, bounds);
 
   const redelivered = (delivery: Delivery): FailedRecord => {

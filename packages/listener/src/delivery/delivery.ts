@@ -28,6 +28,8 @@ export interface ForwardedCopy {
    * time of the next try. Never rejects.
    */
   readonly prepare?: (() => Promise<ForwardedCopy | { readonly retryAtMs: number }>) | undefined;
+  /** Called after a failed write. Returns the copy for the next try. */
+  readonly failed?: ((error: unknown) => ForwardedCopy) | undefined;
 }
 
 export function isCopy(outcome: unknown): outcome is ForwardedCopy {
@@ -66,6 +68,8 @@ export class Delivery extends WorkItem {
   readonly nextOffset: number;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   failureOutcome: ForwardedCopy | "done" | undefined;
+  /** When its call timed out, in monotonic milliseconds. Set while that call is still running. */
+  declare timedOutMs?: number | undefined;
   /** Why its dead letter cannot be written until an operator acts. */
   declare stopReason?: string | undefined;
   /** With transactions: how many forms of its copy were rejected. */

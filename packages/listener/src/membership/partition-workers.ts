@@ -18,6 +18,7 @@ import { PartitionWorker, type WorkerOptions } from "../scheduling/partition-wor
 import type { StartPosition } from "../scheduling/progress.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
 import { HotKeys } from "./hot-keys.ts";
+import { HUNG_AFTER_MS, watchHungCalls } from "./hung-calls.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 
 export interface PartitionWorkersOptions {
@@ -209,10 +210,19 @@ export class PartitionWorkers {
 
   /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
   async #drain(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
-    const { closeClock, queue, logger } = this.#options;
+    const { clock, closeClock, queue, logger } = this.#options;
     const drained = Promise.all(workers.map((worker) => worker.close()));
     this.#options.onDraining?.();
-    await waitAtMost(closeClock, timeoutMs, drained);
+
+    let limit = `after ${timeoutMs} ms`;
+    const ended = Promise.withResolvers<unknown>();
+    void drained.then(ended.resolve);
+    const stopWatching = watchHungCalls(workers, clock, () => {
+      limit = `${HUNG_AFTER_MS} ms after handlerTimeoutMs`;
+      ended.resolve(undefined);
+    });
+    await waitAtMost(closeClock, timeoutMs, ended.promise);
+    stopWatching();
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
@@ -220,7 +230,7 @@ export class PartitionWorkers {
       const { record } = [...worker.unprocessed()].find(({ isInProgress }) => isInProgress)!;
       const location = `${nameOf(worker)} at offset ${record.offset}`;
       logger.warn(
-        `listener: ${location} was still being processed after ${timeoutMs} ms, so its signal ` +
+        `listener: ${location} was still being processed ${limit}, so its signal ` +
           "was aborted. The record will be redelivered. Check what the handler is waiting for. " +
           "If the handler awaits its own listener's stop() or close(), remove that await.",
       );

@@ -1,6 +1,8 @@
 import type { PartialFailureError } from "@naru/client";
+import { isTooLarge } from "@naru/client/parts";
 import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
+import { hasCode } from "../attempts/forwarding-producer.ts";
 import type { Delivery, ForwardedCopy } from "../delivery/delivery.ts";
 import type { Retry } from "../delivery/outcome.ts";
 import { failureText } from "../failure-text.ts";
@@ -54,24 +56,36 @@ export class ImpliedDeadLetters implements FailurePolicy {
       this.#topics.decide(record, { from: undefined, attempt, thrown });
 
     const decision = decide();
-    const copy = copyOf(this.#topics, decision, thrown);
     const { topic } = decision.copy as { readonly topic: string };
+    const { partitionCounts } = this.#topics;
     this.#options.events.emit("failed", { record, attempt, error: decision.failure });
-    if (this.#topics.partitionCounts.has(topic)) return copy;
 
-    let loggedText: string | undefined;
+    let lastText: string | undefined;
+    const report = (problem: Problem): void => {
+      delivery.stopReason = problem.isTemporary ? undefined : problem.text;
+      if (problem.text !== lastText) this.#log(decision, thrown, problem);
+      lastText = problem.text;
+    };
+
     const prepare = async (): Promise<ForwardedCopy | Retry> => {
       const creation = this.#creationOf(record.topic, topic);
       const problem = await creation.result;
-      delivery.stopReason = problem?.isTemporary === false ? problem.text : undefined;
       // The partition of the copy depends on the topic's partition count.
-      if (problem === undefined) return copyOf(this.#topics, decide(), thrown);
+      if (problem === undefined) return { ...copyOf(this.#topics, decide(), thrown), failed };
 
-      if (problem.text !== loggedText) this.#log(decision, thrown, problem);
-      loggedText = problem.text;
+      report(problem);
       return { retryAtMs: creation.retryAtMs };
     };
-    return { ...copy, prepare };
+
+    const failed = (error: unknown): ForwardedCopy => {
+      if (hasCode(error, "TOPIC_AUTHORIZATION_FAILED")) report(deniedWrite(topic));
+      // The topic may have been deleted.
+      else if (!isTooLarge(error) && partitionCounts.delete(topic)) this.#creations.delete(topic);
+      return { ...copy, prepare };
+    };
+
+    const copy = copyOf(this.#topics, decision, thrown);
+    return partitionCounts.has(topic) ? { ...copy, failed } : { ...copy, prepare };
   }
 
   /** Returns the topic's current creation, which all of its waiting records share. */
@@ -140,4 +154,11 @@ export class ImpliedDeadLetters implements FailurePolicy {
       `${attempt}: ${failureText(failure, thrown)}\nThe record stays unfinished, because ${problem.text}`;
     this.#options.logger.summarized("error", "missing dead-letter topic", text, thrown);
   }
+}
+
+function deniedWrite(topic: string): Problem {
+  const text =
+    `the listener may not write to the dead-letter topic ${topic}. Grant the Write ACL on that ` +
+    "topic. The listener then continues by itself.";
+  return { text, isTemporary: false };
 }

@@ -1,8 +1,10 @@
 import type { ConsumerOptions, Kafka, ShareConsumerOptions } from "@naru/client";
-import { groupConfigOptions, shareDefaults } from "@naru/client/parts";
+import { groupConfigOptions, isRetriable, shareDefaults } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { autoCreate, isNewGroup, logExistingRecords, setStartOffsets } from "./start-offsets.ts";
+
+const RETRY_MS = 1_000;
 
 /** A key of the group's configuration. */
 interface GroupConfig {
@@ -32,17 +34,33 @@ export function shareConsumerOptions(
 /**
  * Applies the listener's options to the group's configuration, and sets missing start offsets.
  * A new group also gets a consumer's defaults. Returns the topics in which the group could still
- * skip new records.
+ * skip new records. Waits through an outage, because a new group that joined now would skip records.
  */
 export async function prepareShareGroup(
   kafka: Kafka,
   consumer: ConsumerOptions,
   isClosed: () => boolean,
 ): Promise<string[]> {
+  while (!isClosed()) {
+    try {
+      return await prepare(kafka, consumer);
+    } catch (error) {
+      if (isClosed()) break;
+      if (!isRetriable(error)) throw error;
+
+      const { groupId } = shareConsumerOptions(kafka, consumer);
+      kafka.logger.warn(`share group ${groupId}: cannot start yet. Retrying. ${messageOf(error)}`);
+      await kafka.runtime.clock.after(RETRY_MS);
+    }
+  }
+  return [];
+}
+
+async function prepare(kafka: Kafka, consumer: ConsumerOptions): Promise<string[]> {
   const group = shareConsumerOptions(kafka, consumer);
   const { groupId } = group;
   const [isNew] = await Promise.all([
-    isNewGroup(kafka, groupId, isClosed),
+    isNewGroup(kafka, groupId),
     ...group.topics.map((topic) => checkReadAccess(kafka, topic)),
   ]);
 
@@ -68,6 +86,8 @@ async function readCommittedOnly(kafka: Kafka, name: string, config: GroupConfig
   try {
     await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set }]);
   } catch (cause) {
+    if (isRetriable(cause)) throw cause;
+
     const access = config.value === undefined ? "the DescribeConfigs ACL on the group, and " : "";
     throw new Error(
       `share group ${name} is new, and would deliver aborted records, because ${config.key} ` +
@@ -86,7 +106,7 @@ async function startAtEarliest(kafka: Kafka, group: ShareConsumerOptions): Promi
     .incrementalAlterConfigs([{ type: "group", name: group.groupId, set }])
     .then(
       () => true,
-      () => false,
+      (error: Error) => (isRetriable(error) ? Promise.reject(error) : false),
     );
 
   if (!isConfigured) await autoCreate(kafka, group);
@@ -132,6 +152,7 @@ async function applyGroupConfig(
     }
     return { key, value, isChosen: true };
   } catch (cause) {
+    if (isRetriable(cause)) throw cause;
     if (value === undefined) return { key, value, isChosen: false };
     throw new Error(
       `share group ${name}: cannot apply ${option}. ${messageOf(cause)} Remove the option, or run: ` +

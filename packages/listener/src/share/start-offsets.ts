@@ -48,28 +48,15 @@ export async function setStartOffsets(kafka: Kafka, group: Group, spec: Spec): P
   return unstarted;
 }
 
-/**
- * Returns whether no partition has been initialized for the group. Waits through an outage,
- * because a new group that joined without this result would skip records.
- */
-export async function isNewGroup(
-  kafka: Kafka,
-  groupId: string,
-  isClosed: () => boolean,
-): Promise<boolean> {
-  while (!isClosed()) {
-    try {
-      return (await kafka.admin().listShareGroupOffsets(groupId)).length === 0;
-    } catch (error) {
-      // Joining reports any other problem.
-      if (!isRetriable(error)) return hasCode(error, "GROUP_ID_NOT_FOUND");
-      kafka.logger.warn(
-        `share group ${groupId}: cannot read its offsets. Retrying. ${messageOf(error)}`,
-      );
-      await kafka.runtime.clock.after(RETRY_MS);
-    }
+/** Returns whether no partition has been initialized for the group. Rejects in an outage. */
+export async function isNewGroup(kafka: Kafka, groupId: string): Promise<boolean> {
+  try {
+    return (await kafka.admin().listShareGroupOffsets(groupId)).length === 0;
+  } catch (error) {
+    if (isRetriable(error)) throw error;
+    // Joining reports any other problem.
+    return hasCode(error, "GROUP_ID_NOT_FOUND");
   }
-  return false;
 }
 
 /** Logs that a new group starts on existing records, if its topics have any. */

@@ -149,7 +149,7 @@ export class TransactionalAttempts {
 
     await using transaction = await this.#options.transactions.begin(compression);
     const written = await Promise.all(
-      copies.map(({ delivery, form }) => write(transaction, delivery, form)),
+      copies.map(({ delivery, copy, form }) => write(transaction, delivery, { copy, form })),
     );
     await this.#commit(
       transaction,
@@ -233,11 +233,13 @@ function nextCopyForm(delivery: Delivery, copy: ForwardedCopy): CopyForm {
 async function write(
   transaction: HandlerTransaction,
   delivery: Delivery,
-  { record, compression }: CopyForm,
+  { copy, form }: { readonly copy: ForwardedCopy; readonly form: CopyForm },
 ): Promise<RecordMetadata> {
+  const { record, compression } = form;
   try {
     return await transaction.send(record);
   } catch (error) {
+    delivery.failureOutcome = copy.failed?.(error) ?? copy;
     if (!isTooLarge(error)) throw error;
     if (compression !== "zstd") delivery.rejectedFormCount += 1;
     // Only a copy that is still too large after compression may need an operator.

@@ -108,7 +108,7 @@ export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unkno
     }
     return listeners.register(new Twice());
   },
-  "dltHandler is never called: without retryableTopic there is no dead-letter topic."(listeners) {
+  "dltHandler is never called: it requires deadLetterTopic or retryableTopic."(listeners) {
     class Lively {
       @KafkaListener(email)
       consume(): void {}

@@ -57,14 +57,23 @@ test("the records of a paused member wait for the takeover", slow, async () => {
   assert.equal(unfinished, 0);
 });
 
-test("a slow call that outlasts the backoff overwrites a newer value", slow, async () => {
-  const { staleKeys } = await figuresOf({
-    slowCall: { atMs: 0, durationMs: 8_000 },
-    options: { ...exampleLoad.options, handlerTimeoutMs: 100 },
-  });
+for (const [ordering, expected] of [
+  ["key", 0],
+  ["none", 1],
+] as const) {
+  test(
+    `with ordering ${ordering}, a call that times out leaves ${expected} stale keys`,
+    slow,
+    async () => {
+      const { staleKeys } = await figuresOf({
+        slowCall: { atMs: 0, durationMs: 8_000 },
+        options: { ...exampleLoad.options, ordering, batch: false, handlerTimeoutMs: 100 },
+      });
 
-  assert.equal(staleKeys, 1);
-});
+      assert.equal(staleKeys, expected);
+    },
+  );
+}
 
 test("a load with an unsupported option has a failure instead of figures", async () => {
   const options = { ...exampleLoad.options, isolateHotKeys: true };
