@@ -46,6 +46,13 @@ export function connect(connectionString: string): Pool {
   return pool.on("error", (error) => console.warn(`Lost a database connection: ${error.message}`));
 }
 
+/** An integer beyond 2^53 arrives as a bigint, which `JSON.stringify` alone rejects. */
+function toJson(value: unknown): string {
+  return JSON.stringify(value, (_key, item: unknown) =>
+    typeof item === "bigint" ? JSON.rawJSON(String(item)) : item,
+  );
+}
+
 /** Returns a handler that applies each batch in one transaction. `onOutage` should pause it. */
 export function writeTo(
   database: Database,
@@ -63,7 +70,7 @@ export function writeTo(
     }));
 
     try {
-      await database.query("CALL apply_product_changes($1)", [JSON.stringify(changes)]);
+      await database.query("CALL apply_product_changes($1)", [toJson(changes)]);
     } catch (cause) {
       const { code = "", message } = cause as Error & { code?: string };
       if (CONNECTION_CODES.test(code) || CONNECTION_MESSAGES.test(message)) onOutage();

@@ -102,3 +102,13 @@ for (const [name, { starts, partitionCount = 2, abortMs = 99_000, ...expected }]
     assert.match(warnings.join(), expected.warns ? /has not stored one/ : /^$/);
   });
 }
+
+test("a group that a listener created still starts after autoOffsetReset is changed", (context) =>
+  withSimulatedBroker(1, async (_sim, kafka) => {
+    const warn = context.mock.method(kafka.logger, "warn");
+    for (const consumer of [{}, { autoOffsetReset: "latest" }]) {
+      await using listeners = new KafkaListeners(kafka);
+      await listeners.listen("t", { groupId: "g", groupType: "share", consumer }, () => {}).start();
+    }
+    assert.match(warn.mock.calls[0]!.arguments[0], /keeps share.auto.offset.reset=earliest/);
+  }));

@@ -1,7 +1,7 @@
 import { parseExact } from "@naru/client/parts";
 import { Reject, type KafkaListenerOptions, type ListenerRecord } from "@naru/listener";
 import { ValidationPipe, type PipeTransform } from "@nestjs/common";
-import { withJsonOption } from "./listener-decorator.ts";
+import { jsonOptions } from "./listener-decorator.ts";
 import { isUserClass, type Parameter } from "./unparsed-messages.ts";
 
 type Handler = (message: unknown, record: unknown) => unknown;
@@ -20,7 +20,7 @@ export function takesDto(parameter: Parameter, sharedPipes: readonly unknown[]):
 
 /** Parses the messages of untyped topics before a handler's guards run, unless `json` is set. */
 export function parsingHandler(handler: Handler, declaration: KafkaListenerOptions): Handler {
-  if (withJsonOption.has(declaration)) return handler;
+  if (jsonOptions.has(declaration)) return handler;
 
   const typedTopics = [declaration.topics]
     .flat()

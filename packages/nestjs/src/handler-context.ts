@@ -9,6 +9,7 @@ import {
   type GlobalEnhancerOptions,
 } from "./global-enhancers.ts";
 import { parsingHandler, takesDto } from "./dto-messages.ts";
+import { jsonOptions } from "./listener-decorator.ts";
 import { resultOf } from "./observe.ts";
 import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-errors.ts";
 import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
@@ -110,9 +111,13 @@ export class HandlerContext {
     Reflect.defineMetadata(PARAMETERS, nestParameters ?? MESSAGE_AND_RECORD, constructor, method);
 
     const name = `${constructor.name}.${method}`;
+    const declaration = listenerDeclaration(instance, method);
+    const keepsText = declaration !== undefined && jsonOptions.get(declaration) === false;
     const creator = isDltHandler(instance, method)
       ? this.#withUnparsedWarning(this.#deadLetterCreator(name), { name, remedy: DEAD_LETTER_HINT })
-      : this.#withUnparsedWarning(this.#creator, { name, remedy: SET_JSON_HINT });
+      : keepsText
+        ? this.#creator
+        : this.#withUnparsedWarning(this.#creator, { name, remedy: SET_JSON_HINT });
 
     let isDto = false;
     const createPipesFn: Creator["createPipesFn"] = (pipes, all) => {
@@ -134,7 +139,6 @@ export class HandlerContext {
       CONTEXT_TYPE,
     );
 
-    const declaration = listenerDeclaration(instance, method);
     return isDto && declaration !== undefined ? parsingHandler(handler, declaration) : handler;
   }
 

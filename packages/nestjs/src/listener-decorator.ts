@@ -17,8 +17,8 @@ export interface NestListenerOptions extends KafkaListenerOptions {
 /** The name of every decorated method in this process, by the options of its decorator. */
 export const declaredMethods = new Map<object, string>();
 
-/** The options of the decorators that set `json`, which they no longer contain. */
-export const withJsonOption = new WeakSet<object>();
+/** The `json` option of each decorator, by its other options. */
+export const jsonOptions = new WeakMap<object, boolean>();
 
 /**
  * Makes the method the handler for these topics. Unlike the decorator in `@naru/listener`, it does
@@ -34,7 +34,7 @@ export function KafkaListener(
   if (typeof json !== "boolean") throw new TypeError("@KafkaListener: json must be true or false.");
 
   const declaration = json ? { ...rest, topics: jsonTopics(rest.topics) } : rest;
-  if (options.json !== undefined) withJsonOption.add(declaration);
+  if (options.json !== undefined) jsonOptions.set(declaration, json);
 
   return (target, method, descriptor) => {
     (strict(declaration) as MethodDecorator)(target, method, descriptor);

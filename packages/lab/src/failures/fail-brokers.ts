@@ -35,7 +35,7 @@ export async function failBrokers(
   await topics.writeMarkers(topic, settings, signal);
 
   await using kafka = connect(cluster);
-  const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
+  const consumer = kafka.consumer({ groupId: null, topics: [topic], autoOffsetReset: "earliest" });
   for await (const { records } of consumer.batches({ until: "end", signal }))
     recordConsumed(trial, records);
   signal.throwIfAborted();

@@ -9,6 +9,7 @@ export async function newestRecords(
   signal: AbortSignal,
 ): Promise<ConsumerRecord[]> {
   await using consumer = kafka.consumer({
+    groupId: null,
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });

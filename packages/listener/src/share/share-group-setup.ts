@@ -67,7 +67,7 @@ async function prepare(kafka: Kafka, consumer: ConsumerOptions): Promise<string[
   const [reset, isolation] = await Promise.all(
     groupConfigOptions.map(({ option, key }) => {
       const value = consumer[option] ?? kafka.defaults.consumer?.[option];
-      return applyGroupConfig(kafka, groupId, { option, key, value });
+      return applyGroupConfig(kafka, groupId, { option, key, value, isNew });
     }),
   );
   // The start offsets come last, because a group that has them is no longer new.
@@ -134,7 +134,12 @@ async function checkReadAccess(kafka: Kafka, topic: string): Promise<void> {
 async function applyGroupConfig(
   kafka: Kafka,
   name: string,
-  { option, key, value }: { option: string; key: string; value: string | undefined },
+  {
+    option,
+    key,
+    value,
+    isNew,
+  }: { option: string; key: string; value: string | undefined; isNew: boolean },
 ): Promise<GroupConfig | undefined> {
   try {
     const [config] = await kafka.admin().describeConfigs([{ type: "group", name }]);
@@ -145,6 +150,14 @@ async function applyGroupConfig(
     const isSetOnGroup = entry.source === "groupConfig";
     if (value === undefined)
       return { key, value: entry.value ?? undefined, isChosen: isSetOnGroup };
+
+    if (value !== entry.value && isSetOnGroup && !isNew && option === "autoOffsetReset") {
+      kafka.logger.warn(
+        `share group ${name} already has offsets, and keeps ${key}=${entry.value} for new ` +
+          `partitions. Remove ${option}, or run: ${alterCommand(name, `${key}=${value}`)}`,
+      );
+      return { key, value: entry.value ?? undefined, isChosen: true };
+    }
 
     if (value !== entry.value) {
       if (isSetOnGroup) throw new Error(`The group has ${key}=${entry.value}.`);

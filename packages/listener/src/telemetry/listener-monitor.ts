@@ -59,7 +59,8 @@ export class ListenerMonitor {
     const nowMs = clock.monotonicMs();
     const stuck = new Map<string, StuckPartition>();
 
-    for (const { record, attempt, beganMs } of unprocessed()) {
+    for (const { record, attempt, beganMs, stopReason } of unprocessed()) {
+      if (stopReason !== undefined) continue;
       if (beganMs < 0 || nowMs < beganMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
       const { topic, partition, offset } = record;
       const durationMs = Math.round(nowMs - beganMs);
@@ -76,7 +77,7 @@ export class ListenerMonitor {
     let isIdle = true;
     for (const delivery of unprocessed()) {
       isIdle = false;
-      if (delivery.beganMs < 0) continue;
+      if (delivery.beganMs < 0 || delivery.stopReason !== undefined) continue;
       const dueMs = this.#nextReportMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
       else this.#reportStuck(delivery, nowMs);

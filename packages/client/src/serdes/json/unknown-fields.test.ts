@@ -87,3 +87,18 @@ test("Valibot drops unknown fields, and ArkType does if its schema deletes them"
     assert.equal(write(schema as never, value), '{"a":1}');
   assert.equal(write(type({ a: "number" }) as never, value), JSON.stringify(value));
 });
+
+test("a declared field is sent even if it does not change the output", () => {
+  const schema = z
+    .object({ qty: z.int().optional() })
+    .transform(({ qty }) => ({ count: qty ?? 1 }));
+  assert.equal(write(schema, { qty: 1, hash: "x" }), '{"qty":1}');
+});
+
+test("an unknown field is dropped even if its name resembles one of the output", () => {
+  const account = z.object({ apiKey: z.string().default("") });
+  assert.equal(write(account, { api_key: "secret" }), "{}");
+
+  const list = z.object({ a: z.int() }).transform(({ a }) => [a]);
+  assert.equal(write(list, { a: 1, keys: "secret" }), '{"a":1}');
+});

@@ -2,8 +2,9 @@
  * Removes the fields of a schema's input that the schema does not keep, and changes nothing else.
  *
  * Standard Schema has no introspection. A field that the output lacks is either unknown, or read by
- * a transform. It is therefore dropped only if the output is the same without it. All such fields
- * are tried together, and then one path at a time. The items of an array share their paths.
+ * a transform. It is therefore dropped only if the output is the same without it, and the schema
+ * accepts an invalid value in its place. All such fields are tried together, and then one path at
+ * a time. The items of an array share their paths.
  *
  * Not detected: an unknown field with the name of one that a transform adds, and below a renamed
  * field, a path that only some items of an array need.
@@ -69,11 +70,10 @@ export function dropUnknownFields(
   const expected = isCopyExact ? { value: output } : validate(input);
   if (expected.issues !== undefined) return undefined;
 
-  // The private fields of an instance cannot be compared, so its input must also be undeclared.
-  const isOpaque = hasInstances(expected.value, input);
+  // A declared field may have no effect on this output, as when it has its default.
   const isUnused = (replaces: (path: string) => boolean, value = copy(replaces)): boolean =>
     hasOutput(validate(value), expected.value, () => validate(input)) &&
-    (!isOpaque || validate(copy(replaces, INVALID)).issues === undefined);
+    validate(copy(replaces, INVALID)).issues === undefined;
 
   while (dropped.size + needed.size <= PATHS_MAX) {
     const found = new Set<string>();
@@ -126,10 +126,13 @@ function propertiesOf(output: unknown): Fields {
 
 /** Returns the output's name for a field. A change of case, as to `userId`, needs no validation. */
 function keptName(input: Fields, output: Fields, key: string): string | undefined {
-  if (key in Object.prototype ? Object.hasOwn(output, key) : key in output) return key;
+  if (Object.hasOwn(output, key)) return key;
+  // A class may expose a field through a getter.
+  if (key in output && !(key in Object.prototype) && typeof output[key] !== "function") return key;
 
   const camelCase = key.replaceAll(/[_-](.)/g, (_, letter: string) => letter.toUpperCase());
-  return Object.hasOwn(output, camelCase) && !(camelCase in input) ? camelCase : undefined;
+  const isRenamed = Object.hasOwn(output, camelCase) && !(camelCase in input);
+  return isRenamed && isDeepEqual(input[key], output[camelCase]) ? camelCase : undefined;
 }
 
 /** Returns the object or array that JSON writes for a value. Bytes and a Map have no fields. */
