@@ -15,6 +15,15 @@ interface GroupConfig {
   readonly isChosen: boolean;
 }
 
+/** A consumer option that a key of the group's configuration implements. */
+interface GroupOption {
+  readonly option: string;
+  readonly key: string;
+  readonly value: string | undefined;
+  /** Whether the listener starts if the group has set another value. */
+  readonly mayDiffer: boolean;
+}
+
 /** Returns the options of a listener's share consumer. */
 export function shareConsumerOptions(
   kafka: Kafka,
@@ -34,7 +43,7 @@ export function shareConsumerOptions(
 /**
  * Applies the listener's options to the group's configuration, and sets missing start offsets.
  * A new group also gets a consumer's defaults. Returns the topics in which the group could still
- * skip new records. Waits through an outage, because a new group that joined now would skip records.
+ * skip new records. Waits through an outage, because a new group must not join unprepared.
  */
 export async function prepareShareGroup(
   kafka: Kafka,
@@ -67,7 +76,8 @@ async function prepare(kafka: Kafka, consumer: ConsumerOptions): Promise<string[
   const [reset, isolation] = await Promise.all(
     groupConfigOptions.map(({ option, key }) => {
       const value = consumer[option] ?? kafka.defaults.consumer?.[option];
-      return applyGroupConfig(kafka, groupId, { option, key, value, isNew });
+      const mayDiffer = !isNew && option === "autoOffsetReset";
+      return applyGroupConfig(kafka, groupId, { option, key, value, mayDiffer });
     }),
   );
   // The start offsets come last, because a group that has them is no longer new.
@@ -134,12 +144,7 @@ async function checkReadAccess(kafka: Kafka, topic: string): Promise<void> {
 async function applyGroupConfig(
   kafka: Kafka,
   name: string,
-  {
-    option,
-    key,
-    value,
-    isNew,
-  }: { option: string; key: string; value: string | undefined; isNew: boolean },
+  { option, key, value, mayDiffer }: GroupOption,
 ): Promise<GroupConfig | undefined> {
   try {
     const [config] = await kafka.admin().describeConfigs([{ type: "group", name }]);
@@ -147,23 +152,25 @@ async function applyGroupConfig(
     // A missing key means that share groups are unsupported. The consumer reports that on joining.
     if (entry === undefined) return undefined;
 
-    const isSetOnGroup = entry.source === "groupConfig";
-    if (value === undefined)
-      return { key, value: entry.value ?? undefined, isChosen: isSetOnGroup };
+    const current = {
+      key,
+      value: entry.value ?? undefined,
+      isChosen: entry.source === "groupConfig",
+    };
+    if (value === undefined) return current;
+    if (value === current.value) return { key, value, isChosen: true };
 
-    if (value !== entry.value && isSetOnGroup && !isNew && option === "autoOffsetReset") {
-      kafka.logger.warn(
-        `share group ${name} already has offsets, and keeps ${key}=${entry.value} for new ` +
-          `partitions. Remove ${option}, or run: ${alterCommand(name, `${key}=${value}`)}`,
-      );
-      return { key, value: entry.value ?? undefined, isChosen: true };
-    }
-
-    if (value !== entry.value) {
-      if (isSetOnGroup) throw new Error(`The group has ${key}=${entry.value}.`);
+    if (!current.isChosen) {
       await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
+      return { key, value, isChosen: true };
     }
-    return { key, value, isChosen: true };
+    if (!mayDiffer) throw new Error(`The group has ${key}=${current.value}.`);
+
+    kafka.logger.warn(
+      `share group ${name} already has offsets, and keeps ${key}=${current.value} for new ` +
+        `partitions. Remove ${option}, or run: ${alterCommand(name, `${key}=${value}`)}`,
+    );
+    return current;
   } catch (cause) {
     if (isRetriable(cause)) throw cause;
     if (value === undefined) return { key, value, isChosen: false };
