@@ -111,8 +111,8 @@ export const emptyDeclaration = {
   summary: "Delete all records of topics, and keep the topics.",
   details:
     "Partitions, configuration and committed offsets are kept, and offsets do not restart at 0. " +
-    "A group that had lag applies auto.offset.reset when it next reads, so with latest it also " +
-    "skips the records that were written in between. " +
+    "Naru's consumers resume at the first new record. Other clients that had lag apply " +
+    "auto.offset.reset, so with latest they skip the records that were written in between. " +
     "Internal topics and topics with cleanup.policy=compact cannot be emptied. To empty a " +
     "compacted topic, set cleanup.policy=compact,delete first, and restore the policy afterwards.",
   arguments: [names],
