@@ -110,5 +110,8 @@ test("a group that a listener created still starts after autoOffsetReset is chan
       await using listeners = new KafkaListeners(kafka);
       await listeners.listen("t", { groupId: "g", groupType: "share", consumer }, () => {}).start();
     }
-    assert.match(warn.mock.calls[0]!.arguments[0], /keeps share.auto.offset.reset=earliest/);
+    assert.match(
+      warn.mock.calls[0]!.arguments[0],
+      /The group has share.auto.offset.reset=earliest/,
+    );
   }));

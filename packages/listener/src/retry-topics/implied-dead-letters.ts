@@ -78,6 +78,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
     };
 
     const failed = (error: unknown): ForwardedCopy => {
+      delivery.stopReason = undefined;
       if (hasCode(error, "TOPIC_AUTHORIZATION_FAILED")) report(deniedWrite(topic));
       // The topic may have been deleted.
       else if (!isTooLarge(error) && partitionCounts.delete(topic)) this.#creations.delete(topic);

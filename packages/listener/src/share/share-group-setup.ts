@@ -20,7 +20,7 @@ interface GroupOption {
   readonly option: string;
   readonly key: string;
   readonly value: string | undefined;
-  /** Whether the listener starts if the group has set another value. */
+  /** Whether the listener starts if it cannot apply the value. */
   readonly mayDiffer: boolean;
 }
 
@@ -120,7 +120,7 @@ async function startAtEarliest(kafka: Kafka, group: ShareConsumerOptions): Promi
     );
 
   if (!isConfigured) await autoCreate(kafka, group);
-  const unstarted = await setStartOffsets(kafka, group, "earliest");
+  const unstarted = await setStartOffsets(kafka, group, "earliest", { isRequired: !isConfigured });
   await logExistingRecords(kafka, group);
   return isConfigured ? [] : unstarted;
 }
@@ -160,25 +160,21 @@ async function applyGroupConfig(
     if (value === undefined) return current;
     if (value === current.value) return { key, value, isChosen: true };
 
-    if (!current.isChosen) {
-      await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
-      return { key, value, isChosen: true };
-    }
-    if (!mayDiffer) throw new Error(`The group has ${key}=${current.value}.`);
+    if (current.isChosen) throw new Error(`The group has ${key}=${current.value}.`);
 
-    kafka.logger.warn(
-      `share group ${name} already has offsets, and keeps ${key}=${current.value} for new ` +
-        `partitions. Remove ${option}, or run: ${alterCommand(name, `${key}=${value}`)}`,
-    );
-    return current;
+    await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
+    return { key, value, isChosen: true };
   } catch (cause) {
     if (isRetriable(cause)) throw cause;
     if (value === undefined) return { key, value, isChosen: false };
-    throw new Error(
+
+    const text =
       `share group ${name}: cannot apply ${option}. ${messageOf(cause)} Remove the option, or run: ` +
-        alterCommand(name, `${key}=${value}`),
-      { cause },
-    );
+      alterCommand(name, `${key}=${value}`);
+    if (!mayDiffer) throw new Error(text, { cause });
+
+    kafka.logger.warn(text);
+    return { key, value: undefined, isChosen: true };
   }
 }
 

@@ -15,12 +15,21 @@ type StartOffset = Pick<ShareGroupOffset, "topic" | "partition" | "startOffset">
 /**
  * Sets the start offsets of an empty group, and returns the topics for which that was not possible.
  * Kafka resolves "latest" at the first fetch, which would skip records sent after `start`.
+ * With `isRequired`, it rejects in an outage, because the broker would choose another start.
  */
-export async function setStartOffsets(kafka: Kafka, group: Group, spec: Spec): Promise<string[]> {
+export async function setStartOffsets(
+  kafka: Kafka,
+  group: Group,
+  spec: Spec,
+  { isRequired = false } = {},
+): Promise<string[]> {
   const { groupId, topics } = group;
   const unstarted: string[] = [];
   const starts: StartOffset[] = [];
   const skip = (skipped: readonly string[], error: unknown): void => {
+    const isOutage = isRetriable(error) && !hasCode(error, "UNKNOWN_TOPIC_OR_PARTITION");
+    if (isRequired && isOutage) throw error;
+
     // The group has members, or a topic is missing. Joining reports any other problem.
     kafka.logger.debug(
       `listener: the broker sets the start of ${skipped.join()}. ${messageOf(error)}`,

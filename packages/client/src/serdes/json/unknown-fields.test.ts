@@ -102,3 +102,30 @@ test("an unknown field is dropped even if its name resembles one of the output",
   const list = z.object({ a: z.int() }).transform(({ a }) => [a]);
   assert.equal(write(list, { a: 1, keys: "secret" }), '{"a":1}');
 });
+
+test("an optional field that a transform removes is not sent", () => {
+  const user = z.object({ id: z.int(), hash: z.string().optional() });
+  assert.equal(
+    write(
+      user.transform(({ id }) => ({ id })),
+      { id: 1, hash: "secret" },
+    ),
+    '{"id":1}',
+  );
+});
+
+test("a field that only another variant declares is dropped below a renamed field", () => {
+  const item = z.union([
+    z.object({ kind: z.literal("card"), pan: z.string() }),
+    z.object({ kind: z.literal("cash") }),
+  ]);
+  const order = z
+    .object({ line_items: z.array(item) })
+    .transform((each) => ({ lineItems: each.line_items }));
+  const items = ["card", "cash"].map((kind) => ({ kind, pan: "1" }));
+
+  assert.equal(
+    write(order, { line_items: items }),
+    '{"line_items":[{"kind":"card","pan":"1"},{"kind":"cash"}]}',
+  );
+});

@@ -2,9 +2,9 @@
  * Removes the fields of a schema's input that the schema does not keep, and changes nothing else.
  *
  * Standard Schema has no introspection. A field that the output lacks is either unknown, or read by
- * a transform. It is therefore dropped only if the output is the same without it, and the schema
- * accepts an invalid value in its place. All such fields are tried together, and then one path at
- * a time. The items of an array share their paths.
+ * a transform. It is therefore dropped only if the output is the same both without it and with
+ * another value. All such fields are tried together, and then one path at a time.
+ * The items of an array share their paths.
  *
  * Not detected: an unknown field with the name of one that a transform adds, and below a renamed
  * field, a path that only some items of an array need.
@@ -61,8 +61,10 @@ export function dropUnknownFields(
   validators: Validators,
 ): Stripped | undefined {
   const [dropped, needed] = [new Set<string>(), new Set<string>()];
-  const copy = (replaces: (path: string) => boolean, replacement?: unknown): unknown =>
-    copyOf(input, output, { replaces, replacement, path: "", depth: 0 });
+  const copy = (
+    replaces: (path: string) => boolean,
+    replacement?: CopyOptions["replacement"],
+  ): unknown => copyOf(input, output, { replaces, replacement, path: "", depth: 0 });
 
   // A copy of a class instance has only the fields of its JSON, and so may have another output.
   const isCopyExact = !hasInstances(input, output);
@@ -70,10 +72,17 @@ export function dropUnknownFields(
   const expected = isCopyExact ? { value: output } : validate(input);
   if (expected.issues !== undefined) return undefined;
 
-  // A declared field may have no effect on this output, as when it has its default.
-  const isUnused = (replaces: (path: string) => boolean, value = copy(replaces)): boolean =>
-    hasOutput(validate(value), expected.value, () => validate(input)) &&
-    validate(copy(replaces, INVALID)).issues === undefined;
+  // Private fields and generated values cannot be compared, so their input must be undeclared.
+  const isOpaque = hasInstances(expected.value, input);
+  const isUnused = (replaces: (path: string) => boolean, value = copy(replaces)): boolean => {
+    const result = validate(value);
+    if (!hasOutput(result, expected.value, () => validate(input))) return false;
+    if (isOpaque || !isOutput(result, expected.value))
+      return validate(copy(replaces, () => INVALID)).issues === undefined;
+
+    // A field that has its default does not change the output when it is removed.
+    return hasOutput(validate(copy(replaces, otherValue)), expected.value, () => validate(input));
+  };
 
   while (dropped.size + needed.size <= PATHS_MAX) {
     const found = new Set<string>();
@@ -93,7 +102,7 @@ interface CopyOptions {
   /** Called for each field that the output lacks. */
   readonly replaces: (path: string) => boolean;
   /** Undefined removes the field. */
-  readonly replacement: unknown;
+  readonly replacement: ((item: unknown) => unknown) | undefined;
   readonly path: string;
   readonly depth: number;
 }
@@ -114,7 +123,7 @@ function copyOf(input: unknown, output: unknown, options: CopyOptions): unknown 
   for (const [key, item] of Object.entries(fields)) {
     const name = keptName(fields, kept, key);
     if (name === undefined && item !== undefined && replaces(`${path}.${key}`)) {
-      if (replacement !== undefined) entries.push([key, replacement]);
+      if (replacement !== undefined) entries.push([key, replacement(item)]);
     } else entries.push([key, copyOf(item, name && kept[name], at(`.${key}`))]);
   }
   return Object.fromEntries(entries);
@@ -132,7 +141,11 @@ function keptName(input: Fields, output: Fields, key: string): string | undefine
 
   const camelCase = key.replaceAll(/[_-](.)/g, (_, letter: string) => letter.toUpperCase());
   const isRenamed = Object.hasOwn(output, camelCase) && !(camelCase in input);
-  return isRenamed && isDeepEqual(input[key], output[camelCase]) ? camelCase : undefined;
+  if (!isRenamed) return undefined;
+
+  // The caller compares the fields of two objects.
+  const values = [input[key], output[camelCase]] as const;
+  return values.every(fieldsOf) || isDeepEqual(...values) ? camelCase : undefined;
 }
 
 /** Returns the object or array that JSON writes for a value. Bytes and a Map have no fields. */
@@ -161,10 +174,21 @@ function hasInstances(value: unknown, other: unknown, seen = new Set<object>()):
   );
 }
 
+/** Returns a different value, of the same type if possible, so that a transform can process it. */
+function otherValue(value: unknown): unknown {
+  if (typeof value === "string") return value.slice(0, -1) + (value.endsWith("0") ? "1" : "0");
+  if (typeof value === "number") return value + 1;
+  return typeof value === "boolean" ? !value : INVALID;
+}
+
+function isOutput(result: SchemaResult, expected: unknown): boolean {
+  return result.issues === undefined && isDeepEqual(result.value, expected);
+}
+
 /** Ignores the parts that differ when the schema runs again, such as a generated ID. */
 function hasOutput(result: SchemaResult, expected: unknown, rerun: () => SchemaResult): boolean {
   if (result.issues !== undefined) return false;
-  if (isDeepEqual(result.value, expected)) return true;
+  if (isOutput(result, expected)) return true;
 
   const again = rerun();
   return again.issues === undefined && hasStableParts(result.value, expected, again.value);
