@@ -43,5 +43,7 @@ test("a listed program must fail, and its step must be in the changelog", async 
   await check(failing, "Set c.");
   await check(working, "Rename a.", typeError);
   await assert.rejects(check(working, "Set c."), /The program works/);
+  let runCount = 0;
+  await check({ ...working, run: async () => assert.ok((runCount += 1) < 3) }, "Set c.");
   await assert.rejects(check(failing, "Old step."), /has no upgrade step/);
 });

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 
+/** A break may depend on a random choice, so a listed program runs until it fails. */
+const RUN_COUNT_MAX = 12;
+
 /** A program that follows a release's documentation. */
 export interface ReleasedProgram {
   readonly name: string;
@@ -38,5 +41,8 @@ export async function checkProgram(
     upgradeStepsOf(changelog).includes(step),
     `The newest version in CHANGELOG.md has no upgrade step that starts with **${step}**`,
   );
-  await assert.rejects(compileAndRun, "The program works. Remove it from expected-breaks.ts.");
+  const runRepeatedly = async (): Promise<void> => {
+    for (let count = 0; count < RUN_COUNT_MAX; count += 1) await compileAndRun();
+  };
+  await assert.rejects(runRepeatedly, "The program works. Remove it from expected-breaks.ts.");
 }

@@ -9,4 +9,5 @@ export const expectedBreaks: Readonly<Record<string, string>> = {
   "docs/start/quick-start.md": FOR_EACH,
   "docs/guides/consume.md": FOR_EACH,
   "docs/guides/from-node-rdkafka.md": FOR_EACH,
+  "docs/guides/partitioners.md": "Do not expect `roundRobin` to start at partition 0.",
 };
