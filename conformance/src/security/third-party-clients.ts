@@ -106,6 +106,7 @@ async function withNaruClient(trial: LoginTrial): Promise<void> {
   const consumer = kafka.consumer({
     topics: [topic],
     groupId: topic,
+    enableAutoCommit: true,
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
   });
