@@ -115,9 +115,9 @@ test("json must be a boolean, and requires topic names", () => {
   assert.throws(() => KafkaListener({ topics: "t", json: "no" as never }), /true or false/);
 });
 
-test("an unparsed message is reported once per method", async () => {
+test("an unparsed message is reported once per method, unless json is false", async () => {
   const cases: [Plan, RegExp][] = [
-    [{ options: { json: false } }, /Orders.save received a string .* OrderDto.*json: true/],
+    [{ pipe: String }, /Orders.save received a string .* OrderDto.*json: true/],
     [{ type: Array, pipe: String }, /type Array/],
     [{ type: Number, field: "id" }, /undefined for @Payload\("id"\)/],
     [{ deadType: OrderDto, pipe: () => assert.fail() }, /Orders.dead .* in the @DltHandler/],
@@ -128,6 +128,7 @@ test("an unparsed message is reported once per method", async () => {
     assert.equal(warnings.length, 1);
     assert.match(warnings[0]!, expected);
   }
+  assert.doesNotMatch((await run({ options: { json: false } })).lines.join(), /UNPARSED/);
 });
 
 test("a correct method causes no warning", async () => {
