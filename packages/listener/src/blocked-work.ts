@@ -1,6 +1,4 @@
-import type { TopicPartition } from "@naru/client";
 import type { Delivery } from "./delivery/delivery.ts";
-import type { Work } from "./delivery/running-batch.ts";
 import type { StoppedPartition } from "./listener-state.ts";
 import type { Container, PartitionState } from "./membership/listener-container.ts";
 import { nameOf } from "./membership/partition-workers.ts";
@@ -20,27 +18,27 @@ export function stoppedPartitionsOf(container: Container): StoppedPartition[] {
 /** Returns an error if calls that have timed out leave a container nothing else to run. */
 export function blockageError(
   container: Container,
-  overdueCalls: readonly Work[],
   { concurrency, ordering, stuckAfterMs }: ListenerSettings,
+  nowMs: number,
 ): Error | undefined {
-  if (overdueCalls.length === 0) return undefined;
+  const running = [...container.unprocessed()].filter(({ isInProgress }) => isInProgress);
+  const hung = running.filter(({ timedOutMs = Infinity }) => timedOutMs + stuckAfterMs <= nowMs);
+  if (hung.length === 0) return undefined;
 
-  const assigned = new Set(Array.from(container.workers, nameOf));
-  const calls = overdueCalls.filter(({ record }) => assigned.has(nameOf(record)));
-  if (calls.length === 0) return undefined;
+  const { runningHandlers, limitedPartitions } = container.load();
+  const blocksAllSlots = hung.length === running.length && runningHandlers >= concurrency;
 
   // With key order, the other keys of a partition continue until it reaches a bound.
-  const limited = new Set(container.load().limitedPartitions.map(nameOf));
-  const blocked = calls
-    .flatMap(partitionsOf)
-    .map(nameOf)
-    .filter((name) => ordering === "partition" || limited.has(name));
-  if (calls.length < concurrency && !assigned.isSubsetOf(new Set(blocked))) return undefined;
+  const affected = new Set(hung.map(({ record }) => nameOf(record)));
+  const limited = new Set(limitedPartitions.map(nameOf));
+  const blocked = ordering === "partition" ? affected : affected.intersection(limited);
+  const blocksAllPartitions = [...container.workers].every((each) => blocked.has(nameOf(each)));
+  if (!blocksAllSlots && !blocksAllPartitions) return undefined;
 
-  const { record } = calls[0]!;
+  const { record } = hung[0]!;
   return new Error(
-    `handlers that have timed out have blocked all work for ${stuckAfterMs} ms (stuckAfterMs), ` +
-      `such as that of ${nameOf(record)} at offset ${record.offset}. Restart the process.`,
+    `all work has been blocked for ${stuckAfterMs} ms (stuckAfterMs) by handlers that ignore ` +
+      `their timeout. The first is at offset ${record.offset} of ${nameOf(record)}. Restart the process.`,
   );
 }
 
@@ -55,8 +53,4 @@ function stopOfPartition(state: PartitionState): StoppedPartition[] {
 function stopOfRecord({ record, stopReason: reason }: Delivery): StoppedPartition[] {
   if (reason === undefined) return [];
   return [{ topic: record.topic, partition: record.partition, offset: record.offset, reason }];
-}
-
-function partitionsOf(work: Work): TopicPartition[] {
-  return (work.members ?? [work]).map(({ record }) => record);
 }

@@ -3,7 +3,7 @@ import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import type { Call } from "./attempts/attempts.ts";
 import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
-import { HandlerTimeout } from "./attempts/handler-timeout.ts";
+import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
 import { BatchCall } from "./batches/batch-call.ts";
 import { blockageError, stoppedPartitionsOf } from "./blocked-work.ts";
 import { checkDelay } from "./delay.ts";
@@ -48,7 +48,6 @@ export class Listener {
   readonly #source: ListenerContainer | ShareContainer;
   readonly #processing: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
-  readonly #timeout: HandlerTimeout;
   readonly #scope: HandlerScope;
   readonly #timedPause: TimedPause;
   /** The entry that `Kafka.close` closes. */
@@ -97,7 +96,6 @@ export class Listener {
       events,
     };
 
-    this.#timeout = new HandlerTimeout(settings.handlerTimeoutMs, clock, logger);
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
     const call = this.#instrument(
       this.#createCall(this.#module?.handle ?? (handler as AnyHandler)),
@@ -157,9 +155,9 @@ export class Listener {
   }
 
   #failure(): Error | undefined {
-    const overdueCalls = this.#timeout.overdueFor(this.settings.stuckAfterMs);
+    const nowMs = this.#kafka.runtime.clock.monotonicMs();
     const failed = this.#containers.find((each) => each.failure);
-    return failed?.failure ?? blockageError(this.#source, overdueCalls, this.settings);
+    return failed?.failure ?? blockageError(this.#source, this.settings, nowMs);
   }
 
   /**
@@ -290,11 +288,11 @@ export class Listener {
     this.#retries?.groupOf(topic) ?? this.settings.groupId;
 
   /** Wraps a handler call with the listener's timeout, tracing, async context and monitoring. */
-  #instrument(call: Call, order: { readonly isOrdered: boolean }): Call {
-    const { observationEnabled } = this.settings;
+  #instrument(call: Call, { isOrdered }: { readonly isOrdered: boolean }): Call {
+    const { observationEnabled, handlerTimeoutMs: timeoutMs } = this.settings;
     const { clock } = this.#kafka.runtime;
 
-    const limited = this.#timeout.wrap(call, order);
+    const limited = withHandlerTimeout(call, { clock, logger: this.#logger, timeoutMs, isOrdered });
     const traced = withTracing(limited, { observationEnabled, groupOf: this.#groupOf }, clock);
     return this.#monitor.trackCalls(this.#scope.wrap(traced));
   }

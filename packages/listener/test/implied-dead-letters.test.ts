@@ -45,7 +45,7 @@ for (const [kind, options] of Object.entries(KINDS)) {
       let callCount = 0;
       const listener = new KafkaListeners(kafka).listen(
         "t",
-        { groupId: "g", ...options } as object,
+        { groupId: "g", stuckAfterMs: 20_000, ...options } as object,
         (message) => {
           callCount += 1;
           rejectBad(message);
@@ -54,6 +54,7 @@ for (const [kind, options] of Object.entries(KINDS)) {
       await listener.start();
       await kafka.producer().send({ topic: "t", partition: 1, value: "bad" });
       await sim.clock.after(40_000);
+      assert.deepEqual(listener.state().stuckPartitions, []);
 
       const [stopped, ...others] = listener.state().stoppedPartitions;
       assert.deepEqual([stopped?.partition, stopped?.offset, others], [1, 0, []]);
@@ -163,3 +164,18 @@ test("a listener without a group starts only if it can dead-letter a bad record"
     assert.equal((await writtenRecords(kafka, "t-dlt")).length, 1);
   });
 });
+
+test("a dead letter does not recreate its deleted source topic", () =>
+  withAcl({ isDenied: false }, async (sim, kafka) => {
+    await new KafkaListeners(kafka)
+      .listen("t", { groupId: "g", retry }, async () => {
+        await kafka.admin().deleteTopics(["t"]);
+        throw new Reject("invalid");
+      })
+      .start();
+    await kafka.producer().send({ topic: "t", value: "bad" });
+    await sim.clock.after(5_000);
+
+    const names = (await kafka.admin().listTopics()).map(({ name }) => name);
+    assert.deepEqual(names, ["t-dlt"]);
+  }));

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 import { ProtocolError } from "@naru/protocol";
@@ -115,3 +116,45 @@ test("a group that a listener created still starts after autoOffsetReset is chan
       /The group has share.auto.offset.reset=earliest/,
     );
   }));
+
+test("a new group without AlterConfigs keeps its backlog through an outage, and logs it", (context) => {
+  let [isRestricted, isDown] = [false, false];
+  const imitation: Imitation = (request) => {
+    if (isRestricted && request.api === "IncrementalAlterConfigs")
+      return request.fail("GROUP_AUTHORIZATION_FAILED");
+    if (isDown && request.api === "AlterShareGroupOffsets")
+      return request.fail("COORDINATOR_LOAD_IN_PROGRESS");
+    return request.handle();
+  };
+
+  return withSimulatedBroker(
+    1,
+    async (sim, kafka) => {
+      const info = context.mock.method(kafka.logger, "info");
+      const set = { "share.isolation.level": "read_committed" };
+      await kafka.admin().incrementalAlterConfigs([{ type: "group", name: "g", set }]);
+      await kafka.producer().send({ topic: "t", value: "queued" });
+
+      [isRestricted, isDown] = [true, true];
+      sim.clock.schedule(90_000, () => (isDown = false));
+      const seen: string[] = [];
+      await new KafkaListeners(kafka)
+        .listen("t", { groupId: "g", groupType: "share" }, (job) => seen.push(job))
+        .start();
+      await sim.clock.after(5_000);
+
+      assert.deepEqual(seen, ["queued"]);
+      assert.match(
+        info.mock.calls.map((call) => call.arguments[0]).join(),
+        /reading the existing records of topic t/,
+      );
+    },
+    {
+      config: {
+        "offsets.topic.num.partitions": 1,
+        "share.coordinator.state.topic.num.partitions": 1,
+      },
+      imitation,
+    },
+  );
+});

@@ -117,7 +117,6 @@ export class ImpliedDeadLetters implements FailurePolicy {
         sources: [source],
         suffixes: [{ suffix: topic.slice(source.length), configs: undefined }],
         options: {},
-        sourceOptions: {},
       });
       this.#topics.partitionCounts.set(topic, counts.get(topic) ?? 0);
       return undefined;
@@ -131,8 +130,8 @@ export class ImpliedDeadLetters implements FailurePolicy {
         return { text, isTemporary: true };
 
       const remedy =
-        " Create the topic, and allow the listener to write to it. The listener then continues " +
-        `by itself: kafka-topics.sh --bootstrap-server ... --create --topic ${topic}`;
+        " The listener continues once the topic exists and it has the Write ACL. To create the " +
+        `topic, run: kafka-topics.sh --bootstrap-server ... --create --topic ${topic}`;
       return { text: text + remedy, isTemporary: false };
     }
   }
@@ -140,7 +139,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
   #conflictOf(topic: string): string | undefined {
     const { isDisabled, pattern } = this.#options;
     if (isDisabled)
-      return "deadLetterTopic is false, and a listener skips no record. Remove that option.";
+      return "deadLetterTopic is false. Remove that option, so that the record can be dead-lettered.";
     if (pattern === undefined || topic.search(pattern) < 0) return undefined;
 
     return (

@@ -18,8 +18,8 @@ export interface TopicsToPrepare {
   /** Each source has a topic with each of these suffixes. */
   readonly suffixes: readonly { readonly suffix: string; readonly configs: NewTopic["configs"] }[];
   readonly options: RetryableTopicOptions;
-  /** The settings of a missing source topic. */
-  readonly sourceOptions: Pick<RetryableTopicOptions, "numPartitions" | "replicationFactor">;
+  /** The settings of a missing source topic. Without them, it is not created. */
+  readonly sourceOptions?: Pick<RetryableTopicOptions, "numPartitions" | "replicationFactor">;
 }
 
 /**
@@ -57,7 +57,8 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
     await createTopics(chain, missing);
     for (const [name, count] of await awaitPartitionCounts(kafka, missing)) counts.set(name, count);
   };
-  await create(sources.map((name) => ({ name, ...chain.sourceOptions })));
+  if (chain.sourceOptions !== undefined)
+    await create(sources.map((name) => ({ name, ...chain.sourceOptions })));
   // Default to the source's partition count, so that retries have the same parallelism.
   const missing = derivedTopics.filter(({ name }) => !counts.has(name));
   const topicsWith = (limits?: SizeLimits): NewTopic[] =>

@@ -76,7 +76,7 @@ interface Plant {
 }
 
 const plants: Readonly<Record<string, Plant>> = {
-  "records are skipped after a failure": {
+  "records are dead-lettered instead of retried": {
     planted: { options: { retry: { attempts: 1 } } },
     found: [/is lost/],
   },
