@@ -84,3 +84,8 @@ export function deriveRecord(
     origin: from.origin,
   };
 }
+
+/** Returns the record that stands for work that time has caused, rather than an input record. */
+export function punctuationRecord(timestamp: number): StreamRecord {
+  return { key: null, value: null, timestamp, headers: NO_HEADERS, origin: undefined };
+}

@@ -52,9 +52,8 @@ export class StreamsFixture {
     options: Partial<StreamsOptions> = {},
     machine = "one",
   ): KafkaStreams {
-    this.#machines.set(machine, this.#machines.get(machine) ?? this.sim.node(machine));
     const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
-    return new KafkaStreams(clientOn(this.#machines.get(machine)!, logger), builder, {
+    return new KafkaStreams(clientOn(this.machine(machine), logger), builder, {
       applicationId: "app",
       ...options,
     });
@@ -68,6 +67,10 @@ export class StreamsFixture {
 
   kill(machine = "one"): void {
     this.#machines.set(machine, this.#machines.get(machine)!.kill());
+  }
+
+  machine(name: string): SimulatedNode {
+    return this.#machines.getOrInsertComputed(name, () => this.sim.node(name));
   }
 
   /** Sends records, then advances time by two seconds. */

@@ -55,7 +55,6 @@ export class Loopback {
     this.host = {
       ...options,
       send,
-      hasMockClock: true,
       logger: silentLogger,
       stackTraces: new StackTraces(),
       metrics: zeroMetrics(),

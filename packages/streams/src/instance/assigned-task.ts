@@ -91,7 +91,7 @@ export class AssignedTask {
         id,
         subTopology,
         offsets,
-        offsetMetadata: new TaskOffsetMetadata(committed),
+        offsetMetadata: new TaskOffsetMetadata(committed, Math.floor(host.nowMs())),
         stores: [] as Store[],
       };
       for (const spec of subTopology.stores)

@@ -31,7 +31,7 @@ const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
 /**
  * Decides when to flush the record cache and when to commit. Correctness depends on this order:
  *
- *   1. complete the records that have changed state, and flush the caches
+ *   1. complete the records that have changed state, flush the caches, and advance the horizons
  *   2. wait until all records are acknowledged
  *   3. commit the offsets, within the transaction for exactly-once
  *   4. commit each store's rows together with its changelog offset and leader epoch
@@ -193,10 +193,7 @@ export class Committer {
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */
   async #commitOffsets(tasks: readonly RunningTask[]): Promise<boolean> {
-    const flushes = tasks.map((each) =>
-      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
-    );
-    await this.#run(interleave(flushes));
+    await this.#run(interleave(tasks.map((each) => this.#advanceSteps(each))));
 
     const changed = tasks
       .filter(({ needsCommit }) => needsCommit)
@@ -242,9 +239,27 @@ export class Committer {
     }
   }
 
+  /** Advances the horizons of the tasks that need no flush. The others advance in their commit. */
+  async advanceHorizons(tasks: readonly RunningTask[]): Promise<void> {
+    for (const running of tasks) {
+      const { hasStateAhead, isIdle, last } = running.task.pipeline;
+      const isFlushed = !running.hasDirtyCache && (hasStateAhead ? isIdle : !last.isBusy);
+      if (isFlushed && running.horizons.canAdvance) await this.#run(running.horizons.advance());
+
+      // The horizons of downstream tasks, on any instance, wait for the commit of a writer.
+      if (running.horizons.isWriter && !running.hasBacklog && running.needsCommit)
+        running.hasIdleFlush ||= this.#parts.host.settings.commitsEarly;
+    }
+  }
+
   /** Flushes a task's caches. `awaitsCalls` also completes the records that are in flight. */
   flush(running: RunningTask, options: { readonly awaitsCalls: boolean }): Promise<void> {
     return this.#run(this.#flushSteps(running, options));
+  }
+
+  *#advanceSteps(running: RunningTask): WaitingSteps {
+    yield* this.#flushSteps(running, { awaitsCalls: running.task.pipeline.hasStateAhead });
+    yield* running.horizons.advance();
   }
 
   *#flushSteps(running: RunningTask, options: { readonly awaitsCalls: boolean }): WaitingSteps {

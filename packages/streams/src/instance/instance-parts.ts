@@ -2,6 +2,7 @@ import type { Consumer, ConsumerOptions, Kafka } from "@naru/client";
 import type { Store } from "../state/store.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
+import type { InputProgress } from "./input-progress.ts";
 import type { Listeners } from "./listeners.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
 import type { StateDirectory } from "./state-directory.ts";
@@ -11,6 +12,7 @@ export interface InstanceParts {
   readonly kafka: Kafka;
   readonly host: TaskHost;
   readonly layout: TopicLayout;
+  readonly inputProgress: InputProgress;
   readonly stateDirectory: StateDirectory;
   readonly timeSlicer: TimeSlicer;
   readonly listeners: Listeners;

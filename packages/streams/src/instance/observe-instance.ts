@@ -56,6 +56,10 @@ export function observeInstance(instance: ObservedInstance): () => void {
     unit,
     description: "Offsets left to read in the state stores that are being restored.",
   });
+  const delay = meter.createObservableGauge("naru.streams.horizon.delay", {
+    unit: "s",
+    description: "How far a task's stream time is held back, with the partition that it waits for.",
+  });
 
   instanceCount += 1;
   const commonAttributes = {
@@ -74,6 +78,14 @@ export function observeInstance(instance: ObservedInstance): () => void {
       result.observe(totals[at]!, instance.host.metrics[key] ?? 0, commonAttributes);
     for (const input of instance.local?.running.flatMap((task) => task.lags()) ?? [])
       result.observe(lag, input.lag, attributesOf(input));
+    for (const { task, horizons } of instance.local?.running ?? []) {
+      const { delayMs } = horizons;
+      if (delayMs === undefined) continue;
+
+      const { holder, slowest } = horizons.progress;
+      const attributes = { ...attributesOf(holder ?? slowest), "naru.streams.task": task.id };
+      result.observe(delay, delayMs / 1_000, attributes);
+    }
     const remainingOffsets = [...instance.restorations].reduce(
       (sum, each) => sum + each.remainingCount,
       0,
@@ -81,7 +93,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
     result.observe(remaining, remainingOffsets, commonAttributes);
   };
 
-  const instruments = [...totals, lag, remaining];
+  const instruments = [...totals, lag, remaining, delay];
   meter.addBatchObservableCallback(collect, instruments);
   return () => meter.removeBatchObservableCallback(collect, instruments);
 }

@@ -46,7 +46,7 @@ test("a commit covers the processed records and skipped offsets, but no queued r
 test("a wall-clock punctuation sets needsCommit, and committing clears its commit request", () =>
   ScriptedTasks.run({ define }, async ({ tasks: [running], clock, parts }) => {
     const { task } = running!;
-    new StageContext(parts.host, task, task.pipeline.last).schedule(50, "wallClockTime", () =>
+    new StageContext(parts.host, task, task.pipeline.last).schedule("node", 50, "wallClockTime", () =>
       task.requestCommit(),
     );
     for (const isDue of [false, true, false]) {

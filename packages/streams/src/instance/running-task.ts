@@ -8,6 +8,7 @@ import type { DueCheckpoint } from "./checkpoint-epochs.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { tasksLostError } from "./record-collector.ts";
 import { Retries } from "./retries.ts";
+import { RunningHorizons } from "./running-horizons.ts";
 
 /** A task whose stores are restored, and the offsets at which it resumes. */
 export interface RestoredTask extends TaskOptions {
@@ -25,6 +26,7 @@ interface Input extends TopicPartition {
 /** Connects a task to the consumer: pauses inputs, decides when to process, and tracks offsets. */
 export class RunningTask {
   readonly task: Task;
+  readonly horizons: RunningHorizons;
   readonly readsRepartition: boolean;
   /** When its caches were last flushed, on the monotonic clock. */
   lastFlushMs = -Infinity;
@@ -33,8 +35,6 @@ export class RunningTask {
   readonly #parts: InstanceParts;
   readonly #consumer: Consumer;
   readonly #inputs: readonly Input[];
-  /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
-  #mayHaveWritten = true;
   /** Set from a wall-clock punctuation to the next record, so that it cannot starve input. */
   #hasPunctuated = false;
 
@@ -54,6 +54,15 @@ export class RunningTask {
         idleSinceMs: undefined,
       };
     });
+    this.horizons = new RunningHorizons(parts, this.task, () =>
+      this.#inputs.map((input) => ({
+        topic: input.topic,
+        partition: input.partition,
+        offset: this.#processedOffset(input) ?? input.committedOffset,
+        committedOffset: input.committedOffset,
+        reachedTime: (input.queue.inFlight[0] ?? input.queue).reachedTime,
+      })),
+    );
     consumer.resume(...this.#inputs);
   }
 
@@ -88,13 +97,14 @@ export class RunningTask {
   }
 
   get needsCommit(): boolean {
-    return this.#mayHaveWritten || this.hasAdvanced;
+    return this.task.mayHaveWritten || this.hasAdvanced;
   }
 
   /** Whether the task has nothing to process, flush, commit or checkpoint. */
   get isIdle(): boolean {
     const { pipeline, isCommitRequested, stores } = this.task;
     if (this.hasBacklog || !pipeline.isIdle || isCommitRequested || this.needsCommit) return false;
+    if (this.horizons.canAdvance) return false;
     return stores.every(({ dirtyBytes, logged }) => dirtyBytes + logged.pendingBytes === 0);
   }
 
@@ -138,7 +148,7 @@ export class RunningTask {
     const { task } = this;
     const { pipeline } = task;
     this.#hasPunctuated ||= pipeline.advanceWallClock(this.#parts.host.nowMs());
-    this.#mayHaveWritten ||= this.#hasPunctuated;
+    this.task.mayHaveWritten ||= this.#hasPunctuated;
 
     const paused = this.#inputs.filter((input) => this.#isFull(input));
     let hasInput = this.#mayProcess();
@@ -153,12 +163,14 @@ export class RunningTask {
       hasWorked = true;
     } while (!this.#parts.timeSlicer.isSpent());
 
+    if (hasWorked) this.horizons.onRecords();
     if (paused.length > 0) this.#consumer.resume(...paused.filter((input) => !this.#isFull(input)));
     return hasWorked;
   }
 
   /** Returns the offsets to commit, with the task's metadata. The caches must be flushed first. */
   offsets(): OffsetToCommit[] {
+    this.horizons.updateWriterMarks();
     return this.task.marks.annotate(
       this.#inputs.map((input) => ({
         topic: input.topic,
@@ -172,7 +184,7 @@ export class RunningTask {
   /** Records that the result of `offsets` was committed. */
   markCommitted(offsets: readonly OffsetToCommit[]): void {
     for (const [at, input] of this.#inputs.entries()) input.committedOffset = offsets[at]!.offset;
-    this.#mayHaveWritten = false;
+    this.task.mayHaveWritten = false;
     this.hasIdleFlush = false;
     this.task.isCommitRequested = false;
   }
@@ -209,8 +221,15 @@ export class RunningTask {
   }
 
   #nextOffset(input: Input): number {
+    const offset = this.#processedOffset(input);
+    if (offset === undefined) throw tasksLostError();
+    return offset;
+  }
+
+  /** Returns undefined if the partition is no longer assigned. */
+  #processedOffset(input: Input): number | undefined {
     const position = this.#consumer.position(input);
-    if (position === undefined) throw tasksLostError();
+    if (position === undefined) return undefined;
     return input.queue.inFlight[0]?.offset ?? input.queue.firstOffset ?? position;
   }
 

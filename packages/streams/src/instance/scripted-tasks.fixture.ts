@@ -8,7 +8,9 @@ import { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { NO_HEADERS } from "../stream-record.ts";
 import { CallSlots } from "../task/call-slots.ts";
 import { createStore, zeroMetrics, type TaskHost } from "../task/task-host.ts";
+import { TopicFlow } from "../topics/topic-flow.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
+import { InputProgress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { Listeners } from "./listeners.ts";
 import { RunningTask } from "./running-task.ts";
@@ -70,6 +72,7 @@ export class ScriptedTasks {
       wrapSerde: (serde) => serde,
     };
     const layout = {
+      flow: new TopicFlow(host.plan, "app"),
       topic: (name: string) => (name.includes("unlogged") ? undefined : { topicId: name }),
     };
     const kafka = { runtime: { clock }, logger: host.logger };
@@ -79,6 +82,7 @@ export class ScriptedTasks {
       host,
       kafka,
       layout,
+      inputProgress: new InputProgress(),
       listeners,
       timeSlicer: new TimeSlicer(clock),
     } as InstanceParts;

@@ -3,6 +3,7 @@ import { codeOf } from "../streams-error.ts";
 import { BusyTasks } from "./busy-tasks.ts";
 import { CallsAbandonedError, CallWait } from "./call-wait.ts";
 import { Committer } from "./committer.ts";
+import { HorizonTracker } from "./horizon-tracker.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
@@ -31,6 +32,7 @@ export class StreamLoop {
   readonly #parts: InstanceParts;
   readonly #collector: RecordCollector;
   readonly #committer: Committer;
+  readonly #horizonTracker: HorizonTracker;
   readonly #retries: Retries;
   readonly #stopSignal: AbortSignal;
   readonly #busy = new BusyTasks();
@@ -58,6 +60,14 @@ export class StreamLoop {
       applyAssignment: () => this.#applyAssignment(),
     });
     this.#committer = new Committer(parts, this.local, collector, callWait);
+    this.#horizonTracker = new HorizonTracker(parts, {
+      local: this.local,
+      signal: stopSignal,
+      onProgress: () => {
+        this.#busy.invalidate();
+        wake();
+      },
+    });
     this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stopSignal);
 
     this.#stopSignal = stopSignal;
@@ -125,6 +135,7 @@ export class StreamLoop {
     const hasProcessed = this.#process(tasks);
     this.#hasProcessed ||= hasProcessed && tasks.some(({ hasAdvanced }) => hasAdvanced);
     await this.#maintainCaches(tasks);
+    await this.#committer.advanceHorizons(tasks);
     await this.#committer.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commitDue(tasks);
@@ -135,6 +146,7 @@ export class StreamLoop {
         tasks.every(({ hasBacklog, task }) => !hasBacklog && task.pipeline.isIdle);
       if (hasProgress && this.local.areAllRunning) this.#retries.onSuccess();
     }
+    this.#horizonTracker.schedule(tasks);
     if (running.length === 0 && this.local.areAllRunning) this.#retries.onSuccess();
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN

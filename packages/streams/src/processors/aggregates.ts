@@ -2,7 +2,6 @@ import type { Window } from "../bytes/windowed-serdes.ts";
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Store } from "../state/store.ts";
 import type { Change, StreamRecord } from "../stream-record.ts";
-import { windowClosedReason } from "./late-records.ts";
 import {
   observedStreamTime,
   type NodeContext,
@@ -26,6 +25,7 @@ export type Aggregate = (aggregation: Aggregation, store: Store, context: NodeCo
 
 export const NULL_KEY = "its key is null";
 export const NULL_KEY_OR_VALUE = "its key or value is null";
+export const WINDOW_CLOSED = "its window is closed (graceMs)";
 
 export const aggregateStream: Aggregate =
   (aggregation, store, { drop }) =>
@@ -59,18 +59,18 @@ export function aggregateTimeWindows(windows: {
   graceMs: number;
 }): Aggregate {
   const { sizeMs, advanceMs, graceMs } = windows;
-  return (aggregation, store, { task, drop }) => {
-    const streamTime = observedStreamTime(task, store);
+  return (aggregation, store, context) => {
+    const { drop } = context;
+    const streamTime = observedStreamTime(context, store);
     return (record) => {
       const { key, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
 
-      streamTime.value = Math.max(streamTime.value, timestamp);
+      streamTime.observe(timestamp);
       const first = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
       for (let start = first; start <= timestamp; start += advanceMs) {
         const end = start + sizeMs;
-        if (end + graceMs <= streamTime.value)
-          drop(record, windowClosedReason(task, record, streamTime.value));
+        if (end + graceMs <= streamTime.value) drop(record, WINDOW_CLOSED);
         else addTo(store, { key, window: { start, end } }, record, aggregation);
       }
     };
@@ -85,15 +85,16 @@ export function aggregateSessions(windows: {
   graceMs: number;
 }): Aggregate {
   const { inactivityGapMs: gapMs, graceMs } = windows;
-  return ({ initialize, add, merge }, untypedStore, { task, drop }) => {
+  return ({ initialize, add, merge }, untypedStore, context) => {
+    const { drop } = context;
     const store = untypedStore as SegmentedStore;
-    const streamTime = observedStreamTime(task, store);
+    const streamTime = observedStreamTime(context, store);
 
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
 
-      streamTime.value = Math.max(streamTime.value, timestamp);
+      streamTime.observe(timestamp);
       const nearbyWindows = store
         .fetch(key, timestamp - gapMs, Infinity)
         .map((row) => ({ row, ...store.keyOf(row.key).window }))
@@ -104,8 +105,7 @@ export function aggregateSessions(windows: {
         );
       const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
       const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
-      if (end + gapMs + graceMs < streamTime.value)
-        return drop(record, windowClosedReason(task, record, streamTime.value));
+      if (end + gapMs + graceMs < streamTime.value) return drop(record, WINDOW_CLOSED);
 
       const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),

@@ -1,4 +1,5 @@
 import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
+import type { Follower, Horizon, StreamTime } from "../state/horizon.ts";
 import type { Steps } from "../state/steps.ts";
 import type { RowVersion, Store, TimestampedValue } from "../state/store.ts";
 import type { OffsetMetadataValue } from "../state/task-offset-metadata.ts";
@@ -34,14 +35,17 @@ export interface TaskContext {
   readonly partition: number;
   readonly applicationId: string;
   readonly streamTime: number;
-  /** Whether `nowMs` is the test driver's clock, which is unrelated to record timestamps. */
-  readonly hasMockClock: boolean;
   nowMs(): number;
   store(name: string): Store;
   codec(field: EmbeddedSerde): Codec;
   /** A number that is committed with the task's offsets. */
   mark(name: string, initial?: number): OffsetMetadataValue;
+  /** Returns the horizon of a store, and makes it wait for the input of `node`. */
+  horizon(store: string, node: string): Horizon;
+  /** Runs `follower` when the horizon closes its windows without a new record. */
+  follow(horizon: Horizon, follower: Follower): void;
   schedule(
+    node: string,
     intervalMs: number,
     type: PunctuationType,
     punctuate: (timestamp: number) => void,
@@ -67,12 +71,11 @@ export interface NodeContext {
 }
 
 /**
- * Returns the mark for the highest timestamp that has reached a windowed operator. Java does not
- * commit this mark, so after a migration it starts at the newest timestamp in the changelog.
+ * Returns the stream time of a windowed operator. Java does not commit its mark, so after a
+ * migration it starts at the newest timestamp in the changelog.
  */
-export function observedStreamTime(task: TaskContext, store: Store): OffsetMetadataValue {
-  return task.mark(
-    `${store.options.spec.name} time`,
-    Math.min(store.restoredTimestamp, task.streamTime),
-  );
+export function observedStreamTime({ name, task }: NodeContext, store: Store): StreamTime {
+  const storeName = store.options.spec.name;
+  const initial = Math.min(store.restoredTimestamp, task.streamTime);
+  return task.horizon(storeName, name).limit(task.mark(`${storeName} time`, initial));
 }

@@ -8,8 +8,7 @@
  */
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
-import { NULL_KEY_OR_VALUE, type Aggregate } from "./aggregates.ts";
-import { windowClosedReason } from "./late-records.ts";
+import { NULL_KEY_OR_VALUE, WINDOW_CLOSED, type Aggregate } from "./aggregates.ts";
 import { observedStreamTime } from "./node-context.ts";
 
 type StoredWindow = Row & { readonly start: number };
@@ -28,18 +27,18 @@ export function aggregateSlidingWindows(windows: {
   graceMs: number;
 }): Aggregate {
   const { differenceMs, graceMs } = windows;
-  return ({ initialize, add }, untypedStore, { task, drop }) => {
+  return ({ initialize, add }, untypedStore, context) => {
+    const { drop } = context;
     const store = untypedStore as SegmentedStore;
-    const streamTime = observedStreamTime(task, store);
+    const streamTime = observedStreamTime(context, store);
     const isClosed = (start: number): boolean => start + differenceMs + graceMs < streamTime.value;
 
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
-      streamTime.value = Math.max(streamTime.value, timestamp);
-      if (isClosed(timestamp))
-        return drop(record, windowClosedReason(task, record, streamTime.value));
+      streamTime.observe(timestamp);
+      if (isClosed(timestamp)) return drop(record, WINDOW_CLOSED);
       const nearbyWindows = store
         .fetch(key, timestamp - 2 * differenceMs, timestamp + 1)
         .map((row) => ({ ...row, start: store.timeOf(row.key) }));
@@ -51,7 +50,7 @@ export function aggregateSlidingWindows(windows: {
       for (const { start, base, isCopy } of updates) {
         const windowed = { key, window: { start, end: start + differenceMs } };
         if (!isCopy && isClosed(start)) {
-          drop(record, windowClosedReason(task, record, streamTime.value));
+          drop(record, WINDOW_CLOSED);
           continue;
         }
 

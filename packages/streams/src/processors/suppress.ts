@@ -1,20 +1,25 @@
 import { decodeBufferedChange, encodeBufferedChange } from "../bytes/buffered-change.ts";
 import { int64, int64At, type Bytes } from "../bytes/bytes.ts";
+import { windowSizeMsOf } from "../bytes/windowed-serdes.ts";
 import type { Steps } from "../state/steps.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
-import type { Change } from "../stream-record.ts";
+import { punctuationRecord, type Change, type StreamRecord } from "../stream-record.ts";
 import type { Lookup, NodeFactory } from "./node-context.ts";
 
 /** Buffers a window's changes until `closeAfterMs` after its end, then forwards the last one. */
 export function suppressUntilClosed(storeName: string, closeAfterMs: number): NodeFactory {
-  return ({ task, forward, fail, inSteps }) => {
+  return ({ name, task, forward, fail, inSteps }) => {
     const store = task.store(storeName);
-    const streamTime = task.mark(`${storeName} time`);
+    const horizon = task.horizon(storeName, name);
+    const streamTime = horizon.limit(task.mark(`${storeName} time`));
+    // The timestamp of a result is within its time window, or at the end of its session.
+    const spanMs = windowSizeMsOf(store.options.spec.key) ?? 0;
     const encode = (value: unknown): Bytes | null =>
       value === null ? null : store.values.encode(value);
-    /** A lower bound on the end time of all buffered windows. */
-    let earliestEnd = 0;
+    const [first] = store.scan({ from: "" });
+    /** The earliest end time of the buffered windows. */
+    let earliestEnd = first === undefined ? Infinity : int64At(first.key, 0);
 
     const emit = (row: Row): void => {
       const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
@@ -39,6 +44,19 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
       earliestEnd = Infinity;
     }
 
+    const emitClosed = (cause: StreamRecord): void => {
+      if (earliestEnd + closeAfterMs <= streamTime.value)
+        inSteps(cause, emitUpTo(streamTime.value - closeAfterMs));
+    };
+    task.follow(horizon, {
+      nextTime: () => earliestEnd + closeAfterMs,
+      release: () => emitClosed(punctuationRecord(streamTime.value)),
+      oldest: () =>
+        earliestEnd === Infinity
+          ? undefined
+          : { timestamp: earliestEnd - spanMs, releaseTime: earliestEnd + closeAfterMs },
+    });
+
     return (record) => {
       const change = record.value as Change;
       const key = store.rowKey(record.key);
@@ -53,10 +71,9 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
         encodeBufferedChange({ ...record, priorValue, oldValue, newValue }, end),
         record,
       );
-      streamTime.value = Math.max(streamTime.value, record.timestamp);
+      streamTime.observe(record.timestamp);
       earliestEnd = Math.min(earliestEnd, end);
-      if (earliestEnd + closeAfterMs <= streamTime.value)
-        inSteps(record, emitUpTo(streamTime.value - closeAfterMs));
+      emitClosed(record);
     };
   };
 }

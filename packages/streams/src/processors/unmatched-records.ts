@@ -6,6 +6,7 @@
  */
 import { BytesReader } from "../bytes/bytes-reader.ts";
 import { int32, int64, int64At, withLengthPrefix, type Bytes } from "../bytes/bytes.ts";
+import type { HeldResult } from "../state/horizon.ts";
 import type { Steps } from "../state/steps.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
@@ -28,6 +29,8 @@ const NO_TIMESTAMP = Number.MAX_SAFE_INTEGER;
 const OPEN_COUNT_MAX = 64;
 
 export class UnmatchedRecords {
+  /** A lower bound on the stream time at which the next record is emitted. */
+  nextCloseTime: number;
   readonly #store: Store;
   /**
    * How long after its timestamp a record of each side can be matched, including the grace period.
@@ -47,6 +50,17 @@ export class UnmatchedRecords {
       `${storeName} walk`,
       this.#store.nextOffset === 0 ? NO_TIMESTAMP : -1,
     );
+    const oldestTimestamp = this.oldest()?.timestamp ?? Infinity;
+    this.nextCloseTime = oldestTimestamp + Math.min(waitMs.left, waitMs.right) + 1;
+  }
+
+  oldest(): HeldResult | undefined {
+    const [row] = this.#store.scan({ from: int64(this.#oldestTimestamp) });
+    this.#oldestTimestamp = row === undefined ? NO_TIMESTAMP : int64At(row.key, 0);
+    if (row === undefined) return undefined;
+
+    const timestamp = this.#oldestTimestamp;
+    return { timestamp, releaseTime: timestamp + this.#waitMs[sideOf(row)] + 1 };
   }
 
   add(side: Side, record: StreamRecord, value: Bytes): void {
@@ -58,6 +72,7 @@ export class UnmatchedRecords {
     this.#scannedTo.value = Math.min(this.#scannedTo.value, timestamp);
     this.#oldestTimestamp = Math.min(this.#oldestTimestamp, timestamp);
     this.#noScanUntil = Math.min(this.#noScanUntil, timestamp + this.#waitMs[side]);
+    this.nextCloseTime = Math.min(this.nextCloseTime, timestamp + this.#waitMs[side] + 1);
   }
 
   /** Removes the records of `side` at `timestamp`, which `matchingRecord` has matched. */
@@ -80,12 +95,12 @@ export class UnmatchedRecords {
   ): Steps {
     const closeTimes = { left: NO_TIMESTAMP, right: NO_TIMESTAMP };
     let openCount = 0;
-    let oldest = newest.timestamp;
+    let oldest = Math.max(0, newest.timestamp);
     this.#scannedTo.value = NO_TIMESTAMP;
 
     for (const row of this.#store.scan({ from: int64(this.#oldestTimestamp) })) {
       const timestamp = (this.#scannedTo.value = int64At(row.key, 0));
-      const side = row.key[8] === sideBytes.left ? "left" : "right";
+      const side = sideOf(row);
       const values = valuesOf(row);
       if (
         Math.max(closeTimes.left, closeTimes.right) < NO_TIMESTAMP ||
@@ -107,6 +122,7 @@ export class UnmatchedRecords {
     }
 
     this.#oldestTimestamp = oldest;
+    this.nextCloseTime = Math.min(closeTimes.left, closeTimes.right) + 1;
     if (openCount === OPEN_COUNT_MAX)
       this.#noScanUntil = Math.min(closeTimes.left, closeTimes.right);
   }
@@ -114,6 +130,10 @@ export class UnmatchedRecords {
   #rowKey(side: Side, key: unknown, timestamp: number): Bytes {
     return int64(timestamp) + sideBytes[side] + this.#store.keys.encode(key);
   }
+}
+
+function sideOf({ key }: Row): Side {
+  return key[8] === sideBytes.left ? "left" : "right";
 }
 
 function valuesOf(row: Row | undefined): Bytes[] {

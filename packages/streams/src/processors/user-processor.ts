@@ -5,8 +5,8 @@ import { stateStoreOf } from "../state/state-stores.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import {
   deriveRecord,
-  NO_HEADERS,
   NO_POSITION,
+  punctuationRecord,
   type RecordMetadata,
   type StreamRecord,
 } from "../stream-record.ts";
@@ -102,6 +102,9 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       }
     };
 
+    for (const store of rules.ownStores)
+      if (task.store(store).options.spec.shape.kind !== "keyValue") task.horizon(store, name);
+
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
@@ -123,7 +126,9 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       },
       schedule(intervalMs, type, punctuate) {
         const run = guard((record) => void withRecord(record, () => punctuate(record.timestamp)));
-        return task.schedule(intervalMs, type, (timestamp) => run(punctuationRecord(timestamp)));
+        return task.schedule(name, intervalMs, type, (timestamp) =>
+          run(punctuationRecord(timestamp)),
+        );
       },
       recordMetadata() {
         const { topic, partition, offset } = current?.origin ?? NO_POSITION;
@@ -204,8 +209,4 @@ function rejectPromise<Result>(result: Result): Result {
     "the function returned a promise, expected a value: functions in a topology are synchronous. " +
       "To await a result, use mapValuesAsync.",
   );
-}
-
-function punctuationRecord(timestamp: number): StreamRecord {
-  return { key: null, value: null, timestamp, headers: NO_HEADERS, origin: undefined };
 }

@@ -1,8 +1,13 @@
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
-import { deriveRecord, NO_HEADERS, NO_POSITION, type StreamRecord } from "../stream-record.ts";
+import {
+  deriveRecord,
+  NO_HEADERS,
+  NO_POSITION,
+  punctuationRecord,
+  type StreamRecord,
+} from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
-import { futureTimeReason } from "./late-records.ts";
 import {
   observedStreamTime,
   type NodeContext,
@@ -41,17 +46,12 @@ export class WindowJoin {
 
   /** Stores a record after it is joined, so that it does not match itself. */
   storeRecords(side: Side): NodeFactory {
-    return ({ task, forward, drop }) => {
+    return ({ task, forward }) => {
       const store = this.#store(task, side);
       return (record) => {
         const { key, value, timestamp } = record;
         forward(record);
-        if (key === null) return;
-
-        store.put({ key, window: { start: timestamp } }, value, record);
-        const reason =
-          store.isExpired(timestamp) && futureTimeReason(task, record, task.streamTime);
-        if (typeof reason === "string") drop(record, reason);
+        if (key !== null) store.put({ key, window: { start: timestamp } }, value, record);
       };
     };
   }
@@ -59,13 +59,26 @@ export class WindowJoin {
   join(side: Side): NodeFactory {
     return (context) => {
       const { task, forward, drop, guard, inSteps } = context;
-      const streamTime = observedStreamTime(task, this.#store(task, "left"));
+      const streamTime = observedStreamTime(context, this.#store(task, "left"));
       const unmatched = this.#unmatchedOf(task);
       const findMatches = guard(this.#findMatches(side, context));
       const emit = this.#emitUnmatched.bind(this, context);
+      const emitClosed = (cause: StreamRecord): void =>
+        inSteps(cause, unmatched!.emitClosed({ ...cause, timestamp: streamTime.value }, emit));
+
+      const { left, right } = this.#options.storeNames;
+      const horizon = task.horizon(left, context.name);
+      task.horizon(right, context.name);
+      if (unmatched !== undefined && side === "left") {
+        task.follow(horizon, {
+          nextTime: () => unmatched.nextCloseTime,
+          release: () => emitClosed(punctuationRecord(streamTime.value)),
+          oldest: () => unmatched.oldest(),
+        });
+      }
 
       return (record) => {
-        streamTime.value = Math.max(streamTime.value, record.timestamp);
+        streamTime.observe(record.timestamp);
         if (record.key === null || record.value === null) {
           if (record.value === null || !emitsUnmatched(this.#options.kind, side))
             return drop(record, NULL_KEY_OR_VALUE);
@@ -75,10 +88,10 @@ export class WindowJoin {
         }
 
         if (
-          record.timestamp === streamTime.value &&
+          record.timestamp >= streamTime.value &&
           unmatched?.isScanDue(side, streamTime.value) === true
         )
-          inSteps(record, unmatched.emitClosed(record, emit));
+          emitClosed(record);
         findMatches(record);
       };
     };
@@ -87,15 +100,16 @@ export class WindowJoin {
   /** Joins a stream with itself, using only the left store (KIP-862). */
   joinWithItself(): NodeFactory {
     const { reachMs } = this.#options;
-    return ({ task, forward, drop }) => {
+    return (context) => {
+      const { task, forward, drop } = context;
       const store = this.#store(task, "left");
-      const streamTime = observedStreamTime(task, store);
+      const streamTime = observedStreamTime(context, store);
 
       return (record) => {
         const { key, value, timestamp } = record;
         if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
 
-        streamTime.value = Math.max(streamTime.value, timestamp);
+        streamTime.observe(timestamp);
         const emit = (side: Side, rows: readonly Row[]): void => {
           for (const row of rows) {
             const joined = this.#joinValues(side, key, value, store.values.decode(row.value));
@@ -141,12 +155,14 @@ export class WindowJoin {
     }
   }
 
-  #findMatches(side: Side, { task, forward }: NodeContext): Process {
-    const { kind, reachMs } = this.#options;
+  #findMatches(side: Side, context: NodeContext): Process {
+    const { name, task, forward } = context;
+    const { kind, reachMs, graceMs, storeNames } = this.#options;
+    const horizon = task.horizon(storeNames.left, name);
     const otherSide = side === "left" ? "right" : "left";
     const ownStore = this.#store(task, side);
     const other = this.#store(task, otherSide);
-    const streamTime = observedStreamTime(task, this.#store(task, "left"));
+    const streamTime = observedStreamTime(context, this.#store(task, "left"));
     const unmatched = this.#unmatchedOf(task);
 
     return (record) => {
@@ -161,7 +177,8 @@ export class WindowJoin {
       }
 
       if (matches.length > 0 || !emitsUnmatched(kind, side)) return;
-      if (toMs < streamTime.value)
+      // Java ignores the grace period here, although a punctual match may still arrive within it.
+      if (toMs < streamTime.value && toMs + graceMs < horizon.time)
         forward(deriveRecord(record, key, this.#joinValues(side, key, value, null)));
       else unmatched?.add(side, record, ownStore.values.encode(value));
     };

@@ -13,6 +13,7 @@ import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
 import { FilteredStorage } from "./filtered-storage.ts";
+import type { StreamTime } from "./horizon.ts";
 import { segmentMsOf, TAIL_BYTES } from "./key-layout.ts";
 import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
@@ -26,8 +27,8 @@ export class SegmentedStore extends Store {
   readonly shape: Extract<StoreShape, { retentionMs: number }>;
   /** The combined size of the time and rest fields. */
   readonly #tailBytes: number;
-  /** The highest time written so far. Retention is measured from it. */
-  readonly #maxTimestamp: OffsetMetadataValue;
+  /** The highest time written so far, up to the horizon. Retention is measured from it. */
+  readonly #maxTimestamp: StreamTime;
   readonly #filtered: FilteredStorage | undefined;
   #sequence: OffsetMetadataValue | undefined;
   /** The sorted segments that contain rows. Loaded on first use. */
@@ -42,7 +43,9 @@ export class SegmentedStore extends Store {
     assert("retentionMs" in shape, "a segmented store has a retention");
     this.shape = shape;
     this.#tailBytes = TAIL_BYTES[shape.kind];
-    this.#maxTimestamp = options.marks.get(maxTimestampKeyOf(name));
+    this.#maxTimestamp = options.marks
+      .horizon(name)
+      .limit(options.marks.get(maxTimestampKeyOf(name)));
   }
 
   /** Returns the rows of a key within an inclusive time range, oldest first. */
@@ -149,7 +152,7 @@ export class SegmentedStore extends Store {
     // With duplicates, a null value advances time in Java's in-memory store but not in its disk
     // store.
     if (value !== null || !this.#retainsDuplicates || this.options.isInMemory) {
-      this.#maxTimestamp.value = Math.max(this.#maxTimestamp.value, this.timeOf(key));
+      this.#maxTimestamp.observe(this.timeOf(key));
     }
     this.send(
       this.#recordKeyOf(key) + key.slice(-this.#tailBytes),

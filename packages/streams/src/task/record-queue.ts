@@ -2,6 +2,16 @@ import type { Process } from "../processors/node-context.ts";
 import type { InputRecord, StreamRecord } from "../stream-record.ts";
 import type { SourceReader } from "./source-reader.ts";
 
+/** Fewer consecutive records with wrong timestamps cannot advance `reachedTime`. */
+const RUN_RECORD_COUNT = 16;
+
+/** The state of a queue before one of its records. */
+interface QueuePosition {
+  readonly offset: number;
+  readonly partitionTime: number;
+  readonly reachedTime: number;
+}
+
 /** The buffered records of one partition. The head is deserialized to extract its timestamp. */
 export class RecordQueue {
   readonly reader: SourceReader;
@@ -10,13 +20,17 @@ export class RecordQueue {
   time = -1;
   /** The highest timestamp taken from the queue so far. */
   partitionTime: number;
+  /** The highest timestamp that a whole run of consecutive records has reached. */
+  reachedTime = -1;
   /** For each record that awaits `mapValuesAsync`, the position from which to reprocess it. */
-  readonly inFlight: { readonly offset: number; readonly partitionTime: number }[] = [];
+  readonly inFlight: QueuePosition[] = [];
   /** Records are kept in their fetched batches, each released when its last record is taken. */
   #batches: (readonly InputRecord[])[] = [];
   #index = 0;
   #size = 0;
   #head: StreamRecord | undefined;
+  #runCount = 0;
+  #runLowestTime = Infinity;
 
   constructor(reader: SourceReader, forward: Process, partitionTime: number) {
     this.reader = reader;
@@ -53,15 +67,26 @@ export class RecordQueue {
 
   /** Holds back commits at the first record, until its entry is removed from `inFlight`. */
   markInFlight(): void {
-    this.inFlight.push({ offset: this.firstOffset!, partitionTime: this.partitionTime });
+    const { partitionTime, reachedTime } = this;
+    this.inFlight.push({ offset: this.firstOffset!, partitionTime, reachedTime });
   }
 
   take(): StreamRecord {
     const record = this.#head!;
     this.#head = undefined;
     this.partitionTime = Math.max(this.partitionTime, record.timestamp);
+    this.#extendRun(record.timestamp);
     this.#shift();
     return record;
+  }
+
+  #extendRun(timestamp: number): void {
+    this.#runLowestTime = Math.min(this.#runLowestTime, timestamp);
+    this.#runCount = (this.#runCount + 1) % RUN_RECORD_COUNT;
+    if (this.#runCount > 0) return;
+
+    this.reachedTime = Math.max(this.reachedTime, this.#runLowestTime);
+    this.#runLowestTime = Infinity;
   }
 
   #shift(): void {

@@ -1,9 +1,11 @@
 import { codecOf, type Codec, type EmbeddedSerde } from "../bytes/codec.ts";
 import type { Cancellable, PunctuationType, TaskContext } from "../processors/node-context.ts";
+import type { Follower, Horizon } from "../state/horizon.ts";
 import type { Store } from "../state/store.ts";
 import type { OffsetMetadataValue, TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { Stage } from "./stage.ts";
+import type { TaskHorizons } from "./task-horizons.ts";
 import type { TaskHost } from "./task-host.ts";
 
 /** The parts of a task that all its stages share. */
@@ -13,6 +15,8 @@ export interface StagedTask extends Pick<
 > {
   readonly pipeline: Pipeline;
   readonly marks: TaskOffsetMetadata;
+  readonly horizons: TaskHorizons;
+  mayHaveWritten: boolean;
   /** Empty until all nodes are created. */
   readonly queues: ReadonlyMap<string, unknown>;
 }
@@ -22,7 +26,6 @@ export class StageContext implements TaskContext {
   readonly id: string;
   readonly partition: number;
   readonly applicationId: string;
-  readonly hasMockClock: boolean;
   readonly #host: TaskHost;
   readonly #task: StagedTask;
   readonly #stage: Stage;
@@ -31,7 +34,6 @@ export class StageContext implements TaskContext {
     this.id = task.id;
     this.partition = Number(task.id.split("_")[1]);
     this.applicationId = host.settings.applicationId;
-    this.hasMockClock = host.hasMockClock === true;
     this.#host = host;
     this.#task = task;
     this.#stage = stage;
@@ -58,7 +60,19 @@ export class StageContext implements TaskContext {
     return this.#task.marks.get(name, initial);
   }
 
+  horizon(store: string, node: string): Horizon {
+    return this.#task.horizons.ofStore(store, node);
+  }
+
+  follow(horizon: Horizon, follower: Follower): void {
+    horizon.follower = {
+      ...follower,
+      release: () => this.#stage.runNext(() => follower.release()),
+    };
+  }
+
   schedule(
+    node: string,
     intervalMs: number,
     type: PunctuationType,
     punctuate: (timestamp: number) => void,
@@ -73,6 +87,8 @@ export class StageContext implements TaskContext {
       throw new TypeError(
         `a punctuator's type is ${String(type)}, expected streamTime or wallClockTime.`,
       );
+
+    this.#task.horizons.ofPunctuators(node);
     return queues.size === 0
       ? this.#scheduleAtStart(intervalMs, punctuate)
       : stage.streamClock.add(0, intervalMs, punctuate);
@@ -91,11 +107,13 @@ export class StageContext implements TaskContext {
     const { first } = this.#task.pipeline;
     let isCancelled = false;
     const routedPunctuate = first.route(this.#stage, (timestamp: number) => {
+      // After an advance of the horizon, this can run later than the commit of the last record.
+      this.#task.mayHaveWritten = true;
       if (!isCancelled) punctuate(timestamp);
     });
 
     // A restored task has already punctuated up to its stream time, so it keeps its schedule.
-    const time = (Math.floor(this.streamTime / intervalMs) + 1) * intervalMs;
+    const time = (Math.floor(first.punctuationTime / intervalMs) + 1) * intervalMs;
     const schedule = first.streamClock.add(time, intervalMs, routedPunctuate);
     return {
       cancel() {

@@ -8,6 +8,7 @@
  * its calls have settled. Every node therefore receives the same sequence as with `mapValues`, and
  * only the last stage writes to Kafka.
  */
+import type { Horizon } from "../state/horizon.ts";
 import type { Steps } from "../state/steps.ts";
 import type { Store } from "../state/store.ts";
 import type { OutputRecord } from "../stream-record.ts";
@@ -48,6 +49,10 @@ export class Stage {
   readonly mappers: AsyncOperator[] = [];
   /** The highest timestamp among the input records that have reached this stage. */
   streamTime: number;
+  /** Limits the stream time of punctuators. */
+  horizon: Horizon | undefined;
+  /** The work that an advance of a horizon has made due. */
+  readonly #dueWork: (() => void)[] = [];
   /** Set while wall-clock punctuators are due. */
   #punctuationMs: number | undefined;
   readonly #inbox: Batch[] = [];
@@ -73,6 +78,7 @@ export class Stage {
       !this.agenda.isEmpty ||
       this.#changelog.length > 0 ||
       this.#cacheFlush !== undefined ||
+      this.#dueWork.length > 0 ||
       this.#punctuationMs !== undefined
     );
   }
@@ -122,6 +128,20 @@ export class Stage {
     return this.#punctuationMs !== undefined;
   }
 
+  /** The stream time of punctuators. */
+  get punctuationTime(): number {
+    return Math.min(this.streamTime, this.horizon?.time ?? Infinity);
+  }
+
+  punctuateByStreamTime(): void {
+    this.streamClock.run(this.punctuationTime);
+  }
+
+  /** Makes a later step run `work`, before the stage's next record. */
+  runNext(work: () => void): void {
+    this.#dueWork.push(work);
+  }
+
   /** Starts to flush a store's cache. The stage must not be busy. */
   startFlush(store: Store): void {
     this.#cacheFlush = store.flush();
@@ -156,6 +176,8 @@ export class Stage {
     if (this.#cacheFlush !== undefined) {
       if (this.#cacheFlush.next().done === true) this.#cacheFlush = undefined;
       else for (const { readAhead } of this.mappers) readAhead.recordFlushedUpdate();
+    } else if (this.#dueWork.length > 0) {
+      this.#dueWork.shift()!();
     } else if (this.#punctuationMs !== undefined) {
       const nowMs = this.#punctuationMs;
       this.#punctuationMs = undefined;

@@ -38,7 +38,6 @@ export interface TaskHost {
   readonly globalStores: Map<string, Store>;
   readonly callSlots: CallSlots;
   readonly nowMs: () => number;
-  readonly hasMockClock?: boolean;
   readonly send: (record: OutputRecord) => void;
   /** Wraps a serde to check each written value. Values of an output topic are never read back. */
   readonly wrapSerde: (serde: AnySerde, use?: "output" | "embedded") => AnySerde;

@@ -11,6 +11,7 @@ import { Pipeline } from "./pipeline.ts";
 import { RecordQueue } from "./record-queue.ts";
 import { SourceReader } from "./source-reader.ts";
 import type { Stage } from "./stage.ts";
+import { TaskHorizons } from "./task-horizons.ts";
 import type { TaskHost } from "./task-host.ts";
 import { TaskNodes } from "./task-nodes.ts";
 
@@ -25,12 +26,16 @@ export interface TaskOptions {
 /** Runs one sub-topology on one partition of each of its topics. All methods are synchronous. */
 export class Task {
   readonly id: string;
+  readonly subTopology: SubTopology;
   readonly stores: readonly Store[];
   readonly marks: TaskOffsetMetadata;
   /** The input queues, by full topic name. */
   readonly queues = new Map<string, RecordQueue>();
   readonly pipeline: Pipeline;
+  readonly horizons: TaskHorizons;
   isCommitRequested = false;
+  /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
+  mayHaveWritten = true;
   readonly #host: TaskHost;
   readonly #storesByName: ReadonlyMap<string, Store>;
   readonly #readyQueues = new Heap<RecordQueue>();
@@ -39,6 +44,7 @@ export class Task {
 
   constructor(host: TaskHost, { id, subTopology, stores, offsetMetadata }: TaskOptions) {
     this.id = id;
+    this.subTopology = subTopology;
     this.stores = stores;
     this.marks = offsetMetadata;
     this.#host = host;
@@ -50,6 +56,7 @@ export class Task {
       streamTime: Math.max(-1, ...offsetMetadata.partitionTimes.values()),
       stores,
     });
+    this.horizons = new TaskHorizons(host, this.pipeline, offsetMetadata);
     this.#finishRecord = createRecordFinisher(this.pipeline.first);
 
     const nodes = new TaskNodes(host, this, stageByNode);
@@ -144,7 +151,7 @@ export class Task {
 function createRecordFinisher(stage: Stage): (queue: RecordQueue) => void {
   const runInNextStage = stage.next && stage.route(stage.next, createRecordFinisher(stage.next));
   return stage.agenda.ordered((queue) => {
-    stage.streamClock.run(stage.streamTime);
+    stage.punctuateByStreamTime();
     if (runInNextStage !== undefined) runInNextStage(queue);
     else if (queue.inFlight.length > 0) queue.inFlight.shift();
   });

@@ -9,6 +9,7 @@ import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import { createDeadLetterTopic } from "./dead-letter-topic.ts";
 import { internalTopics, type InternalTopic } from "./internal-topics.ts";
 import { highestCount, partitionCounts } from "./co-partitioning.ts";
+import { TopicFlow } from "./topic-flow.ts";
 import { possibleOwners } from "./topic-owners.ts";
 
 /** One task of the application, on any instance. */
@@ -25,6 +26,7 @@ export class TopicLayout {
   tasks: readonly TaskLayout[] = [];
   readonly internal: readonly InternalTopic[];
   readonly subTopologies: readonly SubTopology[];
+  readonly flow: TopicFlow;
   readonly #host: TaskHost;
   readonly #admin: Admin;
   readonly #sourceTopics: readonly string[];
@@ -36,6 +38,7 @@ export class TopicLayout {
     this.#admin = admin;
     this.internal = internalTopics(plan, settings);
     this.subTopologies = plan.subTopologies();
+    this.flow = new TopicFlow(plan, settings.applicationId);
     this.#sourceTopics = topicsOf(
       "",
       this.subTopologies.flatMap(({ sources }) => sources.filter(({ isInternal }) => !isInternal)),

@@ -1,0 +1,49 @@
+import { topicName, topicsOf, type Plan } from "../topology/plan.ts";
+
+/** Which of an application's input topics it writes itself, and from which other topics. */
+export class TopicFlow {
+  /** The names of the sinks that write each topic. */
+  readonly sinks = new Map<string, string[]>();
+  readonly #upstream = new Map<string, string[]>();
+
+  constructor(plan: Plan, applicationId: string) {
+    const nodes = [...plan.nodes.values()];
+    const sources = nodes.filter((node) => node.kind === "source");
+    const inputs = topicsOf(
+      applicationId,
+      sources.filter(({ isGlobal }) => isGlobal !== true),
+    );
+
+    // Repartition topics form no cycle, so they come first. A sink that closes one is left out.
+    const sinks = nodes
+      .filter((node) => node.kind === "sink")
+      .sort((a, b) => Number(b.isInternal ?? false) - Number(a.isInternal ?? false));
+    for (const sink of sinks) {
+      if (typeof sink.topic === "function") continue;
+      const topic = topicName(applicationId, sink, sink.topic);
+      const upstream = topicsOf(applicationId, plan.sourcesAbove([sink.name]));
+      const isCycle = upstream.includes(topic) || this.allAbove(upstream).has(topic);
+      if (!inputs.includes(topic) || isCycle) continue;
+
+      this.sinks.set(topic, [...(this.sinks.get(topic) ?? []), sink.name]);
+      this.#upstream.set(topic, [...new Set([...this.upstreamOf(topic), ...upstream])]);
+    }
+  }
+
+  /** Returns the topics whose records are processed into this one. */
+  upstreamOf(topic: string): readonly string[] {
+    return this.#upstream.get(topic) ?? [];
+  }
+
+  /** Returns the topics that are upstream of these, at any distance. */
+  allAbove(topics: readonly string[]): Set<string> {
+    const above = new Set(topics.flatMap((topic) => this.upstreamOf(topic)));
+    for (const topic of above) for (const each of this.upstreamOf(topic)) above.add(each);
+    return above;
+  }
+
+  /** Returns the length of the longest chain of topics above this one. */
+  depthOf(topic: string): number {
+    return Math.max(-1, ...this.upstreamOf(topic).map((each) => this.depthOf(each))) + 1;
+  }
+}
