@@ -6,11 +6,7 @@ import { shop } from "./shop.ts";
 
 const [bootstrapServers, stateDir] = process.argv.slice(2);
 await using kafka = new Kafka({ bootstrapServers });
-await using streams = new KafkaStreams(kafka, shop, {
-  applicationId: "shipping",
-  processingGuarantee: "exactly_once_v2",
-  stateDir,
-});
+await using streams = new KafkaStreams(kafka, shop, { applicationId: "shipping", stateDir });
 await streams.start();
 console.log(
   `tasks ${streams.tasks().join(" ")}, ${streams.metrics()["restore-total"]} records restored`,

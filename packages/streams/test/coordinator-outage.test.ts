@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countTopology, StreamsFixture } from "./test-cluster.ts";
+import { atLeastOnce, countTopology, StreamsFixture } from "./test-cluster.ts";
 
 /** Returns the output during and after a short outage of offset commits. */
 async function outputsWith(options: { commitIntervalMs?: number }): Promise<string[][]> {
@@ -8,7 +8,7 @@ async function outputsWith(options: { commitIntervalMs?: number }): Promise<stri
   let isDown = false;
 
   const program = async (fixture: StreamsFixture) => {
-    await using _ = await fixture.start(countTopology().builder, options);
+    await using _ = await fixture.start(countTopology().builder, { ...atLeastOnce, ...options });
     await fixture.send([["k", "a"]]);
 
     isDown = true;
@@ -28,7 +28,7 @@ async function outputsWith(options: { commitIntervalMs?: number }): Promise<stri
   return outputs;
 }
 
-test("processing waits for the coordinator at the next commit, and then continues", async () => {
+test("with at-least-once, processing waits for the coordinator at the next commit, and then continues", async () => {
   const all = ["a=1", "b=1", "c=1"];
   assert.deepEqual(await outputsWith({}), [["a=1", "b=1"], all]);
   assert.deepEqual(await outputsWith({ commitIntervalMs: 30_000 }), [all, all]);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TopicPartition } from "@naru/client";
 import { StreamsBuilder, type KafkaStreams } from "@naru/streams";
-import { countTopology, input, output, StreamsFixture } from "./test-cluster.ts";
+import { atLeastOnce, countTopology, input, output, StreamsFixture } from "./test-cluster.ts";
 
 /** Records the states, and marks a change whose old state is not the previous new state. */
 function statesOf(streams: KafkaStreams): string[] {
@@ -70,19 +70,19 @@ test("the restore listener receives empty, complete and suspended restores", () 
   StreamsFixture.run(1, async (fixture) => {
     const { builder } = countTopology();
     const store = "app-counts-changelog-0 counts";
-    const first = fixture.create(builder);
+    const first = fixture.create(builder, atLeastOnce);
     const empty = restoresOf(first);
     await first.start();
     await fixture.send(["x", "y", "z"].map((value) => ["a", value]));
     await first.close();
     assert.deepEqual(empty, [`start ${store} 0 0`, `end ${store} 0`]);
 
-    const second = fixture.create(builder, {}, "two");
+    const second = fixture.create(builder, atLeastOnce, "two");
     const suspended = restoresOf(second, () => second.close());
     await assert.rejects(second.start(), { code: "NOT_RUNNING" });
     assert.deepEqual(suspended, [`start ${store} 0 3`, `suspended ${store} 0`]);
 
-    const third = fixture.create(builder, {}, "three");
+    const third = fixture.create(builder, atLeastOnce, "three");
     const complete = restoresOf(third);
     await third.start();
     assert.deepEqual(complete, [`start ${store} 0 3`, `batch ${store} 2 3`, `end ${store} 3`]);

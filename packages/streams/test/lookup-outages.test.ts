@@ -190,7 +190,10 @@ test("a transaction that is too large to buffer names its calls when it times ou
       counted(builder).flatMapValues(() => Array.from({ length: 9 }, () => "x".repeat(1_000_000))),
     );
     database.failsAfter = 36;
-    await fixture.start(database.builder, { ...skipping, producer: { compressionType: "lz4" } });
+    await fixture.start(database.builder, {
+      ...skipping,
+      producer: { compressionType: "lz4", transactionTimeoutMs: 10_000 },
+    });
     await fixture.send(ones(5));
     await fixture.sim.clock.after(25_000);
 

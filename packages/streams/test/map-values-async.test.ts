@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder, type AsyncMapped, type KStream } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { exactlyOnce, input, output, StreamsFixture, text } from "./test-cluster.ts";
+import { atLeastOnce, exactlyOnce, input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 type Texts = KStream<string | null, string | null>;
 
@@ -145,9 +145,9 @@ test("a rejection and a timeout go to the exception handler in the order of thei
     assert.match(fixture.warnings[0]!, /offset 0.*within 500 ms/);
   }));
 
-test("by default, a rejection stops the instance after the results of earlier records", () =>
+test("with at-least-once, a rejection stops the instance after the results of earlier records", () =>
   StreamsFixture.run(1, async (fixture) => {
-    const streams = await fixture.start(new Lookups(fixture).builder);
+    const streams = await fixture.start(new Lookups(fixture).builder, atLeastOnce);
     const ended = assert.rejects(streams.ended, { code: "PROCESSING_FAILED", message: /offset 1/ });
     await fixture.send(numbered(100, "bad", 1));
     await ended;
@@ -185,10 +185,10 @@ test("the records before an unreadable one are committed when it stops the insta
 test("with at-least-once, upstream state is not logged before the result of its record", () =>
   StreamsFixture.run(1, async (fixture) => {
     const { builder } = new Lookups(fixture, {}, deduplicated);
-    await fixture.start(builder);
+    await fixture.start(builder, atLeastOnce);
     await fixture.send(numbered(4_000));
     fixture.kill();
-    await fixture.start(builder);
+    await fixture.start(builder, atLeastOnce);
     await fixture.sim.clock.after(5_000);
     assert.equal(await keysOf(fixture), "0");
   }));
@@ -211,14 +211,14 @@ for (const [timeoutMs, expected] of [
     }));
 }
 
-test("with upstream state, a call times out before its transaction does", () =>
+test("with upstream state, a call times out after 30 s by default", () =>
   StreamsFixture.run(1, async (fixture) => {
     await fixture.start(new Lookups(fixture, {}, deduplicated).builder, {
       ...exactlyOnce,
       ...deadLetters,
     });
-    await fixture.send(numbered(1, 60_000, 1));
-    await fixture.sim.clock.after(5_000);
+    await fixture.send(numbered(25_000, 60_000, 1));
+    await fixture.sim.clock.after(30_000);
     assert.deepEqual([await keysOf(fixture), await keysOf(fixture, "dead")], ["0,2", "1"]);
   }));
 
@@ -244,7 +244,7 @@ test("a wall-clock punctuator upstream is subject to backpressure", () =>
         return { process() {} };
       }),
     );
-    await fixture.start(lookups.builder);
+    await fixture.start(lookups.builder, atLeastOnce);
     await fixture.sim.clock.after(3_500);
     assert.deepEqual([count, await keysOf(fixture)], [5, "0,1,2"]);
   }));

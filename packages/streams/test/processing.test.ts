@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
 import {
+  atLeastOnce,
   countTopology,
   exactlyOnce,
   input,
@@ -14,7 +15,10 @@ import {
 
 test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
   StreamsFixture.run(1, async (fixture) => {
-    const streams = await fixture.start(countTopology().builder, { commitIntervalMs: 30_000 });
+    const streams = await fixture.start(countTopology().builder, {
+      ...atLeastOnce,
+      commitIntervalMs: 30_000,
+    });
     await fixture.send([
       ["1", "a"],
       ["2", "a"],
@@ -30,14 +34,14 @@ test("the cache merges a backlog's updates, and is flushed long before the commi
     );
   }));
 
-test("with the defaults, a crash counts no record twice that was flushed a second earlier", () =>
+test("with at-least-once, a crash counts no record twice that was flushed a second earlier", () =>
   StreamsFixture.run(2, async (fixture) => {
     const { builder, counts } = countTopology();
-    await fixture.start(builder);
+    await fixture.start(builder, atLeastOnce);
     for (const key of ["1", "2", "3"]) await fixture.send([[key, "a"]]);
     fixture.kill();
 
-    const again = await fixture.start(builder);
+    const again = await fixture.start(builder, atLeastOnce);
     await fixture.sim.clock.after(5_000);
     assert.equal(await again.store(counts).get("a"), 3);
   }));
@@ -46,9 +50,7 @@ test("a killed instance regains its tasks before its session expires, and its tr
   StreamsFixture.run(2, async (fixture) => {
     const { builder, counts } = countTopology();
     await fixture.start(builder, {
-      ...exactlyOnce,
       commitIntervalMs: 50_000,
-      producer: { transactionTimeoutMs: 60_000 },
     });
     await fixture.send([["1", "a"]]);
     fixture.kill();

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
 import {
+  atLeastOnce,
   countTopology,
   exactlyOnce,
   input,
@@ -144,10 +145,10 @@ test("with at-least-once, a store keeps no state for a record whose output was n
           { type: "topic", name: output.name, set: { "max.message.bytes": bytes } },
         ]);
     await limit("1");
-    const { ended } = await fixture.start(builder);
+    const { ended } = await fixture.start(builder, atLeastOnce);
     await Promise.all([assert.rejects(ended), fixture.send([["a", "first"]])]);
     await limit("1000");
-    await fixture.start(builder);
+    await fixture.start(builder, atLeastOnce);
     await fixture.send([["a", "duplicate"]]);
     assert.deepEqual(await fixture.results(), ["a=first"]);
   }));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { metrics } from "@opentelemetry/api";
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
-import { countTopology, StreamsFixture } from "./test-cluster.ts";
+import { atLeastOnce, countTopology, StreamsFixture } from "./test-cluster.ts";
 
 class Reader extends MetricReader {
   protected async onShutdown(): Promise<void> {}
@@ -26,6 +26,7 @@ async function valuesOf(name: string, instance: number): Promise<unknown[]> {
 test("dropped records, restore progress and lag reach OpenTelemetry", () =>
   StreamsFixture.run(1, async (fixture) => {
     const first = await fixture.start(countTopology().builder, {
+      ...atLeastOnce,
       deserializationExceptionHandler: "continue",
     });
     await fixture.send([
@@ -39,6 +40,7 @@ test("dropped records, restore progress and lag reach OpenTelemetry", () =>
 
     // One batch per fetch, so that the lag decreases in steps.
     const starting = fixture.start(countTopology().builder, {
+      ...atLeastOnce,
       consumer: { maxPartitionFetchBytes: 1 },
     });
     const [remaining, lags] = [new Set(), new Set()];

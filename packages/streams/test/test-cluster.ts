@@ -13,6 +13,7 @@ import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simula
 export const text = { key: serdes.string, value: serdes.string };
 export const input = topic("t", text);
 export const output = topic("out", text);
+export const atLeastOnce = { processingGuarantee: "at_least_once" } as const;
 export const exactlyOnce = { processingGuarantee: "exactly_once_v2" } as const;
 
 /** A broker with the topics `input` and `output`, and machines for instances, in virtual time. */

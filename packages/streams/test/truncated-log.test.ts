@@ -6,12 +6,12 @@ import { sample, slow } from "@naru/harness/test-size";
 import { withMaxVersions, type Imitation } from "@naru/harness/simulation/imitated-brokers";
 import type { ListOffsetsResponse } from "@naru/protocol/messages/list-offsets";
 import { CHANGELOG, RestartFixture, type Scenario } from "./restart.fixture.ts";
-import { exactlyOnce } from "./test-cluster.ts";
+import { atLeastOnce, exactlyOnce } from "./test-cluster.ts";
 
 const REBUILT = /^streams: rebuilding store rows, because \S+-0 was truncated to offset \d+ [^|]*$/;
 
 const scenarios: Record<string, Scenario> = {
-  "an at-least-once store": {},
+  "an at-least-once store": { options: atLeastOnce },
   "an exactly-once store": { options: exactlyOnce },
   "a store of a source topic": { options: { topologyOptimization: "all" } },
   "a global store": { isGlobal: true },
@@ -79,7 +79,7 @@ for (const [name, scenario] of sample(Object.entries(scenarios))) {
 }
 
 test("a store is reused after compaction removed every record of its epoch", () =>
-  RestartFixture.run({}, async (fixture) => {
+  RestartFixture.run({ options: atLeastOnce }, async (fixture) => {
     await fixture.runInstance({ keys: ["a", "a"] });
     await fixture.restartBroker(fixture.backUp());
     await fixture.runInstance({ keys: ["a"], machine: "other" });
@@ -95,7 +95,7 @@ test("a store is reused after compaction removed every record of its epoch", () 
   }));
 
 test("a store is rebuilt if it had only restored the lost record", slow, () =>
-  RestartFixture.run({}, async (fixture) => {
+  RestartFixture.run({ options: atLeastOnce }, async (fixture) => {
     await fixture.runInstance({ keys: ["kept"], machine: "writer" });
     const backup = fixture.backUp();
     await fixture.runInstance({ keys: ["lost"], machine: "writer" });
@@ -200,7 +200,7 @@ test("a failed lookup keeps the previous epoch, which still detects a loss", slo
 });
 
 test("a store is reused if its checkpoint was advanced without its epoch", () =>
-  RestartFixture.run({}, async (fixture) => {
+  RestartFixture.run({ options: atLeastOnce }, async (fixture) => {
     await fixture.runInstance({ keys: ["a"] });
     const { epochs } = fixture.storageOf("one").checkpoint!;
     assert.deepEqual(epochs, { 0: { leaderEpoch: 0, offset: 1 } });
@@ -230,7 +230,7 @@ const unknownEnds: Record<string, Imitation> = {
 
 for (const [outcome, imitation] of sample(Object.entries(unknownEnds))) {
   test(`a store is kept if the broker ${outcome} for the end of its epoch`, () =>
-    RestartFixture.run({ imitation }, async (fixture) => {
+    RestartFixture.run({ options: atLeastOnce, imitation }, async (fixture) => {
       await loseRecord(fixture);
 
       assert.deepEqual((await fixture.runInstance()).keys, ["kept", "lost", "y", "z"]);
@@ -239,7 +239,7 @@ for (const [outcome, imitation] of sample(Object.entries(unknownEnds))) {
 }
 
 test("a store whose checkpoint is beyond the log end is rebuilt with a warning", () =>
-  RestartFixture.run({}, async (fixture) => {
+  RestartFixture.run({ options: atLeastOnce }, async (fixture) => {
     await fixture.runInstance({ keys: ["kept"] });
     const backup = fixture.backUp();
     await fixture.runInstance({ keys: ["lost"] });

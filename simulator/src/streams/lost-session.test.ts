@@ -16,6 +16,7 @@ test("under at_least_once, an instance that resumes after its session expired wr
   const start = async (name: string): Promise<KafkaStreams> => {
     const streams = new KafkaStreams(cluster.kafka(name), builder, {
       applicationId: "counter",
+      processingGuarantee: "at_least_once",
       defaultDslStore: "in_memory",
       stateDir: "/state",
       consumer: { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 },

@@ -41,6 +41,7 @@ export async function repartitionBytes(
 
   const settings = streamsSettings({
     applicationId: "sample",
+    processingGuarantee: "at_least_once",
     deserializationExceptionHandler: "continue",
     processingExceptionHandler: "continue",
     productionExceptionHandler: "continue",

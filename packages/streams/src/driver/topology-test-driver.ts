@@ -75,7 +75,11 @@ export class TopologyTestDriver implements Disposable {
     this.#nowMs = initialWallClockMs;
     this.#loopback = new Loopback(
       {
-        settings: streamsSettings({ applicationId: "test", ...options }),
+        settings: streamsSettings({
+          applicationId: "test",
+          processingGuarantee: "at_least_once",
+          ...options,
+        }),
         plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
         nowMs: () => this.#nowMs,
         wrapSerde: (serde, use) => driverSerde(serde, use, { skipRegistrySerdes }),

@@ -62,10 +62,7 @@ export interface WithValue<V> extends Named {
 export interface AsyncMapped<V> extends WithValue<V> {
   /** Maximum calls in flight in one instance, across all its partitions. Default: 10. */
   readonly concurrency?: number;
-  /**
-   * Maximum duration of an attempt, which then fails with a `TimeoutError`. Default: 30,000. With
-   * exactly-once and a stateful operator upstream, the default is half the transaction timeout.
-   */
+  /** Maximum duration of an attempt, which then fails with a `TimeoutError`. Default: 30,000. */
   readonly timeoutMs?: number;
   /**
    * Selects the errors that are retried for up to `taskTimeoutMs` before the exception handler is

@@ -29,6 +29,7 @@ interface StatelessSpec {
 export const NEW_SERDES: Serdes = { key: builtIn.string, value: defaultJson };
 
 const DEFAULT_CONCURRENCY = 10;
+const DEFAULT_TIMEOUT_MS = 30_000;
 
 const selectKey: StatelessSpec = {
   prefix: "KEY-SELECT",
@@ -122,10 +123,10 @@ export function mapValuesAsync(
   mapper: UserFunction,
   options: SerdeOptions & Omit<AsyncMapped<unknown>, "value"> = {},
 ): StreamFlow {
-  const { concurrency = DEFAULT_CONCURRENCY, timeoutMs } = options;
+  const { concurrency = DEFAULT_CONCURRENCY, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   checkFunction(mapper);
   checkedInteger("concurrency", concurrency, 1);
-  if (timeoutMs !== undefined) checkedInteger("timeoutMs", timeoutMs, 1);
+  checkedInteger("timeoutMs", timeoutMs, 1);
 
   // The node is named like that of mapValues, so either operator can replace the other.
   const node = childNode(

@@ -11,9 +11,9 @@ export interface StreamsKeyOptions {
   readonly applicationId?: string | undefined;
   /**
    * Processing guarantee. With exactly_once_v2, results, changelogs and offsets are committed in
-   * one transaction.
+   * one transaction. With at_least_once, the default in Java, a crash can count records twice.
    *
-   * Kafka: `processing.guarantee`. Default: `at_least_once`.
+   * Kafka: `processing.guarantee`. Default: `exactly_once_v2`.
    */
   readonly processingGuarantee?: "at_least_once" | "exactly_once_v2" | undefined;
   /**
@@ -52,11 +52,12 @@ export interface StreamsKeyOptions {
    */
   readonly autoOffsetReset?: "earliest" | "latest" | undefined;
   /**
-   * Maximum time between commits. Defaults to 100 with exactly_once_v2. A commit also runs when
-   * uncommitted store changes reach 8 MiB. Unless you set this option, a task also commits
-   * within about a second of flushing its cache for lack of input.
+   * Maximum time between commits. A commit also runs when uncommitted store changes reach 8 MiB.
+   * Unless you set this option, the interval grows to 3000 during a backlog. With at_least_once,
+   * it defaults to 30000, and a task also commits within about a second of flushing its cache
+   * for lack of input.
    *
-   * Kafka: `commit.interval.ms`. Default: `30000`.
+   * Kafka: `commit.interval.ms`. Default: `100`.
    */
   readonly commitIntervalMs?: number | undefined;
   /**

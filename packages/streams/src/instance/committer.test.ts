@@ -26,7 +26,11 @@ function run(
   program: (committer: Committer, script: ScriptedTasks) => Promise<void>,
   { commitMs = 0, topology = define } = {},
 ): Promise<void> {
-  const settings = { commitIntervalMs: 500, ...options };
+  const settings = {
+    processingGuarantee: "at_least_once",
+    commitIntervalMs: 500,
+    ...options,
+  } as const;
   return ScriptedTasks.run({ define: topology, options: settings }, async (script) => {
     const collector = {
       drain: async () => void script.events.push("drain"),

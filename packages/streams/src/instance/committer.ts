@@ -1,6 +1,7 @@
 import { interleave, type WaitingSteps } from "../state/steps.ts";
 import type { CallWait } from "./call-wait.ts";
 import { updateEpochs } from "./checkpoint-epochs.ts";
+import { CommitInterval } from "./commit-interval.ts";
 import {
   CHECKPOINT_INTERVAL_MS,
   checkpointSpacingMs,
@@ -37,19 +38,21 @@ const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
  *   4. commit each store's rows together with its changelog offset and leader epoch
  *
  * Step 1 can wait for `mapValuesAsync` calls throughout an outage. A transaction's timeout starts
- * with its first record, so an instance with such calls buffers its records until step 2.
+ * with its first record, so an instance with such calls buffers its records until step 2. So does
+ * an instance whose transaction has timed out.
  *
  * With at-least-once, a crash between a flush and its commit applies the flushed records twice.
  * Unlike Java, Naru flushes a task that has no more input, so that task also commits early.
  */
 export class Committer {
+  readonly interval: CommitInterval;
   readonly #parts: InstanceParts;
   readonly #localTasks: LocalTasks;
   readonly #collector: RecordCollector;
   readonly #callWait: CallWait | undefined;
   #buffersRecords = false;
-  /** When a full buffer started the current transaction. */
-  #bufferOverflowAtMs: number | undefined;
+  /** When the first record since the last commit was sent, which starts a transaction. */
+  #firstSendAtMs: number | undefined;
   #lastCommitMs: number;
   #lastEarlyCommit = { endMs: -Infinity, durationMs: 0 };
   /** Early commits leave the schedule of full commits, and so of checkpoints, unchanged. */
@@ -64,6 +67,7 @@ export class Committer {
     collector: RecordCollector,
     callWait?: CallWait,
   ) {
+    this.interval = new CommitInterval(parts);
     this.#callWait = callWait;
     this.#parts = parts;
     this.#localTasks = local;
@@ -93,7 +97,7 @@ export class Committer {
     if (tasks.some(holdsFullReadAhead)) return 0;
     if (this.#hasCommittedEarly || tasks.some(({ needsCommit }) => needsCommit)) {
       if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
-      return this.#lastCommitMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
+      return this.interval.dueAtMs(this.#lastCommitMs, tasks) - this.#nowMs;
     }
     return pendingBytes > 0 ? this.#checkpointDueInMs(tasks) : Infinity;
   }
@@ -117,26 +121,34 @@ export class Committer {
 
   /** Sends the records that the tasks have produced, unless they are buffered until the commit. */
   async drain(): Promise<void> {
-    if (this.#buffersRecords && this.#bufferOverflowAtMs === undefined) {
-      if (this.#collector.outboxBytes <= BUFFER_BYTES_MAX) return;
-      this.#bufferOverflowAtMs = this.#nowMs;
+    if (this.#firstSendAtMs === undefined) {
+      const { outboxBytes } = this.#collector;
+      if (this.#buffersRecords && outboxBytes <= BUFFER_BYTES_MAX) return;
+      if (outboxBytes > 0) this.#firstSendAtMs = this.#nowMs;
     }
     await this.#collector.drain();
   }
 
   /** Called before a rollback. Returns an explanation if the transaction outlasted its timeout. */
   abandonTransaction(): string | undefined {
-    const { transactionTimeoutMs } = this.#parts.host.settings;
-    const openMs = Math.round(this.#nowMs - (this.#bufferOverflowAtMs ?? Infinity));
-    this.#bufferOverflowAtMs = undefined;
-    if (openMs < transactionTimeoutMs) return undefined;
+    const { timeoutMs } = this.#parts.transactionLimits;
+    const openMs = Math.round(this.#nowMs - (this.#firstSendAtMs ?? Infinity));
+    this.#firstSendAtMs = undefined;
+    this.interval.reset();
+    if (openMs < timeoutMs || !this.#parts.host.settings.isExactlyOnce) return undefined;
 
+    const text = `The transaction was open for ${openMs} ms, and producer.transactionTimeoutMs is ${timeoutMs}.`;
+    if (!this.#buffersRecords) {
+      // Slow processing would outlast the timeout again on every retry.
+      this.#buffersRecords = true;
+      return text;
+    }
     const nodes = this.#localTasks.running
       .flatMap(({ task: { pipeline } }) => (pipeline.hasStateAhead ? pipeline.stages : []))
       .flatMap(({ mappers }) => mappers.map(({ node }) => node));
+    if (nodes.length === 0) return `${text} Increase the timeout.`;
     return (
-      `The transaction was open for ${openMs} ms, and producer.transactionTimeoutMs is ` +
-      `${transactionTimeoutMs}. Its records were too large to buffer until the mapValuesAsync ` +
+      `${text} Its records were too large to buffer until the mapValuesAsync ` +
       `calls of ${[...new Set(nodes)].join(", ")} completed. Increase the timeout or ` +
       "concurrency, or put repartition() before the calls."
     );
@@ -204,7 +216,8 @@ export class Committer {
       changed.flatMap(({ offsets }) => offsets),
       this.#localTasks.consumer,
     );
-    this.#bufferOverflowAtMs = undefined;
+    this.#firstSendAtMs = undefined;
+    this.interval.reset();
     for (const { task, offsets } of changed) task.markCommitted(offsets);
     this.#parts.host.metrics["commit-total"] += 1;
     return true;

@@ -6,6 +6,7 @@ import type { InputProgress } from "./input-progress.ts";
 import type { Listeners } from "./listeners.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
 import type { StateDirectory } from "./state-directory.ts";
+import type { TransactionLimits } from "./transaction-timeout.ts";
 
 /** The components shared by all tasks of a running instance. */
 export interface InstanceParts {
@@ -16,6 +17,7 @@ export interface InstanceParts {
   readonly stateDirectory: StateDirectory;
   readonly timeSlicer: TimeSlicer;
   readonly listeners: Listeners;
+  readonly transactionLimits: TransactionLimits;
   /** The restorations that are running or queued. */
   readonly restorations: Set<Restoration>;
   /** Whether the brokers support `group.instance.id`. */
@@ -36,7 +38,7 @@ export const PENDING_BYTES_MAX = 8 * 1024 * 1024;
 export const CHECKPOINT_INTERVAL_MS = 2_000;
 /** SQLite writes a 4 KiB page twice for most rows of a checkpoint, so each row delays the next. */
 const CHECKPOINT_DELAY_PER_ROW_MS = 10;
-/** The default commit interval, which already bounds the restore after a crash. */
+/** Bounds the restore after a crash. */
 const CHECKPOINT_DELAY_MS_MAX = 30_000;
 /** Skipping this many deletes in a scan costs about as much as writing one row. */
 const SKIPS_PER_WRITE = 4;

@@ -5,6 +5,7 @@ import type {
   OffsetToCommit,
   PartialFailureError,
   Producer,
+  ProducerOptions,
   ProducerRecord,
   SentRecords,
   Transaction,
@@ -32,6 +33,7 @@ export class RecordCollector {
   outboxBytes = 0;
   readonly #kafka: Kafka;
   readonly #settings: StreamsSettings;
+  readonly #transactionTimeoutMs: number;
   #producer: Producer | undefined;
   #transaction: Transaction | undefined;
   #isOpen = false;
@@ -55,9 +57,10 @@ export class RecordCollector {
   >();
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
-  constructor(kafka: Kafka, settings: StreamsSettings) {
+  constructor(kafka: Kafka, settings: StreamsSettings, transactionTimeoutMs: number) {
     this.#kafka = kafka;
     this.#settings = settings;
+    this.#transactionTimeoutMs = transactionTimeoutMs;
   }
 
   readonly send = (record: OutputRecord): void => {
@@ -69,13 +72,14 @@ export class RecordCollector {
    * Creates a new producer. With exactly-once, this ends any transaction left by the previous one.
    */
   async open({ instanceId, consumer }: { instanceId: string; consumer: Consumer }): Promise<void> {
-    const { isExactlyOnce, transactionTimeoutMs, producer } = this.#settings;
+    const { isExactlyOnce, producer } = this.#settings;
     this.#isOpen = true;
     this.#producer = this.#kafka.producer({
       batchSize: this.#kafka.defaults.producer?.batchSize ?? 131_072,
+      ...(isExactlyOnce && idempotenceOverrides(this.#kafka)),
       ...producer,
       ...(isExactlyOnce
-        ? { transactionalId: instanceId, transactionTimeoutMs }
+        ? { transactionalId: instanceId, transactionTimeoutMs: this.#transactionTimeoutMs }
         : { fence: sessionFence(consumer), splitRejectedBatches: true }),
       acks: "all",
       partitionerClass: "default",
@@ -263,6 +267,16 @@ export class RecordCollector {
     const otherFailure = failures.find(([, error]) => !isRejection(error));
     if (otherFailure !== undefined) throw otherFailure[1];
   }
+}
+
+/** Overrides those defaults for all of the client's producers that would prevent transactions. */
+function idempotenceOverrides({ defaults }: Kafka): ProducerOptions {
+  const { retries, maxInFlightRequestsPerConnection: inFlightCount = 0 } = defaults.producer ?? {};
+  return {
+    enableIdempotence: true,
+    ...(retries === 0 && { retries: 2 ** 31 - 1 }),
+    ...(inFlightCount > 5 && { maxInFlightRequestsPerConnection: 5 }),
+  };
 }
 
 export function tasksLostError(): ProtocolError {

@@ -15,6 +15,7 @@ import type { InstanceParts } from "./instance-parts.ts";
 import { Listeners } from "./listeners.ts";
 import { RunningTask } from "./running-task.ts";
 import { TimeSlicer } from "./time-slicer.ts";
+import { transactionLimits } from "./transaction-timeout.ts";
 
 export const text = { key: serdes.string, value: serdes.string };
 export const [a, b, out] = [topic("a", text), topic("b", text), topic("out", text)];
@@ -85,6 +86,7 @@ export class ScriptedTasks {
       inputProgress: new InputProgress(),
       listeners,
       timeSlicer: new TimeSlicer(clock),
+      transactionLimits: transactionLimits({ defaults: {} }, host),
     } as InstanceParts;
     this.tasks = host.plan.subTopologies().map((each) => this.#start(each));
   }

@@ -21,7 +21,7 @@ const optionalText = {
   state: "has-effect",
 } as const;
 
-/** The configuration keys of an application, with the defaults of Kafka Streams 4.3. */
+/** The configuration keys of an application, with the defaults of Kafka Streams 4.3 for exactly-once. */
 export const streamsConfigs = {
   "application.id": {
     ...optionalText,
@@ -32,11 +32,12 @@ export const streamsConfigs = {
   },
   "processing.guarantee": {
     ...optionalText,
-    default: "at_least_once",
+    default: "exactly_once_v2",
     valid: { kind: "one-of", values: ["at_least_once", "exactly_once_v2"] },
     doc:
       "Processing guarantee. With exactly_once_v2, results, changelogs and offsets are " +
-      "committed in one transaction.",
+      "committed in one transaction. With at_least_once, the default in Java, a crash can " +
+      "count records twice.",
   },
   "topology.optimization": {
     ...optionalText,
@@ -75,11 +76,12 @@ export const streamsConfigs = {
   },
   "commit.interval.ms": {
     ...notNegative,
-    default: "30000",
+    default: "100",
     doc:
-      "Maximum time between commits. Defaults to 100 with exactly_once_v2. A commit also " +
-      "runs when uncommitted store changes reach 8 MiB. Unless you set this option, a task " +
-      "also commits within about a second of flushing its cache for lack of input.",
+      "Maximum time between commits. A commit also runs when uncommitted store changes reach " +
+      "8 MiB. Unless you set this option, the interval grows to 3000 during a backlog. With " +
+      "at_least_once, it defaults to 30000, and a task also commits within about a second of " +
+      "flushing its cache for lack of input.",
   },
   "statestore.cache.max.bytes": {
     ...notNegative,

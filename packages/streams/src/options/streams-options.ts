@@ -61,6 +61,8 @@ export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>,
   readonly openStorage?: (path: string) => Storage;
 }
 
+const AT_LEAST_ONCE_COMMIT_MS = 30_000;
+
 type Values = ConfigValues<typeof streamsConfigs>;
 
 /** The resolved options, with defaults applied. */
@@ -73,7 +75,7 @@ export interface StreamsSettings
   readonly isExactlyOnce: boolean;
   /** Whether a task commits soon after it has run out of input and flushed its cache. */
   readonly commitsEarly: boolean;
-  readonly transactionTimeoutMs: number;
+  readonly isCommitIntervalSet: boolean;
   readonly storage: StreamsOptions["storage"];
   readonly openStorage: StreamsOptions["openStorage"];
 }
@@ -96,24 +98,17 @@ export const StreamsConfig = {
 /** Validates options and applies defaults. Throws a ConfigError that lists every invalid option. */
 export function streamsSettings(options: StreamsOptions): StreamsSettings {
   const { consumer = {}, producer = {}, topic = {}, storage, openStorage, ...rest } = options;
-  const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
+  const isExactlyOnce = options.processingGuarantee !== "at_least_once";
+  const isCommitIntervalSet = (options.commitIntervalMs ?? null) !== null;
   const configured = Object.entries({
     ...rest,
-    commitIntervalMs: rest.commitIntervalMs ?? (isExactlyOnce ? 100 : undefined),
+    commitIntervalMs:
+      rest.commitIntervalMs ?? (isExactlyOnce ? undefined : AT_LEAST_ONCE_COMMIT_MS),
   });
   const handlerFunctions = configured.filter(
     ([key, value]) =>
       /^(deserialization|processing|production)ExceptionHandler$/.test(key) &&
       typeof value === "function",
-  );
-
-  const { transactionTimeoutMs = 10_000 } = producer;
-  const commitIntervalCheck = check(
-    "commitIntervalMs",
-    (ms) =>
-      isExactlyOnce &&
-      ms >= transactionTimeoutMs &&
-      `commitIntervalMs is ${ms}, expected less than producer.transactionTimeoutMs, ${transactionTimeoutMs}.`,
   );
 
   const { values } = readOptions(
@@ -122,7 +117,12 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     {
       place: "streams options",
       hintFor: streamsOptionHint,
-      checks: [...checks, commitIntervalCheck, storageCheck(options), ...reservedChecks(options)],
+      checks: [
+        ...checks,
+        storageCheck(options),
+        ...reservedChecks(options),
+        ...(isExactlyOnce ? exactlyOnceChecks(options) : []),
+      ],
     },
   );
   const { applicationId } = options;
@@ -137,8 +137,8 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     storage,
     openStorage,
     isExactlyOnce,
-    commitsEarly: !isExactlyOnce && (options.commitIntervalMs ?? null) === null,
-    transactionTimeoutMs,
+    commitsEarly: !isExactlyOnce && !isCommitIntervalSet,
+    isCommitIntervalSet,
   };
 }
 
@@ -168,15 +168,40 @@ function reservedChecks(options: StreamsOptions): ConfigCheck<Values>[] {
       .filter((key) => key in (options[client] ?? {}))
       .map((key) => `${client}.${key}`),
   );
-  const { processingGuarantee, consumer } = options;
-  if (processingGuarantee === "exactly_once_v2" && consumer?.isolationLevel === "read_uncommitted")
-    overriddenKeys.push("consumer.isolationLevel");
   return overriddenKeys.map((key) =>
     check(
       key as keyof Values,
       () => `${key} is set by Streams and cannot be overridden. Remove it.`,
     ),
   );
+}
+
+function exactlyOnceChecks({ consumer, producer }: StreamsOptions): ConfigCheck<Values>[] {
+  const { transactionTimeoutMs = Infinity } = producer ?? {};
+  const conflicts = [
+    ["consumer.isolationLevel", consumer?.isolationLevel, "read_uncommitted"],
+    ["producer.enableIdempotence", producer?.enableIdempotence, false],
+    ["producer.retries", producer?.retries, 0],
+  ] as const;
+
+  return [
+    check(
+      "commitIntervalMs",
+      (ms) =>
+        ms >= transactionTimeoutMs &&
+        `commitIntervalMs is ${ms}, expected less than producer.transactionTimeoutMs, ` +
+          `${transactionTimeoutMs}. Remove the timeout, which Streams then derives.`,
+    ),
+    ...conflicts.map(([key, value, conflicting]) =>
+      check(
+        key as keyof Values,
+        () =>
+          value === conflicting &&
+          `${key} is ${value}, which exactly-once processing does not allow. Remove it, or set ` +
+            'processingGuarantee: "at_least_once".',
+      ),
+    ),
+  ];
 }
 
 function storageCheck(options: StreamsOptions): ConfigCheck<Values> {

@@ -14,7 +14,6 @@ interface AsyncMapperOptions {
   readonly stage: Stage;
   readonly node: string;
   readonly host: TaskHost;
-  readonly defaultTimeoutMs: () => number;
   /** Receives each result, in the next stage. */
   readonly forward: Process;
   /** Receives each failure, in the next stage. */
@@ -100,8 +99,8 @@ export class AsyncMapper {
   }
 
   #attempt(call: Call): void {
-    const { mapping, host, defaultTimeoutMs } = this.#options;
-    const { mapper, timeoutMs = defaultTimeoutMs() } = mapping;
+    const { mapping, host } = this.#options;
+    const { mapper, timeoutMs } = mapping;
     const { clock } = host.callSlots;
     const { value, key } = call.record;
     const attempt = new AbortController();

@@ -4,6 +4,9 @@ import type { Store } from "../state/store.ts";
 import { Stage } from "./stage.ts";
 import type { TaskHost } from "./task-host.ts";
 
+/** The time that a commit may spend waiting for calls, unless the transaction timeout is set. */
+const READ_AHEAD_MS = 10_000;
+
 /** Runs the stages of one task. */
 export class Pipeline {
   /** By stage number, so the last stage comes first. */
@@ -51,9 +54,9 @@ export class Pipeline {
   get isReadAheadFull(): boolean {
     if (!this.hasStateAhead || !this.#host.settings.isExactlyOnce) return false;
 
-    const { transactionTimeoutMs } = this.#host.settings;
+    const budgetMs = this.#host.settings.producer.transactionTimeoutMs ?? READ_AHEAD_MS;
     return this.stages.some(({ mappers }) =>
-      mappers.some(({ readAhead }) => readAhead.fills(transactionTimeoutMs)),
+      mappers.some(({ readAhead }) => readAhead.fills(budgetMs)),
     );
   }
 

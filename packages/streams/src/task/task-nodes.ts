@@ -10,8 +10,6 @@ import { StageContext, type StagedTask } from "./stage-context.ts";
 import type { Stage } from "./stage.ts";
 import type { TaskHost } from "./task-host.ts";
 
-const CALL_TIMEOUT_MS = 30_000;
-
 type Fail = (record: StreamRecord, error: unknown) => void;
 
 /** Instantiates the nodes of a task in their stages, and connects them. */
@@ -54,7 +52,6 @@ export class TaskNodes {
     const { mapping } = node;
     if (mapping === undefined) return this.#create(node, stage);
 
-    const { isExactlyOnce, transactionTimeoutMs } = this.#host.settings;
     const mapper = new AsyncMapper({
       mapping,
       stage,
@@ -62,11 +59,6 @@ export class TaskNodes {
       host: this.#host,
       forward: this.#create(node, stage.next!),
       fail: this.#failureHandler(stage.next!, node.name),
-      // A commit that is too large to buffer waits for its calls in an open transaction.
-      defaultTimeoutMs: () =>
-        isExactlyOnce && this.#task.pipeline.hasStateAhead
-          ? transactionTimeoutMs / 2
-          : CALL_TIMEOUT_MS,
     });
     stage.mappers.push(mapper);
     this.#task.onClose(() => mapper.close());

@@ -20,7 +20,7 @@ export interface SourceNode {
 export interface AsyncMapping {
   readonly mapper: UserFunction;
   readonly concurrency: number;
-  readonly timeoutMs: number | undefined;
+  readonly timeoutMs: number;
   readonly retryIf: ((error: Error) => unknown) | undefined;
 }
 

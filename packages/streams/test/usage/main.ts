@@ -7,11 +7,7 @@ import { builder, counts } from "./word-count.ts";
 
 const [bootstrapServers, stateDir] = process.argv.slice(2);
 await using kafka = new Kafka({ bootstrapServers });
-await using streams = new KafkaStreams(kafka, builder, {
-  applicationId: "word-count",
-  processingGuarantee: "exactly_once_v2",
-  stateDir,
-});
+await using streams = new KafkaStreams(kafka, builder, { applicationId: "word-count", stateDir });
 await streams.start();
 console.log(await streams.store(counts).get("kafka"));
 await once(process, "SIGTERM");

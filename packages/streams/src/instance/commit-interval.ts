@@ -1,0 +1,74 @@
+import type { InstanceParts } from "./instance-parts.ts";
+import type { RunningTask } from "./running-task.ts";
+
+/** Unprocessed records are a backlog if they need more than this much processing time. */
+const BACKLOG_MS_MIN = 250;
+
+/**
+ * Decides how long after a commit the next one is due. Each commit empties the record caches, so
+ * frequent transactions make a backlog expensive. The interval is therefore extended until the
+ * backlog is processed, up to `commitIntervalMaxMs`.
+ *
+ * A backlog is measured in processing time. An application that keeps up with its input, or whose
+ * records wait for something other than the CPU, keeps its normal interval.
+ */
+export class CommitInterval {
+  readonly #parts: InstanceParts;
+  /** The time spent on processing since the last commit. */
+  #processingMs = 0;
+  #lastProcessedAtMs = -Infinity;
+  /** The value of `process-total` at the last commit. */
+  #countAtCommit = 0;
+  /** The value that `process-total` will have at the end of the backlog. */
+  #countAtBacklogEnd = 0;
+
+  constructor(parts: InstanceParts) {
+    this.#parts = parts;
+  }
+
+  /** Called after a time slice in which a task had work. */
+  onProcessed(durationMs: number): void {
+    this.#processingMs += durationMs;
+    this.#lastProcessedAtMs = this.#nowMs;
+  }
+
+  /** Called after a commit or a rollback. */
+  reset(): void {
+    this.#processingMs = 0;
+    this.#countAtCommit = this.#count;
+    this.#countAtBacklogEnd = 0;
+  }
+
+  /** Returns when the next commit is due, on the monotonic clock. */
+  dueAtMs(lastCommitMs: number, tasks: readonly RunningTask[]): number {
+    const { commitIntervalMs, isExactlyOnce } = this.#parts.host.settings;
+    const normalMs = lastCommitMs + commitIntervalMs;
+    if (!isExactlyOnce) return normalMs;
+
+    const latestMs = lastCommitMs + this.#parts.transactionLimits.commitIntervalMaxMs;
+    if (latestMs <= normalMs) return latestMs;
+    if (this.#nowMs < normalMs || !this.#hasBacklog(tasks)) return normalMs;
+    // A backlog that makes no progress may be waiting for this commit.
+    return Math.min(latestMs, this.#lastProcessedAtMs + commitIntervalMs);
+  }
+
+  #hasBacklog(tasks: readonly RunningTask[]): boolean {
+    if (this.#count < this.#countAtBacklogEnd) return tasks.some(({ hasBacklog }) => hasBacklog);
+
+    const processedCount = this.#count - this.#countAtCommit;
+    const lag = tasks.flatMap((task) => task.lags()).reduce((sum, each) => sum + each.lag, 0);
+    if (processedCount === 0 || (lag * this.#processingMs) / processedCount <= BACKLOG_MS_MIN)
+      return false;
+
+    this.#countAtBacklogEnd = this.#count + lag;
+    return true;
+  }
+
+  get #count(): number {
+    return this.#parts.host.metrics["process-total"];
+  }
+
+  get #nowMs(): number {
+    return this.#parts.kafka.runtime.clock.monotonicMs();
+  }
+}
