@@ -55,7 +55,9 @@ export function addProcessor(
   graph: Graph,
   node: Omit<GraphNode, "write">,
   create: NodeFactory,
-  extras: Partial<Pick<ProcessorNode, "stores" | "mapping" | "withoutEffects">> = {},
+  extras: Partial<
+    Pick<ProcessorNode, "stores" | "mapping" | "mayPunctuate" | "withoutEffects">
+  > = {},
 ): GraphNode {
   const { name } = node;
   return graph.add({

@@ -173,6 +173,7 @@ export function processWith(
     from,
     addProcessor(graph, node, userProcessor(supplier, rules), {
       stores,
+      mayPunctuate: true,
       withoutEffects: () => () => {},
     }),
   );

@@ -2,14 +2,18 @@ import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
 import type { TopicPartition } from "@naru/client";
 import { hasOpenTelemetryProvider, openTelemetryApi } from "@naru/runtime/node";
 import type { StreamsMetrics, TaskHost } from "../task/task-host.ts";
+import { partitionName } from "./group-tasks.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { Restoration } from "./instance-parts.ts";
+import type { RunningTask } from "./running-task.ts";
 
 interface ObservedInstance {
   readonly host: TaskHost;
   readonly local: LocalTasks | undefined;
   readonly restorations: Iterable<Restoration>;
 }
+
+type HorizonDelays = Map<string, TopicPartition & { seconds: number }>;
 
 const counters = [
   [
@@ -58,7 +62,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
   });
   const delay = meter.createObservableGauge("naru.streams.horizon.delay", {
     unit: "s",
-    description: "How far a task's stream time is held back, with the partition that it waits for.",
+    description: "How far a partition holds back the stream time of this instance's tasks.",
   });
 
   instanceCount += 1;
@@ -73,19 +77,14 @@ export function observeInstance(instance: ObservedInstance): () => void {
     "messaging.destination.partition.id": String(partition),
   });
 
+  const delays: HorizonDelays = new Map();
   const collect: BatchObservableCallback = (result) => {
     for (const [at, [, key]] of counters.entries())
       result.observe(totals[at]!, instance.host.metrics[key] ?? 0, commonAttributes);
     for (const input of instance.local?.running.flatMap((task) => task.lags()) ?? [])
       result.observe(lag, input.lag, attributesOf(input));
-    for (const { task, horizons } of instance.local?.running ?? []) {
-      const { delayMs } = horizons;
-      if (delayMs === undefined) continue;
-
-      const { holder, slowest } = horizons.progress;
-      const attributes = { ...attributesOf(holder ?? slowest), "naru.streams.task": task.id };
-      result.observe(delay, delayMs / 1_000, attributes);
-    }
+    updateHorizonDelays(delays, instance.local?.running ?? []);
+    for (const each of delays.values()) result.observe(delay, each.seconds, attributesOf(each));
     const remainingOffsets = [...instance.restorations].reduce(
       (sum, each) => sum + each.remainingCount,
       0,
@@ -96,4 +95,19 @@ export function observeInstance(instance: ObservedInstance): () => void {
   const instruments = [...totals, lag, remaining, delay];
   meter.addBatchObservableCallback(collect, instruments);
   return () => meter.removeBatchObservableCallback(collect, instruments);
+}
+
+/** Keeps earlier partitions at 0, because an SDK repeats the last value of a missing series. */
+function updateHorizonDelays(delays: HorizonDelays, tasks: readonly RunningTask[]): void {
+  for (const each of delays.values()) each.seconds = 0;
+
+  for (const { horizons } of tasks) {
+    const { delayMs } = horizons;
+    if (delayMs === undefined) continue;
+
+    const { holder, slowest } = horizons.progress;
+    const cause = holder ?? slowest;
+    const entry = delays.getOrInsert(partitionName(cause), { ...cause, seconds: 0 });
+    entry.seconds = Math.max(entry.seconds, delayMs / 1_000);
+  }
 }

@@ -19,7 +19,7 @@ export interface InputPosition extends TopicPartition {
 
 /** Connects the horizons of a running task to the progress of its input. */
 export class RunningHorizons {
-  /** Whether a task of the application reads a topic that this task writes. */
+  /** Whether a horizon depends on a topic that this task writes. */
   readonly isWriter: boolean;
   readonly #parts: InstanceParts;
   readonly #task: Task;

@@ -46,8 +46,11 @@ test("a commit covers the processed records and skipped offsets, but no queued r
 test("a wall-clock punctuation sets needsCommit, and committing clears its commit request", () =>
   ScriptedTasks.run({ define }, async ({ tasks: [running], clock, parts }) => {
     const { task } = running!;
-    new StageContext(parts.host, task, task.pipeline.last).schedule("node", 50, "wallClockTime", () =>
-      task.requestCommit(),
+    new StageContext(parts.host, task, task.pipeline.last).schedule(
+      "node",
+      50,
+      "wallClockTime",
+      () => task.requestCommit(),
     );
     for (const isDue of [false, true, false]) {
       running!.markCommitted(running!.offsets());

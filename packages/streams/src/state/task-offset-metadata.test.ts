@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bufferOf, int32, int64, withLengthPrefix } from "../bytes/bytes.ts";
+import type { OffsetToCommit } from "@naru/client";
+import { bufferOf, bytesOf, int32, int64, withLengthPrefix } from "../bytes/bytes.ts";
 import { TaskOffsetMetadata } from "./task-offset-metadata.ts";
 
 function committed(markCount: number) {
@@ -56,4 +57,30 @@ test("metadata has the format of Java's TopicPartitionMetadata", () => {
     ["\x01", "\x02", "\x03"].map((version) => timeOf(version + int64(42))),
     [42, 42, -1],
   );
+});
+
+test("a horizon starts at the time that a release without horizons has reached, or at the clock", () => {
+  const offset = { topic: "t", partition: 0, offset: 7, partitionTime: 510 };
+  const horizonOf = (offsets: OffsetToCommit[], nowMs: number): number =>
+    new TaskOffsetMetadata(offsets, nowMs).horizon("store").time;
+  assert.deepEqual([horizonOf([], 900), horizonOf([committed(1)], 900)], [-1, 510]);
+  assert.equal(horizonOf([committed(1)], 400), 400);
+
+  const marks = new TaskOffsetMetadata([], 900);
+  marks.horizon("store").advanceTo(300);
+  assert.equal(horizonOf(marks.annotate([offset]), 900), 300);
+
+  // Such a release copies the horizon to a later offset, and updates only its own sum.
+  const { metadata } = marks.annotate([offset])[0]!;
+  const copied = bytesOf(Buffer.from(metadata!, "base64")).replace(
+    `naru${int64(7)}`,
+    `naru${int64(9)}`,
+  );
+  assert.equal(
+    horizonOf([{ ...offset, offset: 9, metadata: bufferOf(copied).toString("base64") }], 900),
+    510,
+  );
+
+  marks.horizon("store").advanceTo(5_000);
+  assert.equal(horizonOf(marks.annotate([offset]), 900), 900, "a wrong clock is not inherited");
 });

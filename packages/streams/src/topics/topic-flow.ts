@@ -1,6 +1,6 @@
-import { topicName, topicsOf, type Plan } from "../topology/plan.ts";
+import { topicName, topicsOf, type Plan, type PlanNode } from "../topology/plan.ts";
 
-/** Which of an application's input topics it writes itself, and from which other topics. */
+/** The topics that an application writes and reads itself, upstream of its uses of stream time. */
 export class TopicFlow {
   /** The names of the sinks that write each topic. */
   readonly sinks = new Map<string, string[]>();
@@ -8,11 +8,8 @@ export class TopicFlow {
 
   constructor(plan: Plan, applicationId: string) {
     const nodes = [...plan.nodes.values()];
-    const sources = nodes.filter((node) => node.kind === "source");
-    const inputs = topicsOf(
-      applicationId,
-      sources.filter(({ isGlobal }) => isGlobal !== true),
-    );
+    const topicsAbove = (names: readonly string[]): string[] =>
+      topicsOf(applicationId, plan.sourcesAbove(names));
 
     // Repartition topics form no cycle, so they come first. A sink that closes one is left out.
     const sinks = nodes
@@ -21,13 +18,16 @@ export class TopicFlow {
     for (const sink of sinks) {
       if (typeof sink.topic === "function") continue;
       const topic = topicName(applicationId, sink, sink.topic);
-      const upstream = topicsOf(applicationId, plan.sourcesAbove([sink.name]));
-      const isCycle = upstream.includes(topic) || this.allAbove(upstream).has(topic);
-      if (!inputs.includes(topic) || isCycle) continue;
+      const upstream = topicsAbove([sink.name]);
+      if (upstream.includes(topic) || this.allAbove(upstream).has(topic)) continue;
 
       this.sinks.set(topic, [...(this.sinks.get(topic) ?? []), sink.name]);
       this.#upstream.set(topic, [...new Set([...this.upstreamOf(topic), ...upstream])]);
     }
+
+    const timed = topicsAbove(nodes.filter(usesStreamTime).map(({ name }) => name));
+    const needed = this.allAbove(timed).union(new Set(timed));
+    for (const topic of this.sinks.keys()) if (!needed.has(topic)) this.sinks.delete(topic);
   }
 
   /** Returns the topics whose records are processed into this one. */
@@ -46,4 +46,9 @@ export class TopicFlow {
   depthOf(topic: string): number {
     return Math.max(-1, ...this.upstreamOf(topic).map((each) => this.depthOf(each))) + 1;
   }
+}
+
+function usesStreamTime(node: PlanNode): boolean {
+  if (node.kind !== "processor") return false;
+  return node.mayPunctuate === true || node.stores.some(({ shape }) => shape.kind !== "keyValue");
 }

@@ -32,6 +32,8 @@ export interface ProcessorNode {
   readonly create: NodeFactory;
   /** Replaces the value of each record before the node receives it. */
   readonly mapping?: AsyncMapping | undefined;
+  /** Set for a user's processor, which can schedule punctuators at any time. */
+  readonly mayPunctuate?: true;
   /** Replaces a node that may have side effects, when the topology is run only to count bytes. */
   readonly withoutEffects?: NodeFactory | undefined;
 }

@@ -6,13 +6,13 @@ import type { Producer } from "@naru/client";
 import { seedsOfTest, withSeed } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import type { KafkaStreams } from "@naru/streams";
-import { exactlyOnce, output, StreamsFixture } from "../test-cluster.ts";
+import { output, StreamsFixture } from "../test-cluster.ts";
 import { buildQuery, GRACE_MS, queries, type Event, type Query } from "./queries.ts";
 
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
 const KEYS = ["a", "b", "c", "d", "e"];
 const SIDES = ["left", "right"] as const;
-const OPTIONS = { ...exactlyOnce, consumer: { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 } };
+const OPTIONS = { consumer: { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 } };
 
 /** The producers of a run, and the events that they have sent. */
 class Input {
@@ -129,7 +129,9 @@ async function runTrial(name: string, seed: number): Promise<void> {
     }
 
     const records = await fixture.records(output.name);
-    const lines = (query.isFinal ? records : new Map(records.map((each) => [String(each.key), each])))
+    const lines = (
+      query.isFinal ? records : new Map(records.map((each) => [String(each.key), each]))
+    )
       .values()
       .filter(({ value }) => value !== null)
       .map(({ key, value }) => `${String(key)}=${String(value)}`)

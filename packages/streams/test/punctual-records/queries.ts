@@ -41,7 +41,10 @@ type Item = Pick<Event, "key" | "id" | "timestamp">;
 type Ids = KStream<string, string>;
 
 /** `source` returns the events of one side as a stream of IDs, keyed by the events' keys. */
-type Define = (source: (side: Event["side"]) => Ids, random: SeededRandom) => Omit<Query, "builder">;
+type Define = (
+  source: (side: Event["side"]) => Ids,
+  random: SeededRandom,
+) => Omit<Query, "builder">;
 
 export const queries: Record<string, Define> = {
   ...Object.fromEntries(
@@ -114,7 +117,7 @@ function sumsOf(ids: Ids, windows: Windows, isFinal: boolean): Ids {
 
 function joined(source: Parameters<Define>[0], kind: JoinKind): Ids {
   const [left, right] = [source("left"), source("right")];
-  return left[kind as "outerJoin"](right, (a, b) => `${a} ${b}`, WITHIN);
+  return left[kind as "outerJoin"](right, (a, b) => `${a} ${b}`, WITHIN) as Ids;
 }
 
 function sideOf(events: readonly Event[], side: Event["side"]): Event[] {
@@ -141,7 +144,8 @@ function plainSums(all: readonly Item[], windows: Windows): Result[] {
 /** Returns each window that may contain one of the sorted times, with its last millisecond. */
 function plainWindows(times: readonly number[], windows: Windows) {
   if ("inactivityGapMs" in windows) {
-    const isApart = (at: number): boolean => !(times[at]! - times[at - 1]! <= windows.inactivityGapMs);
+    const isApart = (at: number): boolean =>
+      !(times[at]! - times[at - 1]! <= windows.inactivityGapMs);
     const ends = times.filter((_, at) => isApart(at + 1));
     return times
       .filter((_, at) => isApart(at))
