@@ -6,10 +6,10 @@ import { test } from "node:test";
 
 const root = path.dirname(import.meta.dirname);
 
-test("the database lookup of the streams guide prints the output that it documents", () => {
-  const page = fs.readFileSync(path.join(root, "docs/guides/streams.md"), "utf8");
-  const input = /^## Database lookups$.*?^```ts\n(.*?)^```$/ms.exec(page)![1]!;
-  const expected = /^console\.log.* \/\/ (.*\n)/m.exec(input)![1];
+/** Runs the first example under a heading, and returns its source and its output. */
+function runExample(file: string, heading: string): { input: string; stdout: string } {
+  const page = fs.readFileSync(path.join(root, file), "utf8");
+  const input = /^```ts\n(.*?)^```$/ms.exec(page.split(`\n## ${heading}\n`)[1]!)![1]!;
 
   // Optimizing PGlite's WebAssembly would take longer than the example.
   const flags = ["--conditions=@naru/source", "--input-type=module-typescript", "--liftoff-only"];
@@ -23,6 +23,16 @@ test("the database lookup of the streams guide prints the output that it documen
   });
 
   assert.equal(run.status, 0, run.stderr);
-  assert.equal(run.stdout, expected);
   assert.doesNotMatch(run.stderr, /WARN|NARU_/);
+  return { input, stdout: run.stdout };
+}
+
+test("the database lookup of the streams guide prints the output that it documents", () => {
+  const { input, stdout } = runExample("docs/guides/streams.md", "Database lookups");
+  assert.equal(stdout, /^console\.log.* \/\/ (.*\n)/m.exec(input)![1]);
+});
+
+test("the documented way to close a window on a test broker gives its final result", () => {
+  const { input } = runExample("docs/concepts/stream-time.md", "Closing a window in a test");
+  assert.match(input, /^assert\.equal/m);
 });

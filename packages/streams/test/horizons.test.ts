@@ -273,3 +273,20 @@ test("a task that reads its own repartitioned final results does not wait for it
     }
     assert.deepEqual((await fixture.results()).sort(), ["k=2", "k=none"]);
   }));
+
+test("a left join waits for a punctual match, even if the left record arrives after its window", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const originMs = nextHour(fixture);
+    const other = topic("other", text);
+    await fixture.kafka.admin().createTopic({ name: other.name, numPartitions: 1 });
+    const window = { withinMs: SECOND, graceMs: MINUTE, value: text.value };
+    await using _ = await startWith(fixture, (stream, builder) =>
+      stream.leftJoin(builder.stream(other), (_left, right) => right ?? "none", window),
+    );
+
+    await fixture.sim.clock.after(10 * SECOND);
+    await fixture.send([["newer", "v"]], other.name);
+    await fixture.send([["k", "v", originMs]]);
+    await fixture.send([["k", "match", originMs]], other.name);
+    assert.deepEqual(await fixture.results(), ["k=match"]);
+  }));
