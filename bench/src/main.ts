@@ -26,7 +26,7 @@ ${benchmarks.flatMap(({ name, parts }) => (parts ? `${" ".repeat(19)}For ${name}
                    It needs an idle machine and no uncommitted code, and resumes if interrupted
 
 Benchmarks:
-${benchmarks.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
+${benchmarks.map(({ name, about }) => `  ${name.padEnd(19)} ${about}`).join("\n")}`;
 
 function parseCommandLine() {
   const { values, positionals: names } = parseArgs({

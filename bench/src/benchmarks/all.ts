@@ -18,6 +18,8 @@ import { replicationBenchmark } from "./replication.ts";
 import { loginTimeBenchmark } from "./login-time.ts";
 import { serviceBenchmark } from "./service.ts";
 import { testClusterBenchmark } from "./test-cluster.ts";
+import { streamsCorrectnessBenchmark } from "./streams-correctness.ts";
+import { streamsCostsBenchmark } from "./streams-costs.ts";
 import { streamsRestoreBenchmark } from "./streams-state.ts";
 import { streamsThroughputBenchmark } from "./streams-throughput.ts";
 import { streamsRestartBenchmark } from "./streams.ts";
@@ -36,6 +38,8 @@ export const benchmarks: readonly Benchmark[] = [
   batchesBenchmark,
   topicBatchesBenchmark,
   monitorBenchmark,
+  streamsCorrectnessBenchmark,
+  streamsCostsBenchmark,
   streamsThroughputBenchmark,
   streamsRestartBenchmark,
   streamsRestoreBenchmark,

@@ -46,6 +46,20 @@ export class Report {
   record(measurement: string, contestant: string, { summary }: Spread): void {
     if (summary !== undefined) (this.data.figures[measurement] ??= {})[contestant] = summary;
   }
+
+  /** Adds the value of a single run to `data`, without rounding or printing it. */
+  recordValue(measurement: string, contestant: string, value: number): void {
+    (this.data.figures[measurement] ??= {})[contestant] = [value, value, value];
+  }
+
+  /** Prints the values from `recordValue`, with a row for each measurement. */
+  valueTable(contestants: readonly string[]): void {
+    const rows = Object.entries(this.data.figures).map(([measurement, values]) => [
+      measurement,
+      ...contestants.map((name) => values[name]?.[0].toLocaleString("en") ?? "-"),
+    ]);
+    this.table([["", ...contestants], ...rows]);
+  }
 }
 
 export function describeMachine(): string {

@@ -6,6 +6,7 @@ import { resultsPage } from "./page.ts";
 import type { Results } from "./results.ts";
 import type { Section } from "./section.ts";
 import { keyed, sections, startup } from "./sections.ts";
+import { streamsCorrectness } from "./streams-correctness-section.ts";
 
 /** Returns results in which every figure is 100, except in the first row of `changed`. */
 function resultsWith(changed: Section, figures: object): Results {
@@ -74,6 +75,12 @@ test("a figure at the section's limit is shown as a lower bound", () => {
   const naru = [10, 10, 10];
   const figures = { naru, [CONTROL]: naru, java: [30, 20, 60], kafkajs: [60, 60, 60] };
   assert.match(firstRow(failover, figures)!, / 30\.0 \(20\.0–over 60\) \| over 60 \| 3\.0× better/);
+});
+
+test("a single run shows exact values, without a control or a verdict", () => {
+  const [naru, java, expected] = [8_000, 4_261, 8_000].map((count) => [count, count, count]);
+  const row = firstRow(streamsCorrectness, { naru, java, expected });
+  assert.equal(row, `| ${streamsCorrectness.rows[0]!.label} | 8,000 | 4,261 | 8,000 |`);
 });
 
 test("a row without a control is an error", () => {

@@ -45,6 +45,19 @@ ${OTHER_MEASUREMENTS}`;
 }
 
 function sectionText(results: Results, section: Section): string {
+  const provenance = results.separateRuns?.[section.run];
+  const paragraphs = [
+    `## ${section.title}`,
+    `\`npm run bench -- ${section.run}\``,
+    section.description,
+    ...(provenance === undefined ? [] : [provenanceText(provenance)]),
+    markdownTable((section.isSingleRun ? valueTable : comparisonTable)(results, section)),
+    ...charts.filter((chart) => chart.section === section).map(image),
+  ];
+  return `${paragraphs.join("\n\n")}\n`;
+}
+
+function comparisonTable(results: Results, section: Section): string[][] {
   const savedCells = section.rows.flatMap((row) => cellsOf(results, section, row));
   const columns = section.columns.filter((each) =>
     savedCells.some(({ column }) => column === each),
@@ -65,17 +78,18 @@ function sectionText(results: Results, section: Section): string {
   });
 
   const headings = columns.map(({ heading }) => heading).toSpliced(1, 0, "Control");
-  const header = ["", ...headings, "Naru is"];
-  const provenance = results.separateRuns?.[section.run];
-  const paragraphs = [
-    `## ${section.title}`,
-    `\`npm run bench -- ${section.run}\``,
-    section.description,
-    ...(provenance === undefined ? [] : [provenanceText(provenance)]),
-    markdownTable([header, ...rows]),
-    ...charts.filter((chart) => chart.section === section).map(image),
-  ];
-  return `${paragraphs.join("\n\n")}\n`;
+  return [["", ...headings, "Naru is"], ...rows];
+}
+
+function valueTable(results: Results, section: Section): string[][] {
+  const rows = section.rows.map((row) => {
+    const cells = cellsOf(results, section, row);
+    const summaries = section.columns.map(
+      (each) => cells.find(({ column }) => column === each)?.summary,
+    );
+    return [row.label, ...summaries.map((summary) => summary?.[0].toLocaleString("en") ?? "")];
+  });
+  return [["", ...section.columns.map(({ heading }) => heading)], ...rows];
 }
 
 function provenanceText({ commit, date, machine, peers, busyCores }: Provenance): string {

@@ -125,7 +125,7 @@ function publishedFigures(provenance: Provenance, run: string, figures: Figures)
       const cells = cellsOf(measured, section, row);
       published[row.measurement] = {
         ...Object.fromEntries(cells.map(({ column, summary }) => [column.contestant, summary])),
-        [CONTROL]: controlOf(measured, section, row),
+        ...(!section.isSingleRun && { [CONTROL]: controlOf(measured, section, row) }),
       };
     }
   }

@@ -9,6 +9,8 @@ export interface Section {
   readonly rows: readonly Row[];
   /** The value at which a measurement is abandoned. The page shows it as a lower bound. */
   readonly limit?: number;
+  /** Whether each cell is the value of one run. Such a table has no control and no verdicts. */
+  readonly isSingleRun?: true;
 }
 
 export interface Column {
@@ -23,5 +25,6 @@ export interface Row {
   readonly label: string;
   /** The measurement's name in the benchmark's report. */
   readonly measurement: string;
-  readonly better: "higher" | "lower";
+  /** Omitted in a section without verdicts. */
+  readonly better?: "higher" | "lower";
 }

@@ -20,6 +20,8 @@ import {
 } from "../load/service/service-load.ts";
 import { failover } from "./failover-section.ts";
 import type { Column, Row, Section } from "./section.ts";
+import { streamsCorrectness } from "./streams-correctness-section.ts";
+import { streamsCosts } from "./streams-costs-section.ts";
 import { streamsThroughput } from "./streams-section.ts";
 
 const higherIsBetter = (label: string, measurement: string): Row => ({
@@ -423,5 +425,7 @@ export const sections: readonly Section[] = [
   network,
   failover,
   dropIn,
+  streamsCorrectness,
+  streamsCosts,
   streamsThroughput,
 ];
