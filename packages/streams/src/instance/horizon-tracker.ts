@@ -17,7 +17,7 @@ import { messageOf, type Timer } from "@naru/runtime";
 import { QUIET_WAIT_MS } from "../task/task-horizons.ts";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { partitionName } from "./group-tasks.ts";
-import { HorizonWarnings, STALL_MS } from "./horizon-warnings.ts";
+import { HorizonWarnings } from "./horizon-warnings.ts";
 import { lowerProgress, withBacklogTime, type Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
@@ -157,7 +157,7 @@ export class HorizonTracker {
         const progress = withBacklogTime(listed, marks.reachedTimeOf(topic), host.nowMs());
         if (progress.time >= until || progress.releasedTo < from) return progress;
 
-        const isQuiet = progress.time >= until - QUIET_WAIT_MS + STALL_MS;
+        const isQuiet = progress.time >= until - QUIET_WAIT_MS;
         return { ...progress, releasedTo: from - 1, holder: { topic, partition, isQuiet } };
       });
     });
