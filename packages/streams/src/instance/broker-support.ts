@@ -3,6 +3,7 @@ import { clusterBehind } from "@naru/client/parts";
 import { apis, ProtocolError, ZERO_UUID, type ApiDefinition } from "@naru/protocol";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
+import { AT_LEAST_ONCE_ADVICE } from "./transaction-support.ts";
 
 /** The first JoinGroup version with `group.instance.id` (KIP-345, Kafka 2.3). */
 const STATIC_MEMBERSHIP_VERSION = 5;
@@ -35,8 +36,8 @@ export async function checkBrokerSupport(
   if (isExactlyOnce && !supports(apis.TxnOffsetCommit, FENCED_COMMIT_VERSION)) {
     throw new ProtocolError(
       "UNSUPPORTED_VERSION",
-      "exactly_once_v2 requires Apache Kafka 2.5 or later on every broker. Upgrade the brokers, " +
-        'or set processingGuarantee to "at_least_once".',
+      "Exactly-once processing requires Apache Kafka 2.5 or later, with transactions, on every " +
+        `broker. Upgrade the brokers, ${AT_LEAST_ONCE_ADVICE}`,
     );
   }
   return { hasStaticMembership: supports(apis.JoinGroup, STATIC_MEMBERSHIP_VERSION) };

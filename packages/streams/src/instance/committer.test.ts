@@ -33,6 +33,7 @@ function run(
   } as const;
   return ScriptedTasks.run({ define: topology, options: settings }, async (script) => {
     const collector = {
+      outboxBytes: 1,
       drain: async () => void script.events.push("drain"),
       async commit(offsets: readonly OffsetToCommit[]) {
         script.events.push(`commit ${offsets.map((it) => `${it.topic}@${it.offset}`).join(" ")}`);
@@ -364,3 +365,15 @@ test("a flush hands its records to the producer after each time slice", async ()
     });
   }
 });
+
+test("after a transaction has outlasted its timeout, records are buffered until the commit", () =>
+  run({ processingGuarantee: "exactly_once_v2" }, async (committer, script) => {
+    for (const openMs of [30_000, 31_000]) {
+      await committer.drain();
+      assert.deepEqual(script.takeEvents(), ["drain"]);
+      await script.clock.after(openMs);
+      assert.equal(committer.abandonTransaction() !== undefined, openMs > 30_500);
+    }
+    await committer.drain();
+    assert.deepEqual(script.takeEvents(), []);
+  }));

@@ -9,6 +9,7 @@ import { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
 import { isRecoverable, Retries, unlessAborted } from "./retries.ts";
 import type { RunningTask } from "./running-task.ts";
+import { checkTransactionSupport } from "./transaction-support.ts";
 
 /**
  * An empty fetch does not end a poll, but may let an idling task proceed. Poll timeouts therefore
@@ -41,6 +42,7 @@ export class StreamLoop {
   /** Whether a poll is waiting for records. Interrupting other polls would starve input. */
   #isWaiting = false;
   #needsRestart = true;
+  #hasCheckedTransactions = false;
   /** Whether a record was processed since the last restart. */
   #hasProcessed = false;
   #waitingPollMs = POLL_MS_MIN;
@@ -111,11 +113,20 @@ export class StreamLoop {
     if (this.#wakeup.signal.aborted) this.#wakeup = new AbortController();
     if (this.local.interruption !== undefined) throw this.local.interruption;
     if (this.#needsRestart) {
-      await unlessAborted(this.#collector.open(this.local), this.#stopSignal);
+      await unlessAborted(this.#openProducer(), this.#stopSignal);
       this.#needsRestart = false;
       this.#hasProcessed = false;
     }
     await this.#applyAssignment();
+  }
+
+  async #openProducer(): Promise<void> {
+    const { kafka, host } = this.#parts;
+    const opening = this.#collector.open(this.local);
+    if (this.#hasCheckedTransactions || !host.settings.isExactlyOnce) return opening;
+
+    await checkTransactionSupport(kafka, this.local.instanceId, opening);
+    this.#hasCheckedTransactions = true;
   }
 
   async #applyAssignment(): Promise<void> {

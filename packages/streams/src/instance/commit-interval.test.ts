@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { StreamsOptions } from "../index.ts";
+import { CommitInterval } from "./commit-interval.ts";
+import { a, out, ScriptedTasks } from "./scripted-tasks.fixture.ts";
+
+interface Load {
+  /** The unprocessed records after this many milliseconds. Each takes 10 ms. */
+  readonly lagAt: (ms: number) => number;
+  readonly stallsAtMs?: number;
+  readonly options?: Partial<StreamsOptions>;
+}
+
+/** Returns the time until the first commit is due. */
+async function intervalMs({ lagAt, stallsAtMs = Infinity, options = {} }: Load): Promise<number> {
+  let ms = 0;
+  await ScriptedTasks.run(
+    { define: (builder) => builder.stream(a).to(out), options },
+    async (script) => {
+      const interval = new CommitInterval(script.parts);
+      const startMs = script.clock.monotonicMs();
+      while (interval.dueAtMs(startMs, script.tasks) > startMs + ms) {
+        await script.clock.after(10);
+        ms += 10;
+        script.consumer.lags.set("a", Math.max(0, lagAt(ms)));
+        if (ms > stallsAtMs) continue;
+        await script.process("a", ["key"]);
+        interval.onProcessed(10);
+      }
+    },
+  );
+  return ms;
+}
+
+const endless = (): number => 1_000_000;
+
+test("a backlog extends the interval to 3 s", async () => {
+  assert.equal(await intervalMs({ lagAt: endless }), 3_000);
+});
+
+test("an application near its capacity commits after 100 ms, although it always has a lag", async () => {
+  assert.equal(await intervalMs({ lagAt: () => 20 }), 100);
+});
+
+test("the end of a backlog is committed at once, even if live input follows", async () => {
+  assert.equal(await intervalMs({ lagAt: (ms) => 100 - ms / 10 }), 1_000);
+  assert.equal(await intervalMs({ lagAt: (ms) => Math.max(5, 100 - ms / 10) }), 1_000);
+  assert.equal(await intervalMs({ lagAt: (ms) => (ms < 500 ? endless() : 0) }), 500);
+});
+
+test("a backlog that makes no progress is committed after 100 ms", async () => {
+  assert.equal(await intervalMs({ lagAt: endless, stallsAtMs: 500 }), 600);
+});
+
+test("commitIntervalMs and the transaction timeout limit the interval of a backlog", async () => {
+  assert.equal(await intervalMs({ lagAt: endless, options: { commitIntervalMs: 100 } }), 100);
+  const producer = { transactionTimeoutMs: 2_000 };
+  assert.equal(await intervalMs({ lagAt: endless, options: { producer } }), 500);
+});
