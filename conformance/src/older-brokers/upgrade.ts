@@ -54,7 +54,10 @@ async function startClients(
     .stream(topic(plainTopic, { key: serdes.string, value: serdes.string }))
     .groupBy(() => "all")
     .count({ store: "counts" });
-  const streams = new KafkaStreams(kafka, builder, { applicationId: "counter" });
+  const streams = new KafkaStreams(kafka, builder, {
+    applicationId: "counter",
+    processingGuarantee: "at_least_once",
+  });
   await streams.start();
 
   let round = 0;

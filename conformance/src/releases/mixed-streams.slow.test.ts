@@ -4,30 +4,42 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { BROKER } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger } from "@naru/runtime";
-import type { KafkaStreams, StreamsBuilder } from "@naru/streams";
+import type { SimulatedNode } from "@naru/runtime/simulated";
+import type { KafkaStreams, StreamsBuilder, StreamsOptions } from "@naru/streams";
 import { exactlyOnce, StreamsFixture } from "../../../packages/streams/test/test-cluster.ts";
 import { checkOut, root } from "../../../tools/releases/checkout.ts";
 import { LAST_RELEASE } from "../../../tools/releases/release-list.ts";
 import { loadPackages } from "./counts/packages.ts";
 
 function loadRelease(commit: string): ReturnType<typeof loadPackages> {
-  return loadPackages(checkouts.use(checkOut(commit)).directory);
+  return releases.getOrInsertComputed(commit, () =>
+    loadPackages(checkouts.use(checkOut(commit)).directory),
+  );
 }
 
+const releases = new Map<string, ReturnType<typeof loadPackages>>();
 const checkouts = new DisposableStack();
 const versions = {
   /** The last release whose foreign-key joins depend on the format. */
   "68c72ddd": await loadRelease("68c72ddd"),
+  /** The last release whose default is at-least-once. */
+  d4d18da5: await loadRelease("d4d18da5"),
   released: await loadRelease(LAST_RELEASE),
   current: await loadPackages(root),
 };
 after(() => checkouts.dispose());
 const words = Array.from("abcdefghijkl");
 
+interface Deployment {
+  readonly joins?: boolean;
+  readonly machine?: string | SimulatedNode;
+  readonly options?: Partial<StreamsOptions>;
+}
+
 function start(
   fixture: StreamsFixture,
   version: keyof typeof versions,
-  { joins = false, machine = "one" } = {},
+  { joins = false, machine = "one", options = exactlyOnce }: Deployment = {},
 ): Promise<KafkaStreams> {
   const { client, streams } = versions[version];
   const text = (name: string) =>
@@ -41,7 +53,7 @@ function start(
     .mapValues(String)
     .to(text("out"));
 
-  return run(fixture, version, builder, machine);
+  return run(fixture, version, builder, { machine, options });
 }
 
 /** Starts a foreign-key join whose left serde appends `padding` to each value. */
@@ -67,25 +79,25 @@ function startJoin(
     .toStream()
     .to(client.topic("out", text));
 
-  return run(fixture, version, builder, machine);
+  return run(fixture, version, builder, { machine });
 }
 
 async function run(
   fixture: StreamsFixture,
   version: keyof typeof versions,
   builder: StreamsBuilder,
-  machine: string,
+  { machine, options = exactlyOnce }: Deployment,
 ): Promise<KafkaStreams> {
   const { client, streams } = versions[version];
   const kafka = new client.Kafka({
     bootstrapServers: `${BROKER}:9092`,
-    runtime: fixture.sim.node(`${version}-${machine}`),
+    runtime: typeof machine === "object" ? machine : fixture.sim.node(`${version}-${machine}`),
     logger: { ...silentLogger, warn: (line) => void fixture.warnings.push(line) },
   });
   const instance = new streams.KafkaStreams(kafka, builder, {
     applicationId: "app",
-    applicationServer: `${version}-${machine}:80`,
-    ...exactlyOnce,
+    ...(typeof machine === "string" && { applicationServer: `${version}-${machine}:80` }),
+    ...options,
   });
   await instance.start();
   return instance;
@@ -185,3 +197,49 @@ for (const release of ["68c72ddd", "released"] as const) {
       assert.deepEqual(fixture.warnings, []);
     }));
 }
+
+test("an at-least-once group with live input rolls to the default, exactly-once, with exact counts", () =>
+  StreamsFixture.run(4, async (fixture) => {
+    const { sim, kafka } = fixture;
+    const machines = [sim.node("one"), sim.node("two")];
+    const instances: (KafkaStreams | undefined)[] = [];
+    const deploy = async (at: number, version: keyof typeof versions, options = {}) => {
+      await instances[at]?.close();
+      instances[at] = await start(fixture, version, { machine: machines[at]!, options });
+      await sim.clock.after(3_000);
+    };
+
+    const stop = new AbortController();
+    const sending = (async () => {
+      await using producer = kafka.producer();
+      let count = 0;
+      for (; !stop.signal.aborted; count += 1) {
+        await producer.send(words.map((word) => ({ topic: "t", key: `${count}`, value: word })));
+        await sim.clock.after(250);
+      }
+      return count;
+    })();
+
+    for (const at of [0, 1]) await deploy(at, "d4d18da5");
+    for (const at of [0, 1])
+      await deploy(at, "d4d18da5", { consumer: { isolationLevel: "read_committed" } });
+    await deploy(0, "current");
+
+    // The old instance takes over from a killed one, whose transaction is still open.
+    await deploy(0, "current", { commitIntervalMs: 20_000 });
+    machines[0] = machines[0]!.kill();
+    instances[0] = undefined;
+    await sim.clock.after(65_000);
+    assert.equal(instances[1]!.tasks().length, 8);
+
+    for (const at of [0, 1]) await deploy(at, "current");
+    stop.abort();
+    const count = await sending;
+    await sim.clock.after(5_000);
+
+    const latest = new Map((await fixture.results()).map((result) => [result[0], result]));
+    assert.deepEqual(
+      [...latest.values()].sort(),
+      words.map((word) => `${word}=${count}`),
+    );
+  }));

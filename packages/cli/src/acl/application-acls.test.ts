@@ -88,7 +88,7 @@ test("an exactly-once streams application needs no other ACLs", async () => {
     .groupBy((_key, word) => word)
     .count({ store: "counts" });
   counts.toStream().mapValues(String).to(topic("word-counts", text));
-  const options = { applicationId: "word-count", processingGuarantee: "exactly_once_v2" } as const;
+  const options = { applicationId: "word-count" };
 
   await rig.sim.run(async () => {
     await using streams = new KafkaStreams(kafka, builder, options);
