@@ -151,19 +151,10 @@ async function runTrial(
 async function readTotals(kafka: Kafka, { applicationId, shape }: Trial): Promise<Totals> {
   const output = topic(applicationId, { key: serdes.string });
   await using consumer = kafka.consumer({ topics: [output], autoOffsetReset: "earliest" });
-  const ends = await consumer.endOffsets(
-    Array.from({ length: PARTITION_COUNT }, (_, partition) => ({ topic: output.name, partition })),
-  );
 
   const totals: Totals = new Map();
-  const deadlineMs = performance.now() + READ_LIMIT_MS;
-  let unreadCount = ends.reduce((sum, { offset }) => sum + offset, 0);
-  while (unreadCount > 0) {
-    if (performance.now() > deadlineMs) throw new Error(`Reading ${output.name} timed out.`);
-    for (const { key, value } of await consumer.poll()) {
-      addResult(totals, shape, key!, Buffer.from(value!));
-      unreadCount -= 1;
-    }
-  }
+  const signal = AbortSignal.timeout(READ_LIMIT_MS);
+  for await (const { key, value } of consumer.records({ until: "end", signal }))
+    addResult(totals, shape, key!, Buffer.from(value!));
   return totals;
 }
