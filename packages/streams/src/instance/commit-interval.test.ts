@@ -44,7 +44,7 @@ test("an application near its capacity commits after 100 ms, although it always 
 
 test("the end of a backlog is committed at once, even if live input follows", async () => {
   assert.equal(await intervalMs({ lagAt: (ms) => 100 - ms / 10 }), 1_000);
-  assert.equal(await intervalMs({ lagAt: (ms) => Math.max(5, 100 - ms / 10) }), 1_000);
+  assert.equal(await intervalMs({ lagAt: (ms) => Math.max(50, 100 - ms / 10) }), 1_000);
   assert.equal(await intervalMs({ lagAt: (ms) => (ms < 500 ? endless() : 0) }), 500);
 });
 

@@ -20,7 +20,7 @@ export class CommitInterval {
   /** The value of `process-total` at the last commit. */
   #countAtCommit = 0;
   /** The value that `process-total` will have at the end of the backlog. */
-  #countAtBacklogEnd = 0;
+  #countAtBacklogEnd: number | undefined;
 
   constructor(parts: InstanceParts) {
     this.#parts = parts;
@@ -36,7 +36,7 @@ export class CommitInterval {
   reset(): void {
     this.#processingMs = 0;
     this.#countAtCommit = this.#count;
-    this.#countAtBacklogEnd = 0;
+    this.#countAtBacklogEnd = undefined;
   }
 
   /** Returns when the next commit is due, on the monotonic clock. */
@@ -53,7 +53,9 @@ export class CommitInterval {
   }
 
   #hasBacklog(tasks: readonly RunningTask[]): boolean {
-    if (this.#count < this.#countAtBacklogEnd) return tasks.some(({ hasBacklog }) => hasBacklog);
+    // Records that arrive later do not extend the interval again.
+    if (this.#countAtBacklogEnd !== undefined)
+      return this.#count < this.#countAtBacklogEnd && tasks.some(({ hasBacklog }) => hasBacklog);
 
     const processedCount = this.#count - this.#countAtCommit;
     const lag = tasks.flatMap((task) => task.lags()).reduce((sum, each) => sum + each.lag, 0);
