@@ -14,6 +14,12 @@ export const streams: readonly Program[] = [
     backlog: DEFAULT_BATCHES,
     hasOutput: true,
     link: { roundTripMs: 40 },
+    allowances: {
+      elapsedMs: {
+        max: 1_400,
+        reason: "Exactly-once waits for the round trips of each transaction.",
+      },
+    },
     async run(testbed) {
       const { serdes, topic } = testbed.naru.client;
       const builder = new testbed.naru.streams.StreamsBuilder();
@@ -28,6 +34,9 @@ export const streams: readonly Program[] = [
     name: "streams-count-restart",
     partitionCount: 3,
     recordCount: 400,
+    allowances: {
+      requests: { max: 1_350, reason: "Exactly-once commits a transaction every 100 ms." },
+    },
     async run(testbed) {
       const builder = new testbed.naru.streams.StreamsBuilder();
       const counts = source(testbed, builder).groupByKey().count({ store: "counts" });
