@@ -108,6 +108,7 @@ class WordCountBench implements AsyncDisposable {
       applicationId,
       bootstrapServers: this.bootstrap,
       stateDir: this.stateDir,
+      processingGuarantee: "at_least_once",
     };
     return new RunningProcess(process.execPath, [...flags, this.#program, JSON.stringify(options)]);
   }
