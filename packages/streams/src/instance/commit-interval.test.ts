@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Kafka } from "@naru/client";
 import type { StreamsOptions } from "../index.ts";
 import { CommitInterval } from "./commit-interval.ts";
 import { a, out, ScriptedTasks } from "./scripted-tasks.fixture.ts";
@@ -17,15 +18,16 @@ async function intervalMs({ lagAt, stallsAtMs = Infinity, options = {} }: Load):
   await ScriptedTasks.run(
     { define: (builder) => builder.stream(a).to(out), options },
     async (script) => {
-      const interval = new CommitInterval(script.parts);
-      const startMs = script.clock.monotonicMs();
-      while (interval.dueAtMs(startMs, script.tasks) > startMs + ms) {
-        await script.clock.after(10);
-        ms += 10;
+      // Unlike the simulated clock, this one advances during synchronous work.
+      const kafka = { runtime: { clock: { monotonicMs: () => ms } } } as Kafka;
+      const interval = new CommitInterval({ ...script.parts, kafka });
+      while (interval.dueAtMs(0, script.tasks) > ms) {
+        if (ms < stallsAtMs) await script.poll("a", ["key"]);
+        interval.measure(() => {
+          ms += 10;
+          return script.tasks[0]!.process();
+        });
         script.consumer.lags.set("a", Math.max(0, lagAt(ms)));
-        if (ms > stallsAtMs) continue;
-        await script.process("a", ["key"]);
-        interval.onProcessed(10);
       }
     },
   );

@@ -26,10 +26,14 @@ export class CommitInterval {
     this.#parts = parts;
   }
 
-  /** Called after a time slice in which a task had work. */
-  onProcessed(durationMs: number): void {
-    this.#processingMs += durationMs;
+  /** Runs and times one slice of processing, which returns whether any task had work. */
+  measure(process: () => boolean): boolean {
+    const startMs = this.#nowMs;
+    if (!process()) return false;
+
     this.#lastProcessedAtMs = this.#nowMs;
+    this.#processingMs += this.#lastProcessedAtMs - startMs;
+    return true;
   }
 
   /** Called after a commit or a rollback. */

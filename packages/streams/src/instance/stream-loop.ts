@@ -143,10 +143,7 @@ export class StreamLoop {
 
     if (this.#committer.needsBuffering(tasks)) return this.#committer.startBuffering();
 
-    const { clock } = this.#parts.kafka.runtime;
-    const startMs = clock.monotonicMs();
-    const hasProcessed = this.#process(tasks);
-    if (hasProcessed) this.#committer.interval.onProcessed(clock.monotonicMs() - startMs);
+    const hasProcessed = this.#committer.interval.measure(() => this.#process(tasks));
     this.#hasProcessed ||= hasProcessed && tasks.some(({ hasAdvanced }) => hasAdvanced);
     await this.#maintainCaches(tasks);
     await this.#committer.advanceHorizons(tasks);

@@ -49,7 +49,7 @@ export async function checkTransactionSupport(
 
 function explained(failure: unknown, transactionalId: string): Error {
   // A TransactionError adds advice for the owner of a producer.
-  const error = isErrorNamed(failure, "TransactionError") ? (failure as Error).cause : failure;
+  const error = isErrorNamed(failure, "TransactionError") ? failure.cause : failure;
   const withFix = (fix: string): string =>
     `Exactly-once processing cannot start: ${messageOf(error)} ${fix}, ${AT_LEAST_ONCE_ADVICE}`;
 

@@ -19,10 +19,10 @@ export interface TransactionLimits {
 }
 
 /**
- * Derives the timeout, unless `producer.transactionTimeoutMs` is set. It covers the commit interval,
- * the calls that a commit waits for, and a stall such as a slow function or a leader election. The
- * stall is shorter than the session, so that the transaction of a killed instance normally ends
- * before its tasks move.
+ * Derives the timeout, unless `producer.transactionTimeoutMs` is set. It covers the commit
+ * interval, the calls that a commit waits for, and a stall such as a slow function or a leader
+ * election. The stall is shorter than the session, so that the transaction of a killed instance
+ * normally ends before its tasks move.
  */
 export function transactionLimits(
   { defaults }: Pick<Kafka, "defaults">,

@@ -21,7 +21,7 @@ const optionalText = {
   state: "has-effect",
 } as const;
 
-/** The configuration keys of an application, with the defaults of Kafka Streams 4.3 for exactly-once. */
+/** The configuration keys of an application, with Kafka Streams 4.3's exactly-once defaults. */
 export const streamsConfigs = {
   "application.id": {
     ...optionalText,
