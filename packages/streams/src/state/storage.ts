@@ -54,7 +54,7 @@ export interface Storage {
   range(range: KeyRange): Iterable<Row>;
   write(write: Write): void;
   /**
-   * Deletes up to `countMax` of the first rows of a range, without reading them. Returns the key
+   * Deletes up to `countMax` of the first rows of a range, faster than `write`. Returns the key
    * from which rows may remain, or undefined if none does.
    */
   readonly deleteRange?:
@@ -62,7 +62,8 @@ export interface Storage {
     | undefined;
   commit(checkpoint: Checkpoint): void;
   /**
-   * Runs slow file maintenance off the event loop. Reads are allowed meanwhile, but writes are not.
+   * Runs slow file maintenance off the event loop, and completes a commit that would have blocked
+   * it. Reads are allowed meanwhile, but writes are not.
    */
   readonly afterCommit?: ((workers: Workers) => Promise<void>) | undefined;
   /** Defined if writing in key order is so much faster that a large restore should sort first. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { after, test } from "node:test";
+import { after, test, type TestContext } from "node:test";
 import type { RocksDatabase as Database } from "@harperfast/rocksdb-js";
 import { slow } from "@naru/harness/test-size";
 import { nodeRuntime } from "@naru/runtime/node";
@@ -16,7 +16,7 @@ import type { RocksDbStorage } from "./rocksdb-storage.ts";
 after(removeStores);
 
 const MIB = 1024 * 1024;
-const { RocksDatabase } = loadLibrary();
+const { RocksDatabase, Transaction } = loadLibrary();
 const { workers } = nodeRuntime();
 rocksDbStorage({ memoryMaxBytes: 8 * MIB });
 
@@ -50,17 +50,129 @@ test("a store with a changelog writes a commit to its files within a minute", as
   assert.equal(timers.length, 1, "an idle store is not flushed again");
 });
 
-test("a flush during a transaction writes only the earlier commits", async () => {
+for (const order of ["before", "after"]) {
+  test(`a flush does not commit a transaction that began ${order} its start`, async () => {
+    const files = new StoreOnDisk(engines.rocksdb);
+    const storage = files.open();
+    commitNext(storage);
+
+    const earlierFlush = order === "after" ? flush(storage) : undefined;
+    storage.write({ key: "shared 0", value: "uncommitted", timestamp: 2 });
+    await (earlierFlush ?? flush(storage));
+    // Rows that the first flush committed would reach the files only now.
+    await flush(storage);
+
+    assert.equal(verifiedCommit(files.copy().open()), 1);
+    commitNext(storage);
+    assert.equal(verifiedCommit(storage), 2);
+  });
+}
+
+test("only a row that exists gets a tombstone", () => {
   const files = new StoreOnDisk(engines.rocksdb);
+  const storage = files.open();
+  storage.write({ key: "committed", value: "", timestamp: 0 });
+  storage.commit({ topicId: "t", offsets: { 0: 1 } });
+
+  storage.write({ key: "uncommitted", value: "", timestamp: 0 });
+  for (const key of ["committed", "uncommitted", "absent 1", "absent 2"])
+    storage.write({ key, value: null, timestamp: 0 });
+  storage.commit({ topicId: "t", offsets: { 0: 2 } });
+
+  const property = "rocksdb.num-deletes-active-mem-table";
+  assert.equal(
+    withDatabase(files, (each) => each.getDBIntProperty(property)),
+    2,
+  );
+  assert.deepEqual([...storage.range({ from: "" })], []);
+});
+
+test("a range is deleted in steps", () => {
+  const storage = new StoreOnDisk(engines.rocksdb).open();
+  for (const key of "abcde") storage.write({ key, value: "", timestamp: 0 });
+  const keys = (): string => Array.from(storage.range({ from: "" }), ({ key }) => key).join("");
+
+  const next = storage.deleteRange!("b", "e", 2);
+  assert.equal(keys(), "ade");
+  assert.equal(storage.deleteRange!(next!, "e", 2), undefined);
+  assert.equal(keys(), "ae");
+});
+
+/** Opens a store with one commit, whose database then reports a write stall. */
+function stalledStore(context: TestContext, { isRestorable = true } = {}) {
+  const polls: (() => void)[] = [];
+  let onPoll = (): void => {};
+  const schedule: Clock["schedule"] = (delayMs, callback) => {
+    if (delayMs < 1_000 && polls.push(callback)) onPoll();
+    return { cancel: () => {} };
+  };
+  const files = new StoreOnDisk(engines.rocksdb, { isRestorable, clock: { schedule } as Clock });
   const storage = files.open();
   commitNext(storage);
 
-  storage.write({ key: "shared 0", value: "uncommitted", timestamp: 2 });
-  await flush(storage);
+  const stall = context.mock.method(RocksDatabase.prototype, "isWriteStalled", () => true);
+  const poll = (): void => polls.splice(0).forEach((callback) => callback());
+  return {
+    files,
+    storage,
+    poll,
+    commits: context.mock.method(Transaction.prototype, "commitSync").mock,
+    waiting: () => new Promise<void>((resolve) => (onPoll = resolve)),
+    endStall: (): void => {
+      stall.mock.restore();
+      poll();
+    },
+  };
+}
 
-  assert.equal(verifiedCommit(files.copy().open()), 1);
+test("a commit during a write stall is readable, and is written when the stall ends", async (context) => {
+  const { files, storage, commits, endStall } = stalledStore(context);
   commitNext(storage);
-  assert.equal(verifiedCommit(storage), 2);
+  const completion = storage.afterCommit!(workers);
+  assert.deepEqual([verifiedCommit(storage), commits.callCount()], [2, 0]);
+
+  endStall();
+  await completion;
+  storage.close();
+  assert.equal(verifiedCommit(files.open()), 2);
+});
+
+test("a flush writes nothing to the database during a write stall", async (context) => {
+  const { storage, commits, waiting, endStall } = stalledStore(context);
+  const flushed = flush(storage);
+  await Promise.race([flushed, waiting()]);
+  assert.equal(commits.callCount(), 0);
+
+  endStall();
+  await flushed;
+  assert.equal(commits.callCount(), 2);
+});
+
+test("a write stall whose compaction has failed ends with an error", async (context) => {
+  const { files, storage, poll } = stalledStore(context);
+  commitNext(storage);
+  const completion = storage.afterCommit!(workers);
+
+  withDatabase(files, (each) => each.setLastError({ message: "No space left on device" }));
+  poll();
+  await assert.rejects(completion, { code: "STORE_FAILED", message: /No space left/ });
+});
+
+test("a store without a changelog completes a deferred commit when it closes", (context) => {
+  const { files, storage } = stalledStore(context, { isRestorable: false });
+  commitNext(storage);
+
+  storage.close();
+  assert.equal(verifiedCommit(files.open()), 2);
+});
+
+test("a deferred commit is not completed with a part of the next transaction", (context) => {
+  const { files, storage, commits } = stalledStore(context, { isRestorable: false });
+  commitNext(storage);
+  storage.write({ key: "shared 0", value: "uncommitted", timestamp: 3 });
+
+  storage.close();
+  assert.deepEqual([commits.callCount(), verifiedCommit(files.open())], [0, 1]);
 });
 
 test("the write buffers of all stores stay within one limit, also when stores go idle", async () => {

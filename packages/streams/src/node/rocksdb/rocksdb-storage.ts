@@ -4,13 +4,17 @@
  *
  * Like Kafka Streams, a store with a changelog has no write-ahead log. A crash loses the commits
  * since the last flush, and the changelog restores them. Any other store logs each commit.
+ *
+ * While compaction lags, RocksDB stalls writes by sleeping in the calling thread. A commit is then
+ * deferred, and `afterCommit` completes it when the stall has ended.
  */
 import type { RocksDatabase, Transaction } from "@harperfast/rocksdb-js";
 import { messageOf, type Timer } from "@naru/runtime";
-import type { Bytes } from "../../bytes/bytes.ts";
+import { successor, type Bytes } from "../../bytes/bytes.ts";
 import type { KeyRange } from "../../state/sorted-map.ts";
 import { isRow } from "../../state/storage.ts";
 import type { Checkpoint, OpenSettings, Row, Storage, Write } from "../../state/storage.ts";
+import { firstRows } from "../../state/write-layer.ts";
 import type { StreamsError } from "../../streams-error.ts";
 import { discardDamagedStore, storeFailedError } from "../store-failure.ts";
 import { readLastCommit, writeCommit } from "./commit-rows.ts";
@@ -24,6 +28,8 @@ import type { WriteBuffers } from "./write-buffers.ts";
 const FLUSH_INTERVAL_MS = 60_000;
 /** A flush syncs the commits to disk. SQLite's write-ahead log is synced at the same size. */
 const LOGGED_BUFFER_BYTES = 4 * 1024 * 1024;
+/** The library has no event for the end of a write stall. */
+const STALL_POLL_MS = 20;
 
 interface RocksDbSettings extends OpenSettings {
   readonly library: Library;
@@ -39,6 +45,8 @@ export class RocksDbStorage implements Storage {
   #commitNumber = 0;
   /** The writes since the last commit. */
   #transaction: Transaction | undefined;
+  /** The checkpoint of a commit that waits for the end of a write stall. */
+  #deferred: Checkpoint | undefined;
   /** Set while the write buffer has commits. */
   #flushTimer: Timer | undefined;
   /** The first failure. Nothing is read or written after it. */
@@ -69,24 +77,41 @@ export class RocksDbStorage implements Storage {
 
   write(write: Write): void {
     this.#runGuarded(() => {
-      if (isRow(write)) this.#writer.putSync(storedKeyOf(write.key), storedValueOf(write));
-      else this.#writer.removeSync(storedKeyOf(write.key));
+      // The transaction is incomplete again, so a deferred commit becomes a part of the next one.
+      this.#deferred = undefined;
+
+      const key = storedKeyOf(write.key);
+      if (isRow(write)) this.#writer.putSync(key, storedValueOf(write));
+      // Scans step over tombstones, and most sessions are deleted before they are stored.
+      else if (this.#reader.getBinaryFastSync(key) !== undefined) this.#writer.removeSync(key);
     });
+  }
+
+  /** Unlike `write`, does not look each key up again. */
+  deleteRange(from: Bytes, to: Bytes, countMax: number): Bytes | undefined {
+    const rows = firstRows(this.range({ from, to }), countMax);
+    this.#runGuarded(() => {
+      if (rows.length > 0) this.#deferred = undefined;
+      for (const { key } of rows) this.#writer.removeSync(storedKeyOf(key));
+    });
+    return rows.length < countMax ? undefined : successor(rows.at(-1)!.key);
   }
 
   commit(checkpoint: Checkpoint): void {
     const isChanged = JSON.stringify(checkpoint) !== JSON.stringify(this.checkpoint);
     this.#runGuarded(() => {
       if (!isChanged && this.#transaction === undefined) return;
-      this.#commitWith(checkpoint);
-      this.#flushTimer ??= this.#settings.clock.schedule(FLUSH_INTERVAL_MS, () => {
-        void this.flush();
-      });
+      this.#deferred = checkpoint;
+      if (!this.#opened.isWriteStalled()) this.#commitDeferred();
     });
     this.checkpoint = checkpoint;
   }
 
   async afterCommit(): Promise<void> {
+    while (this.#deferred !== undefined && this.#runGuarded(() => this.#isStalled))
+      await this.#pause();
+    this.#runGuarded(() => this.#commitDeferred());
+
     if (this.#flushTimer !== undefined) {
       const sizeBytes = this.#runGuarded(() =>
         this.#opened.getDBIntProperty("rocksdb.size-all-mem-tables"),
@@ -95,10 +120,7 @@ export class RocksDbStorage implements Storage {
     }
 
     // A failed compaction does not always stop writes.
-    this.#runGuarded(() => {
-      const error = this.#database?.getLastError() ?? undefined;
-      if (error !== undefined) throw error;
-    });
+    this.#runGuarded(() => this.#throwBackgroundError());
   }
 
   /** Writes the write buffer to a file, and frees it. The next `afterCommit` throws a failure. */
@@ -107,6 +129,7 @@ export class RocksDbStorage implements Storage {
     this.#cancelFlush();
     try {
       await database?.flush({ allowWriteStall: true });
+      while (database === this.#database && this.#isStalled) await this.#pause();
       if (database !== this.#database || this.#transaction !== undefined) return;
 
       // RocksDB frees a flushed buffer only at the second write after the flush.
@@ -126,6 +149,13 @@ export class RocksDbStorage implements Storage {
   }
 
   close(): void {
+    try {
+      // A changelog restores a deferred commit, without blocking.
+      if (!this.#settings.isRestorable) this.#commitDeferred();
+    } catch {
+      // The files keep the previous commit, as after a crash.
+    }
+
     const database = this.#detach();
     if (database !== undefined) closeDatabase(database);
   }
@@ -145,6 +175,22 @@ export class RocksDbStorage implements Storage {
     return this.#transaction;
   }
 
+  /** Throws after a failed compaction, because its stall would never end. */
+  get #isStalled(): boolean {
+    if (this.#database?.isWriteStalled() !== true) return false;
+    this.#throwBackgroundError();
+    return true;
+  }
+
+  #throwBackgroundError(): void {
+    const error = this.#database?.getLastError() ?? undefined;
+    if (error !== undefined) throw error;
+  }
+
+  #pause(): Promise<void> {
+    return new Promise((resolve) => this.#settings.clock.schedule(STALL_POLL_MS, resolve));
+  }
+
   #open(): void {
     const { library, writeBuffers, isRestorable } = this.#settings;
     this.#database = openDatabase(library, this.#path, {
@@ -155,6 +201,17 @@ export class RocksDbStorage implements Storage {
     const commit = readLastCommit(this.#database);
     this.checkpoint = commit?.checkpoint;
     this.#commitNumber = commit?.number ?? 0;
+  }
+
+  #commitDeferred(): void {
+    const checkpoint = this.#deferred;
+    if (checkpoint === undefined) return;
+
+    this.#deferred = undefined;
+    this.#commitWith(checkpoint);
+    this.#flushTimer ??= this.#settings.clock.schedule(FLUSH_INTERVAL_MS, () => {
+      void this.flush();
+    });
   }
 
   #commitWith(checkpoint: Checkpoint): void {
@@ -170,6 +227,7 @@ export class RocksDbStorage implements Storage {
     const [database, transaction] = [this.#database, this.#transaction];
     this.#database = undefined;
     this.#transaction = undefined;
+    this.#deferred = undefined;
     this.#cancelFlush();
     transaction?.abort();
     return database;
@@ -194,6 +252,7 @@ export class RocksDbStorage implements Storage {
     if (this.#error !== undefined) return this.#error;
     const path = this.#path;
     const { isRestorable } = this.#settings;
+    this.#deferred = undefined;
     this.close();
     if (!isDamage(cause)) return (this.#error = storeFailedError(path, cause));
 
