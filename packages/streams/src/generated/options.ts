@@ -26,7 +26,7 @@ export interface StreamsKeyOptions {
   readonly topologyOptimization?: string | undefined;
   /**
    * Directory for state stores and process ids. Defaults to naru-streams in the system's
-   * temporary directory.
+   * temporary directory, or to naru-streams-UID if another user has taken that.
    *
    * Kafka: `state.dir`. No default.
    */

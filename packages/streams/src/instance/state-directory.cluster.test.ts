@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
-import * as fs from "node:fs";
-import { after, test } from "node:test";
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import os from "node:os";
+import { after, test, type TestContext } from "node:test";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { nodeRuntime } from "@naru/runtime/node";
 import { engines } from "../node/engines.fixture.ts";
@@ -109,6 +111,63 @@ test("a store without a changelog is rejected while it has files of both engines
   fs.renameSync(sqliteFile, `${deployments.stateDir}/s.sqlite`);
   assert.equal(await deployments.run(storages.rocksdb, "0_1"), "0_1");
 });
+
+const onPosix = { skip: process.platform === "win32" };
+const modeOf = (path: string): string => (fs.statSync(path).mode & 0o777).toString(8);
+
+/** Makes a function of `node:fs` fail for some paths, as it does for another user's directory. */
+function deny(context: TestContext, name: "chmodSync" | "accessSync", paths: string[]): void {
+  const original = fs[name];
+  context.mock.method(fs, name, (path: string, mode: number) => {
+    if (paths.includes(path)) throw Object.assign(new Error("denied"), { code: "EACCES" });
+    original(path, mode);
+  });
+  syncBuiltinESMExports();
+  context.after(() => {
+    context.mock.restoreAll();
+    syncBuiltinESMExports();
+  });
+}
+
+for (const isMountPoint of [false, true]) {
+  const title = isMountPoint ? "below a directory that rejects chmod" : "that was readable by all";
+  test(`state ${title} becomes private, and stateDir keeps its mode`, onPosix, async (context) => {
+    const deployments = new Deployments(logged);
+    const paths = ["", "/app", "/app/1"].map((suffix) => deployments.stateDir + suffix);
+    await deployments.run(undefined, "0_1");
+    for (const path of paths) fs.chmodSync(path, 0o755);
+    if (isMountPoint) deny(context, "chmodSync", [paths[1]!]);
+
+    assert.equal(await deployments.run(undefined, "0_1"), "0_1");
+    assert.deepEqual(paths.map(modeOf), ["755", isMountPoint ? "755" : "700", "700"]);
+  });
+}
+
+for (const taken of ["naru-streams", "naru-streams/app"]) {
+  test(
+    `a user gets and keeps another default directory if ${taken} is taken`,
+    onPosix,
+    (context) => {
+      const temporary = newDirectory("state");
+      context.mock.method(os, "tmpdir", () => temporary);
+      const deniedPaths = [`${temporary}/${taken}`];
+      deny(context, "accessSync", deniedPaths);
+      const start = (): string => {
+        const settings = streamsSettings({ applicationId: "app" });
+        const directory = new StateDirectory(nodeRuntime(), settings, []);
+        directory.release();
+        return directory.processId;
+      };
+
+      fs.mkdirSync(deniedPaths[0]!, { recursive: true });
+      const processId = start();
+      assert.equal(modeOf(`${temporary}/naru-streams-${process.geteuid!()}/app`), "700");
+
+      fs.rmdirSync(deniedPaths.pop()!);
+      assert.equal(start(), processId);
+    },
+  );
+}
 
 test("an invalid or contradictory storage option is rejected", () => {
   const storage = storages.rocksdb;

@@ -5,11 +5,13 @@
  *                                       process-id   in group.instance.id and transactional.id
  *                                       <task>/<store>.sqlite or <store>.rocksdb/
  *                                       global/<store>.sqlite or <store>.rocksdb/
+ *
+ * Only their owner can enter `<applicationId>` and `<number>`, which protects all files below.
  */
 import { isDiskError } from "@naru/runtime";
 import type { Clock, Disk, DiskLock, Runtime } from "@naru/runtime";
-import { defaultStateDir } from "../node/machine.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
+import { defaultStateDir, restrictToOwner, usableDefaultStateDir } from "../node/state-access.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { MemoryStorage, type Storage, type StorageEngine } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
@@ -54,10 +56,13 @@ export class StateDirectory {
     this.#timeSlicer = new TimeSlicer(clock);
     this.#disk = disk;
     this.#settings = settings;
-    [this.#path, this.#lock] = lockUnusedDirectory(
-      disk,
-      `${settings.stateDir ?? defaultStateDir()}/${settings.applicationId}`,
-    );
+
+    const { applicationId, stateDir } = settings;
+    const isReal = disk.outlivesProcess === true;
+    const root = stateDir ?? (isReal ? usableDefaultStateDir(applicationId) : defaultStateDir());
+    [this.#path, this.#lock] = lockUnusedDirectory(disk, `${root}/${applicationId}`);
+    // The application's directory may be a mount point, whose mode cannot be changed.
+    if (isReal) for (const each of [`${root}/${applicationId}`, this.#path]) restrictToOwner(each);
 
     const path = `${this.#path}/process-id`;
     try {

@@ -52,7 +52,7 @@ export const streamsConfigs = {
     importance: "high",
     doc:
       "Directory for state stores and process ids. Defaults to naru-streams in the " +
-      "system's temporary directory.",
+      "system's temporary directory, or to naru-streams-UID if another user has taken that.",
   },
   "default.dsl.store": {
     ...optionalText,
