@@ -177,7 +177,7 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Upgrade `kraft.version`, as the message describes.",
   ],
   NARU_STREAMS_JSON_LOSS: [
-    "A JSON serde wrote its first value that does not survive a round trip.",
+    "A store or repartition topic got its first value that is read back as another type, such as a class instance.",
     "Use plain data or another serde.",
   ],
   NARU_STREAMS_KEY_MISMATCH: [

@@ -77,26 +77,24 @@ function topology(location: keyof typeof locations, serde: keyof typeof values):
 const options = { commitIntervalMs: 500 };
 const [first, second, third] = records.map((record) => record.join("="));
 
-const written: Row<{ mean: string; warns?: true }>[] = [
+const written: Row<{ mean: string }>[] = [
   ["a sink", "lossy", { mean: "null" }],
   ["a sink after a cache", "lossy", { mean: "null" }],
   ["a repartition topic", "the default serde", { mean: "NaN" }],
-  ["a repartition topic", "serdes.json", { mean: "null", warns: true }],
   ["a repartition topic", "lossy", { mean: "null" }],
   ["a store", "the default serde", { mean: "NaN" }],
-  ["a store", "serdes.json", { mean: "null", warns: true }],
   ["a store", "lossy", { mean: "null" }],
   ["a store that inherits its serde", "a lossy schema", { mean: "null" }],
 ];
 
-for (const [location, serde, { mean, warns }] of written) {
+for (const [location, serde, { mean }] of written) {
   test(`0/0 in ${location} with ${serde} is written as ${mean}`, () =>
     StreamsFixture.run(1, async (fixture) => {
       await fixture.start(topology(location, serde), options);
       await fixture.send(records);
 
       assert.deepEqual(await fixture.results(), [first, `b={"mean":${mean}}`, third]);
-      assert.match(fixture.warnings.join("\n"), warns ? /^.*is NaN.*lossy: true.*$/ : /^$/);
+      assert.deepEqual(fixture.warnings, []);
     }));
 }
 
@@ -105,6 +103,8 @@ const rejected: Row<{ handler: string; message: RegExp; keepsOldValue?: true }>[
   ["a sink", "a lossy schema", { handler: "production", message: /not finite/ }],
   ["a sink after a cache", "serdes.json", { handler: "production", message: /lossy: true/ }],
   ["a repartition topic", "a schema", { handler: "production", message: /not finite/ }],
+  ["a repartition topic", "serdes.json", { handler: "production", message: /is NaN.*lossy: true/ }],
+  ["a store", "serdes.json", { handler: "processing", message: /is NaN.*lossy: true/ }],
   ["a store", "a schema", { handler: "processing", message: /not finite/ }],
   [
     "a store that inherits its serde",

@@ -6,6 +6,7 @@ import { silentLogger } from "@naru/runtime";
 import { TopologyTestDriver } from "../driver/topology-test-driver.ts";
 import { StreamsBuilder } from "../dsl/streams-builder.ts";
 import { NO_HEADERS } from "../stream-record.ts";
+import { changeSerde } from "./change-serde.ts";
 import type { AnySerde } from "./codec.ts";
 import { inheritedSerdes, adaptExplicitSerde, withJsonLossWarning } from "./internal-serdes.ts";
 import { typedJson } from "./typed-json.ts";
@@ -66,6 +67,51 @@ test("storing a schema's output throws if it cannot be restored from JSON, as wi
   assert.throws(() => stored(tags, '"a b"'), /value is a Set/);
 });
 
+const anything = parsing((value) => value);
+const stateSerdes = [serdes.json(), anything].flatMap((value) => [
+  adaptExplicitSerde(value),
+  inheritedSerdes({ key: value, value }).value,
+]);
+
+test("state rejects the values that an output topic rejects, also inside a table's change", () => {
+  for (const part of [new Set([1]), new Map(), Number.NaN, new Date(Number.NaN), new Error("")]) {
+    const value = { part };
+    assert.throws(() => serdes.json().serialize(value, context), /value\.part is /);
+    for (const serde of stateSerdes) {
+      assert.throws(() => serde.serialize(value, context), /value\.part is .*lossy: true/);
+      const change = { newValue: value, oldValue: null };
+      assert.throws(() => changeSerde(serde).serialize(change, context), /value\.part is /);
+    }
+  }
+});
+
+test("state accepts a Date and a class instance, as an output topic does", () => {
+  const value = {
+    at: new Date(0),
+    point: new (class {
+      x = 1;
+    })(),
+    none: undefined,
+  };
+  for (const serde of stateSerdes)
+    assert.equal(serde.serialize(value, context), serdes.json().serialize(value, context));
+});
+
+test("a Map that a schema creates from an object is not stored as an empty one", () => {
+  const prices = parsing((row: object) => new Map(Object.entries(row)));
+  assert.throws(() => stored(prices, '{"tea":2}'), /value is a Map/);
+  assert.deepEqual(stored(prices, "{}"), new Map());
+});
+
+test("the default serde rejects only the objects that it would write as {}", () => {
+  const write = (value: unknown) => typedJson.serialize(value, context);
+  assert.throws(() => write({ at: new Date(0), cause: new Error("") }), /field cause .* an Error/);
+  assert.throws(() => write(/a/), /value is a RegExp/);
+
+  const kept = { empty: {}, list: [], tags: new Set(), bytes: Buffer.alloc(0), at: new Date(0) };
+  assert.deepEqual(typedJson.deserialize(Buffer.from(write(kept) as string), context), kept);
+});
+
 test("a previously stored value gets the defaults of a newer schema", () => {
   const value = parsing((row: object) => ({ currency: "EUR", ...row }));
   const inherited = inheritedSerdes({ key: value, value }).value;
@@ -81,10 +127,10 @@ test("an operator's explicit schema validates writes and does not transform stor
   assert.equal(serde.deserialize(Buffer.from('"a"'), context), "a");
 });
 
-test("a value that does not survive a JSON round trip is logged once", () => {
+test("a value that is read back as another type is logged once", () => {
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
-  const [named, byDefault] = [serdes.json(), typedJson].map((each) =>
+  const [named, byDefault] = [adaptExplicitSerde(serdes.json()), typedJson].map((each) =>
     withJsonLossWarning(each, logger),
   );
   for (const serde of [named!, named!, byDefault!])

@@ -20,7 +20,7 @@ interface JsonSerdeInfo {
   /** `parse` and `stringify` preserve large integers if the serde does. */
   readonly parse?: (text: string) => unknown;
   readonly stringify?: (value: unknown, isKey: boolean) => string;
-  /** The same serde without its round-trip checks, and without reviving dates. */
+  /** The same serde, which neither reads its JSON back nor revives dates. */
   readonly forState?: AnySerde;
   /** Like `forState.deserialize`, but revives dates. */
   readonly reviveState?: AnySerde["deserialize"];
@@ -108,36 +108,54 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
   return isSame ? parsed : stored;
 }
 
-/** Whether a serde is `serdes.json` with `lossy`, whose losses are not reported. */
-export function isLossy(serde: MaybeJson): boolean {
-  return serde[JSON_SERDE]?.lossy === true;
-}
-
-/** Wraps a JSON serde so that it warns once about a value that does not survive a round trip. */
+/** Wraps a JSON serde so that it warns once about a value that is read back as another type. */
 export function withJsonLossWarning(serde: MaybeJson, logger: Logger): AnySerde {
   if (serde !== typedJson && serde[JSON_SERDE] === undefined) return serde;
-  if (isLossy(serde)) return serde;
+
   let checksLeft = LOSS_CHECK_COUNT_MAX;
-  return {
-    deserialize: (bytes, from) => serde.deserialize(bytes, from),
-    serialize(value, to) {
-      const text = serde.serialize(value, to);
-      if (checksLeft === 0 || typeof text !== "string" || isPlainData(value)) return text;
-      checksLeft -= 1;
-      const part = to.isKey ? "key" : "value";
-      const loss = describeJsonLoss(value, serde.deserialize(Buffer.from(text), to), part);
-      if (loss === undefined) return text;
+  return withRoundTripCheck(serde, {
+    applies: () => (checksLeft -= 1) >= 0,
+    onLoss(message) {
       checksLeft = 0;
-      advise({ logger }, "NARU_STREAMS_JSON_LOSS", `streams: ${lossMessage(to.topic, loss, part)}`);
-      return text;
+      advise({ logger }, "NARU_STREAMS_JSON_LOSS", `streams: ${message}`);
     },
-  };
+  });
 }
 
 /** A check reads the value back, so only the first values that are not plain data are checked. */
 const LOSS_CHECK_COUNT_MAX = 1_000;
 
-export function lossMessage(topic: string, loss: string, part: keyof Serdes): string {
+interface RoundTripCheck {
+  /** Returns whether to check a value that is not plain data. */
+  readonly applies: (value: unknown, text: string) => boolean;
+  readonly onLoss: (message: string) => void;
+}
+
+/** Wraps a serde so that it reads its own text back, unless it is `serdes.json` with `lossy`. */
+export function withRoundTripCheck(serde: MaybeJson, check: RoundTripCheck): AnySerde {
+  const info = serde[JSON_SERDE];
+  if (info?.lossy === true) return serde;
+
+  // Without a schema, the serde would only check again that the value is plain data.
+  const stringify = info?.forState === serde && !info.hasSchema ? info.stringify : undefined;
+  return {
+    deserialize: (bytes, from) => serde.deserialize(bytes, from),
+    serialize(value, to) {
+      if (stringify !== undefined && isPlainData(value)) return stringify(value, to.isKey);
+
+      const text = serde.serialize(value, to);
+      if (typeof text !== "string" || isPlainData(value) || !check.applies(value, text))
+        return text;
+
+      const part = to.isKey ? "key" : "value";
+      const loss = describeJsonLoss(value, serde.deserialize(Buffer.from(text), to), part);
+      if (loss !== undefined) check.onLoss(lossMessage(to.topic, loss, part));
+      return text;
+    },
+  };
+}
+
+function lossMessage(topic: string, loss: string, part: keyof Serdes): string {
   return (
     `${topic}: ${loss}, which does not survive a JSON round trip. Use plain data, or ` +
     `specify a serde: { ${part}: ... }. To accept the loss, use serdes.json with { lossy: true }.`

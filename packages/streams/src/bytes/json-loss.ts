@@ -12,6 +12,8 @@ export function describeJsonLoss(
   const type = typeOf(value);
   if (type !== typeOf(restored)) return `${path} is ${type}`;
   const [before, after] = [partsOf(value), partsOf(restored)];
+  // A schema can turn the `{}` of a Map into an empty Map.
+  if (Array.isArray(before) && before.length !== after["length"]) return `${path} is ${type}`;
   for (const [key, item] of Object.entries(before)) {
     const loss = describeJsonLoss(
       item,

@@ -8,10 +8,17 @@
  * `JSON.stringify` never writes a leading space, so untagged data is never read as tags. In tagged
  * data, an object that has a `$type` of its own is written as the tag "Object".
  *
- * Instances of other classes are written as JSON writes them, and lose their prototypes.
+ * Instances of other classes are written as JSON writes them, and lose their prototypes. An object
+ * whose contents JSON cannot see, such as an Error, is rejected.
  */
-import type { Serde } from "@naru/client";
-import { isPlainData, isPlainObject, parseStored } from "@naru/client/parts";
+import type { Serde, SerdeContext } from "@naru/client";
+import {
+  corruptionError,
+  corruptionIn,
+  isPlainData,
+  isPlainObject,
+  parseStored,
+} from "@naru/client/parts";
 
 const TAGGED_PREFIX = " ";
 
@@ -34,7 +41,7 @@ const revivers = {
 
 /** JSON that also preserves Date, Set, Map, bytes, bigint, NaN and Infinity. */
 export const typedJson: Serde<unknown> = {
-  serialize: (value) => (isPlainData(value) ? JSON.stringify(value) : stringify(value)),
+  serialize: (value, to) => (isPlainData(value) ? JSON.stringify(value) : stringify(value, to)),
   deserialize: (bytes) =>
     bytes[0] === TAGGED_PREFIX.charCodeAt(0)
       ? parseTagged(bytes.toString())
@@ -50,18 +57,29 @@ function parseTagged(text: string): unknown {
   }
 }
 
-function stringify(value: unknown): string {
+function stringify(value: unknown, to: SerdeContext): string {
   let hasTags = false;
   // Tag the original value, because toJSON has already converted a Date or Buffer in `converted`.
   const text = JSON.stringify(
     value,
     function (this: Record<string, unknown>, key, converted: unknown) {
       const tag = tagOf(this[key]) ?? escapeTypeProperty(converted);
+      if (tag === undefined) rejectHiddenContents(converted, key, to);
       hasTags ||= tag !== undefined;
       return tag ?? converted;
     },
   );
   return hasTags ? TAGGED_PREFIX + text : text;
+}
+
+function rejectHiddenContents(value: unknown, field: string, { topic, isKey }: SerdeContext): void {
+  if (typeof value !== "object" || value === null || isPlainObject(value)) return;
+  if (Array.isArray(value) || Object.keys(value).length > 0) return;
+
+  const part = isKey ? "key" : "value";
+  const dataLoss = corruptionIn(value, field === "" ? part : `the field ${field} of the ${part}`);
+  if (dataLoss !== undefined)
+    throw corruptionError(topic, dataLoss, "serdes.json with { lossy: true }");
 }
 
 function tagOf(value: unknown): Tag | undefined {

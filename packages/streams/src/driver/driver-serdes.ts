@@ -1,9 +1,10 @@
 import type { SerdeContext } from "@naru/client";
 import { asBuffer } from "../bytes/bytes.ts";
 import { isPromise, type AnySerde } from "../bytes/codec.ts";
+import { withRoundTripCheck } from "../bytes/internal-serdes.ts";
 import { offlineSerdeOf, withOfflineContext, type OfflineOptions } from "../bytes/offline-serde.ts";
+import { typedJson } from "../bytes/typed-json.ts";
 import type { OutputRecord } from "../stream-record.ts";
-import { withJsonLossCheck } from "./json-check.ts";
 
 /** The values that asynchronous serdes were given, by their bytes or by an empty placeholder. */
 const originals = new WeakMap<Buffer, unknown>();
@@ -48,6 +49,24 @@ export function deserializeOffline(
 /** Returns text that is equal for equal keys. */
 export function identityOf(key: Buffer | null): string {
   return JSON.stringify(key?.length === 0 ? (originals.get(key) ?? key) : key);
+}
+
+/** Wraps a JSON serde so that it throws for a value that is read back as another type. */
+function withJsonLossCheck(serde: AnySerde): AnySerde {
+  return withRoundTripCheck(serde, {
+    applies: (value, text) => serde === typedJson || text === plainJson(value),
+    onLoss(message) {
+      throw new TypeError(message);
+    },
+  });
+}
+
+function plainJson(value: unknown): string | undefined {
+  try {
+    return JSON.stringify(value);
+  } catch {
+    return undefined;
+  }
 }
 
 function placeholderFor(value: unknown, bytes: Buffer = Buffer.alloc(0)): Buffer {

@@ -63,7 +63,7 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
 
 interface JsonSerdes {
   readonly serde: Serde<unknown>;
-  /** For streams state, which has its own rules for values that JSON changes. */
+  /** For streams state, which keeps undeclared fields and need not be read by consumers. */
   readonly forState: Serde<unknown>;
   /** Reads streams state, and revives the types that the schema requires. */
   readonly reviveState?: Serde<unknown>["deserialize"];
@@ -75,16 +75,19 @@ function plainSerdes(
 ): JsonSerdes {
   return {
     serde: {
-      serialize(value, { topic, isKey }) {
+      serialize(value, to) {
         const text = format.stringify(value);
-        const dataLoss = lossy ? undefined : corruptionIn(value, isKey ? "key" : "value");
-        if (dataLoss !== undefined) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
+        if (!lossy) rejectCorruption(value, to);
         return text;
       },
       deserialize: (bytes) => format.parse(bytes.toString()),
     },
     forState: {
-      serialize: (value, { isKey }) => state.stringify(value, isKey),
+      serialize(value, to) {
+        const text = state.stringify(value, to.isKey);
+        if (!lossy) rejectCorruption(value, to);
+        return text;
+      },
       deserialize: (bytes) => state.parse(bytes.toString()),
     },
   };
@@ -106,13 +109,22 @@ function schemaSerdes(
       deserialize: (bytes, { topic }) => outputOf(codec.read(bytes.toString(), topic), topic),
     },
     forState: {
-      serialize: (value, { topic, isKey }) =>
-        state.stringify(stateCodec.inputFor(value, topic), isKey),
+      serialize(value, to) {
+        const input = stateCodec.inputFor(value, to.topic);
+        const text = state.stringify(input, to.isKey);
+        if (!options.lossy) rejectCorruption(input, to);
+        return text;
+      },
       deserialize: (bytes, { topic }) =>
         outputOf(validate(schema, state.parse(bytes.toString()), topic), topic),
     },
     reviveState: (bytes, { topic }) => outputOf(stateCodec.read(bytes.toString(), topic), topic),
   };
+}
+
+function rejectCorruption(value: unknown, { topic, isKey }: SerdeContext): void {
+  const dataLoss = corruptionIn(value, isKey ? "key" : "value");
+  if (dataLoss !== undefined) throw corruptionError(topic, dataLoss, LOSSY_SERDE);
 }
 
 const optionValues = new Map<string, readonly unknown[]>([
