@@ -11,6 +11,8 @@ export interface InternalTopic {
   readonly fallbackConfigs?: readonly InternalTopic["configs"][];
   /** Set for a changelog, which has one partition per task of this sub-topology. */
   readonly changelogOf?: SubTopology;
+  /** Set for the changelog of a window or session store. */
+  readonly storeRetentionMs?: number;
 }
 
 const commonConfigs = { "message.timestamp.type": "CreateTime" };
@@ -41,6 +43,7 @@ export function internalTopics(plan: Plan, settings: StreamsSettings): InternalT
         name: changelogTopic(applicationId, store),
         configs: changelogConfigs(store, settings),
         changelogOf: subTopology,
+        ...("retentionMs" in store.shape && { storeRetentionMs: store.shape.retentionMs }),
       })),
   ]);
 }

@@ -6,6 +6,7 @@ import { codeOf, throwInvalidTopology, StreamsError } from "../streams-error.ts"
 import type { TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
+import { raiseChangelogRetention } from "./changelog-retention.ts";
 import { createDeadLetterTopic } from "./dead-letter-topic.ts";
 import { internalTopics, type InternalTopic } from "./internal-topics.ts";
 import { highestCount, partitionCounts } from "./co-partitioning.ts";
@@ -59,11 +60,16 @@ export class TopicLayout {
     return this.#topics.get(name);
   }
 
-  /** Validates all topics, then creates the missing internal ones. */
+  /** Validates all topics, raises the retention of changelogs, and creates the missing topics. */
   async prepare(): Promise<void> {
     const { topics, counts } = await this.#describeAndValidate();
     const missing = this.internal.filter(({ name }) => !topics.has(name));
     await this.#checkShiftedNames(missing);
+    await Promise.all(
+      this.internal
+        .filter(({ name }) => topics.has(name))
+        .map((topic) => raiseChangelogRetention(topic, this.#admin, this.#host.logger)),
+    );
 
     const { replicationFactor } = this.#host.settings;
     await Promise.all(
