@@ -60,31 +60,31 @@ async function write(
   );
 }
 
-const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
+const cases: Record<string, Input & { build: Build; failure?: RegExp }> = {
   "a foreign table with another schema ID": {
     build: onForeignKey(rowsWithId(2)),
     written: rowsWithId(1),
-    warning: /topic rows.*other bytes.*exact key schema/,
+    failure: /topic rows.*other bytes.*exact key schema/,
   },
   "a foreign table with another partitioner": {
     build: onForeignKey(),
     right: byNumber,
-    warning: /topic rows.*librdkafka.*pass otherPartitioner/,
+    failure: /topic rows.*librdkafka.*pass otherPartitioner/,
   },
   "a wrong otherPartitioner": {
     build: onForeignKey(rows, { otherPartitioner: () => 0 }),
-    warning: /topic rows.*Make otherPartitioner/,
+    failure: /topic rows.*Make otherPartitioner/,
   },
   "a repartitioned stream and a table with another partitioner": {
     build: (builder) =>
       builder.stream(input).repartition().join(builder.table(rows), first).to(output),
     right: byNumber,
-    warning: /topic rows.*librdkafka.*To fix it, read/,
+    failure: /topic rows.*librdkafka.*To fix it, read/,
   },
   "a table with another partitioner than the stream": {
     build: onKey,
     right: byNumber,
-    warning: /topic rows.*not co-partitioned with t\./,
+    failure: /topic rows.*not co-partitioned with t\./,
   },
   "two streams with different partitioners": {
     build: (builder) =>
@@ -93,7 +93,7 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
         .join(builder.stream(rows), first, { withinMs: 1_000, graceMs: 0 })
         .to(output),
     left: byNumber,
-    warning: /topic t\..*not co-partitioned with rows/,
+    failure: /topic t\..*not co-partitioned with rows/,
   },
   "two topics that share another partitioner": { build: onKey, left: byNumber, right: byNumber },
   "a left table with another partitioner": { build: onForeignKey(), left: byNumber },
@@ -111,7 +111,7 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
         .to(output),
     right: byNumber,
   },
-  "a table that is repartitioned as the warning advises": {
+  "a table that is repartitioned as the error advises": {
     build: (builder) =>
       builder
         .table(input)
@@ -131,39 +131,56 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
   },
 };
 
-for (const [name, { build, warning, ...scenario }] of Object.entries(cases)) {
-  test(`${name}: ${warning ? "the join warns once" : "all rows join without a warning"}`, () =>
+for (const [name, { build, failure, ...scenario }] of Object.entries(cases)) {
+  test(`${name}: ${failure ? "the start fails" : "all rows join without a warning"}`, () =>
     StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
       await write(fixture, scenario);
-      const streams = await fixture.start(built(build));
+      const start = fixture.start(built(build));
+      await (failure
+        ? assert.rejects(start, { code: "NOT_CO_PARTITIONED", message: failure })
+        : start);
       await fixture.sim.clock.after(2_000);
 
-      const count = warning ? 1 : 0;
-      assert.equal(new Set(await fixture.results()).size === keys.length, warning === undefined);
-      assert.match(fixture.warnings.join(), warning ?? /^$/);
-      assert.equal(fixture.warnings.length, count);
-      assert.equal(streams.metrics()["key-mismatch-total"], count);
-      assert.equal(streams.state(), "RUNNING");
+      assert.equal(new Set(await fixture.results()).size, failure ? 0 : keys.length);
+      assert.deepEqual(fixture.warnings, []);
     }));
 }
 
-for (const [name, id, scenario, warning] of [
-  ["in other partitions", 1, { right: byNumber }, /topic rows.*key schema, partitioner/],
-  ["with an earlier key schema", 2, {}, /store rows.*now serializes to other bytes/],
-] as const) {
-  test(`restored rows ${name} cause a warning without new input`, () =>
-    StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
-      await write(fixture, { ...scenario, written: rowsWithId(1) });
-      const earlier = await fixture.start(built(onForeignKey(rowsWithId(1))));
-      await fixture.sim.clock.after(2_000);
-      await earlier.close();
-      fixture.warnings.length = 0;
+test("restored rows in other partitions fail the start, although the topic has lost them", () =>
+  StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
+    await write(fixture, { right: byNumber });
+    const earlier = await fixture.start(built(onForeignKey()), {
+      copartitionCheckExclude: [rows.name],
+    });
+    await fixture.sim.clock.after(2_000);
+    await earlier.close();
 
-      await fixture.start(built(onForeignKey(rowsWithId(id))));
-      assert.equal(fixture.warnings.length, 1);
-      assert.match(fixture.warnings[0]!, warning);
-    }));
-}
+    const admin = fixture.kafka.admin();
+    await admin.incrementalAlterConfigs([
+      { type: "topic", name: rows.name, set: { "cleanup.policy": "delete" } },
+    ]);
+    await admin.deleteRecords(
+      [0, 1, 2].map((partition) => ({ topic: rows.name, partition, beforeOffset: -1 })),
+    );
+    await assert.rejects(fixture.start(built(onForeignKey())), {
+      code: "NOT_CO_PARTITIONED",
+      message: /topic rows.*key schema, partitioner/,
+    });
+  }));
+
+test("restored rows with an earlier key schema cause a warning without new input", () =>
+  StreamsFixture.run(PARTITION_COUNT, async (fixture) => {
+    await write(fixture, { written: rowsWithId(1) });
+    const table = (id: number) =>
+      built((builder) => builder.table(rowsWithId(id), { store: "rows" }));
+    const earlier = await fixture.start(table(1));
+    await fixture.sim.clock.after(2_000);
+    await earlier.close();
+
+    const streams = await fixture.start(table(2));
+    assert.match(fixture.warnings.join("\n"), /^.*store rows.*now serializes to other bytes.*$/);
+    assert.equal(streams.metrics()["key-mismatch-total"], 1);
+  }));
 
 test("a query warns only if a row with another partitioner can be on another instance", () =>
   StreamsFixture.run(PARTITION_COUNT, async (fixture) => {

@@ -118,6 +118,13 @@ export interface StreamsKeyOptions {
    */
   readonly ensureExplicitInternalResourceNaming?: boolean | undefined;
   /**
+   * Source topics whose keys are not checked against the partitioning of their joins, such as a
+   * table whose rows are written to every partition. Kafka Streams has no such check.
+   *
+   * Kafka: `copartition.check.exclude`. Default: empty.
+   */
+  readonly copartitionCheckExclude?: string | readonly string[] | undefined;
+  /**
    * How to handle a record that a source's serde cannot deserialize. In code, this can also be a
    * function.
    *

@@ -3,10 +3,20 @@ import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";
 import { windowBytesOf } from "../bytes/windowed-serdes.ts";
 import { storeTopic, type TaskHost } from "../task/task-host.ts";
 import { storesOf, topicName, topicsOf, type SinkNode } from "../topology/plan.ts";
+import { TopicSample, type SampledKeys } from "./topic-sample.ts";
 
 /** With two partitions, another partitioner agrees on this many keys once in four billion. */
 const MATCHING_KEY_COUNT_MIN = 32;
-const KEPT_KEY_COUNT_MAX = 64;
+/** A topic that has the default partitioning may still have this share of stray keys. */
+const STRAY_SHARE_MAX = 0.1;
+/** Fewer misplaced keys may be strays, whatever their share. */
+const FATAL_KEY_COUNT_MIN = 20;
+/** Another partitioner misplaces at least half of the keys. */
+const FATAL_SHARE_MIN = 0.25;
+/** This many keys in different partitions of two topics are not just heartbeats. */
+const CONFLICT_COUNT_MIN = 10;
+/** An unrelated partitioner misplaces at least this fraction of what random placement would. */
+const RANDOM_SHARE_MIN = 0.75;
 
 /** A key of a source topic. */
 export interface SampledKey {
@@ -17,12 +27,12 @@ export interface SampledKey {
   readonly bytes?: Bytes;
 }
 
-/** The sampled keys of one topic, by whether they are in the expected partition. */
-interface TopicSample {
-  readonly matching: Set<Bytes>;
-  readonly mismatching: Set<Bytes>;
-  /** The first mismatch, with its cause and its fix. */
-  description?: string;
+/** A source topic that is not co-partitioned with another topic of its join. */
+export interface Mismatch {
+  readonly topic: string;
+  readonly description: string;
+  /** Whether the join misses a large share of the keys. */
+  readonly isFatal: boolean;
 }
 
 interface JoinPartitioningOptions {
@@ -49,23 +59,27 @@ export class JoinPartitioning {
     this.#internal = internal;
   }
 
-  /** Yields each source topic that is known not to be co-partitioned, with a description. */
-  *mismatches(): Iterable<[topic: string, description: string]> {
+  *mismatches(): Iterable<Mismatch> {
     for (const [topic, sample] of this.#samples) {
-      if (sample.description === undefined) continue;
+      if (sample.description === undefined || sample.keys.misplaced.size === 0) continue;
 
-      const reference = this.#internal?.topic ?? this.#differingTopicOf(sample);
-      if (reference !== undefined)
-        yield [topic, `The topic is not co-partitioned with ${reference}. ${sample.description}`];
+      const { keys } = sample;
+      const [reference, referenceSample] = this.#referenceOf(keys) ?? [];
+      if (reference === undefined) continue;
+
+      const { misplaced, matching } = keys;
+      const isFatal =
+        isLargeShare(keys) && (referenceSample === undefined || isProven(sample, referenceSample));
+      const description =
+        `The topic is not co-partitioned with ${reference}. Of ${misplaced.size + matching.size} ` +
+        `sampled keys, ${misplaced.size} are in another partition. ${sample.description}`;
+      yield { topic, description, isFatal };
     }
   }
 
   add(sample: SampledKey, partitionCount: number): void {
     const { topic, partition, key } = sample;
-    const topicSample: TopicSample = this.#samples.get(topic) ?? {
-      matching: new Set(),
-      mismatching: new Set(),
-    };
+    const topicSample = this.#samples.get(topic) ?? new TopicSample(partitionCount);
     this.#samples.set(topic, topicSample);
 
     const lookupBytes = this.#keyCodec.encode(key);
@@ -73,8 +87,7 @@ export class JoinPartitioning {
       this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
       partitionOf(bufferOf(lookupBytes), partitionCount);
 
-    const keys = partition === expected ? topicSample.matching : topicSample.mismatching;
-    if (keys.size < KEPT_KEY_COUNT_MAX) keys.add(lookupBytes);
+    topicSample.add({ key: lookupBytes, partition, isExpected: partition === expected });
     if (partition === expected) return;
 
     topicSample.description ??=
@@ -82,15 +95,15 @@ export class JoinPartitioning {
       `${this.#advice(sample, lookupBytes)} The change applies to existing rows only after 'naru streams reset'.`;
   }
 
-  #differingTopicOf({ mismatching }: TopicSample): string | undefined {
+  /** Returns a topic whose partitioning the keys lack, with its sample if it is a source topic. */
+  #referenceOf(keys: SampledKeys): [topic: string, sample?: TopicSample] | undefined {
+    if (this.#internal !== undefined) return [this.#internal.topic];
     // A single key may be a heartbeat that is written to every partition.
-    if (mismatching.size < 2) return undefined;
+    if (keys.misplaced.size < 2) return undefined;
 
-    const differs = (other: TopicSample): boolean =>
-      other.mismatching.size < 2 &&
-      (other.matching.size >= MATCHING_KEY_COUNT_MIN ||
-        [...mismatching].some((key) => other.matching.has(key)));
-    return [...this.#samples].find(([, other]) => differs(other))?.[0];
+    return [...this.#samples].find(
+      ([, other]) => other.keys !== keys && isDefaultUnlike(other.keys, keys),
+    );
   }
 
   #advice({ bytes }: SampledKey, lookupBytes: Bytes): string {
@@ -119,6 +132,40 @@ export class JoinPartitioning {
   }
 }
 
+/** Returns whether `reference` has proved to use the default partitioning, which `keys` lack. */
+function isDefaultUnlike(reference: SampledKeys, keys: SampledKeys): boolean {
+  if (reference.misplaced.size >= 2 && misplacedShareOf(reference) > STRAY_SHARE_MAX) return false;
+
+  // A shared partitioner may move only some keys. One such key may be a heartbeat.
+  const shared = [...keys.misplaced].filter(
+    ([key, partition]) => reference.misplaced.get(key) === partition,
+  );
+  if (shared.length >= 2) return false;
+
+  return reference.matching.size >= MATCHING_KEY_COUNT_MIN || conflictCountOf(keys, reference) > 0;
+}
+
+/** Rules out a shared partitioner that moves only keys which the reference's sample lacks. */
+function isProven({ keys, partitionCount }: TopicSample, reference: TopicSample): boolean {
+  if (conflictCountOf(keys, reference.keys) >= CONFLICT_COUNT_MIN) return true;
+
+  const isRandom = misplacedShareOf(keys) >= RANDOM_SHARE_MIN * (1 - 1 / partitionCount);
+  return isRandom && reference.keys.matching.size >= MATCHING_KEY_COUNT_MIN;
+}
+
+/** Counts the misplaced keys that the reference has in the expected partition. */
+function conflictCountOf({ misplaced }: SampledKeys, reference: SampledKeys): number {
+  return [...misplaced.keys()].filter((key) => reference.matching.has(key)).length;
+}
+
+function isLargeShare(keys: SampledKeys): boolean {
+  return keys.misplaced.size >= FATAL_KEY_COUNT_MIN && misplacedShareOf(keys) >= FATAL_SHARE_MIN;
+}
+
+function misplacedShareOf({ misplaced, matching }: SampledKeys): number {
+  return misplaced.size / (misplaced.size + matching.size);
+}
+
 /** Returns the partitioning of each join for which it can be computed from a key. */
 export function joinPartitionings(host: TaskHost): JoinPartitioning[] {
   const { plan, settings } = host;
@@ -132,7 +179,7 @@ export function joinPartitionings(host: TaskHost): JoinPartitioning[] {
     const sourceTopics = topicsOf(
       "",
       sources.filter(({ isInternal }) => !isInternal),
-    );
+    ).filter((topic) => !settings.copartitionCheckExclude.includes(topic));
     const internalTopics = sources.flatMap(({ isInternal, topics }) => (isInternal ? topics : []));
 
     for (const internalTopic of internalTopics) {

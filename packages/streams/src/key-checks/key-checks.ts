@@ -3,17 +3,25 @@ import { bufferOf, bytesOf, partitionOf } from "../bytes/bytes.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import { firstRows } from "../state/write-layer.ts";
+import { StreamsError } from "../streams-error.ts";
 import type { KeyChecker, KeySampler, TaskHost } from "../task/task-host.ts";
 import { parentsOf, storesOf } from "../topology/plan.ts";
 import { joinPartitionings, type JoinPartitioning, type SampledKey } from "./join-partitioning.ts";
 
-/** The number of keys that are checked at the start of a partition or store. */
-const SAMPLE_COUNT = 40;
+/** The number of rows that are checked at the start of a store. */
+const ROW_SAMPLE_COUNT = 40;
+/** The number of consecutive records of a partition that are checked at a start. */
+export const RECORD_SAMPLE_COUNT = 100;
 /** After those, one in this many records or queries is checked. */
 const SAMPLE_INTERVAL = 1_000;
 
-/** Samples the keys of an instance, and warns once about each topic or store that lookups miss. */
+/**
+ * Samples the keys of an instance, and warns once about each topic or store that lookups miss.
+ * Throws NOT_CO_PARTITIONED if a join misses a large share of a topic's keys.
+ */
 export class KeyChecks implements KeyChecker {
+  /** The source topics whose partitioning a join depends on. */
+  readonly joinedTopics: ReadonlySet<string>;
   readonly #host: TaskHost;
   readonly #partitionCountOf: (topic: string) => number;
   readonly #joins: readonly JoinPartitioning[];
@@ -24,21 +32,44 @@ export class KeyChecks implements KeyChecker {
     this.#host = host;
     this.#partitionCountOf = partitionCountOf;
     this.#joins = joinPartitionings(host);
+    this.joinedTopics = new Set(this.#joins.flatMap(({ sourceTopics }) => sourceTopics));
     host.metrics["key-mismatch-total"] = 0;
   }
 
   /** Returns undefined if no join depends on the topic's partitioning. */
   samplerOf(topic: string): KeySampler | undefined {
-    if (!this.#joins.some(({ sourceTopics }) => sourceTopics.includes(topic))) return undefined;
+    if (!this.joinedTopics.has(topic)) return undefined;
 
     let count = 0;
     return (input, key) => {
       count += 1;
-      if (count > SAMPLE_COUNT && count % SAMPLE_INTERVAL !== 0) return;
+      if (count > RECORD_SAMPLE_COUNT && count % SAMPLE_INTERVAL !== 0) return;
       if (key === null || input.value === null) return;
 
-      this.#checkJoins({ topic, partition: input.partition, key, bytes: bytesOf(input.key!) });
+      this.add({ topic, partition: input.partition, key, bytes: bytesOf(input.key!) });
+      this.checkJoins();
     };
+  }
+
+  /** Adds a key to the samples of its topic's joins. */
+  add(sample: SampledKey): void {
+    for (const join of this.#joins)
+      if (join.sourceTopics.includes(sample.topic))
+        ignoringErrors(() => join.add(sample, this.#partitionCountOf(sample.topic)));
+  }
+
+  checkJoins(): void {
+    for (const { topic, description, isFatal } of this.#joins.flatMap((join) => [
+      ...join.mismatches(),
+    ])) {
+      if (isFatal)
+        throw new StreamsError(
+          "NOT_CO_PARTITIONED",
+          `A join misses records of topic ${topic}. ${description} If each row is written to ` +
+            `every partition on purpose, set copartitionCheckExclude: ["${topic}"].`,
+        );
+      this.#report(`a join can miss records of topic ${topic}`, description);
+    }
   }
 
   /** Checks the rows with which a task starts, because a table may get no further records. */
@@ -55,9 +86,10 @@ export class KeyChecks implements KeyChecker {
             "A stored key now serializes to other bytes, as happens when its schema or serde " +
               "changes. Restore the earlier one, or run 'naru streams reset'.",
           );
-        if (topic !== undefined) this.#checkJoins({ topic, partition, key });
+        if (topic !== undefined) this.add({ topic, partition, key });
       }
     });
+    this.checkJoins();
   }
 
   /** Checks the local partitions of a store after a query has found no row in them. */
@@ -90,16 +122,6 @@ export class KeyChecks implements KeyChecker {
     );
   }
 
-  #checkJoins(sample: SampledKey): void {
-    for (const join of this.#joins) {
-      if (!join.sourceTopics.includes(sample.topic)) continue;
-      ignoringErrors(() => join.add(sample, this.#partitionCountOf(sample.topic)));
-
-      for (const [topic, description] of join.mismatches())
-        this.#report(`a join can miss records of topic ${topic}`, description);
-    }
-  }
-
   /** Returns the source topic whose records are written directly to a store. */
   #sourceTopicOf({ options: { spec } }: Store): string | undefined {
     const { nodes } = this.#host.plan;
@@ -122,7 +144,7 @@ export class KeyChecks implements KeyChecker {
 /** Returns the first rows of a table. The keys of a processor's store need not be record keys. */
 function sampleOf(store: Store): Row[] {
   const isTable = store.listener !== undefined && store.options.spec.shape.kind === "keyValue";
-  return isTable ? firstRows(store.scan({ from: "" }), SAMPLE_COUNT) : [];
+  return isTable ? firstRows(store.scan({ from: "" }), ROW_SAMPLE_COUNT) : [];
 }
 
 function ignoringErrors(check: () => void): void {

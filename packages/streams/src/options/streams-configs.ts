@@ -144,6 +144,15 @@ export const streamsConfigs = {
     state: "has-effect",
     doc: "Whether to reject stores and repartition topics that have generated names (KIP-1111).",
   },
+  "copartition.check.exclude": {
+    type: "list",
+    default: "",
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Source topics whose keys are not checked against the partitioning of their joins, such " +
+      "as a table whose rows are written to every partition. Kafka Streams has no such check.",
+  },
   "deserialization.exception.handler": {
     ...handler,
     doc:

@@ -45,7 +45,7 @@ export interface TaskHost {
   keyChecks?: KeyChecker;
 }
 
-/** Warns about keys that joins or queries can miss. */
+/** Warns about keys that joins or queries can miss. Throws if a join misses a large share. */
 export interface KeyChecker {
   samplerOf(topic: string): KeySampler | undefined;
   checkRestored(store: Store): void;

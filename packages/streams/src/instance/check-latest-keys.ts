@@ -1,0 +1,86 @@
+import type { Consumer, ConsumerRecord, Topic, TopicPartition } from "@naru/client";
+import { LinkedAbortController, messageOf } from "@naru/runtime";
+import { bytesOf } from "../bytes/bytes.ts";
+import { RECORD_SAMPLE_COUNT, type KeyChecks } from "../key-checks/key-checks.ts";
+import { consumerOf, type InstanceParts } from "./instance-parts.ts";
+import { unlessAborted } from "./retries.ts";
+
+/** An offline partition delays the start by at most this time. */
+const TIMEOUT_MS = 5_000;
+
+/**
+ * Checks the keys of the last records of all joined partitions, before any task runs. A restart
+ * after NOT_CO_PARTITIONED therefore fails again, even if the records that showed it are committed.
+ */
+export async function checkLatestKeys(
+  parts: InstanceParts,
+  keyChecks: KeyChecks,
+  stopSignal: AbortSignal,
+): Promise<void> {
+  const { kafka, host, layout } = parts;
+  const topics = layout.subTopologies
+    .flatMap(({ sources }) => sources.flatMap((source) => (source.isInternal ? [] : source.topics)))
+    .filter(
+      ({ name }) => keyChecks.joinedTopics.has(name) && layout.topic(name)!.partitions.length > 1,
+    );
+  if (topics.length === 0) return;
+
+  const partitions = topics.flatMap(({ name }) =>
+    layout.topic(name)!.partitions.map((_, partition) => ({ topic: name, partition })),
+  );
+  const consumer = consumerOf(parts);
+  const timeout = new LinkedAbortController(stopSignal);
+  const timer = kafka.runtime.clock.schedule(TIMEOUT_MS, () => timeout.abort());
+  const { signal } = timeout;
+  try {
+    await seekToLatest(consumer, partitions, signal);
+    for await (const record of consumer.records({ until: "end", signal })) {
+      const topic = topics.find(({ name }) => name === record.topic)!;
+      await unlessAborted(addKey(keyChecks, topic, record), signal);
+    }
+  } catch (error) {
+    stopSignal.throwIfAborted();
+    host.logger.info(
+      `streams: not all joined partitions were sampled at the start. ${messageOf(error)}`,
+    );
+  } finally {
+    timer.cancel();
+    timeout.unlink();
+    await consumer.close({ timeoutMs: 0 });
+  }
+
+  keyChecks.checkJoins();
+}
+
+async function seekToLatest(
+  consumer: Consumer,
+  partitions: readonly TopicPartition[],
+  signal: AbortSignal,
+): Promise<void> {
+  const [starts, ends] = await Promise.all([
+    consumer.beginningOffsets(partitions, { signal }),
+    consumer.endOffsets(partitions, { signal }),
+  ]);
+
+  await consumer.assign(partitions, { signal });
+  for (const [at, end] of ends.entries())
+    consumer.seek({
+      ...end,
+      offset: Math.max(starts[at]!.offset, end.offset - RECORD_SAMPLE_COUNT),
+    });
+}
+
+async function addKey(
+  keyChecks: KeyChecks,
+  { key: serde }: Topic,
+  { topic, partition, key: bytes, value, headers }: ConsumerRecord,
+): Promise<void> {
+  if (bytes === null || value === null) return;
+
+  try {
+    const key = (await serde.deserialize(bytes, { topic, isKey: true, headers })) ?? null;
+    if (key !== null) keyChecks.add({ topic, partition, key, bytes: bytesOf(bytes) });
+  } catch {
+    // Processing reports a key that cannot be deserialized.
+  }
+}
