@@ -65,6 +65,22 @@ test("a fetch returns its inclusive range in time order, also after the store is
   }
 });
 
+test("a cached session that is deleted leaves a pending delete only if it was flushed", () => {
+  const { store, put, checkpoint } = open(sessions, cached);
+  put(0, 500);
+  checkpoint();
+
+  store.put(windowAt(600), "unflushed", cause);
+  for (const start of [0, 600]) store.put(windowAt(start), null, cause);
+  Array.from(store.flush());
+
+  assert.equal(store.logged.pendingCount, 1);
+  assert.deepEqual(
+    Array.from(store.scan({ from: "" }), ({ value }) => value),
+    ["500"],
+  );
+});
+
 test("a fetch reads only the segments in its range", (t) => {
   const { store, put, fetch } = open(windows, cached);
   put(0, 60_000, 120_000);

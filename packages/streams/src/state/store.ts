@@ -275,6 +275,11 @@ export class Store {
     });
   }
 
+  /** Scans step over a pending delete, and each record of a session would leave one. */
+  #deleteIfPresent({ key, timestamp }: Write): void {
+    if (this.logged.get(key) !== undefined) this.logged.write({ key, value: null, timestamp });
+  }
+
   #flush(write: CachedWrite): void {
     const { key, value, timestamp, headers, origin } = write;
     const listener = this.isCached ? this.listener : undefined;
@@ -282,11 +287,13 @@ export class Store {
       listener !== undefined && (value === null || listener.sendsOldValues)
         ? this.replacedRow(key)
         : undefined;
+    // Like Java's cache, drop the deletion of a row that was never flushed, or that has expired.
+    if (listener !== undefined && value === null && old === undefined)
+      return this.#deleteIfPresent(write);
+
     this.logged.write({ key, value, timestamp });
-    if (listener === undefined) return this.log(write);
-    // Like Java's cache, drop the deletion of a row that was never flushed.
-    if (value === null && old === undefined) return;
     this.log(write);
+    if (listener === undefined) return;
 
     try {
       const change = {
