@@ -243,3 +243,39 @@ test("an at-least-once group with live input rolls to the default, exactly-once,
       words.map((word) => `${word}=${count}`),
     );
   }));
+
+test("the windows that a release without horizons has closed stay closed, also after a rollback", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const { clock } = fixture.sim;
+    const originMs = Math.ceil(clock.nowMs() / 60_000) * 60_000;
+    const machine = fixture.sim.node("one");
+    const versionsInTurn = ["d4d18da5", "current", "d4d18da5", "current"] as const;
+
+    for (const [turn, version] of versionsInTurn.entries()) {
+      const { client, streams } = versions[version];
+      const text = { key: client.serdes.string, value: client.serdes.string };
+      const builder = new streams.StreamsBuilder();
+      builder
+        .stream(client.topic("t", text))
+        .groupByKey()
+        .windowedBy({ sizeMs: 60_000, graceMs: 0 })
+        .count({ store: "counts" })
+        .suppress({ until: "windowCloses" })
+        .toStream(({ window }) => `${(window.start - originMs) / 60_000}`)
+        .mapValues(String)
+        .to(client.topic("out", text));
+
+      // The first record belongs to the last window that the previous version has closed.
+      const startMs = originMs + turn * 120_000;
+      if (turn > 0) await fixture.send([["k", "late", startMs - 120_000]]);
+      await using _ = await run(fixture, version, builder, { machine });
+      await clock.after(startMs - clock.nowMs());
+      await fixture.send([["k", "punctual"]]);
+      await clock.after(60_000);
+      await fixture.send([["k", "closing"]]);
+    }
+    assert.deepEqual(
+      await fixture.results(),
+      [0, 1, 2, 3, 4, 5, 6].map((window) => `${window}=1`),
+    );
+  }));

@@ -5,7 +5,7 @@ import { StreamsBuilder, stores, type KStream, type StreamsOptions } from "@naru
 import { input, output, StreamsFixture, text } from "./test-cluster.ts";
 
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
-type Texts = KStream<any, any>;
+type Texts = KStream<string, string>;
 type Fixture = StreamsFixture;
 
 /** Counts the records of each key. The results are keyed by key and window number. */
@@ -16,7 +16,7 @@ function finalCounts(stream: Texts, originMs: number, sizeMs = MINUTE): Texts {
     .count({ store: `counts-${sizeMs}` })
     .suppress({ until: "windowCloses" })
     .toStream(({ key, window }) => `${key}${(window.start - originMs) / sizeMs}`)
-    .mapValues(String, { value: text.value });
+    .mapValues(String, { value: text.value }) as Texts;
 }
 
 function startWith(
@@ -25,7 +25,7 @@ function startWith(
   options?: Partial<StreamsOptions>,
 ) {
   const builder = new StreamsBuilder();
-  define(builder.stream(input), builder).to(output);
+  define(builder.stream(input) as Texts, builder).to(output);
   return fixture.start(builder, options);
 }
 
@@ -240,7 +240,7 @@ test("the horizon follows an output topic that the application reads again", () 
           concurrency: 1,
         })
         .to(middle);
-      const again = builder.stream(middle);
+      const again = builder.stream(middle) as Texts;
       // A cycle must not make the horizon wait for itself.
       again.filter(() => false).to(input);
       return finalCounts(again, originMs);

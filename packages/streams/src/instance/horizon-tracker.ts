@@ -1,5 +1,5 @@
 /**
- * Finds out how far the input of the local tasks is complete. A round follows the topics downstream:
+ * Finds out how far the input of the local tasks is complete. Each round works downstream:
  *
  *   source topic        note the clock, then list the end offsets
  *        │ the writing tasks commit those offsets, on any instance

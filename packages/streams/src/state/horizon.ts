@@ -1,4 +1,7 @@
-import type { OffsetMetadataValue } from "./task-offset-metadata.ts";
+/** A time that is committed with the offsets. */
+interface Mark {
+  value: number;
+}
 
 /** An operator that acts when its stream time reaches a deadline. */
 export interface Follower {
@@ -25,10 +28,10 @@ export class Horizon {
   /** The nodes whose input must be complete. */
   readonly nodes = new Set<string>();
   follower: Follower | undefined;
-  readonly #mark: OffsetMetadataValue;
-  readonly #limited = new Set<Readonly<OffsetMetadataValue>>();
+  readonly #mark: Mark;
+  readonly #limited = new Set<Readonly<Mark>>();
 
-  constructor(mark: OffsetMetadataValue) {
+  constructor(mark: Mark) {
     this.#mark = mark;
   }
 
@@ -48,7 +51,7 @@ export class Horizon {
   }
 
   /** Returns a stream time that keeps its highest timestamp in `highest`. */
-  limit(highest: OffsetMetadataValue): StreamTime {
+  limit(highest: Mark): StreamTime {
     this.#limited.add(highest);
     return new StreamTime(highest, this.#mark);
   }
@@ -65,10 +68,10 @@ export class Horizon {
 
 /** The highest timestamp that an operator or store has observed, limited by its horizon. */
 export class StreamTime {
-  readonly #highest: OffsetMetadataValue;
-  readonly #horizon: OffsetMetadataValue;
+  readonly #highest: Mark;
+  readonly #horizon: Mark;
 
-  constructor(highest: OffsetMetadataValue, horizon: OffsetMetadataValue) {
+  constructor(highest: Mark, horizon: Mark) {
     this.#highest = highest;
     this.#horizon = horizon;
   }
