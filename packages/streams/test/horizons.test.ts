@@ -16,7 +16,7 @@ function finalCounts(stream: Texts, originMs: number, sizeMs = MINUTE): Texts {
     .count({ store: `counts-${sizeMs}` })
     .suppress({ until: "windowCloses" })
     .toStream(({ key, window }) => `${key}${(window.start - originMs) / sizeMs}`)
-    .mapValues(String, { value: text.value }) as Texts;
+    .mapValues<string>(String, { value: text.value });
 }
 
 function startWith(
