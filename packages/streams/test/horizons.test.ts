@@ -54,7 +54,10 @@ for (const processingGuarantee of ["exactly_once_v2", "at_least_once"] as const)
       await using _ = await startWith(
         fixture,
         (stream) => finalCounts(stream.repartition(), originMs),
-        { processingGuarantee },
+        {
+          processingGuarantee,
+          ...(processingGuarantee === "at_least_once" && { commitIntervalMs: HOUR }),
+        },
       );
       await send(fixture, [{ partition: 0 }, { partition: 1 }]);
       await clock.after(MINUTE);
@@ -192,7 +195,7 @@ test("a stream-time punctuator runs only when all earlier records are processed"
     assert.equal((await fixture.results()).at(-1), "30=91");
   }));
 
-test("windows wait for the results of a quiet partition, but for at most an hour", () =>
+test("windows wait for the results of a quiet partition, but only for an hour of other input", () =>
   StreamsFixture.run(2, async (fixture) => {
     const originMs = nextHour(fixture);
     await using _ = await startWith(fixture, (stream) =>
@@ -219,8 +222,15 @@ test("windows wait for the results of a quiet partition, but for at most an hour
 
     await send(fixture, [{ partition: 1, key: "quiet" }]);
     assert.deepEqual(await run(4), ["all0=3", "all1=2"]);
-    fixture.sim.clock.jumpWall(HOUR);
-    assert.deepEqual((await run(3)).slice(2), ["all2=2", "all3=2", "all4=2"]);
+
+    // A pause of all input does not end the wait.
+    fixture.sim.clock.jumpWall(8 * HOUR);
+    assert.deepEqual(await run(2), ["all0=3", "all1=2"]);
+    for (let step = 0; step < 6; step += 1) {
+      fixture.sim.clock.jumpWall(9 * MINUTE);
+      await run(1);
+    }
+    assert.deepEqual((await fixture.results()).slice(2, 5), ["all2=2", "all3=2", "all4=2"]);
   }));
 
 test("the horizon follows an output topic that the application reads again", () =>
@@ -289,4 +299,25 @@ test("a left join waits for a punctual match, even if the left record arrives af
     await fixture.send([["k", "v", originMs]]);
     await fixture.send([["k", "match", originMs]], other.name);
     assert.deepEqual(await fixture.results(), ["k=match"]);
+  }));
+
+test("on a source topic, punctuators run between the records of a backlog, despite a future one", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const originMs = nextHour(fixture) - 10 * MINUTE;
+    await send(
+      fixture,
+      [0, 1, 50, 2, 3].map((minute) => ({ timestamp: originMs + minute * MINUTE })),
+    );
+
+    await using _ = await startWith(fixture, (stream) =>
+      stream.process<string, string>((context) => {
+        let count = 0;
+        context.schedule(MINUTE, "streamTime", (time) =>
+          context.forward({ key: `${Math.floor((time - originMs) / MINUTE)}`, value: `${count}` }),
+        );
+        return { process: () => void (count += 1) };
+      }),
+    );
+    await fixture.sim.clock.after(2 * SECOND);
+    assert.deepEqual(await fixture.results(), ["0=1", "1=2", "2=4", "3=5", "10=5"]);
   }));

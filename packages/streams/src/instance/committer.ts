@@ -261,7 +261,7 @@ export class Committer {
 
       // The horizons of downstream tasks, on any instance, wait for the commit of a writer.
       if (running.horizons.isWriter && !running.hasBacklog && running.needsCommit)
-        running.hasIdleFlush ||= this.#parts.host.settings.commitsEarly;
+        running.hasIdleFlush ||= !this.#parts.host.settings.isExactlyOnce;
     }
   }
 

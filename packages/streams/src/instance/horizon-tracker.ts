@@ -14,11 +14,10 @@
 import type { OffsetToCommit, TopicPartition } from "@naru/client";
 import { clusterBehind, OutageLog, tryListLogEnds } from "@naru/client/parts";
 import { messageOf, type Timer } from "@naru/runtime";
-import { QUIET_WAIT_MS } from "../task/task-horizons.ts";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { partitionName } from "./group-tasks.ts";
 import { HorizonWarnings } from "./horizon-warnings.ts";
-import { lowerProgress, withBacklogTime, type Progress } from "./input-progress.ts";
+import { combinedProgress, withBacklogTime, type Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { RunningTask } from "./running-task.ts";
@@ -135,32 +134,36 @@ export class HorizonTracker {
 
     const ends = await tryListLogEnds(clusterBehind(kafka), partitions, LOOKUP_TIMEOUT_MS);
     for (const end of ends.filter((each) => each !== undefined)) {
-      const own: Progress = { time, releasedTo: time, slowest: end };
-      inputProgress.add(end, end.offset, written.get(end.topic)!.reduce(lowerProgress, own));
+      const upstream = written.get(end.topic);
+      const own: Progress = { time, holds: upstream?.holds ?? [], slowest: end };
+      const isLimited = upstream !== undefined && upstream.time < time;
+      inputProgress.add(end, end.offset, isLimited ? upstream : own);
     }
     this.#options.onProgress();
   }
 
-  /** Returns the progress of each partition whose records are processed into `output`. */
-  #writtenTo(output: string, commits: Commits): Progress[] {
+  /** Returns the progress of the partitions whose records are processed into `output`, if any. */
+  #writtenTo(output: string, commits: Commits): Progress | undefined {
     const { host, layout, inputProgress } = this.#parts;
     const upstream = layout.flow.upstreamOf(output);
+    if (upstream.length === 0) return undefined;
 
-    return [...commits.values()].flatMap((committed) => {
+    const nowMs = Math.floor(host.nowMs());
+    const all = [...commits.values()].flatMap((committed) => {
       const inputs = committed.filter(({ topic }) => upstream.includes(topic));
       if (inputs.length === 0) return [];
+
       const marks = readWriterMarks(committed);
-      const { from, until } = marks.holdOf(output);
-
-      return inputs.map(({ topic, partition, offset }) => {
-        const listed = inputProgress.at({ topic, partition }, offset);
-        const progress = withBacklogTime(listed, marks.reachedTimeOf(topic), host.nowMs());
-        if (progress.time >= until || progress.releasedTo < from) return progress;
-
-        const isQuiet = progress.time >= until - QUIET_WAIT_MS;
-        return { ...progress, releasedTo: from - 1, holder: { topic, partition, isQuiet } };
-      });
+      const ofInputs = inputs.map((each) =>
+        withBacklogTime(
+          inputProgress.at(each, each.offset),
+          marks.reachedTimeOf(each.topic),
+          nowMs,
+        ),
+      );
+      return [...ofInputs, { ...ofInputs[0]!, holds: marks.holdsOf(output) }];
     });
+    return combinedProgress(all);
   }
 
   /** Waits briefly until the writers have committed the end offsets of `awaited`. */

@@ -1,6 +1,5 @@
-import { QUIET_WAIT_MS } from "../task/task-horizons.ts";
+import { QUIET_WAIT_MS } from "../task/hold-limit.ts";
 import { partitionName } from "./group-tasks.ts";
-import type { Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { RunningTask } from "./running-task.ts";
 
@@ -9,11 +8,12 @@ const STALL_MS = 60_000;
 
 interface Wait {
   readonly partition: string;
+  /** Changes whenever the partition makes progress. */
   readonly position: string;
   readonly details: string;
 }
 
-/** Logs the partitions that hold back a horizon without making progress. */
+/** Logs what holds back a horizon without making progress. */
 export class HorizonWarnings {
   readonly #parts: InstanceParts;
   /** The position at which each task was last found waiting, and since when. */
@@ -26,41 +26,46 @@ export class HorizonWarnings {
   }
 
   check(tasks: readonly RunningTask[]): void {
-    const nowMs = this.#parts.kafka.runtime.clock.monotonicMs();
     for (const task of tasks) {
       if (task.horizons.roundDueInMs > 0 || task.horizons.delayMs === undefined) continue;
-
-      const wait = describeWait(task.horizons.progress);
-      const last = this.#waits.get(task);
-      const sinceMs = last?.position === wait.position ? last.sinceMs : nowMs;
-      this.#waits.set(task, { position: wait.position, sinceMs });
-      if (nowMs < sinceMs + STALL_MS || this.#logged.get(wait.partition) === wait.details) continue;
-
-      this.#logged.set(wait.partition, wait.details);
-      this.#parts.host.logger.warn(
-        `streams: stream time is waiting for ${wait.partition}. ${wait.details}`,
-      );
+      this.#checkStall(task);
     }
+  }
+
+  #checkStall(task: RunningTask): void {
+    const { kafka, host } = this.#parts;
+    const nowMs = kafka.runtime.clock.monotonicMs();
+    const wait = describeWait(task);
+    const last = this.#waits.get(task);
+    const sinceMs = last?.position === wait.position ? last.sinceMs : nowMs;
+    this.#waits.set(task, { position: wait.position, sinceMs });
+
+    if (nowMs < sinceMs + host.settings.commitIntervalMs + STALL_MS) return;
+    if (this.#logged.get(wait.partition) === wait.details) return;
+    this.#logged.set(wait.partition, wait.details);
+    host.logger.warn(`streams: stream time is waiting for ${wait.partition}. ${wait.details}`);
   }
 }
 
-/** `position` changes whenever the partition makes progress. */
-function describeWait({ time, releasedTo, slowest, holder }: Progress): Wait {
-  if (holder?.isQuiet === true) {
+function describeWait({ horizons }: RunningTask): Wait {
+  const { holdCause, progress } = horizons;
+  if (holdCause?.isOverdue === true) {
+    const partition = partitionName(horizons.limitingPartition);
     return {
-      partition: partitionName(holder),
-      position: `held ${releasedTo}`,
+      partition,
+      position: `${partition} holds ${holdCause.hold.from}`,
       details:
         "Its task holds a result of suppress or of a join until a later record arrives there. " +
-        `The wait ends after ${QUIET_WAIT_MS / 60_000} minutes.`,
+        `The wait ends when other input has continued for ${QUIET_WAIT_MS / 60_000} minutes.`,
     };
   }
 
+  const { time, slowest } = progress;
   return {
     partition: partitionName(slowest),
     position: `${time} ${partitionName(slowest)} ${slowest.offset}`,
     details:
-      `It has stayed at offset ${slowest.offset} for ${STALL_MS / 1_000} s. Check that its task ` +
-      "is running, that it has a leader, and that no open transaction blocks it.",
+      `It has stayed at offset ${slowest.offset} for over a minute. Check that its task is ` +
+      "running, that it has a leader, and that no open transaction blocks it.",
   };
 }

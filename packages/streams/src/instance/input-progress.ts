@@ -6,13 +6,12 @@ import { partitionName } from "./group-tasks.ts";
 const FUTURE_MS_MAX = 3_600_000;
 /** More snapshots of one partition are thinned out. */
 const SNAPSHOT_COUNT_MAX = 256;
+const NOTHING_COMPLETE: Completeness = { time: -1, holds: [] };
 
-/** The completeness of some input, and the partitions that limit it. */
+/** The completeness of some input, and the partition that limits it. */
 export interface Progress extends Completeness {
   /** The partition that limits `time`, and the offset up to which it is processed. */
   readonly slowest: TopicPartition & { readonly offset: number };
-  /** The input partition of the task whose held results limit `releasedTo`, if any. */
-  readonly holder?: (TopicPartition & { readonly isQuiet: boolean }) | undefined;
 }
 
 /** An end offset of a partition, and the progress that holds once that offset is reached. */
@@ -56,7 +55,7 @@ export class InputProgress {
     if (reached !== undefined && reached === all.at(-1)) return reached.progress;
 
     const slowest = { topic, partition, offset };
-    return { time: -1, releasedTo: -1, ...reached?.progress, slowest };
+    return { ...(reached?.progress ?? NOTHING_COMPLETE), slowest };
   }
 }
 
@@ -67,12 +66,13 @@ export class InputProgress {
  */
 export function withBacklogTime(progress: Progress, reachedTime: number, nowMs: number): Progress {
   const time = Math.min(reachedTime, nowMs) - FUTURE_MS_MAX - 1;
-  return time > progress.time ? { ...progress, time, releasedTo: time } : progress;
+  return time > progress.time ? { ...progress, time } : progress;
 }
 
-/** Returns the progress of two inputs together. */
-export function lowerProgress(a: Progress, b: Progress): Progress {
-  const { time, slowest } = a.time <= b.time ? a : b;
-  const { releasedTo, holder } = a.releasedTo <= b.releasedTo ? a : b;
-  return { time, slowest, releasedTo, holder };
+/** Returns the progress of several inputs together. */
+export function combinedProgress(inputs: readonly Progress[]): Progress {
+  const { time, slowest } = inputs.reduce((a, b) => (a.time <= b.time ? a : b));
+  // The partitions of a topic share their lists of holds.
+  const lists = new Set(inputs.map(({ holds }) => holds));
+  return { time, slowest, holds: [...new Set([...lists].flat())] };
 }

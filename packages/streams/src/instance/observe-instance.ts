@@ -105,8 +105,7 @@ function updateHorizonDelays(delays: HorizonDelays, tasks: readonly RunningTask[
     const { delayMs } = horizons;
     if (delayMs === undefined) continue;
 
-    const { holder, slowest } = horizons.progress;
-    const cause = holder ?? slowest;
+    const cause = horizons.limitingPartition;
     const entry = delays.getOrInsert(partitionName(cause), { ...cause, seconds: 0 });
     entry.seconds = Math.max(entry.seconds, delayMs / 1_000);
   }

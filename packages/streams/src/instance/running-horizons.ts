@@ -1,10 +1,11 @@
 import type { TopicPartition } from "@naru/client";
 import type { Horizon } from "../state/horizon.ts";
 import type { WaitingSteps } from "../state/steps.ts";
+import { NOT_QUIET, type HoldLimit } from "../task/hold-limit.ts";
 import type { Task } from "../task/task.ts";
-import { lowerProgress, withBacklogTime, type Progress } from "./input-progress.ts";
+import { combinedProgress, withBacklogTime, type Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
-import { setHold, setReachedTime } from "./writer-marks.ts";
+import { setHolds, setReachedTime } from "./writer-marks.ts";
 
 /** The interval of rounds that only late records and retention depend on. */
 const RELAXED_INTERVAL_MS = 5_000;
@@ -13,8 +14,8 @@ const RELAXED_INTERVAL_MS = 5_000;
 export interface InputPosition extends TopicPartition {
   readonly offset: number;
   readonly committedOffset: number;
-  /** The queue's `reachedTime` at `offset`. */
-  readonly reachedTime: number;
+  /** Returns the time that a run of records has reached at `offset`. */
+  reachedTime(): number;
 }
 
 /** Connects the horizons of a running task to the progress of its input. */
@@ -26,8 +27,8 @@ export class RunningHorizons {
   readonly #positions: () => InputPosition[];
   /** The task's sinks for each such topic. */
   readonly #outputs: (readonly [topic: string, sinks: readonly string[]])[];
-  /** The listed times of the inputs, as of the last advance. */
-  #appliedTimes = "";
+  /** The listed progress of each input, as of the last advance. */
+  #applied: readonly Progress[] = [];
   /** On the wall clock, like `#lastRecordMs`. */
   readonly #startMs: number;
   #lastRecordMs = -Infinity;
@@ -46,13 +47,26 @@ export class RunningHorizons {
       .map(([topic, sinks]) => [topic, sinks.filter(isOwn)] as const)
       .filter(([, sinks]) => sinks.length > 0);
     this.isWriter = this.#outputs.length > 0;
+    task.horizons.hasOrderedInput =
+      task.subTopology.sources.every(({ isInternal }) => isInternal !== true) &&
+      [...task.queues.keys()].every((topic) => this.#isExternal(topic));
   }
 
   /** The progress of all inputs together. */
   get progress(): Progress {
-    return this.#positions()
-      .map((each) => this.#progressOf(each))
-      .reduce(lowerProgress);
+    return combinedProgress(this.#positions().map((each) => this.#progressOf(each)));
+  }
+
+  /** The hold that limits a horizon, if any. */
+  get holdCause(): HoldLimit["cause"] {
+    const { horizons } = this.#task;
+    return horizons.all.map((each) => horizons.causeOf(each)).find((each) => each !== undefined);
+  }
+
+  /** The partition whose unprocessed records or held results limit stream time. */
+  get limitingPartition(): TopicPartition {
+    const hold = this.holdCause?.hold;
+    return hold === undefined ? this.progress.slowest : (hold.partition ?? this.#positions()[0]!);
   }
 
   /** How far stream time is held back, if it is. Without a horizon yet, this is the task's age. */
@@ -78,7 +92,11 @@ export class RunningHorizons {
 
   /** Whether the task has reached an end offset since its last advance. */
   get canAdvance(): boolean {
-    return this.#task.horizons.all.length > 0 && this.#listedTimes() !== this.#appliedTimes;
+    if (this.#task.horizons.all.length === 0) return false;
+    return this.#listedProgress().some(
+      ({ time, holds }, at) =>
+        time !== this.#applied[at]?.time || holds !== this.#applied[at].holds,
+    );
   }
 
   onRecords(): void {
@@ -97,7 +115,7 @@ export class RunningHorizons {
     const positions = this.#positions();
     for (const each of positions)
       this.#parts.inputProgress.forgetBefore(each, each.committedOffset);
-    this.#appliedTimes = this.#listedTimes();
+    this.#applied = this.#listedProgress();
 
     // The next checkpoint expires rows by the new stream time, so that time must be committed.
     yield* task.horizons.advance(
@@ -111,42 +129,42 @@ export class RunningHorizons {
     if (!this.isWriter) return;
     const { marks, horizons } = this.#task;
 
-    for (const { topic, reachedTime } of this.#positions())
-      if (this.#isExternal(topic)) setReachedTime(marks, topic, reachedTime);
-    if (horizons.all.length === 0) return;
-
-    const { time } = this.progress;
-    for (const [topic, sinks] of this.#outputs)
-      setHold(marks, topic, horizons.holdAbove(sinks, time));
+    for (const each of this.#positions())
+      if (this.#isExternal(each.topic)) setReachedTime(marks, each.topic, each.reachedTime());
+    for (const [topic, sinks] of this.#outputs) setHolds(marks, topic, horizons.holdsAbove(sinks));
   }
 
-  #roundDueInMs({ time, highestTimestamp, follower }: Horizon): number {
+  #roundDueInMs(horizon: Horizon): number {
     const { host, kafka } = this.#parts;
-    const nextTime = follower?.nextTime() ?? Infinity;
-    const isWaiting = time < highestTimestamp && nextTime <= highestTimestamp;
+    const { time, highestTimestamp, follower } = horizon;
+    const relaxedInMs = this.#lastRoundMs + RELAXED_INTERVAL_MS - kafka.runtime.clock.monotonicMs();
     // A new horizon is set at once, so that input with old timestamps is never held back.
-    const isOutdated = time < 0 || time < Math.min(highestTimestamp, this.#lastRecordMs - 1);
+    if (time < 0 && highestTimestamp < 0) return relaxedInMs;
+    if (highestTimestamp <= time) return Infinity;
 
-    return Math.min(
-      isWaiting ? Math.max(time + 1, nextTime) + 1 - host.nowMs() : Infinity,
-      isOutdated
-        ? this.#lastRoundMs + RELAXED_INTERVAL_MS - kafka.runtime.clock.monotonicMs()
-        : Infinity,
-    );
+    const completeTo = Math.min(...this.#applied.map((input) => input.time));
+    const isOutdated = this.#applied.length === 0 || completeTo < this.#lastRecordMs - 1;
+    const nextTime = follower?.nextTime() ?? Infinity;
+    if (nextTime > highestTimestamp) return isOutdated ? relaxedInMs : Infinity;
+
+    // A window is waiting. Without input, a hold that needs a later record can last for hours.
+    const releaseTime = this.#task.horizons.causeOf(horizon)?.hold.releaseTime ?? NOT_QUIET;
+    const isPaused =
+      releaseTime !== NOT_QUIET && completeTo > this.#lastRecordMs + RELAXED_INTERVAL_MS;
+    if (isPaused) return relaxedInMs;
+    const closesInMs = Math.max(time + 1, nextTime) + 1 - host.nowMs();
+    return isOutdated ? Math.min(closesInMs, relaxedInMs) : closesInMs;
   }
 
-  #listedTimes(): string {
-    return this.#positions()
-      .map((each) => this.#parts.inputProgress.at(each, each.offset))
-      .map(({ time, releasedTo }) => `${time} ${releasedTo}`)
-      .join();
+  #listedProgress(): Progress[] {
+    return this.#positions().map((each) => this.#parts.inputProgress.at(each, each.offset));
   }
 
   #progressOf(input: InputPosition): Progress {
     const { host, inputProgress } = this.#parts;
     const listed = inputProgress.at(input, input.offset);
     return this.#isExternal(input.topic)
-      ? withBacklogTime(listed, input.reachedTime, Math.floor(host.nowMs()))
+      ? withBacklogTime(listed, input.reachedTime(), Math.floor(host.nowMs()))
       : listed;
   }
 

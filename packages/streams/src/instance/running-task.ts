@@ -60,7 +60,7 @@ export class RunningTask {
         partition: input.partition,
         offset: this.#processedOffset(input) ?? input.committedOffset,
         committedOffset: input.committedOffset,
-        reachedTime: (input.queue.inFlight[0] ?? input.queue).reachedTime,
+        reachedTime: () => input.queue.reachedTime({ hasMore: consumer.currentLag(input) !== 0 }),
       })),
     );
     consumer.resume(...this.#inputs);

@@ -4,13 +4,16 @@
  */
 import type { OffsetToCommit } from "@naru/client";
 import { horizonMarksOf, type TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
-import type { Hold } from "../task/task-horizons.ts";
+import type { Hold } from "../task/hold-limit.ts";
+
+/** The value of both marks of an operator that holds nothing. */
+const NOTHING_HELD = Number.MAX_SAFE_INTEGER;
 
 export interface WriterMarks {
   /** Returns the `reachedTime` of an input topic's queue, or -1. */
   reachedTimeOf(input: string): number;
-  /** Returns the oldest hold upstream of a written topic. Its `until` is -1 if there is none. */
-  holdOf(output: string): Hold;
+  /** Returns the holds upstream of a written topic. */
+  holdsOf(output: string): Hold[];
 }
 
 export function setReachedTime(marks: TaskOffsetMetadata, input: string, time: number): void {
@@ -18,19 +21,29 @@ export function setReachedTime(marks: TaskOffsetMetadata, input: string, time: n
   mark.value = Math.max(mark.value, time);
 }
 
-export function setHold(marks: TaskOffsetMetadata, output: string, hold: Hold | undefined): void {
-  marks.horizonMark(`${output} held from`).value = hold?.from ?? -1;
-  marks.horizonMark(`${output} held until`).value = hold?.until ?? -1;
+export function setHolds(
+  marks: TaskOffsetMetadata,
+  output: string,
+  holds: readonly (Hold | undefined)[],
+): void {
+  for (const [at, hold] of holds.entries()) {
+    marks.horizonMark(`${output} from ${at}`).value = hold?.from ?? NOTHING_HELD;
+    marks.horizonMark(`${output} release ${at}`).value = hold?.releaseTime ?? NOTHING_HELD;
+  }
+  marks.horizonMark(`${output} holds`).value = holds.length;
 }
 
 /** Decodes the marks of a task from the committed offsets of all its partitions. */
 export function readWriterMarks(committed: readonly OffsetToCommit[]): WriterMarks {
   const valueOf = horizonMarksOf(committed);
+  const { topic, partition } = committed[0]!;
   return {
     reachedTimeOf: (input) => valueOf(`${input} reached`),
-    holdOf: (output) => ({
-      from: valueOf(`${output} held from`),
-      until: valueOf(`${output} held until`),
-    }),
+    holdsOf: (output) =>
+      Array.from({ length: valueOf(`${output} holds`) }, (_, at) => ({
+        from: valueOf(`${output} from ${at}`),
+        releaseTime: valueOf(`${output} release ${at}`),
+        partition: { topic, partition },
+      })).filter(({ from }) => from !== NOTHING_HELD),
   };
 }

@@ -1,5 +1,7 @@
+import { int64At } from "../bytes/bytes.ts";
 import type { Window } from "../bytes/windowed-serdes.ts";
 import type { SegmentedStore } from "../state/segmented-store.ts";
+import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { Change, StreamRecord } from "../stream-record.ts";
 import {
@@ -95,8 +97,12 @@ export function aggregateSessions(windows: {
       if (key === null) return drop(record, NULL_KEY);
 
       streamTime.observe(timestamp);
+      // The live sessions of a key are disjoint, so all further ones start even later.
+      const isPast = ({ key: rowKey }: Row): boolean =>
+        int64At(rowKey, rowKey.length - 8) > timestamp + gapMs &&
+        !store.isExpired(store.timeOf(rowKey));
       const nearbyWindows = store
-        .fetch(key, timestamp - gapMs, Infinity)
+        .fetch(key, timestamp - gapMs, Infinity, isPast)
         .map((row) => ({ row, ...store.keyOf(row.key).window }))
         .filter(({ start }) => start <= timestamp + gapMs)
         // Expired sessions get no tombstone, so a restore can bring back one that was merged.

@@ -48,8 +48,8 @@ export class SegmentedStore extends Store {
       .limit(options.marks.get(maxTimestampKeyOf(name)));
   }
 
-  /** Returns the rows of a key within an inclusive time range, oldest first. */
-  fetch(key: unknown, fromMs: number, toMs: number): Row[] {
+  /** Returns the rows of a key within an inclusive time range, oldest first, until `isPast`. */
+  fetch(key: unknown, fromMs: number, toMs: number, isPast?: (row: Row) => boolean): Row[] {
     const prefix = escapeKey(this.keys.encode(key));
     const from = Math.max(0, fromMs, this.#visibleFromMs);
     const to = Math.min(toMs, Number.MAX_SAFE_INTEGER);
@@ -58,8 +58,10 @@ export class SegmentedStore extends Store {
       if (segment < this.#segmentOf(from) || segment > this.#segmentOf(to)) continue;
       const head = int64(segment) + prefix;
       const range = { from: concatFlat(head, int64(from)), to: concatFlat(head, int64(to + 1)) };
-      for (const row of this.isCached ? super.scan(range) : this.logged.range(range))
+      for (const row of this.isCached ? super.scan(range) : this.logged.range(range)) {
+        if (isPast?.(row) === true) return rows;
         rows.push(row);
+      }
     }
     return rows;
   }

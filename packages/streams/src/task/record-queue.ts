@@ -20,8 +20,6 @@ export class RecordQueue {
   time = -1;
   /** The highest timestamp taken from the queue so far. */
   partitionTime: number;
-  /** The highest timestamp that a whole run of consecutive records has reached. */
-  reachedTime = -1;
   /** For each record that awaits `mapValuesAsync`, the position from which to reprocess it. */
   readonly inFlight: QueuePosition[] = [];
   /** Records are kept in their fetched batches, each released when its last record is taken. */
@@ -29,6 +27,8 @@ export class RecordQueue {
   #index = 0;
   #size = 0;
   #head: StreamRecord | undefined;
+  /** The highest timestamp that a whole run of taken records has reached. */
+  #reachedTime = -1;
   #runCount = 0;
   #runLowestTime = Infinity;
 
@@ -45,6 +45,22 @@ export class RecordQueue {
   /** The offset of the first unprocessed record, or undefined if the queue is empty. */
   get firstOffset(): number | undefined {
     return this.#batches[0]?.[this.#index]?.offset;
+  }
+
+  /**
+   * Returns the highest timestamp that a whole run of consecutive records has reached. The queued
+   * records count too, because a sparse partition waits here while the task processes its others.
+   */
+  reachedTime({ hasMore }: { readonly hasMore: boolean }): number {
+    if (this.inFlight.length > 0) return this.inFlight[0]!.reachedTime;
+
+    const isRun = this.#size >= (hasMore ? RUN_RECORD_COUNT : 1);
+    if (!isRun || this.reader.extractsTimestamps) return this.#reachedTime;
+    const run = this.#batches
+      .values()
+      .flatMap((batch, at) => batch.values().drop(at === 0 ? this.#index : 0))
+      .take(RUN_RECORD_COUNT);
+    return Math.max(this.#reachedTime, Math.min(...run.map(({ timestamp }) => timestamp)));
   }
 
   add(records: readonly InputRecord[]): void {
@@ -67,7 +83,7 @@ export class RecordQueue {
 
   /** Holds back commits at the first record, until its entry is removed from `inFlight`. */
   markInFlight(): void {
-    const { partitionTime, reachedTime } = this;
+    const [partitionTime, reachedTime] = [this.partitionTime, this.#reachedTime];
     this.inFlight.push({ offset: this.firstOffset!, partitionTime, reachedTime });
   }
 
@@ -85,7 +101,7 @@ export class RecordQueue {
     this.#runCount = (this.#runCount + 1) % RUN_RECORD_COUNT;
     if (this.#runCount > 0) return;
 
-    this.reachedTime = Math.max(this.reachedTime, this.#runLowestTime);
+    this.#reachedTime = Math.max(this.#reachedTime, this.#runLowestTime);
     this.#runLowestTime = Infinity;
   }
 

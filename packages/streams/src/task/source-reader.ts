@@ -27,6 +27,11 @@ export class SourceReader {
     this.#options = options;
   }
 
+  /** Whether a record's time is known only after it is deserialized. */
+  get extractsTimestamps(): boolean {
+    return this.#options.source.timestampExtractor !== undefined;
+  }
+
   /**
    * Runs asynchronous serdes in advance, so that `read` is synchronous. Rejects with
    * SERDE_UNAVAILABLE if a serde throws a retriable error.

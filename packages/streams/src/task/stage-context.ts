@@ -88,7 +88,7 @@ export class StageContext implements TaskContext {
         `a punctuator's type is ${String(type)}, expected streamTime or wallClockTime.`,
       );
 
-    this.#task.horizons.ofPunctuators(node);
+    this.#task.horizons.addPunctuator(node);
     return queues.size === 0
       ? this.#scheduleAtStart(intervalMs, punctuate)
       : stage.streamClock.add(0, intervalMs, punctuate);

@@ -2,38 +2,29 @@ import type { Horizon } from "../state/horizon.ts";
 import type { WaitingSteps } from "../state/steps.ts";
 import type { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { parentsOf, topicsOf } from "../topology/plan.ts";
+import { HoldLimit, NOT_QUIET, type Hold } from "./hold-limit.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { TaskHost } from "./task-host.ts";
 
-/**
- * A held result is emitted only after a later record has arrived in its partition. Downstream
- * windows wait this long for that record, because the partition may never get one.
- */
-export const QUIET_WAIT_MS = 3_600_000;
 /** No store can have this name. */
 const PUNCTUATORS = "all punctuators";
 
 /** How far the records that a task has processed from one topic are complete. */
 export interface Completeness {
-  /** Every record that reached a source topic up to this time is included. */
+  /** Every record that reached a source topic up to this time is included, unless it is held. */
   readonly time: number;
-  /** Like `time`, but also before every result that an upstream operator still holds back. */
-  readonly releasedTo: number;
-}
-
-/** Results with timestamps of at least `from` are held back. They count until the time `until`. */
-export interface Hold {
-  readonly from: number;
-  readonly until: number;
+  readonly holds: readonly Hold[];
 }
 
 /** The horizons of one task, which follow the completeness of its input. */
 export class TaskHorizons {
+  /** Whether the task reads only source topics, whose records are in time order. */
+  hasOrderedInput = false;
   readonly #host: TaskHost;
   readonly #pipeline: Pipeline;
   readonly #marks: TaskOffsetMetadata;
   /** In topological order, so that the horizon of `suppress` never passes its aggregate's. */
-  readonly #ofStores = new Set<Horizon>();
+  readonly #ofStores = new Map<Horizon, HoldLimit>();
   #ofPunctuators: Horizon | undefined;
 
   constructor(host: TaskHost, pipeline: Pipeline, marks: TaskOffsetMetadata) {
@@ -45,22 +36,31 @@ export class TaskHorizons {
   /** Punctuators come first, because they may emit records that downstream windows need. */
   get all(): Horizon[] {
     return this.#ofPunctuators === undefined
-      ? [...this.#ofStores]
-      : [this.#ofPunctuators, ...this.#ofStores];
+      ? [...this.#ofStores.keys()]
+      : [this.#ofPunctuators, ...this.#ofStores.keys()];
   }
 
   ofStore(store: string, node: string): Horizon {
     const horizon = this.#marks.horizon(store);
     horizon.nodes.add(node);
-    this.#ofStores.add(horizon);
+    this.#ofStores.getOrInsert(horizon, new HoldLimit());
     return horizon;
   }
 
-  /** Returns the horizon of the stream-time punctuators, and applies it to all stages. */
-  ofPunctuators(node: string): Horizon {
+  /** Makes the stream-time punctuators of all stages wait for the input of `node`. */
+  addPunctuator(node: string): void {
     this.#ofPunctuators ??= this.#limitPunctuators();
     this.#ofPunctuators.nodes.add(node);
-    return this.#ofPunctuators;
+  }
+
+  /**
+   * Called before a record is processed. On ordered input, punctuators run between the same records
+   * as in Java, because processors depend on that to expire their rows.
+   */
+  onRecord(timestamp: number): void {
+    const horizon = this.#ofPunctuators;
+    if (horizon === undefined || !this.hasOrderedInput || timestamp <= horizon.time) return;
+    if (timestamp <= this.#host.nowMs()) horizon.advanceTo(timestamp);
   }
 
   /**
@@ -81,32 +81,39 @@ export class TaskHorizons {
     }
   }
 
-  /** Returns the oldest hold upstream of these nodes that still counts at `time`, if any. */
-  holdAbove(nodes: Iterable<string>, time: number): Hold | undefined {
+  /** Returns the hold that limited a horizon at its last advance, if any. */
+  causeOf(horizon: Horizon): HoldLimit["cause"] {
+    return this.#ofStores.get(horizon)?.cause;
+  }
+
+  /** Returns a hold for each operator upstream of these nodes, or undefined if it holds nothing. */
+  holdsAbove(nodes: Iterable<string>): (Hold | undefined)[] {
     const { plan } = this.#host;
     const parents = [...nodes].flatMap((name) => parentsOf(plan.nodes.get(name)!));
     const above = plan.nodesAbove(parents);
 
-    return [...this.#ofStores]
-      .filter((horizon) => above.some(({ name }) => horizon.nodes.has(name)))
-      .flatMap((horizon) => holdOf(horizon) ?? [])
-      .filter(({ until }) => time < until)
-      .sort((a, b) => a.from - b.from)[0];
+    return [...this.#ofStores.keys()]
+      .filter(
+        (each) => each.follower !== undefined && above.some(({ name }) => each.nodes.has(name)),
+      )
+      .map(holdOf);
   }
 
   #targetOf(horizon: Horizon, inputs: ReadonlyMap<string, Completeness>): number {
     const { plan, settings } = this.#host;
+    const topics = topicsOf(settings.applicationId, plan.sourcesAbove([...horizon.nodes]));
     // A task lacks the topics that have fewer partitions than its number.
-    const relevant = topicsOf(
-      settings.applicationId,
-      plan.sourcesAbove([...horizon.nodes]),
-    ).flatMap((topic) => inputs.get(topic) ?? []);
-    const time = Math.min(this.#host.nowMs(), ...relevant.map((input) => input.time));
-    // Punctuators drop nothing, so they need not wait for the results that are held upstream.
-    if (horizon === this.#ofPunctuators || time <= horizon.time) return time;
+    const relevant = topics.flatMap((topic) => inputs.get(topic) ?? []);
+    const time = Math.min(Math.floor(this.#host.nowMs()), ...relevant.map((input) => input.time));
 
-    const heldFrom = this.holdAbove(horizon.nodes, time)?.from ?? Infinity;
-    return Math.min(time, heldFrom - 1, ...relevant.map((input) => input.releasedTo));
+    // Punctuators drop nothing, so they need not wait for the results that are held upstream.
+    const holdLimit = this.#ofStores.get(horizon);
+    if (holdLimit === undefined) return time;
+
+    const holds = [...this.holdsAbove(horizon.nodes), ...relevant.flatMap((input) => input.holds)]
+      .filter((hold) => hold !== undefined)
+      .filter(({ releaseTime }) => releaseTime > horizon.time);
+    return Math.min(time, holdLimit.update(holds, Math.min(time, horizon.highestTimestamp)));
   }
 
   #limitPunctuators(): Horizon {
@@ -134,8 +141,5 @@ function holdOf({ follower, time, highestTimestamp }: Horizon): Hold | undefined
 
   const { timestamp, releaseTime } = oldest;
   const awaitsHorizon = time < releaseTime && releaseTime <= highestTimestamp;
-  return {
-    from: timestamp,
-    until: awaitsHorizon ? Number.MAX_SAFE_INTEGER : releaseTime + QUIET_WAIT_MS,
-  };
+  return { from: timestamp, releaseTime: awaitsHorizon ? NOT_QUIET : releaseTime };
 }

@@ -83,6 +83,7 @@ export class Task {
     if (first !== last) queue.markInFlight();
     const record = queue.take();
     first.streamTime = Math.max(first.streamTime, record.timestamp);
+    this.horizons.onRecord(record.timestamp);
     this.#host.metrics["process-total"] += 1;
     queue.forward(record);
     this.#finishRecord(queue);
