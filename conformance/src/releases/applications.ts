@@ -109,7 +109,11 @@ export function windowedState(
 
   const stateDir = path.join(directory, "streams");
   const options = { applicationId: "windowed", stateDir, topic: keptForever };
-  return { streams: new KafkaStreams(kafka, builder, options), results };
+  const processingGuarantee = "at_least_once";
+  return {
+    streams: new KafkaStreams(kafka, builder, { ...options, processingGuarantee }),
+    results,
+  };
 }
 
 /** Creates an application that joins each purchase to its item. `titles` has the last results. */

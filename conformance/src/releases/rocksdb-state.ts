@@ -32,6 +32,7 @@ function counter(packages: RocksDbPackages, kafka: client.Kafka, directory: stri
     applicationId: "rocksdb",
     stateDir: path.join(directory, "streams"),
     storage: rocksDbStorage(),
+    processingGuarantee: "at_least_once",
     commitIntervalMs: 100,
   });
   const counts = () =>

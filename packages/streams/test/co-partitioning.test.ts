@@ -142,3 +142,18 @@ test("an instance starts although the latest keys cannot be read", () => {
         : request.handle(),
   );
 });
+
+test("misplaced records that the application has already committed do not fail the start", () =>
+  withTable(async (fixture) => {
+    await send(fixture, rows, usual);
+    await send(fixture, input, inTurn(usual));
+    const admin = fixture.kafka.admin();
+    const ends = await admin.listOffsets(
+      partitions.map((partition) => ({ topic: input.name, partition })),
+    );
+    await admin.alterConsumerGroupOffsets("app", ends);
+
+    await fixture.start(join());
+    await send(fixture, input, usual);
+    assert.equal((await fixture.results()).length, usual.length);
+  }));

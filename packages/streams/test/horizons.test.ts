@@ -321,3 +321,27 @@ test("on a source topic, punctuators run between the records of a backlog, despi
     await fixture.sim.clock.after(2 * SECOND);
     assert.deepEqual(await fixture.results(), ["0=1", "1=2", "2=4", "3=5", "10=5"]);
   }));
+
+test("the windows that the end of a backlog closes are emitted in several transactions", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const originMs = nextHour(fixture) - 50 * MINUTE;
+    await send(
+      fixture,
+      Array.from({ length: 41 }, (_, at) => ({ timestamp: originMs + at * MINUTE })),
+    );
+    const slowly = async (value: string): Promise<string> => (
+      await fixture.sim.clock.after(SECOND),
+      value
+    );
+    await using _ = await startWith(fixture, (stream) =>
+      finalCounts(stream, originMs).mapValuesAsync(slowly, { concurrency: 1, value: text.value }),
+    );
+
+    await fixture.sim.clock.after(10 * SECOND);
+    assert.ok((await fixture.results()).length >= 5);
+    await fixture.sim.clock.after(35 * SECOND);
+    assert.deepEqual(
+      await fixture.results(),
+      Array.from({ length: 40 }, (_, at) => `k${at}=1`),
+    );
+  }));

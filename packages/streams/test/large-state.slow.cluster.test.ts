@@ -118,7 +118,10 @@ for (const engine of Object.values(engines)) {
             .groupByKey()
             .windowedBy({ sizeMs: 60_000, graceMs })
             .reduce((_, value) => value, { store: { name: "rows", logging: false } });
-          await using streams = await fixture.start(builder, file.options({ commitCount }));
+          await using streams = await fixture.start(builder, {
+            ...file.options({ commitCount }),
+            processingGuarantee: "exactly_once_v2",
+          });
           await fixture.send(sent.map((key) => [key, "row", timestamp]));
 
           const store = streams.store(table);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { input, StreamsFixture } from "./test-cluster.ts";
+import { exactlyOnce, input, StreamsFixture } from "./test-cluster.ts";
 
 test("a task with an unlogged store runs, and closes its processors when the instance closes", () =>
   StreamsFixture.run(1, async (fixture) => {
@@ -15,7 +15,7 @@ test("a task with an unlogged store runs, and closes its processors when the ins
       { stores: [stores.keyValue("rows", { logging: false })] },
     );
 
-    const streams = await fixture.start(builder);
+    const streams = await fixture.start(builder, exactlyOnce);
     await fixture.send([["a", ""]]);
     await streams.close();
     assert.deepEqual(events, ["a", "closed"]);

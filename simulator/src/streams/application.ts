@@ -21,6 +21,8 @@ export interface Application {
   /** The number of internal topics that its tasks read. */
   readonly repartitionCount: number;
   readonly deployments?: Deployments;
+  /** Returns the input that is processed before the first fault or deployment. */
+  firstRecords?(nowMs: number): SourceRecord[];
   /** Builds the version of the topology that has these changes. */
   builder(runtime: Runtime, changes: readonly string[]): StreamsBuilder;
   /** Returns the input records of one step. */
@@ -37,8 +39,6 @@ export interface Deployments {
   readonly addedTopics: readonly string[];
   /** The topics that no task reads. */
   readonly otherTopics: readonly string[];
-  /** Returns the input that is processed before the first deployment. */
-  firstRecords(nowMs: number): SourceRecord[];
   /** Returns the input that is written after the last version has caught up. */
   lastRecords(nowMs: number): SourceRecord[];
 }

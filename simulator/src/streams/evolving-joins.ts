@@ -54,13 +54,13 @@ export const evolvingJoins: Application = {
   ],
   repartitionCount: 4,
   builder: (_runtime, changes) => builder((change) => changes.includes(change)),
+  firstRecords,
   records,
   expectedResults,
   deployments: {
     changes: CHANGES,
     addedTopics: ADDED_TOPICS,
     otherTopics: ["pages", "copies"],
-    firstRecords,
     lastRecords,
   },
 };

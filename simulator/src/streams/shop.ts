@@ -68,6 +68,8 @@ export const shop: Application = {
   sourceTopics: Object.keys(sources),
   repartitionCount: 2,
   builder: () => builder,
+  // Late clicks are dropped as in the test driver only once their tasks have committed a horizon.
+  firstRecords: (nowMs) => [0, 1].map((id) => sourceRecord("clicks", id, "click", nowMs)),
   records: shopRecords,
   expectedResults: faultFreeResults,
 };

@@ -48,6 +48,8 @@ const SESSION_MS = 6_000;
  * for an empty partition. This wait is longer than most gaps between input records.
  */
 const TASK_IDLE_MS = 4_000;
+/** Timestamps are this far in the past, so that the last records can close every window. */
+const INPUT_AGE_MS = 8 * 3_600_000;
 const SETTLE_MS_MAX = 120_000;
 
 const faults: Readonly<Record<string, (context: FaultContext) => Promise<void> | void>> = {
@@ -156,6 +158,13 @@ async function runFaults({
   random,
   injectFault,
 }: Run): Promise<SourceRecord[]> {
+  const first = application.firstRecords?.(kafka.runtime.clock.nowMs() - INPUT_AGE_MS) ?? [];
+  if (first.length > 0) {
+    await kafka.producer().send(first);
+    await waitUntilCaughtUp(kafka, application, machines);
+    await machines[0]!.close();
+  }
+
   for (const machine of machines.slice(1)) machine.start();
   const writing = write(
     kafka,
@@ -165,7 +174,7 @@ async function runFaults({
   );
 
   for (let remaining = FAULT_COUNT; remaining > 0; remaining -= 1) await injectFault();
-  return writing;
+  return [...first, ...(await writing)];
 }
 
 /** Rolls out each change while input is written, with faults, and returns the input. */
@@ -175,7 +184,7 @@ async function runDeployments(
 ): Promise<SourceRecord[]> {
   const { clock } = kafka.runtime;
   const producer = kafka.producer();
-  const first = deployments.firstRecords(clock.nowMs());
+  const first = application.firstRecords?.(clock.nowMs() - INPUT_AGE_MS) ?? [];
   const sourceTopics = application.sourceTopics.filter(
     (name) => !deployments.addedTopics.includes(name),
   );
@@ -204,7 +213,7 @@ async function runDeployments(
 
   const written = await writing;
   await waitUntilCaughtUp(kafka, application, machines);
-  const finalRecords = deployments.lastRecords(clock.nowMs());
+  const finalRecords = deployments.lastRecords(clock.nowMs() - INPUT_AGE_MS);
   await producer.send(finalRecords);
   return [...first, ...written, ...finalRecords];
 }
@@ -236,7 +245,7 @@ async function write(
   const written: SourceRecord[] = [];
   for (let index = 0; hasStep(index); index += 1) {
     await clock.after(random.integer(2_000));
-    const records = application.records(random, index, clock.nowMs() + 3_000);
+    const records = application.records(random, index, clock.nowMs() - INPUT_AGE_MS + 3_000);
     await producer.send(records);
     written.push(...records);
   }

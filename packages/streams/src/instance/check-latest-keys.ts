@@ -1,7 +1,9 @@
 import type { Consumer, ConsumerRecord, Topic, TopicPartition } from "@naru/client";
 import { LinkedAbortController, messageOf } from "@naru/runtime";
-import { bytesOf } from "../bytes/bytes.ts";
+import { bufferOf, bytesOf, partitionOf } from "../bytes/bytes.ts";
+import { STRAY_SHARE_MAX, type SampledKey } from "../key-checks/join-partitioning.ts";
 import { RECORD_SAMPLE_COUNT, type KeyChecks } from "../key-checks/key-checks.ts";
+import { partitionName } from "./group-tasks.ts";
 import { consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { unlessAborted } from "./retries.ts";
 
@@ -9,8 +11,9 @@ import { unlessAborted } from "./retries.ts";
 const TIMEOUT_MS = 5_000;
 
 /**
- * Checks the keys of the last records of all joined partitions, before any task runs. A restart
- * after NOT_CO_PARTITIONED therefore fails again, even if the records that showed it are committed.
+ * Checks the keys of the last records of all joined partitions, before any task runs. Committed
+ * records are not read again, so they only serve as proof that their topic has the default
+ * partitioning. A restart after NOT_CO_PARTITIONED needs that proof to fail again.
  */
 export async function checkLatestKeys(
   parts: InstanceParts,
@@ -32,11 +35,19 @@ export async function checkLatestKeys(
   const timeout = new LinkedAbortController(stopSignal);
   const timer = kafka.runtime.clock.schedule(TIMEOUT_MS, () => timeout.abort());
   const { signal } = timeout;
+  const committedKeys: SampledKey[] = [];
   try {
+    const group = { groupId: host.settings.applicationId, partitions };
+    const offsets = await kafka.admin().listConsumerGroupOffsets(group, { signal });
+    const committed = new Map(offsets.map((each) => [partitionName(each), each.offset]));
     await seekToLatest(consumer, partitions, signal);
     for await (const record of consumer.records({ until: "end", signal })) {
       const topic = topics.find(({ name }) => name === record.topic)!;
-      await unlessAborted(addKey(keyChecks, topic, record), signal);
+      const sample = await unlessAborted(sampleOf(topic, record), signal);
+      if (sample === undefined) continue;
+
+      if (record.offset < committed.get(partitionName(record))!) committedKeys.push(sample);
+      else keyChecks.add(sample);
     }
   } catch (error) {
     stopSignal.throwIfAborted();
@@ -49,6 +60,14 @@ export async function checkLatestKeys(
     await consumer.close({ timeoutMs: 0 });
   }
 
+  for (const [topic, samples] of Map.groupBy(committedKeys, (each) => each.topic)) {
+    const { length } = layout.topic(topic)!.partitions;
+    const placed = samples.filter(
+      (each) => each.partition === partitionOf(bufferOf(each.bytes!), length),
+    );
+    if (placed.length >= (1 - STRAY_SHARE_MAX) * samples.length)
+      for (const sample of placed) keyChecks.add(sample);
+  }
   keyChecks.checkJoins();
 }
 
@@ -70,17 +89,17 @@ async function seekToLatest(
     });
 }
 
-async function addKey(
-  keyChecks: KeyChecks,
+async function sampleOf(
   { key: serde }: Topic,
   { topic, partition, key: bytes, value, headers }: ConsumerRecord,
-): Promise<void> {
-  if (bytes === null || value === null) return;
+): Promise<SampledKey | undefined> {
+  if (bytes === null || value === null) return undefined;
 
   try {
     const key = (await serde.deserialize(bytes, { topic, isKey: true, headers })) ?? null;
-    if (key !== null) keyChecks.add({ topic, partition, key, bytes: bytesOf(bytes) });
+    return key === null ? undefined : { topic, partition, key, bytes: bytesOf(bytes) };
   } catch {
     // Processing reports a key that cannot be deserialized.
+    return undefined;
   }
 }

@@ -59,3 +59,25 @@ test("commitIntervalMs and the transaction timeout limit the interval of a backl
   const producer = { transactionTimeoutMs: 2_000 };
   assert.equal(await intervalMs({ lagAt: endless, options: { producer } }), 500);
 });
+
+test("a commit is due at once if flushing the cache would take more than 3 s", () =>
+  ScriptedTasks.run(
+    { define: (builder) => builder.stream(a).groupByKey().count() },
+    async (script) => {
+      const { tasks, clock } = script;
+      const interval = new CommitInterval(script.parts);
+      await script.process(
+        "a",
+        Array.from({ length: 200 }, (_, at) => `${at}`),
+      );
+
+      const isDueAfterFlushOf = async (ms: number): Promise<boolean> => {
+        await interval.measureFlush(tasks, () => clock.after(ms));
+        return interval.dueAtMs(clock.monotonicMs(), tasks) < clock.monotonicMs();
+      };
+      assert.deepEqual(
+        [await isDueAfterFlushOf(2_900), await isDueAfterFlushOf(3_100)],
+        [false, true],
+      );
+    },
+  ));

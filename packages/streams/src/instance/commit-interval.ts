@@ -3,6 +3,8 @@ import type { RunningTask } from "./running-task.ts";
 
 /** Unprocessed records are a backlog if they need more than this much processing time. */
 const BACKLOG_MS_MIN = 250;
+/** A commit is due when flushing the record caches would take this long. */
+const FLUSH_MS_MAX = 3_000;
 
 /**
  * Decides how long after a commit the next one is due. Each commit empties the record caches, so
@@ -21,6 +23,8 @@ export class CommitInterval {
   #countAtCommit = 0;
   /** The value that `process-total` will have at the end of the backlog. */
   #countAtBacklogEnd: number | undefined;
+  /** Downstream functions run in the flush. Until it is measured, they may be slow. */
+  #flushMsPerEntry = 30;
 
   constructor(parts: InstanceParts) {
     this.#parts = parts;
@@ -36,6 +40,13 @@ export class CommitInterval {
     return true;
   }
 
+  /** Runs and times a flush of the record caches of these tasks. */
+  async measureFlush(tasks: readonly RunningTask[], flush: () => Promise<void>): Promise<void> {
+    const [startMs, count] = [this.#nowMs, dirtyCountOf(tasks)];
+    await flush();
+    if (count > 0) this.#flushMsPerEntry = (this.#nowMs - startMs) / count;
+  }
+
   /** Called after a commit or a rollback. */
   reset(): void {
     this.#processingMs = 0;
@@ -48,6 +59,8 @@ export class CommitInterval {
     const { commitIntervalMs, isExactlyOnce } = this.#parts.host.settings;
     const normalMs = lastCommitMs + commitIntervalMs;
     if (!isExactlyOnce) return normalMs;
+    // The whole flush runs in one transaction, which must not time out.
+    if (dirtyCountOf(tasks) * this.#flushMsPerEntry > FLUSH_MS_MAX) return -Infinity;
 
     const latestMs = lastCommitMs + this.#parts.transactionLimits.commitIntervalMaxMs;
     if (latestMs <= normalMs) return latestMs;
@@ -77,4 +90,8 @@ export class CommitInterval {
   get #nowMs(): number {
     return this.#parts.kafka.runtime.clock.monotonicMs();
   }
+}
+
+function dirtyCountOf(tasks: readonly RunningTask[]): number {
+  return tasks.flatMap(({ task }) => task.stores).reduce((sum, each) => sum + each.dirtyCount, 0);
 }

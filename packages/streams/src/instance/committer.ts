@@ -24,6 +24,8 @@ const EARLY_COMMIT_INTERVAL_MS = 1_000;
 const EARLY_COMMIT_SHARE_MAX = 0.01;
 /** Maximum fraction of time spent on checkpoints, unless memory pressure forces them. */
 const CHECKPOINT_SHARE_MAX = 0.1;
+/** The end of a backlog can close more windows than one transaction has time for. */
+const ADVANCE_MS_MAX = 1_000;
 /** Buffered records of this size make a commit due. */
 const BUFFER_COMMIT_BYTES = 8 * 1024 * 1024;
 /** Buffered records of this size are sent, even if the commit still waits for calls. */
@@ -205,7 +207,11 @@ export class Committer {
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */
   async #commitOffsets(tasks: readonly RunningTask[]): Promise<boolean> {
-    await this.#run(interleave(tasks.map((each) => this.#advanceSteps(each))));
+    const flushes = tasks.map((each) =>
+      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
+    );
+    await this.interval.measureFlush(tasks, () => this.#run(interleave(flushes)));
+    await this.#advance(tasks);
 
     const changed = tasks
       .filter(({ needsCommit }) => needsCommit)
@@ -254,15 +260,14 @@ export class Committer {
 
   /** Advances the horizons of the tasks that need no flush. The others advance in their commit. */
   async advanceHorizons(tasks: readonly RunningTask[]): Promise<void> {
-    for (const running of tasks) {
-      const { hasStateAhead, isIdle, last } = running.task.pipeline;
-      const isFlushed = !running.hasDirtyCache && (hasStateAhead ? isIdle : !last.isBusy);
-      if (isFlushed && running.horizons.canAdvance) await this.#run(running.horizons.advance());
+    const ready = tasks.filter((running) => isFlushed(running) && running.horizons.canAdvance);
+    if (ready.length > 0) await this.#advance(ready);
+    if (this.#parts.host.settings.isExactlyOnce) return;
 
-      // The horizons of downstream tasks, on any instance, wait for the commit of a writer.
-      if (running.horizons.isWriter && !running.hasBacklog && running.needsCommit)
-        running.hasIdleFlush ||= !this.#parts.host.settings.isExactlyOnce;
-    }
+    // The horizons of downstream tasks, on any instance, wait for the commit of a writer.
+    for (const running of tasks)
+      running.hasIdleFlush ||=
+        running.horizons.isWriter && !running.hasBacklog && running.needsCommit;
   }
 
   /** Flushes a task's caches. `awaitsCalls` also completes the records that are in flight. */
@@ -270,9 +275,11 @@ export class Committer {
     return this.#run(this.#flushSteps(running, options));
   }
 
-  *#advanceSteps(running: RunningTask): WaitingSteps {
-    yield* this.#flushSteps(running, { awaitsCalls: running.task.pipeline.hasStateAhead });
-    yield* running.horizons.advance();
+  /** Advances the horizons of flushed tasks, for a limited time. */
+  async #advance(tasks: readonly RunningTask[]): Promise<void> {
+    const untilMs = this.#nowMs + ADVANCE_MS_MAX;
+    const steps = tasks.map(({ horizons }) => horizons.advance(() => this.#nowMs < untilMs));
+    await this.#run(interleave(steps));
   }
 
   *#flushSteps(running: RunningTask, options: { readonly awaitsCalls: boolean }): WaitingSteps {
@@ -309,6 +316,10 @@ function canCommitEarly(running: RunningTask): boolean {
   if (stores.some(({ options }) => options.spec.logging === false)) return false;
   if (pipeline.hasStateAhead && (running.hasDirtyCache || !pipeline.isIdle)) return false;
   return running.needsCommit && (running.hasIdleFlush || !running.hasBacklog);
+}
+
+function isFlushed({ hasDirtyCache, task: { pipeline } }: RunningTask): boolean {
+  return !hasDirtyCache && (pipeline.hasStateAhead ? pipeline.isIdle : !pipeline.last.isBusy);
 }
 
 function holdsFullReadAhead(running: RunningTask): boolean {

@@ -18,6 +18,7 @@ import type { OutputRecord } from "../stream-record.ts";
 import { codeOf, serdeFailure, StreamsError } from "../streams-error.ts";
 import { sendOversizedDeadLetter } from "./oversized-dead-letters.ts";
 import { isRecoverable } from "./retries.ts";
+import { SizeLimits } from "./size-limits.ts";
 
 /** Processing blocks while more than this many bytes are unacknowledged. */
 const IN_FLIGHT_BYTES_MAX = 4 * 1024 * 1024;
@@ -55,11 +56,15 @@ export class RecordCollector {
     string,
     { readonly error: Error; replayedIn?: Transaction | undefined }
   >();
+  readonly #sizeLimits: SizeLimits;
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
   constructor(kafka: Kafka, settings: StreamsSettings, transactionTimeoutMs: number) {
     this.#kafka = kafka;
     this.#settings = settings;
+
+    const { compressionType = "none" } = { ...kafka.defaults.producer, ...settings.producer };
+    this.#sizeLimits = new SizeLimits({ isCompressed: compressionType !== "none" });
     this.#transactionTimeoutMs = transactionTimeoutMs;
   }
 
@@ -172,6 +177,7 @@ export class RecordCollector {
   #isReadyToSend({ key, value, partition }: OutputRecord): boolean {
     return (
       this.#rejected.size === 0 &&
+      this.#sizeLimits.isEmpty &&
       typeof partition !== "function" &&
       !isPromise(key) &&
       !isPromise(value)
@@ -187,10 +193,9 @@ export class RecordCollector {
       [output.key, output.value] = [await output.key, await output.value];
       if (typeof partition === "function")
         output.partition = checkedPartition(partition(count), count);
-      const rejection = this.#rejected.get(identityOf(output));
+      const rejection = this.#knownRejection(output);
       if (rejection === undefined) return true;
-      rejection.replayedIn = this.#transaction;
-      throw rejection.error;
+      throw rejection;
     } catch (error) {
       sink.failed(toError(serdeFailure(topic, error)), record!);
       return false;
@@ -199,16 +204,27 @@ export class RecordCollector {
 
   /** If an earlier transaction rejected the dead letter, sends it separately and returns false. */
   async #prepareDeadLetter(output: OutputRecord): Promise<boolean> {
-    const rejection = this.#rejected.get(identityOf(output));
-    if (rejection === undefined) return true;
-    rejection.replayedIn = this.#transaction;
+    if (this.#knownRejection(output) === undefined) return true;
     await sendOversizedDeadLetter(this.#kafka, output);
     return false;
   }
 
+  /** Returns the error with which a record would abort the transaction, if that is known. */
+  #knownRejection(output: OutputRecord): Error | undefined {
+    const rejection = this.#rejected.get(identityOf(output));
+    if (rejection === undefined) return this.#sizeLimits.rejectionOf(output, this.#nowMs);
+
+    rejection.replayedIn = this.#transaction;
+    return rejection.error;
+  }
+
+  get #nowMs(): number {
+    return this.#kafka.runtime.clock.monotonicMs();
+  }
+
   async #partitionCount(topic: string): Promise<number> {
     const cached = this.#partitionCounts.get(topic);
-    const atMs = this.#kafka.runtime.clock.monotonicMs();
+    const atMs = this.#nowMs;
     if (cached !== undefined && atMs < cached.atMs + PARTITION_COUNT_AGE_MS_MAX)
       return cached.count;
     const { length: count } = await this.#producer!.partitionsFor(topic);
@@ -253,8 +269,10 @@ export class RecordCollector {
           error.message;
         throw new StreamsError("PRODUCTION_FAILED", text, { cause: error });
       }
-      if (this.#settings.isExactlyOnce) this.#rejected.set(identityOf(output), { error });
-      else if (sink === undefined) await sendOversizedDeadLetter(this.#kafka, output);
+      if (this.#settings.isExactlyOnce) {
+        this.#rejected.set(identityOf(output), { error });
+        this.#sizeLimits.learn(output, error, this.#nowMs);
+      } else if (sink === undefined) await sendOversizedDeadLetter(this.#kafka, output);
       else sink.failed(error, record!);
     }
 

@@ -22,6 +22,8 @@ export interface InputPosition extends TopicPartition {
 export class RunningHorizons {
   /** Whether a horizon depends on a topic that this task writes. */
   readonly isWriter: boolean;
+  /** Whether the last advance ran out of time. */
+  isUnfinished = false;
   readonly #parts: InstanceParts;
   readonly #task: Task;
   readonly #positions: () => InputPosition[];
@@ -93,6 +95,7 @@ export class RunningHorizons {
   /** Whether the task has reached an end offset since its last advance. */
   get canAdvance(): boolean {
     if (this.#task.horizons.all.length === 0) return false;
+    if (this.isUnfinished) return true;
     return this.#listedProgress().some(
       ({ time, holds }, at) =>
         time !== this.#applied[at]?.time || holds !== this.#applied[at].holds,
@@ -108,7 +111,7 @@ export class RunningHorizons {
   }
 
   /** Advances the horizons, and emits the results that become due. The task must be flushed. */
-  *advance(): WaitingSteps {
+  *advance(hasTime: () => boolean): WaitingSteps {
     const task = this.#task;
     if (task.horizons.all.length === 0) return;
 
@@ -118,10 +121,10 @@ export class RunningHorizons {
     this.#applied = this.#listedProgress();
 
     // The next checkpoint expires rows by the new stream time, so that time must be committed.
-    yield* task.horizons.advance(
+    this.isUnfinished = !(yield* task.horizons.advance(
       new Map(positions.map((each) => [each.topic, this.#progressOf(each)])),
-      () => (task.mayHaveWritten = true),
-    );
+      { hasTime, onAdvanced: () => (task.mayHaveWritten = true) },
+    ));
   }
 
   /** Sets the marks that downstream tasks read. Called before the offsets are annotated. */

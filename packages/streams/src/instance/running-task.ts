@@ -97,15 +97,16 @@ export class RunningTask {
   }
 
   get needsCommit(): boolean {
-    return this.task.mayHaveWritten || this.hasAdvanced;
+    const { mayHaveWritten, isCommitRequested } = this.task;
+    return mayHaveWritten || isCommitRequested || this.hasDirtyCache || this.hasAdvanced;
   }
 
   /** Whether the task has nothing to process, flush, commit or checkpoint. */
   get isIdle(): boolean {
-    const { pipeline, isCommitRequested, stores } = this.task;
-    if (this.hasBacklog || !pipeline.isIdle || isCommitRequested || this.needsCommit) return false;
+    const { pipeline, stores } = this.task;
+    if (this.hasBacklog || !pipeline.isIdle || this.needsCommit) return false;
     if (this.horizons.canAdvance) return false;
-    return stores.every(({ dirtyBytes, logged }) => dirtyBytes + logged.pendingBytes === 0);
+    return stores.every(({ logged }) => logged.pendingBytes === 0);
   }
 
   get cachedBytes(): number {
@@ -148,7 +149,6 @@ export class RunningTask {
     const { task } = this;
     const { pipeline } = task;
     this.#hasPunctuated ||= pipeline.advanceWallClock(this.#parts.host.nowMs());
-    this.task.mayHaveWritten ||= this.#hasPunctuated;
 
     const paused = this.#inputs.filter((input) => this.#isFull(input));
     let hasInput = this.#mayProcess();

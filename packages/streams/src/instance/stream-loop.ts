@@ -164,8 +164,10 @@ export class StreamLoop {
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
     await this.#parts.timeSlicer.pause();
     const hasWork = tasks.some(
-      ({ hasQueued, task: { pipeline } }) =>
-        pipeline.canStep || (hasProcessed && hasQueued && pipeline.acceptsInput),
+      ({ hasQueued, horizons, task: { pipeline } }) =>
+        pipeline.canStep ||
+        horizons.isUnfinished ||
+        (hasProcessed && hasQueued && pipeline.acceptsInput),
     );
     await this.#poll(hasWork ? 0 : this.#pollMs(tasks));
   }

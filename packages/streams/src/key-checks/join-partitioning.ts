@@ -8,7 +8,7 @@ import { TopicSample, type SampledKeys } from "./topic-sample.ts";
 /** With two partitions, another partitioner agrees on this many keys once in four billion. */
 const MATCHING_KEY_COUNT_MIN = 32;
 /** A topic that has the default partitioning may still have this share of stray keys. */
-const STRAY_SHARE_MAX = 0.1;
+export const STRAY_SHARE_MAX = 0.1;
 /** Fewer misplaced keys may be strays, whatever their share. */
 const FATAL_KEY_COUNT_MIN = 20;
 /** Another partitioner misplaces at least half of the keys. */

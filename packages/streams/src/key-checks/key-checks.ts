@@ -65,8 +65,9 @@ export class KeyChecks implements KeyChecker {
       if (isFatal)
         throw new StreamsError(
           "NOT_CO_PARTITIONED",
-          `A join misses records of topic ${topic}. ${description} If each row is written to ` +
-            `every partition on purpose, set copartitionCheckExclude: ["${topic}"].`,
+          `A join misses records of topic ${topic}. ${description} If the join does not need those ` +
+            "records, as when each row is written to every partition or a filter removes them, " +
+            `set copartitionCheckExclude: ["${topic}"].`,
         );
       this.#report(`a join can miss records of topic ${topic}`, description);
     }

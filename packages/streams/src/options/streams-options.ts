@@ -76,6 +76,7 @@ export interface StreamsSettings
   /** Whether a task commits soon after it has run out of input and flushed its cache. */
   readonly commitsEarly: boolean;
   readonly isCommitIntervalSet: boolean;
+  readonly isGuaranteeSet: boolean;
   readonly storage: StreamsOptions["storage"];
   readonly openStorage: StreamsOptions["openStorage"];
 }
@@ -139,6 +140,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     isExactlyOnce,
     commitsEarly: !isExactlyOnce && !isCommitIntervalSet,
     isCommitIntervalSet,
+    isGuaranteeSet: (options.processingGuarantee ?? null) !== null,
   };
 }
 

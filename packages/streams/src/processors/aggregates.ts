@@ -117,8 +117,9 @@ export function aggregateSessions(windows: {
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),
         initialize(),
       );
-      // Run the user's function before any session is deleted, because it may throw.
-      const result = add(key, value, merged);
+      // Run the user's function and serde before any session is deleted, because they may throw.
+      const result = add(key, value, merged) ?? null;
+      const encoded = result === null ? undefined : store.values.encode(result);
 
       if (start !== end) {
         for (const { row } of nearbyWindows) {
@@ -130,7 +131,11 @@ export function aggregateSessions(windows: {
           );
         }
       }
-      store.update({ key, window: { start, end } }, { newValue: result, oldValue: null }, record);
+      store.update(
+        { key, window: { start, end } },
+        { newValue: result, oldValue: null, encoded },
+        record,
+      );
     };
   };
 }

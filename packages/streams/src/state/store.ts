@@ -122,15 +122,16 @@ export class Store {
 
   /**
    * Updates a table's row. Without a cache, the operator's change is forwarded directly, as in
-   * Java.
+   * Java. `encoded` is the new value, if the operator has already serialized it.
    */
   update(
     key: unknown,
-    change: Change,
+    change: Change & { readonly encoded?: Bytes | undefined },
     context: RecordContext,
     timestamp = context.timestamp,
   ): void {
-    this.put(key, change.newValue, context, timestamp);
+    if (change.encoded === undefined) this.put(key, change.newValue, context, timestamp);
+    else this.write(this.rowKey(key), change.encoded, context, timestamp);
     if (this.isCached) return;
     const { sendsOldValues, forward } = this.listener!;
     const value = {

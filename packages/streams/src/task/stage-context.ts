@@ -16,7 +16,6 @@ export interface StagedTask extends Pick<
   readonly pipeline: Pipeline;
   readonly marks: TaskOffsetMetadata;
   readonly horizons: TaskHorizons;
-  mayHaveWritten: boolean;
   /** Empty until all nodes are created. */
   readonly queues: ReadonlyMap<string, unknown>;
 }
@@ -107,8 +106,6 @@ export class StageContext implements TaskContext {
     const { first } = this.#task.pipeline;
     let isCancelled = false;
     const routedPunctuate = first.route(this.#stage, (timestamp: number) => {
-      // After an advance of the horizon, this can run later than the commit of the last record.
-      this.#task.mayHaveWritten = true;
       if (!isCancelled) punctuate(timestamp);
     });
 

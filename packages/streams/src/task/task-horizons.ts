@@ -1,5 +1,4 @@
 import type { Horizon } from "../state/horizon.ts";
-import type { WaitingSteps } from "../state/steps.ts";
 import type { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
 import { parentsOf, topicsOf } from "../topology/plan.ts";
 import { HoldLimit, NOT_QUIET, type Hold } from "./hold-limit.ts";
@@ -8,12 +7,22 @@ import type { TaskHost } from "./task-host.ts";
 
 /** No store can have this name. */
 const PUNCTUATORS = "all punctuators";
+/** A long advance is divided into this many steps, so that a commit can interrupt it. */
+const STEP_COUNT = 256;
+const STEP_MS_MIN = 1_000;
 
 /** How far the records that a task has processed from one topic are complete. */
 export interface Completeness {
   /** Every record that reached a source topic up to this time is included, unless it is held. */
   readonly time: number;
   readonly holds: readonly Hold[];
+}
+
+interface AdvanceOptions {
+  /** Returns whether another step may start. */
+  readonly hasTime: () => boolean;
+  /** Called if a stream time has changed. */
+  readonly onAdvanced: () => void;
 }
 
 /** The horizons of one task, which follow the completeness of its input. */
@@ -65,20 +74,34 @@ export class TaskHorizons {
 
   /**
    * Advances the horizons, and emits the results that become due. The pipeline must be flushed,
-   * since a cached update could belong to a window that closes. Calls `onAdvanced` if a stream time
-   * has changed.
+   * since a cached update could belong to a window that closes. Returns false if `hasTime`
+   * has ended the work early.
    */
-  *advance(inputs: ReadonlyMap<string, Completeness>, onAdvanced: () => void): WaitingSteps {
+  *advance(
+    inputs: ReadonlyMap<string, Completeness>,
+    { hasTime, onAdvanced }: AdvanceOptions,
+  ): Generator<Promise<void> | void, boolean> {
     for (const horizon of this.all) {
-      if (!horizon.advanceTo(this.#targetOf(horizon, inputs))) continue;
-      onAdvanced();
+      const { follower } = horizon;
+      const target = this.#targetOf(horizon, inputs);
+      const dueTo = Math.min(target, horizon.highestTimestamp);
+      // A punctuator runs once, however many intervals it has missed.
+      const stepMs =
+        horizon === this.#ofPunctuators
+          ? Infinity
+          : Math.max(STEP_MS_MIN, (dueTo - (follower?.nextTime() ?? dueTo)) / STEP_COUNT);
 
-      const { follower, time, highestTimestamp } = horizon;
-      if (follower === undefined || follower.nextTime() > Math.min(time, highestTimestamp))
-        continue;
-      follower.release();
-      yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
+      while (follower !== undefined && horizon.time < dueTo && follower.nextTime() <= dueTo) {
+        if (!hasTime()) return false;
+        const from = Math.max(horizon.time, follower.nextTime());
+        horizon.advanceTo(Math.min(dueTo, Math.floor(from + stepMs)));
+        onAdvanced();
+        follower.release();
+        yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
+      }
+      if (horizon.advanceTo(target)) onAdvanced();
     }
+    return true;
   }
 
   /** Returns the hold that limited a horizon at its last advance, if any. */

@@ -34,7 +34,7 @@ export class Task {
   readonly pipeline: Pipeline;
   readonly horizons: TaskHorizons;
   isCommitRequested = false;
-  /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
+  /** Whether the task needs a commit even if no offset has advanced, as after a punctuation. */
   mayHaveWritten = true;
   readonly #host: TaskHost;
   readonly #storesByName: ReadonlyMap<string, Store>;
@@ -42,7 +42,12 @@ export class Task {
   readonly #finishRecord: (queue: RecordQueue) => void;
   readonly #closers: (() => void)[] = [];
 
-  constructor(host: TaskHost, { id, subTopology, stores, offsetMetadata }: TaskOptions) {
+  constructor(parent: TaskHost, { id, subTopology, stores, offsetMetadata }: TaskOptions) {
+    const send: TaskHost["send"] = (record) => {
+      this.mayHaveWritten = true;
+      parent.send(record);
+    };
+    const host = { ...parent, send };
     this.id = id;
     this.subTopology = subTopology;
     this.stores = stores;

@@ -3,7 +3,7 @@ import { createWithFirstAccepted, isRecreated } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { advise, messageOf } from "@naru/runtime";
 import { codeOf, throwInvalidTopology, StreamsError } from "../streams-error.ts";
-import type { TaskHost } from "../task/task-host.ts";
+import { isInMemory, type TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import { raiseChangelogRetention } from "./changelog-retention.ts";
@@ -48,6 +48,7 @@ export class TopicLayout {
       throwInvalidTopology(
         "The topology has no source topic. Add one with builder.stream or builder.table.",
       );
+    checkUnloggedStores(host, this.subTopologies);
     const unnamed = this.internal.map(({ name }) => name).filter(isGenerated);
     if (settings.ensureExplicitInternalResourceNaming && unnamed.length > 0) {
       throwInvalidTopology(
@@ -229,6 +230,23 @@ export class TopicLayout {
       );
     }
   }
+}
+
+/** A transaction cannot include a store's file, so neither guarantee holds for such a store. */
+function checkUnloggedStores({ plan, settings }: TaskHost, all: readonly SubTopology[]): void {
+  const store = all
+    .flatMap(({ stores }) => stores)
+    .find(
+      (each) =>
+        each.logging === false && !isInMemory(each, settings) && !plan.restoredFrom.has(each.name),
+    );
+  if (store === undefined || settings.isGuaranteeSet) return;
+
+  throwInvalidTopology(
+    `Store ${store.name} has logging: false, so transactions do not cover it, and a crash can lose ` +
+      "its last committed updates. Remove that option, or set processingGuarantee to accept the " +
+      'risk. It is lower with "at_least_once", which commits less often than "exactly_once_v2".',
+  );
 }
 
 function ignoreErrorCode(code: string): (error: unknown) => undefined {
