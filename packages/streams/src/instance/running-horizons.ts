@@ -151,12 +151,15 @@ export class RunningHorizons {
     if (nextTime > highestTimestamp) return isOutdated ? relaxedInMs : Infinity;
 
     // A window is waiting. Without input, a hold that needs a later record can last for hours.
-    const releaseTime = this.#task.horizons.causeOf(horizon)?.hold.releaseTime ?? NOT_QUIET;
-    const isPaused =
-      releaseTime !== NOT_QUIET && completeTo > this.#lastRecordMs + RELAXED_INTERVAL_MS;
-    if (isPaused) return relaxedInMs;
+    const isPaused = completeTo > this.#lastRecordMs + RELAXED_INTERVAL_MS;
+    if (isPaused && this.#needsLaterRecord(horizon)) return relaxedInMs;
     const closesInMs = Math.max(time + 1, nextTime) + 1 - host.nowMs();
     return isOutdated ? Math.min(closesInMs, relaxedInMs) : closesInMs;
+  }
+
+  #needsLaterRecord(horizon: Horizon): boolean {
+    const cause = this.#task.horizons.causeOf(horizon);
+    return cause !== undefined && cause.hold.releaseTime !== NOT_QUIET;
   }
 
   #listedProgress(): Progress[] {

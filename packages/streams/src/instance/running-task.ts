@@ -148,7 +148,8 @@ export class RunningTask {
   process(): boolean {
     const { task } = this;
     const { pipeline } = task;
-    this.#hasPunctuated ||= pipeline.advanceWallClock(this.#parts.host.nowMs());
+    if (!this.#hasPunctuated)
+      this.#hasPunctuated = pipeline.advanceWallClock(this.#parts.host.nowMs());
 
     const paused = this.#inputs.filter((input) => this.#isFull(input));
     let hasInput = this.#mayProcess();

@@ -18,6 +18,8 @@ export interface Completeness {
   readonly holds: readonly Hold[];
 }
 
+type AdvanceSteps = Generator<Promise<void> | void, boolean>;
+
 interface AdvanceOptions {
   /** Returns whether another step may start. */
   readonly hasTime: () => boolean;
@@ -77,29 +79,11 @@ export class TaskHorizons {
    * since a cached update could belong to a window that closes. Returns false if `hasTime`
    * has ended the work early.
    */
-  *advance(
-    inputs: ReadonlyMap<string, Completeness>,
-    { hasTime, onAdvanced }: AdvanceOptions,
-  ): Generator<Promise<void> | void, boolean> {
+  *advance(inputs: ReadonlyMap<string, Completeness>, options: AdvanceOptions): AdvanceSteps {
     for (const horizon of this.all) {
-      const { follower } = horizon;
       const target = this.#targetOf(horizon, inputs);
-      const dueTo = Math.min(target, horizon.highestTimestamp);
-      // A punctuator runs once, however many intervals it has missed.
-      const stepMs =
-        horizon === this.#ofPunctuators
-          ? Infinity
-          : Math.max(STEP_MS_MIN, (dueTo - (follower?.nextTime() ?? dueTo)) / STEP_COUNT);
-
-      while (follower !== undefined && horizon.time < dueTo && follower.nextTime() <= dueTo) {
-        if (!hasTime()) return false;
-        const from = Math.max(horizon.time, follower.nextTime());
-        horizon.advanceTo(Math.min(dueTo, Math.floor(from + stepMs)));
-        onAdvanced();
-        follower.release();
-        yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
-      }
-      if (horizon.advanceTo(target)) onAdvanced();
+      if (!(yield* this.#releaseUpTo(horizon, target, options))) return false;
+      if (horizon.advanceTo(target)) options.onAdvanced();
     }
     return true;
   }
@@ -120,6 +104,28 @@ export class TaskHorizons {
         (each) => each.follower !== undefined && above.some(({ name }) => each.nodes.has(name)),
       )
       .map(holdOf);
+  }
+
+  *#releaseUpTo(horizon: Horizon, target: number, options: AdvanceOptions): AdvanceSteps {
+    const { follower } = horizon;
+    if (follower === undefined) return true;
+
+    const dueTo = Math.min(target, horizon.highestTimestamp);
+    // A punctuator runs once, however many intervals it has missed.
+    const stepMs =
+      horizon === this.#ofPunctuators
+        ? Infinity
+        : Math.max(STEP_MS_MIN, (dueTo - follower.nextTime()) / STEP_COUNT);
+
+    while (horizon.time < dueTo && follower.nextTime() <= dueTo) {
+      if (!options.hasTime()) return false;
+      const from = Math.max(horizon.time, follower.nextTime());
+      horizon.advanceTo(Math.min(dueTo, Math.floor(from + stepMs)));
+      options.onAdvanced();
+      follower.release();
+      yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
+    }
+    return true;
   }
 
   #targetOf(horizon: Horizon, inputs: ReadonlyMap<string, Completeness>): number {
